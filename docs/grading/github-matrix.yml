@@ -16,6 +16,8 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
+      - uses: actions/setup-node@v6
+        with: { node-version: 22 }
       - uses: actions/setup-go@v6
         with: { go-version: "1.24.0", cache: false }
       - run: npm install --global ./splitbrain.tgz && go -C skeleton/src mod download
@@ -30,6 +32,8 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
+      - uses: actions/setup-node@v6
+        with: { node-version: 22 }
       - run: npm install --global ./splitbrain.tgz
       - uses: actions/download-artifact@v7
         with: { pattern: shard-*, path: shards }

@@ -65,7 +65,11 @@ for (const [words, exitCode, ...expected] of [
   ["check lesson.log --patterns lesson-right.txt", 1, /VIOLATED/],
   ["check lesson.log --patterns lesson-16.txt", 1, /VIOLATED/],
   ["check good.jsonl --model model.js", 0, /^linearizable/],
-  ["grade class --rubric rubric-a.json --seeds 1 --jobs 1 --out a", 0, /^student +Prüfung +total\nann +20 +20\n/],
+  [
+    "grade class --rubric rubric-a.json --seeds 1 --jobs 1 --out a",
+    0,
+    /^student +Prüfung +total .*\nann +20 +20 +20 +0\n/,
+  ],
   ["grade text --rubric rubric-b.json --out b", 1, /^student +Prüfung/, /rubric-b\.json: .*Windows-1252/],
   ["story blank-a.txt", 0, /2\.000 s {2}Done\..*The story holds/s],
   ["story blank-b.txt", 0, /2\.000 s {2}Done\..*The story holds/s],

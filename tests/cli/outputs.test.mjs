@@ -128,8 +128,8 @@ test("grade goes on after SIGKILL at any write, and gives the same bytes", () =>
       fs.renameSync = (...paths) => (left-- === 0 ? process.kill(process.pid, "SIGKILL") : renameSync(...paths));`,
   });
   folder.run("splitbrain grade class --out whole", 1);
-  // Each run is cut off in another file: a feedback, a manifest, the sheet.
-  for (const writes of [1, 5, 6])
+  // Each run is cut off in another file: the first feedback, the final one, a manifest, the sheet.
+  for (const writes of [1, 10, 14, 15])
     folder.run(
       `export WRITES=${writes} NODE_FLAGS="--require ./kill.cjs"; splitbrain grade class --out cut; exit $?`,
       137,

@@ -32,10 +32,17 @@ function gradingOf({ unpack }: Release): string {
 /** Expects the points of the release's grading of the whole class in the folder `results`, and every file that it had. */
 function expectResults(cwd: string, results: string, { json, path, text }: Release): void {
   const read = (name: string) => readFileSync(join(cwd, results, name), "utf8");
-  for (const table of ["class.csv", "rules.csv"]) expect(read(table)).toBe(text(`grading/whole/${table}`));
+  const rowsOf = (table: string) => table.split("\r\n").map((row) => row.split(","));
+  for (const table of ["class.csv", "rules.csv"]) {
+    const released = rowsOf(text(`grading/whole/${table}`));
+    // New columns follow those of the release.
+    expect(rowsOf(read(table)).map((row) => row.slice(0, released[0]?.length))).toEqual(released);
+  }
   for (const student of some(readdirSync(path("grading/whole/students")))) {
     const file = `students/${student}/results.json`;
-    expect(JSON.parse(read(file)).score, student).toBe(json<{ score: number }>(`grading/whole/${file}`).score);
+    const { score, output } = json<{ score: number; output: string }>(`grading/whole/${file}`);
+    // The release wrongly gave 0 points for what had no verdict.
+    expect(JSON.parse(read(file)).score, student).toBe(output.includes("NOT JUDGED") ? undefined : score);
   }
   const names = (folder: string) =>
     readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => name.replace(/\.gz$/, ""));

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { scratch } from "../../embedding/support/packed.mjs";
 import { bugs, habits } from "../bugs.mjs";
@@ -47,7 +47,7 @@ function sameBytes() {
     "panic-repository,40,0,40",
     "typo-repository,0,0,0",
   ])
-    assert.ok(table.includes(`\n${row}\r`), table);
+    assert.ok(table.includes(`\n${row},`), table);
   // With two jobs, submissions end in another order.
   grade("--jobs 2 --out second");
   assert.deepEqual(contentsOf(at("second")), contentsOf(at("first")));
@@ -74,9 +74,23 @@ function examplesWork() {
   shell(lineWith("splitbrain grade", "github-matrix.yml"), { SHARD: "3" });
   shell(lineWith("splitbrain grade", "kubernetes.yml"), { JOB_COMPLETION_INDEX: "3" });
   assert.match(shell(lineWith("splitbrain merge", "github-matrix.yml")), /\n4 submissions, 0 without a verdict/);
+
+  // This folder now stands for /autograder.
+  repository(join(folder, "submission"));
+  cpSync(join(folder, "rubric.json"), join(folder, "source/rubric.json"));
+  cpSync(ours("tests/go/src/labrpc"), join(folder, "source/staff-tests/labrpc"), { recursive: true });
+  cpSync(ours("docs/grading/gradescope/run_autograder"), join(folder, "run_autograder"));
+  shell("./run_autograder");
+  assert.equal(JSON.parse(readFileSync(join(folder, "results/results.json"), "utf8")).score, 100);
+  shell(lineWith("GITHUB_STEP_SUMMARY", "github-feedback.yml"), { GITHUB_STEP_SUMMARY: "summary.md" });
+  assert.match(readFileSync(join(folder, "summary.md"), "utf8"), /^ {4}100 of 100 points\.\n/);
 }
 
 export default [
   { claim: "a class of 40 is graded twice with the same bytes, and three shards give these too", run: sameBytes },
-  { claim: "the examples for Kubernetes, Slurm and GitHub Actions grade shards that merge", run: examplesWork },
+  {
+    claim:
+      "the examples for Kubernetes, Slurm and GitHub Actions grade shards that merge, and that for Gradescope a student",
+    run: examplesWork,
+  },
 ];

@@ -151,7 +151,9 @@ test("the error of a worker is told, also if its exit comes at the same moment",
 
 test("an item of a rubric gives no points for the tests of another lab", () => {
   const text = JSON.stringify([{ name: "Service", lab: "kvraft", points: 100 }]);
-  const chosen = parseRubric(text, "rubric.json", 2023).flatMap(({ selection }) => courseTests(known, selection));
+  const chosen = parseRubric(text, "rubric.json", { year: 2023, missed: 1 }).flatMap(({ selection }) =>
+    courseTests(known, selection),
+  );
   expect(chosen.map(({ title }) => title)).toEqual(["Test: one client (3A)"]);
 });
 

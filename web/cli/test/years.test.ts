@@ -59,7 +59,11 @@ test("a year that the files show chooses the tests, and leaves their names and p
 });
 
 test("the default rubric of 2020 gives no points for snapshots in Raft", () => {
-  expect(defaultRubric(["raft"], 2020).map(({ name }) => name)).toEqual(["raft 2A", "raft 2B", "raft 2C"]);
+  expect(defaultRubric(["raft"], { year: 2020, missed: 1 }).map(({ name }) => name)).toEqual([
+    "raft 2A",
+    "raft 2B",
+    "raft 2C",
+  ]);
 });
 
 const RAFT_2020 = "TestReElection2A TestUnreliableChurn2C";

@@ -174,7 +174,14 @@ Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, 
         value: "file",
         group: WHAT,
         about:
-          'your own points instead: [{ "name": "Election", "lab": "raft", "suite": "3A", "points": 20 }, …]. An item can also have "run": "<regex>", "own": true and "adversary": false, as “splitbrain test” has. Its points are shared equally among its tests. A test earns its share only if no seed fails',
+          'your own points instead: [{ "name": "Election", "lab": "raft", "suite": "3A", "points": 20 }, …]. An item can also have "run": "<regex>", "own": true and "adversary": false, as “splitbrain test” has, and "missed": <weight>. Its points are shared equally among its tests. A test loses its share if a seed fails',
+      },
+      missed: {
+        value: "weight",
+        default: "1",
+        group: WHAT,
+        about:
+          "what a real bug costs that the course's tests miss: 1 as much as any failure, 0 nothing, 0.5 half of that",
       },
       seeds: {
         value: "n",
@@ -198,11 +205,16 @@ Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, 
         about: "for the output and the records of one run; each Go process has 256 MiB besides",
       },
       out: grades,
+      gradescope: {
+        value: "folder",
+        about: "for a class of one: also keep results.json in this folder, up to date after each run",
+      },
       json,
     },
-    notes: `A test that reaches --timeout, --limit or --memory has no verdict, which is not a failure. The results are:
+    notes: `A test that reaches a limit of the simulator keeps its points, and class.txt has the command that runs it natively. An item has no number if none of its tests was tested, or if one reaches --timeout, --limit or --memory. The results are:
 
-  class.txt, class.csv, rules.csv   the points of each student, and how often each rule was violated
+  class.txt, class.csv              the points of each student, also by the course's tests alone
+  causes.csv, rules.csv             how often each cause and each violated rule occurred
   students/<name>/                  feedback.txt, results.json for Gradescope, classroom.json
   staff/<name>/                     sheet.json with the seeds, each failure's file, the program
 

@@ -4,9 +4,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { failureIn, raftIn } from "@splitbrain/shared/saved-run.js";
-import { MAX_NOTE_LENGTH, TABLES } from "../commands/grade/class-table.js";
+import { TABLES } from "../commands/grade/class-table.js";
 import { asJson, feedbackFiles } from "../commands/grade/feedback.js";
 import type { Sheet } from "../commands/grade/marks.js";
+import { releasedFeedback, releasedTables } from "../commands/grade/released-files.js";
 import { namesIn } from "../labs/repository.js";
 import { hashOf, type Recogniser } from "./output.js";
 
@@ -41,23 +42,25 @@ export const isGradingOutput: Recogniser = (contents, path) => {
   const [name, folder] = [basename(path), dirname(path)];
   if (name === "sheet.json") return isJsonWith(["student", "basis", "items"], contents);
   if (/^shard-\d+-of-\d+\.json$/.test(name)) return isJsonWith(["shard", "settings", "entrants"], contents);
-  const texts: unknown[] = [String(contents), reworded(String(contents))];
+  const text = String(contents);
   if (Object.hasOwn(TABLES, name))
-    return classesIn(folder).some((sheets) => texts.includes(TABLES[name]?.(sheets, [])));
+    return (
+      classesIn(folder, sheetIn).some((sheets) => text === TABLES[name]?.(sheets, [])) ||
+      classesIn(folder, releasedSheetIn).some((sheets) => text === releasedTables(sheets)[name])
+    );
   if (basename(dirname(folder)) !== "students") return isOfFailure(contents, path);
-  return texts.includes(feedbackFiles(sheetIn(dirname(dirname(folder)), basename(folder)))[name]);
+  const [gradebook, student] = [dirname(dirname(folder)), basename(folder)];
+  return (
+    text === feedbackFiles(sheetIn(gradebook, student).items)[name] ||
+    text === releasedFeedback(releasedSheetIn(gradebook, student))[name]
+  );
 };
 
-/** Translates class.txt or a feedback file of release 86b51139 into today's wording. */
-const reworded = (text: string): string =>
-  text
-    .replace(/^(.*?) is not judged\. (.*)/gm, (_, student, why) =>
-      `${student} has no verdict. ${why}`.slice(0, MAX_NOTE_LENGTH),
-    )
-    .replace(/^(.* submissions?, \d+) not judged\.$/m, "$1 without a verdict.")
-    .replace(/^No rule broke\.$/m, "No rule was violated.")
-    .replace("NOT JUDGED in full", "Some tests have NO VERDICT")
-    .replaceAll(/(?<=: | {2})not judged/g, "no verdict");
+/** Recognises a results.json for Gradescope that has no score, such as the one that a script writes before it starts the command. */
+export const isEmptyResults: Recogniser = (contents) => {
+  const { score, tests } = JSON.parse(String(contents));
+  return score === undefined && Array.isArray(tests) && tests.length === 0;
+};
 
 /** Recognises a failed run, its trace, the output and the history of a failed Go test, and the program that a failed run beside it names. */
 function isOfFailure(contents: Buffer, path: string): boolean {
@@ -82,17 +85,22 @@ function isJsonWith(fields: readonly string[], contents: Buffer): boolean {
   return fields.every((field) => field in value) && asJson(value) === String(contents);
 }
 
-/** Reads a sheet. The files that were made from it before there were manifests have U+FFFD in the place of a control character. */
-const sheetIn = (gradebook: string, student: string): Sheet =>
-  JSON.parse(readFileSync(join(gradebook, "staff", student, "sheet.json"), "utf8"), (_, value: unknown) =>
+type SheetReader = (gradebook: string, student: string) => Sheet;
+
+const sheetIn: SheetReader = (gradebook, student) =>
+  JSON.parse(readFileSync(join(gradebook, "staff", student, "sheet.json"), "utf8"));
+
+/** The files that release 86b51139 made from a sheet have U+FFFD in the place of a control character. */
+const releasedSheetIn: SheetReader = (gradebook, student) =>
+  JSON.parse(JSON.stringify(sheetIn(gradebook, student)), (_, value: unknown) =>
     typeof value === "string" ? value.replaceAll(/[^\P{Cc}\n\t]/gu, "\uFFFD") : value,
   );
 
 /** Returns the lists of sheets that the tables can be of: all, or those in class.txt, since students who have left keep their folders. */
-function classesIn(gradebook: string): Sheet[][] {
+function classesIn(gradebook: string, read: SheetReader): Sheet[][] {
   const all = namesIn(join(gradebook, "staff"))
     .filter((student) => existsSync(join(gradebook, "staff", student, "sheet.json")))
-    .map((student) => sheetIn(gradebook, student));
+    .map((student) => read(gradebook, student));
   const file = join(gradebook, "class.txt");
   const [table = ""] = existsSync(file) ? readFileSync(file, "utf8").split("\n\n") : [];
   const rowOf = ({ student }: Sheet) => table.indexOf(`\n${student.replaceAll(/\s+/g, " ")}  `);

@@ -11,6 +11,9 @@ import type { Request } from "./worker.js";
 /** The exit code of a worker that gets no memory for WebAssembly. */
 export const EXIT_NO_MEMORY = 12;
 
+/** The causes of the limits that depend on this computer, so that the same run can have a verdict on another. */
+export const MACHINE_LIMITS = { timeout: "real time", crash: "worker died" } as const;
+
 /** Why a worker has not answered: it reached the limit of real time, or it died. */
 export interface NoAnswer {
   readonly unfinished: "timeout" | "crash";
@@ -118,7 +121,7 @@ export function timeLimit(seconds: number): { signal: AbortSignal; cancel: () =>
 const unfinished = ({ unfinished, why }: NoAnswer): Result => ({
   verdict: "skipped",
   class: "limit",
-  cause: unfinished === "timeout" ? "real time" : "worker died",
+  cause: MACHINE_LIMITS[unfinished],
   whySkipped: unfinished === "timeout" ? why : `The worker thread died: ${why}`,
   figures: [],
   failure: null,

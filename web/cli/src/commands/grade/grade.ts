@@ -8,18 +8,22 @@ import type { Arguments } from "../../arguments.js";
 import { interruptible, type Outcome, oneFile, UsageError, version } from "../../command.js";
 import { loadEngine } from "../../engine.js";
 import { nameOf, readText } from "../../io/input.js";
+import { OutputFolder } from "../../io/output.js";
 import { Progress } from "../../io/progress.js";
+import { isEmptyResults } from "../../io/recognisers.js";
 import { printNote } from "../../io/terminal.js";
 import { goVersion } from "../../labs/go.js";
 import { digestOf } from "../../labs/repository.js";
 import { DEFAULT_LAB } from "../table.js";
 import { jobsOf, positiveInteger, seedsOf } from "../test/options.js";
 import { resultsJson, skippedLines } from "./class-table.js";
+import { gradescopeResults } from "./feedback.js";
 import { basisOf, Gradebook, type Receipt, type Shard, shareOf } from "./gradebook.js";
-import { hasVerdict, type Sheet } from "./marks.js";
+import type { MarkedItem, Sheet } from "./marks.js";
+import { isGraded } from "./points.js";
 import { defaultRubric, parseRubric } from "./rubric.js";
 import { type GradingOptions, gradeSubmission, maySave } from "./submission-grader.js";
-import { classIn, type Submission, staffTestsIn } from "./submissions.js";
+import { classIn, earlierYearNotes, type Submission, staffTestsIn } from "./submissions.js";
 
 /** A grading in progress. `options.jobs` is the number of workers for all submissions together. */
 interface Grading {
@@ -27,10 +31,12 @@ interface Grading {
   readonly settings: Receipt["settings"];
   readonly gradebook: Gradebook;
   readonly shard: Shard | null;
+  /** It gets the marks whenever they change, for `--gradescope`. */
+  readonly publish: (items: readonly MarkedItem[]) => void;
 }
 
 /** Grades the folder that the arguments name. Returns the table of the class, or a sentence about the shard. */
-export async function run({ values, operands }: Arguments<"grade">): Promise<Outcome> {
+export async function run({ values, operands, given }: Arguments<"grade">): Promise<Outcome> {
   const folder = oneFile(operands, "class", "grade submissions/");
   loadEngine();
   const options = gradingOptionsOf(values);
@@ -40,10 +46,13 @@ export async function run({ values, operands }: Arguments<"grade">): Promise<Out
     throw new UsageError(`The results would mix with the submissions. Give --out a folder beside ${folder}.`);
   const settings = await settingsOf(options, all);
   const gradebook = new Gradebook(values.out);
+  const publish = values.gradescope === undefined ? () => {} : resultsWriter(values.gradescope, folder, all);
+
+  if (!given.includes("year")) await printNote(earlierYearNotes(all, options.rubric));
 
   const share = shard ? shareOf(all, shard) : all;
   return interruptible(async (signal) => {
-    const sheets = await gradeAll(share, { options, settings, gradebook, shard }, signal);
+    const sheets = await gradeAll(share, { options, settings, gradebook, shard, publish }, signal);
     if (!shard && !signal.aborted) return gradebook.close(sheets, skipped);
     const done = `${sheets.length} of ${count(share.length, "submission")}`;
     const outcome = (line: string): Outcome => ({
@@ -63,18 +72,40 @@ function gradingOptionsOf(values: Arguments<"grade">["values"]): GradingOptions 
   const { rubric, lab, tests } = values;
   if (rubric !== undefined && lab !== undefined)
     throw new UsageError("A rubric names its labs. Leave out --lab, or --rubric.");
-  const year = positiveInteger("year", values.year);
+  const defaults = { year: positiveInteger("year", values.year), missed: weightOf(values.missed) };
   return {
     rubric:
       rubric === undefined
-        ? defaultRubric((lab ?? DEFAULT_LAB).split(","), year)
-        : parseRubric(readText(rubric), nameOf(rubric), year),
+        ? defaultRubric((lab ?? DEFAULT_LAB).split(","), defaults)
+        : parseRubric(readText(rubric), nameOf(rubric), defaults),
     seeds: seedsOf(values.seeds),
     staffTests: tests === undefined ? undefined : staffTestsIn(tests),
     timeout: positiveInteger("timeout", values.timeout),
     limit: positiveInteger("limit", values.limit),
     memory: positiveInteger("memory", values.memory),
     jobs: jobsOf(values.jobs),
+  };
+}
+
+/** Parses the value of `--missed`. */
+function weightOf(given: string): number {
+  if (!/^\d*\.?\d+$/.test(given) || Number(given) > 1)
+    throw new UsageError(`--missed is a number from 0 to 1, such as 0.5, not “${given}”.`);
+  return Number(given);
+}
+
+/** Checks the value of `--gradescope`, and returns the function that replaces results.json in that folder. */
+function resultsWriter(results: string, classFolder: string, all: readonly Submission[]): Grading["publish"] {
+  if (all.length > 1) throw new UsageError(`--gradescope is for one submission, but ${classFolder} has ${all.length}.`);
+  if (contains(classFolder, results))
+    throw new UsageError(
+      `The results would mix with the submissions. Give --gradescope a folder beside ${classFolder}.`,
+    );
+  const folder = new OutputFolder(results, isEmptyResults);
+  folder.check(["results.json"]);
+  return (items) => {
+    folder.write("results.json", gradescopeResults(items));
+    folder.compact();
   };
 }
 
@@ -100,16 +131,15 @@ const realPathOf = (path: string): string =>
       ? path
       : join(realPathOf(dirname(path)), basename(path));
 
-/** Returns all that decides marks except the submissions. The limits do not: a submission that reaches one has no verdict. */
+/** Returns all that decides marks except the submissions. The limits of this computer do not: a submission that reaches one has no verdict. */
 async function settingsOf(
   { rubric, seeds, staffTests }: GradingOptions,
   all: readonly Submission[],
 ): Promise<Receipt["settings"]> {
-  const items = rubric.map(({ lab, selection, ...item }) => ({
-    ...item,
-    ...selection,
-    lab: lab.name,
-    run: selection.run.source,
+  // With these fields in this order, the results of release 86b51139 are still recognised as done.
+  const items = rubric.map(({ name, points, lab, missed, selection: { own, year, adversary, parts, labs, run } }) => ({
+    ...{ name, points, own, year, adversary, parts, labs, run: run.source, lab: lab.name },
+    ...(missed === 1 ? {} : { missed }),
   }));
   return {
     "versions of Splitbrain": version(),
@@ -126,11 +156,13 @@ async function gradeAll(
   grading: Grading,
   interrupted: AbortSignal,
 ): Promise<Sheet[]> {
-  const { options, settings, gradebook, shard } = grading;
+  const { options, settings, gradebook, shard, publish } = grading;
   const sheets = new Map<Submission, Sheet>();
   for (const submission of submissions) {
     const sheet = gradebook.sheetOf(submission.student, basisOf(settings, submission));
-    if (sheet?.items.every(hasVerdict)) sheets.set(submission, sheet);
+    if (!sheet || !isGraded(sheet.items)) continue;
+    sheets.set(submission, sheet);
+    publish(sheet.items);
   }
   const waiting = submissions.filter((submission) => !sheets.has(submission));
   gradebook.begin(
@@ -150,11 +182,17 @@ async function gradeAll(
   const gradeWaiting = async () => {
     for (let next = waiting.shift(); next && !signal.aborted; next = waiting.shift()) {
       const { student } = next;
-      const items = await gradeSubmission(next, each, gradebook.clear(student), signal).catch((error: unknown) => {
+      const onProgress = (items: readonly MarkedItem[]) => {
+        publish(items);
+        gradebook.writeFeedback(student, items);
+      };
+      const destination = { folder: gradebook.clear(student), onProgress };
+      const items = await gradeSubmission(next, each, destination, signal).catch((error: unknown) => {
         if (!signal.aborted) throw error;
       });
       if (!items) return;
       const sheet = { student, basis: basisOf(settings, next), items };
+      publish(items);
       gradebook.enter(sheet);
       sheets.set(next, sheet);
       progress.show(line());

@@ -1,6 +1,6 @@
 // The gradebook is the folder that `splitbrain grade` and `splitbrain merge` write:
 //
-//   class.txt, class.csv, rules.csv   the tables of the class
+//   class.txt, *.csv                  the tables of the class
 //   students/<name>/                  what that student may see
 //   staff/<name>/                     sheet.json, which has their marks with the seeds, and the files of the failures
 //   shard-2-of-3.json                 a receipt: it says that a shard is complete, and of which grading
@@ -14,7 +14,8 @@ import { isFolder, namesIn } from "../../labs/repository.js";
 import { LABS } from "../../labs/table.js";
 import { classLines, resultsJson, TABLES } from "./class-table.js";
 import { asJson, FEEDBACK_FILES, feedbackFiles } from "./feedback.js";
-import { hasVerdict, type Sheet } from "./marks.js";
+import type { MarkedItem, Sheet } from "./marks.js";
+import { isGraded } from "./points.js";
 import type { Skipped } from "./submissions.js";
 
 /** The `index`th of `of` shares of a class, counted from 1. */
@@ -100,11 +101,17 @@ export class Gradebook {
     return staff;
   }
 
+  /** Replaces a student's feedback. Without a sheet, the student is not done. */
+  writeFeedback(student: string, items: readonly MarkedItem[]): void {
+    const own = this.#folderOf("students", student);
+    for (const [name, text] of Object.entries(feedbackFiles(items))) own.write(name, text);
+    own.compact();
+  }
+
   /** Writes a student's feedback, and last their sheet, which shows that the student is done. */
   enter(sheet: Sheet): void {
-    const [staff, own] = [this.#folderOf("staff", sheet.student), this.#folderOf("students", sheet.student)];
-    for (const [name, text] of Object.entries(feedbackFiles(sheet))) own.write(name, text);
-    own.compact();
+    const staff = this.#folderOf("staff", sheet.student);
+    this.writeFeedback(sheet.student, sheet.items);
     staff.write(SHEET, asJson(sheet));
     staff.compact();
   }
@@ -133,7 +140,7 @@ export class Gradebook {
     return {
       lines: [...classLines(sheets, skipped), `The results are in ${this.folder}.`],
       json: { out: this.folder, shard: null, ...resultsJson(sheets, skipped) },
-      exitCode: sheets.every(({ items }) => items.every(hasVerdict)) ? 0 : 1,
+      exitCode: sheets.every(({ items }) => isGraded(items)) ? 0 : 1,
     };
   }
 

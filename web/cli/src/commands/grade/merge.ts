@@ -7,6 +7,7 @@ import { type Outcome, UsageError } from "../../command.js";
 import { isFolder } from "../../labs/repository.js";
 import { basisOf, Gradebook, type Receipt, type SubmissionId, shareOf } from "./gradebook.js";
 import type { Sheet } from "./marks.js";
+import { isGraded } from "./points.js";
 
 /** A complete shard, and the gradebook that has it. */
 interface FoundShard extends Receipt {
@@ -29,7 +30,10 @@ export function run({ values, operands }: Arguments<"merge">): Outcome {
 
   const merged = new Gradebook(values.out);
   const target = existsSync(merged.folder) ? realpathSync.native(merged.folder) : null;
-  const copies = results.filter(({ from }) => realpathSync.native(from.folder) !== target);
+  // Feedback without a total is written again in its own folder too, because release 86b51139 gave it 0 points.
+  const copies = results.filter(
+    ({ from, sheet }) => realpathSync.native(from.folder) !== target || !isGraded(sheet.items),
+  );
   merged.begin(
     null,
     copies.map(({ from, sheet: { student } }) => {

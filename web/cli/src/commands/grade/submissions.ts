@@ -2,12 +2,15 @@
 
 import { readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
+import { count } from "@splitbrain/shared/format.js";
 import { UsageError } from "../../command.js";
 import { InputError, MAX_PROGRAM, readBytes } from "../../io/input.js";
-import { BuildError, build } from "../../labs/build.js";
+import { BuildError, type Built, build } from "../../labs/build.js";
+import { yearOfFolder } from "../../labs/course-year.js";
 import { digestOf, goFilesIn, isFolder, type LabLocation, locateLab, sourcesIn } from "../../labs/repository.js";
 import { LABS, type Lab } from "../../labs/table.js";
 import { skippedLines } from "./class-table.js";
+import type { RubricItem } from "./rubric.js";
 
 export interface Submission {
   /** The name of the folder, or of the file without its ending. */
@@ -76,6 +79,28 @@ function digestIfReadable(path: string): string {
   }
 }
 
+/**
+ * Returns a sentence for each earlier year whose tests some submissions have. It is only advice: a student could delete tests, so a
+ * submission never chooses the year.
+ */
+export function earlierYearNotes(submissions: readonly Submission[], [first]: readonly RubricItem[]): string[] {
+  if (!first) return [];
+  const { lab, selection } = first;
+  const years = submissions.flatMap(({ path, isRepository }) => {
+    try {
+      const location = isRepository && locateLab(lab, path, selection.year);
+      return (location && yearOfFolder(location.folder)) || [];
+    } catch {
+      // The build says what cannot be read.
+      return [];
+    }
+  });
+  return [...new Set(years.filter((year) => year < selection.year))].sort().map((year) => {
+    const some = count(years.filter((other) => other === year).length, "submission has", "submissions have");
+    return `${some} the course's tests of ${year}, but those of ${selection.year} count. If the class is of ${year}, give --year ${year}.`;
+  });
+}
+
 /** Checks the value of `--tests`, and returns the real path of its folder that is laid out as `src` is. */
 export function staffTestsIn(given: string): string {
   const folder = isFolder(join(given, "src")) ? join(given, "src") : given;
@@ -99,17 +124,18 @@ export async function programOf(
   { path, isRepository }: Submission,
   { lab, own, year, staffTests }: Target,
   signal: AbortSignal,
-): Promise<Uint8Array<ArrayBuffer>> {
+): Promise<Built> {
   try {
     if (!isRepository && own && staffTests !== undefined)
       throw new BuildError(["This program is built already, so the staff's tests cannot be put into it."]);
-    if (!isRepository) return readProgram(path);
+    if (!isRepository) return { bytes: readProgram(path), notes: [] };
     const repository = realpathSync(path);
     const location = locateLab(lab, repository, year);
-    if (!location) throw new BuildError([`There are no Go files in src/${lab.folders.join(" or src/")}.`]);
+    if (!location)
+      throw new BuildError([`There are no Go files in src/${lab.folders.join(" or src/")}.`], "setup", "no lab folder");
     const replaced = staffTests === undefined ? {} : replacements(location, staffTests);
     const recipe = { folder: location.folder, repository, hostFiles: own ? {} : lab.hostFiles, replaced };
-    return (await build(recipe, signal)).bytes;
+    return await build(recipe, signal);
   } catch (error) {
     const { syscall, code } = error as NodeJS.ErrnoException;
     // The system's own message has a path of this computer.

@@ -32,13 +32,6 @@ export const bugs = {
     find: "rf.persister.Save(state.Bytes(), rf.snapshot)",
     replace: "rf.persister.Save(state.Bytes(), nil)",
   },
-  hang: {
-    what: "A server never leaves a loop after it has committed entry 5.",
-    find: "rf.commitIndex = index\n",
-    replace: "rf.commitIndex = index\n\t\tfor index >= 5 {\n\t\t}\n",
-    says: /a loop never waits/,
-    line: "for index >= 5",
-  },
   memory: {
     what: "A server asks for a gigabyte of memory when it commits entry 3.",
     find: "rf.commitIndex = index\n",
@@ -58,14 +51,6 @@ export const bugs = {
     replace: "if _, leads := rf.GetState(); !leads {\n\t\treturn -1",
     says: /waits for a lock in GetState/,
     line: "rf.GetState(); !leads",
-  },
-  busy: {
-    what: "The applier asks for new entries again and again, and never waits.",
-    find: "for rf.lastApplied >= rf.commitIndex {\n\t\t\trf.committed.Wait()\n\t\t}",
-    replace:
-      "for rf.lastApplied >= rf.commitIndex { rf.mu.Unlock(); rf.snapshot = bytes.Repeat([]byte{1, 2}, 500); rf.mu.Lock() }",
-    says: /a loop never waits, in applier/,
-    line: "bytes.Repeat",
   },
   "locked-delivery": {
     what: "The applier keeps the lock while it delivers, so the service waits for ever in Snapshot.",
@@ -148,5 +133,27 @@ export const habits = {
       ["Snapshot(index int, snapshot []byte) {", "Snapshot(index int, snapshot []byte, more ...int) {"],
       ["rf.role = Leader\n", 'rf.role = Leader\n\tprintln("I lead term", rf.currentTerm)\n'],
     ],
+  },
+};
+
+/** Versions with a loop that never waits. `line` is a text in the first line of that loop. */
+export const loops = {
+  hang: {
+    what: "A server never leaves a loop after it has committed entry 2.",
+    find: "rf.commitIndex = index\n",
+    replace: "rf.commitIndex = index\n\t\tfor index >= 2 {\n\t\t}\n",
+    line: "for index >= 2",
+  },
+  busy: {
+    what: "The applier asks for new entries again and again, and holds the lock except for a moment.",
+    find: "for rf.lastApplied >= rf.commitIndex {\n\t\t\trf.committed.Wait()\n\t\t}",
+    replace: "for rf.lastApplied >= rf.commitIndex {\n\t\t\trf.mu.Unlock()\n\t\t\trf.mu.Lock()\n\t\t}",
+    line: "for rf.lastApplied >= rf.commitIndex",
+  },
+  "long-loop": {
+    what: "A server computes for very long after it has committed entry 2.",
+    find: "rf.commitIndex = index\n",
+    replace: "rf.commitIndex = index\n\t\tfor n := uint64(index); index >= 2 && n != 1; n++ {\n\t\t}\n",
+    line: "for n := uint64(index)",
   },
 };

@@ -33,6 +33,16 @@ export const correct = {
   },
 };
 
+/** A version that is right, but whose coordinator looks at its tasks again and again, and whose workers wait by looking at the clock. */
+export const loops = {
+  "mr-busy": {
+    edits: [
+      ["coordinator.go", "\treturn c\n", "\tgo func() {\n\t\tfor !c.Done() {\n\t\t}\n\t}()\n\treturn c\n"],
+      ["worker.go", "time.Sleep(500 * time.Millisecond)", "for t := time.Now(); time.Since(t) < time.Second/2; {\n}"],
+    ],
+  },
+};
+
 const LATE = "\t\treturn nil // The report is late.\n";
 
 /** Versions with a bug. `test` must find it, with a sentence that matches `says`. */
@@ -121,8 +131,8 @@ export const bugs = {
   "mr-endless": {
     edits: [["coordinator.go", "c.maps.left > 0 {\n", "c.maps.left > 0 {\n\t\tfor c.maps.left > 0 {\n\t\t}\n"]],
     test: "wc",
-    cause: "endless loop",
-    says: /^The coordinator .* loop that never waits, near coordinator\.go:5[234]\./,
+    cause: "deadlock",
+    says: /Also, a loop never waits, in Assign \(coordinator\.go:54\)\.$/,
   },
   "mr-unsuitable": {
     edits: [["coordinator.go", "nReduce int) *Coordinator", "nReduce int, _ bool) *Coordinator"]],

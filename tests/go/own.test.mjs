@@ -20,16 +20,31 @@ test("a test that fails only on the slowed computer passes", () => {
   assert.match(output, /runs again at full speed/);
 });
 
+test("a deadline that panics only on the slowed computer passes, with a warning that quotes the panic", () => {
+  const { outcome, warnings } = run("pace", "TestPanicsAfterDeadline");
+  assert.equal(outcome, "passed");
+  assert.match(warnings.join(), /passed at full speed.*panic: too late/);
+});
+
 for (const [name, outcome, says] of [
   ["TestBadAnswer", "failed", /^pace_test.go:\d+: wanted 1, got 2$/],
   ["TestBadDeadlock", "failed", /timed out.*waits for a lock, in TestBadDeadlock \(pace_test.go:\d+\)$/],
-  ["TestBadLoopWithoutCalls", "failed", /a loop never waits, in TestBadLoopWithoutCalls \(pace_test.go:\d+\)$/],
-  ["TestBadLoopWithCalls", "failed", /a loop never waits, in TestBadLoopWithCalls \(pace_test.go:\d+\)$/],
+  ["TestBadAnswerAtAnySpeed", "failed", /^panic: wrong answer/],
+  [
+    "TestBadLoopWithoutCalls",
+    "failed",
+    /timed out.*a loop never waits, in TestBadLoopWithoutCalls \(pace_test.go:\d+\)\.$/,
+  ],
+  [
+    "TestBadLoopWithCalls",
+    "skipped",
+    /a loop never waits, in TestBadLoopWithCalls \(pace_test.go:\d+\)\. .*cannot tell/,
+  ],
   ["TestBadAppetite", "skipped", /needs more memory/],
 ])
   test(`${name} is ${outcome} with its reason`, () => {
     const result = run("pace", name);
-    assert.equal(result.outcome, outcome);
+    assert.deepEqual([result.outcome, result.class], [outcome, outcome === "failed" ? "course" : "limit"]);
     assert.match(result.reason, says);
   });
 

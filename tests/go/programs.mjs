@@ -36,12 +36,13 @@ const rafts = Object.entries({
   },
   ...raft.bugs,
   ...raft.habits,
+  ...raft.loops,
   // The tests beside the Raft need all of its methods.
   2020: { ...raft.habits[2020], files: { "raft/raft_test.go": "" } },
 }).map(([name, version]) => [name, { folder: "raft", file: "raft/raft.go", ...version }]);
 
 /** Our MapReduce and its versions. */
-const jobs = Object.entries({ ...mapreduce.correct, ...mapreduce.special, ...mapreduce.bugs }).map(
+const jobs = Object.entries({ ...mapreduce.correct, ...mapreduce.loops, ...mapreduce.special, ...mapreduce.bugs }).map(
   ([name, { edits }]) => [name, { folder: "mr", edits }],
 );
 
@@ -75,6 +76,7 @@ export const usual = [
   "kvraft",
   "kvraft1",
   "pace",
+  "busy-handler",
   "no-sessions",
   "no-maybe",
   ...Object.keys(classes.versions),

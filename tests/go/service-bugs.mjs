@@ -117,6 +117,27 @@ export const habits = {
 		Hint           interface{}
 	}{op, key, value, ck.last, Op{}}`,
   },
+  "busy-handler": {
+    what: "A handler waits for its command in an empty loop, which calls small methods that load atomics.",
+    ...sessions,
+    find: "\tselect {\n\tcase applied := <-done:",
+    replace: `	var isLate atomic.Bool
+	defer time.AfterFunc(patience, func() { isLate.Store(true) }).Stop()
+	for !kv.killed() && len(done) == 0 && !isLate.Load() {
+	}
+	select {
+	case applied := <-done:`,
+    more: [
+      ["\tcase <-time.After(patience):", "\tdefault:"],
+      ['\t"time"\n', '\t"sync/atomic"\n\t"time"\n'],
+      ["\tmaxraftstate int //", "\tdead int32\n\tmaxraftstate int //"],
+      [
+        "// Get answers",
+        "func (kv *KVServer) killed() bool { return atomic.LoadInt32(&kv.dead) == 1 }\n\n// Get answers",
+      ],
+    ],
+    line: "for !kv.killed()",
+  },
   "restless-clerk": {
     what: "A clerk never sleeps between two attempts.",
     ...sessionsClerk,

@@ -24,9 +24,11 @@ await init();
 
 export const programs = join(root, "target/go");
 
-/** Seats a program of target/go. The runs from then on are its. */
+/** Seats a program of target/go. The runs from then on are its. Returns the program. */
 export function seat(name) {
-  labs.setGuestProgram(name, Program.read(readFileSync(join(programs, `${name}.wasm`))));
+  const program = Program.read(readFileSync(join(programs, `${name}.wasm`)));
+  labs.setGuestProgram(name, program);
+  return program;
 }
 
 /** A run under the faults of a seed. */

@@ -45,6 +45,7 @@ interface Loop {
 /** What a goroutine has done since it last blocked. */
 interface Streak {
   passes: number;
+  /** Its polls since the last search, which is about half of its passes ago. */
   polls: number;
   nextSearch: number;
   /** Whether it was already asked to give way at the last call of the hook. */
@@ -212,7 +213,9 @@ export class BusyWaits {
   /** Ends a search. If the loop is a busy wait, it is known from now on, and is watched until it can be parked. */
   #conclude(goroutine: number, { cycle, repeats }: Finding, hasCopied: boolean): void {
     const { loops, refuted, streaks } = this.#state;
-    const evidence = repeats ? "repeats" : this.#guess(streaks.get(goroutine));
+    const streak = streaks.get(goroutine);
+    const evidence = repeats ? "repeats" : this.#guess(streak);
+    if (streak) streak.polls = 0;
     this.#watch = null;
     if (evidence === null) {
       if (hasCopied) for (const position of cycle.positions) refuted.set(position, (refuted.get(position) ?? 0) + 1);
@@ -228,7 +231,7 @@ export class BusyWaits {
 
   /** Returns why a loop that does not repeat is taken for a busy wait; null if it is not. */
   #guess({ passes, polls }: Pick<Streak, "passes" | "polls"> = { passes: 0, polls: 0 }): Evidence | null {
-    const isPolling = polls > 0 && polls >= passes / MAX_WATCHED;
+    const isPolling = polls > 0 && polls >= passes / 2 / MAX_WATCHED;
     if (isPolling && (passes >= this.#guessing.pollingPasses || this.#isAtLastWork)) return "polls";
     return this.#isAtLastWork ? "lasts" : null;
   }

@@ -31,6 +31,7 @@ const FUNCTION = {
 /** Which of a function's further tables and data are about inlined calls, and the layout of an entry in its tree of them. */
 const INLINED = { table: 2, data: 3, size: 16, name: 4, callerBlock: 8 };
 const NOT_INLINED = -1;
+const UNKNOWN_LINE = 1;
 
 interface Call {
   /** Its entry in the tree of inlined calls. */
@@ -123,7 +124,13 @@ export class LineTable {
     const shared = ends.flatMap(
       (calls) => calls.find(({ index }) => ends.every((others) => others.some((other) => other.index === index))) ?? [],
     );
-    const { name, file, line } = shared.reduce((first, call) => (call.line < first.line ? call : first));
+    const [first] = shared.filter(({ line }) => line > UNKNOWN_LINE).sort((a, b) => a.line - b.line);
+    // The compiler gives `for {}` no line, so the code before it stands in.
+    if (first === undefined)
+      return (position & 0xffff) > 0
+        ? this.placeOfLoop(position - 1, (position & 0xffff) - 1)
+        : shortName(this.#nameOf(record));
+    const { name, file, line } = first;
     return `${shortName(name)} (${file.slice(file.lastIndexOf("/") + 1)}:${line})`;
   }
 

@@ -66,7 +66,7 @@ const STANDARD = `archive bufio bytes cmp compress container context crypto data
 /** The functions that are not the user's: Go's, ours, and those of Porcupine, which computes for long and polls a flag meanwhile. */
 const FOREIGN = new RegExp(`^(${STANDARD.split(/\s+/).join("|")})[._]|^[^.]*$|splitbrain|porcupine\\.`);
 /** The functions with which a loop looks at what other goroutines or the clock have done. */
-const POLLS = /^(sync[._]|time\.(Now|Since|Until)$|runtime\.(select|Gosched$|chanlen$))/;
+const POLLS = /^((internal_)?sync[._]|time\.(Now|Since|Until)$|runtime\.(select|Gosched$|chanlen$))/;
 
 /** What is inserted into one function. */
 export interface Insertions {

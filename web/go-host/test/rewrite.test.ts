@@ -142,6 +142,24 @@ test("an endless loop is stopped", () => {
   expect(instance.feed(1, EVENT)).toEqual(new Uint8Array());
 });
 
+test("Go's jumps arrive where its branch table sends them, forward and backward", () => {
+  const jump = (to: number, label: number) => [OP.i32Const, to, OP.localSet, 0, OP.branch, label];
+  const emit = (length: number) => [OP.i32Const, 0, OP.i32Const, length, OP.call, EMIT];
+  const blocks = [0, 1, 2, 3, 4].flatMap(() => [OP.block, EMPTY]);
+  const run = [
+    ...[OP.i32Const, 0, OP.localSet, 0, OP.loop, EMPTY, ...blocks],
+    // The numbers 1 and 2 both lead behind the second block.
+    ...[OP.localGet, 0, OP.branchTable, 5, 0, 1, 1, 2, 3, 4, OP.end],
+    ...[...emit(1), OP.i32Const, 1, OP.if, EMPTY, ...jump(4, 5), OP.end, OP.end],
+    ...[...emit(2), ...jump(3, 3), OP.end],
+    ...[...emit(3), ...jump(5, 2), OP.end],
+    ...[...emit(4), ...jump(2, 1), OP.end],
+    ...[...emit(5), OP.end],
+  ];
+  const records = recordsIn(Program.read(made({ run })).boot(1).feed(0, EVENT));
+  expect(records.map(({ bytes }) => bytes.length)).toEqual([1, 4, 2, 3, 5]);
+});
+
 test("a crash is told with its reason", () => {
   const instance = Program.read(made({ run: [OP.unreachable] })).boot(1);
   expect(recordsIn(instance.feed(0, EVENT)).map(({ kind }) => kind)).toEqual([RECORD.broken]);

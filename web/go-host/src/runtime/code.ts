@@ -95,8 +95,15 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
         break;
       case OP.branch:
       case OP.branchIf: {
-        const target = nesting.targetOf(code.number());
+        const label = code.number();
+        const target = nesting.targetOf(label);
         if (target !== null) spendBefore(start, target);
+        // Go sends even a forward jump through its branch table. A direct branch saves that, and a function without loops is left with none.
+        const shortcut = nesting.shortcutOf(label);
+        if (shortcut !== null) {
+          insert(start, [op], code.at);
+          out.number(shortcut);
+        }
         break;
       }
       case OP.branchTable: {

@@ -14,6 +14,8 @@ import { EMPTY, OP } from "./instructions.js";
 interface Jumps {
   /** How many blocks and loops are open around its content. */
   readonly depth: number;
+  /** How many blocks it begins with. */
+  readonly count: number;
   /** The local variable that says where a jump leads. */
   readonly variable: number;
   /** The block behind whose end a jump leads, for each value of the variable. */
@@ -100,6 +102,18 @@ export class Nesting {
     return block === undefined ? start : (this.#jumps.ends[block] ?? null);
   }
 
+  /** If a branch to `label` is one of Go's jumps and leads forward, returns the label of the block behind which it arrives; else null. */
+  shortcutOf(label: number): number | null {
+    const innermost = this.#loopStarts.length - 1;
+    if (this.#jumps === null || innermost - label !== this.#jumps.depth - 1) return null;
+    const { blocks, ends, depth, count } = this.#jumps;
+    const block = blocks[this.#jumpNumber];
+    // The block 0 is the innermost, and ends first.
+    return block === undefined || block < ends.length || block >= count
+      ? null
+      : innermost - (depth + count - 1 - block);
+  }
+
   /**
    * If Go's loop of all jumps begins here, reads its blocks and its branch table. Else returns null and leaves `code`
    * as it is.
@@ -120,6 +134,6 @@ export class Nesting {
     code.at = ahead.at;
     const depth = this.#loopStarts.length;
     for (let i = 0; i < count; i++) this.open();
-    return { depth, variable, blocks, ends: [], level: depth + count };
+    return { depth, count, variable, blocks, ends: [], level: depth + count };
   }
 }

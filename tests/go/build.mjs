@@ -10,6 +10,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "n
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { serviceFile } from "../../web/go-host/go/compose.mjs";
+import { gobFiles } from "../../web/go-host/go/gob/overlay.mjs";
 import { programs, usual } from "./programs.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -44,10 +45,19 @@ function written(name, text) {
   return join(out, name);
 }
 
+/** Writes the files of the faster encoding/gob, and returns their paths by the paths that they replace. */
+function fastGob(go) {
+  const [version, goRoot] = execFileSync(go, ["env", "GOVERSION", "GOROOT"], { encoding: "utf8" }).split("\n");
+  const inGob = (file) => join(goRoot, "src/encoding/gob", file);
+  const added = { types: ours("gob/types.go"), entries: ours("gob/entries.go") };
+  const files = gobFiles(version, (file) => readFileSync(inGob(file), "utf8"), added);
+  return Object.fromEntries(Object.entries(files).map(([file, text]) => [inGob(file), written(`gob-${file}`, text)]));
+}
+
 /** Writes the overlay of a program: which files the compiler reads in place of those in src. Returns its path. */
-function overlayOf(name) {
+function overlayOf(name, go) {
   const program = programs[name];
-  const replace = {};
+  const replace = program.hasFastGob ? fastGob(go) : {};
   for (const [file, other] of Object.entries(program.files ?? {}))
     replace[join(source, file)] = other && join(source, other);
   if (program.find) replace[join(source, program.file)] = written(`${name}.go`, edited(program));
@@ -67,7 +77,7 @@ function compile(name, wasm) {
   const go = execFileSync(join(root, "tools/go.sh"), { encoding: "utf8" }).trim();
   // The command that users type, but without the paths of this machine, and without vet: that of older Go ignores
   // overlays.
-  const options = ["-o", wasm, "-overlay", overlayOf(name), "-trimpath", "-vet=off"];
+  const options = ["-o", wasm, "-overlay", overlayOf(name, go), "-trimpath", "-vet=off"];
   execFileSync(go, ["test", "-c", ...options, `./${programs[name].folder}`], {
     cwd: source,
     env: { ...process.env, GOOS: "js", GOARCH: "wasm", GOTOOLCHAIN: "local", GOFLAGS: "" },

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { reasonOf, UsageError } from "../command.js";
 import { go } from "./go.js";
+import { filesForGob } from "./gob.js";
 import { withoutLocalImports } from "./local-imports.js";
 import { goFilesIn, moduleOf, packageIn } from "./repository.js";
 import { filesForServers } from "./servers.js";
@@ -42,8 +43,8 @@ interface Prepared {
 }
 
 /** Compiles the folder with its tests. */
-export const compile = (recipe: Recipe, signal: AbortSignal): Promise<Compiled> =>
-  withOverlay(recipe, async (prepared) => {
+export const compile = async (recipe: Recipe, signal: AbortSignal): Promise<Compiled> =>
+  withOverlay(recipe, recipe.platform ? [] : await filesForGob(recipe.folder, signal), async (prepared) => {
     const { scratch, flags, settings } = prepared;
     const program = join(scratch, "program.wasm");
     // With one compiler at a time, errors come in a fixed order. The vet of an older Go ignores overlays.
@@ -55,19 +56,23 @@ export const compile = (recipe: Recipe, signal: AbortSignal): Promise<Compiled> 
 
 /** Returns the lines that a template of `go list` gives for the folder, its tests, and the packages that they import. */
 export const listPackages = (recipe: Recipe, template: string, signal: AbortSignal): Promise<string[]> =>
-  withOverlay(recipe, async ({ flags, settings }) => {
+  withOverlay(recipe, [], async ({ flags, settings }) => {
     // With -e, Go lists what it can although a file has an error.
     const args = ["list", "-e", "-deps", "-test", ...flags, "-f", `{{if not .Standard}}${template}{{end}}`, "."];
     const { output } = await go(args, { folder: recipe.folder, settings, signal });
     return output.split(/\r?\n/).filter((line) => line !== "");
   });
 
-/** Writes the overlay of a recipe into a temporary folder, which exists while `use` runs. */
-async function withOverlay<Value>(recipe: Recipe, use: (prepared: Prepared) => Promise<Value>): Promise<Value> {
+/** Writes the overlay of a recipe into a temporary folder, which exists while `use` runs. `library` has texts for paths in Go's library. */
+async function withOverlay<Value>(
+  recipe: Recipe,
+  library: readonly [string, string][],
+  use: (prepared: Prepared) => Promise<Value>,
+): Promise<Value> {
   const scratch = inTemporary(() => realpathSync(mkdtempSync(join(tmpdir(), "splitbrain-"))));
   try {
     const overlay = { ...recipe.replaced };
-    for (const [i, [path, code]] of [...textsOf(recipe)].entries()) {
+    for (const [i, [path, code]] of [...textsOf(recipe), ...library].entries()) {
       const copy = join(scratch, `${i}-${basename(path)}`);
       inTemporary(() => writeFileSync(copy, code));
       overlay[path] = copy;

@@ -20,6 +20,7 @@ const benchmarks = [
   { of: "wasm", command: process.execPath, args: ["tools/bench-wasm.mjs"] },
   { of: "stream", command: process.execPath, args: ["tools/bench-stream.mjs"] },
   { of: "jobs", command: process.execPath, args: ["tools/bench-jobs.mjs"] },
+  { of: "labs", command: process.execPath, args: ["tools/bench-labs.mjs"] },
   { of: "page", command: process.execPath, args: ["tools/first-load.mjs", "--json"] },
   { of: "page", command: process.execPath, args: ["tools/frame-cost.mjs", "--json"] },
 ];

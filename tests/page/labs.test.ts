@@ -75,13 +75,13 @@ test("a student finds the lab of the week with two clicks, and the year is remem
     (top) => top < 400,
     "its tests are in view",
   );
-  const years = page.getByRole("group", { name: "Your year of the course" });
-  await years.getByRole("button", { name: "2023 or earlier" }).click();
+  const year = page.getByLabel("Year of the course");
+  await year.selectOption("2020");
   await page.getByRole("table", { name: "Tests of 2A" }).waitFor();
-  expect(await page.getByRole("table", { name: "Tests of 4B" }).count()).toBe(0);
+  expect(await page.getByRole("table", { name: /^Tests of (4B|2D)/ }).count()).toBe(0);
   await page.reload();
   await page.getByRole("table", { name: "Tests of 2A" }).waitFor();
-  expect(await years.getByRole("button", { pressed: true }).textContent()).toBe("2023 or earlier");
+  expect(await year.inputValue()).toBe("2020");
 });
 
 test("a run of tests is cancelled half-way, and what has run keeps its result", async ({ arrive }) => {

@@ -16,6 +16,8 @@ export interface Abilities {
   readonly serves: boolean;
   /** The names of its own tests. */
   readonly tests: readonly string[];
+  /** The year of the course whose Go tests are in it, if they show one for sure. */
+  readonly year?: number | undefined;
   /** Whether its Raft is of a year without the lab on snapshots. */
   readonly lacksSnapshots?: boolean;
   /** Set if it is a MapReduce: the titles of our tests of it. */

@@ -35,12 +35,11 @@ export function yearOfTests(names: readonly string[]): number | undefined {
 }
 
 /** The years in which the labs had the same numbers. */
-export const YEARS = {
-  "since-2025": "2025 or later",
-  "in-2024": "2024",
-  "until-2023": "2023 or earlier",
-} as const;
-export type Years = keyof typeof YEARS;
+const SPANS = ["since-2025", "in-2024", "until-2023"] as const;
+export type Years = (typeof SPANS)[number];
+
+export const yearsAround = (year: number): Years =>
+  year >= 2025 ? "since-2025" : year === 2024 ? "in-2024" : "until-2023";
 
 /** The number of each lab of the engine, in the years that had it. */
 const LABS: Readonly<Record<string, Partial<Record<Years, string>>>> = {
@@ -68,7 +67,7 @@ export const labsOf = (years: Years): readonly { readonly suite: string; readonl
 
 /** Returns `years` if the course had the lab `suite` then, else the latest years in which it had that lab. */
 export const yearsWith = (suite: string, years: Years): Years =>
-  [years, ...(Object.keys(YEARS) as Years[])].find((years) => LABS[suite]?.[years] !== undefined) ?? years;
+  [years, ...SPANS].find((years) => LABS[suite]?.[years] !== undefined) ?? years;
 
 /** Renumbers the Raft lab in a name for the given years: `TestReElection2A` becomes `TestReElection3A` from 2024 on. */
 export const inYears = (name: string, years: Years): string =>

@@ -3,7 +3,7 @@
 import { transfer } from "comlink";
 import type { History, HistoryOptions } from "splitbrain/extras";
 import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";
-import { guestAbilities, loadGuest, runGuestJob, runGuestTest, takeGuestRefusal } from "./guest.js";
+import { guestAbilities, loadGuest, runGuestJob, runGuestTest, takeGuestRefusal, takeGuestRemarks } from "./guest.js";
 import { allowPrograms, forPage, loadExtras, loadInterpreter } from "./modules.js";
 
 /** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message, or make many calls. */
@@ -13,6 +13,7 @@ export const additions = {
   runGuestTest,
   runGuestJob,
   takeGuestRefusal,
+  takeGuestRemarks,
   allowPrograms,
   readHistory,
   runElectionTrials: onDemand(async () => (await import("./election-trials.js")).runElectionTrials),

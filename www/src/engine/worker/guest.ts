@@ -2,6 +2,7 @@
 
 import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
+import { LATEST_YEAR, yearOfTests } from "@splitbrain/shared/course-years.js";
 import type { GuestProgram } from "splitbrain/extras";
 import { loadExtras } from "./modules.js";
 
@@ -24,6 +25,7 @@ export async function guestAbilities(): Promise<Abilities> {
   const program = await readProgram();
   const { serves } = program;
   const tests = program.tests ? (await import("@splitbrain/go-host/runtime/suite.js")).testsIn(program) : [];
+  const year = program.hasServers || program.lacksServers ? LATEST_YEAR : yearOfTests(tests);
   if (program.isMapReduce) {
     const { MAPREDUCE_TESTS } = await import("@splitbrain/go-host/mapreduce/tests.js");
     return { serves, tests: [], jobs: MAPREDUCE_TESTS.map(({ title }) => title) };
@@ -31,14 +33,20 @@ export async function guestAbilities(): Promise<Abilities> {
   if (program.service) {
     await loadGuest();
     const service = { form: program.service, tests: (await loadExtras()).serviceTests() };
-    return { serves, tests, service };
+    return { serves, tests, year, service };
   }
   const lacksSnapshots = serves && !(await import("@splitbrain/go-host/runtime/probe.js")).probe(program).snapshots;
-  return { serves, tests, lacksSnapshots };
+  return { serves, tests, year, lacksSnapshots };
 }
 
 /** Returns why our Go file has refused to run the guest in the last run; null if it has not. */
 export const takeGuestRefusal = async (): Promise<string | null> => (await readProgram()).takeRefusal();
+
+/** Returns and clears the busy waits of the servers in the last run: as warnings, and added to `why`, the reason of its failure. */
+export async function takeGuestRemarks(why: string) {
+  const remarks = (await readProgram()).takeRemarks();
+  return { warnings: remarks.warnings, why: remarks.explain(why) };
+}
 
 /** Runs the Go test named `test` that is compiled into the guest, in virtual time. Returns its result. */
 export async function runGuestTest(test: string, seed: number) {

@@ -1,19 +1,6 @@
 // MIT's tests, run on our own Raft.
 
-import { YEARS, type Years } from "@splitbrain/shared/course-years.js";
 import type { LabOutcome, LabTest } from "splitbrain/extras";
-import { store, stored } from "../../ui/dom/storage.js";
-
-const YEARS_KEY = "splitbrain-years";
-
-/** Returns the course years that the visitor chose, from the browser's storage; null if none are stored. */
-function storedYears(): Years | null {
-  const years = stored(YEARS_KEY);
-  return years !== null && years in YEARS ? (years as Years) : null;
-}
-
-export const storeYears = (years: Years): void => store(YEARS_KEY, years);
-
 import { cancelExtras, extras } from "../../engine/extras.js";
 import { Search } from "../../engine/search.js";
 import { bundledTexts } from "../../engine/texts.js";
@@ -25,8 +12,6 @@ class MitTests extends Search {
   /** Whether the tests run without the rules that are off in the run shown. */
   usesRulesOff = true;
   tests: readonly LabTest[] = [];
-  /** The years whose labs the visitor has; null until the visitor says so. */
-  years: Years | null = storedYears();
   /** The name of a test that the place Go labs brings into view when it opens. */
   wanted: string | null = null;
 

@@ -125,8 +125,8 @@ function drawBuildStep(lab: GoLab) {
   if (lab.commandFolder)
     return html`<li>The tests of this lab start each server as a process, so
       <a href="learn/your-raft.html#terminal" target="_blank">the command</a> must build it. Type
-      <code class="command">splitbrain test ${lab.commandFolder} --seeds 1</code>
-      It runs the tests. If one fails, it leaves the program in <code>splitbrain-failures</code>.</li>`;
+      <code class="command">splitbrain test ${lab.commandFolder} --seeds 1 --save-program ${lab.program}</code>
+      It writes the program, and then runs each test once.</li>`;
   const { posix, powerShell } = buildCommands(lab.program);
   return html`<li>${lab.ourFile ? html`Save ${until(drawDownload(lab.ourFile), "splitbrain_test.go")} beside your <code>${lab.source}</code>. ` : nothing}In
           ${lab.ourFile ? "that folder" : "the lab's folder"}, type <code class="command">${posix}</code> or in PowerShell <code class="command">${powerShell}</code>

@@ -1,4 +1,4 @@
-// The results of the tests of a user's lab: the first failures with their classes, the limits, the warnings, and a row for each test.
+// The results of the tests of a user's lab: a failure of each kind with its class, the limits, the warnings, and a row for each test.
 
 import { FAILURE_CLASSES, type FailureClass } from "@splitbrain/shared/failure-class.js";
 import { count, sentence } from "@splitbrain/shared/format.js";
@@ -24,7 +24,13 @@ const HELP: Readonly<Record<string, string>> = {
 /** A sign for each class, so that it does not depend on colour. */
 const SIGNS: Readonly<Record<FailureClass, string>> = { course: "✕", missed: "!", limit: "–" };
 
-const FAILURES_SHOWN = 3;
+/** Returns the first failure of each class and cause. Those that the course's tests find come first. */
+function examplesOf(findings: readonly Finding[]): Finding[] {
+  const firsts = findings.filter(
+    (finding) => finding === findings.find((other) => other.class === finding.class && other.cause === finding.cause),
+  );
+  return firsts.sort((a, b) => Number(b.class === "course") - Number(a.class === "course"));
+}
 
 export interface ResultActions {
   /** Returns the name that a test has in the visitor's year. */
@@ -45,10 +51,10 @@ export function drawResults(actions: ResultActions) {
           That is a good sign, but not a proof: more seeds find rarer bugs.</p>`
         : nothing
     }
-    ${findings.slice(0, FAILURES_SHOWN).map((finding) => drawFailure(finding, actions))}
+    ${examplesOf(findings).map((finding) => drawFailure(finding, actions))}
     ${[...limits].map(
       (why) => html`<div class="finding limit" role="group" aria-label="Not tested">
-        <p>${drawClass("limit", FAILURE_CLASSES.limit.sentence)}</p><p>${why}</p></div>`,
+        <p>${drawClass("limit", FAILURE_CLASSES.limit.sentence)}</p><p>${sentence(why)}</p></div>`,
     )}
     ${[...warnings].map(
       (warning) =>
@@ -64,10 +70,12 @@ const drawClass = (kind: FailureClass, words: string) =>
   html`<span class="class ${kind}"><span class="sign" aria-hidden="true">${SIGNS[kind]}</span><span>${words}</span></span>`;
 
 function drawRow(title: string, { passed, findings, skip }: Tally, { open }: ResultActions) {
-  const classes = new Set<FailureClass>(findings.map((finding) => finding.class));
-  if (skip?.isLimit) classes.add("limit");
+  const classes = examplesOf(findings).map((one) =>
+    drawClass(one.class, `${FAILURE_CLASSES[one.class].label}: ${one.cause}`),
+  );
+  if (skip?.isLimit) classes.push(drawClass("limit", FAILURE_CLASSES.limit.label));
   return html`<tr>
-    <th scope="row">${title} ${[...classes].map((kind) => drawClass(kind, FAILURE_CLASSES[kind].label))}
+    <th scope="row">${title} ${classes}
       ${skip && !skip.isLimit ? html`<span class="soft">skipped: ${skip.why}</span>` : nothing}</th>
     <td class=${findings.length === 0 && passed > 0 ? "good" : ""}>${passed}</td>
     <td>${findings.map(

@@ -1,7 +1,7 @@
 // Tests the guest on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored here, so that a reload of
 // the page does not ask for its file again.
 
-import { inYears, LATEST_YEAR } from "@splitbrain/shared/course-years.js";
+import { inYears, LATEST_YEAR, yearsAround } from "@splitbrain/shared/course-years.js";
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
 import { count } from "@splitbrain/shared/format.js";
 import { del, get, set } from "idb-keyval";
@@ -10,7 +10,6 @@ import { guest } from "../../engine/guest.js";
 import { Search } from "../../engine/search.js";
 import { Cancelled, EngineLost, Trapped } from "../../engine/watchdog.js";
 import type { Extras } from "../../engine/worker/contract.js";
-import { mit } from "./course-tests.js";
 
 /** One run: one of MIT's tests by its name, a test of MapReduce by its title, a test of the program's own, or a run under faults. */
 export interface Task {
@@ -25,6 +24,8 @@ export interface Task {
 export interface Finding {
   readonly task: Task;
   readonly class: BugClass;
+  /** A short phrase that failures of one kind share, such as "lost put". */
+  readonly cause: string;
   readonly why: string;
   /** The rule of the paper that was broken, and where it stands. */
   readonly rule?: { readonly name: string; readonly sentence: string; readonly citation: string } | null;
@@ -82,8 +83,9 @@ class GuestTests extends Search {
     const waiting = tasks.values();
     let done = 0;
     // Shows the number of finished runs, and the test's name as it is in the user's year of MIT's course.
-    const showProgress = ({ kind, name }: Task) => {
-      const currentTest = kind === "trial" ? "" : `, now ${inYears(name, mit.years ?? "since-2025")}`;
+    const showProgress = ({ kind, name, year }: Task) => {
+      const title = kind === "test" ? inYears(name, yearsAround(year ?? LATEST_YEAR)) : name;
+      const currentTest = kind === "trial" ? "" : `, now ${title}`;
       this.report({ words: `${done} of ${count(tasks.length, "run")}${currentTest}`, done, of: tasks.length });
     };
     // Runs tasks in one worker until none is left. All workers share the iterator `waiting`. Throws if the guest cannot be a server at all.
@@ -129,20 +131,24 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Res
     if (kind === "test" || kind === "trial") await extras.loadGuest();
     switch (kind) {
       case "test":
-        return resultOf(task, await extras.judgeTest(name, seed, program, year ?? LATEST_YEAR));
+        return await resultOf(extras, task, await extras.judgeTest(name, seed, program, year ?? LATEST_YEAR));
       case "trial":
-        return resultOf(task, await extras.judgeUnderFaults(seed, program, TRIAL_SECONDS));
+        return await resultOf(extras, task, await extras.judgeUnderFaults(seed, program, TRIAL_SECONDS));
       case "job": {
         const result = await extras.runGuestJob(name, seed, year);
-        if (result.verdict === "passed") return { warnings: result.warnings };
-        if (result.verdict === "skipped") return { skip: { why: result.why, isLimit: true } };
-        return { finding: { task, class: result.class, why: result.why, output: result.trace.join("\n") } };
+        const { warnings, trace } = result;
+        if (result.verdict === "passed") return { warnings };
+        const { cause, why } = result;
+        if (result.verdict === "skipped") return { skip: { why, isLimit: true }, warnings };
+        return { finding: { task, class: result.class, cause, why, output: trace.join("\n") }, warnings };
       }
       case "own": {
-        const { outcome, reason, output, history, warnings, class: kind } = await extras.runGuestTest(name, seed);
+        const result = await extras.runGuestTest(name, seed);
+        const { outcome, cause, reason: why, output, history, warnings } = result;
         if (outcome === "passed") return { warnings };
-        if (outcome === "skipped") return { skip: { why: reason, isLimit: kind === "limit" }, warnings };
-        return { finding: { task, class: kind === "missed" ? kind : "course", why: reason, output, history } };
+        if (outcome === "skipped") return { skip: { why, isLimit: result.class === "limit" }, warnings };
+        const bugClass = result.class === "missed" ? "missed" : "course";
+        return { finding: { task, class: bugClass, cause, why, output, history }, warnings };
       }
     }
   } catch (error) {
@@ -152,12 +158,12 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Res
   }
 }
 
-function resultOf(task: Task, { verdict, finding, script }: Judgement): Result {
+async function resultOf(extras: Extras, task: Task, { verdict, finding, script }: Judgement): Promise<Result> {
+  const { warnings, why } = await extras.takeGuestRemarks(finding?.why ?? "");
   // A correct program can be unlucky too.
-  if (!finding || verdict === "unlucky") return {};
-  const { why, rule } = finding;
-  if (finding.class === "limit") return { skip: { why, isLimit: true } };
-  return { finding: { task, class: finding.class, why, rule, script } };
+  if (!finding || verdict === "unlucky") return { warnings };
+  if (finding.class === "limit") return { skip: { why: finding.why, isLimit: true }, warnings };
+  return { finding: { task, class: finding.class, cause: finding.cause, why, rule: finding.rule, script }, warnings };
 }
 
 export const guestTests = new GuestTests();

@@ -1,17 +1,11 @@
 // The guest, a user's own lab in Go, in the place Go labs: open the program, run it as the servers, and test it.
 
 import { address } from "virtual:files";
+import { EXTRA_TEST } from "@splitbrain/go-host/extra-test.js";
 import type { Abilities } from "@splitbrain/go-host/guest-file.js";
 import { guestFile } from "@splitbrain/go-host/guest-file.js";
 import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
-import {
-  existsIn,
-  FIRST_YEAR,
-  inYears,
-  LATEST_YEAR,
-  type Years,
-  yearOfTests,
-} from "@splitbrain/shared/course-years.js";
+import { existsIn, inYears, yearsAround } from "@splitbrain/shared/course-years.js";
 import { bytes, errorText } from "@splitbrain/shared/format.js";
 import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
 import { html, LitElement, nothing } from "lit";
@@ -31,17 +25,12 @@ import { drawInstructions, type GoLab, RAFT_LAB } from "./guest-instructions.js"
 import { drawResults } from "./guest-results.js";
 import { guestStyle } from "./guest-style.js";
 import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "./guest-tests.js";
+import { courseYear, drawYearChoice } from "./year-choice.js";
 
 /** The runs under faults, with their name among the results. */
 const FAULT_TRIAL = { kind: "trial", name: "Faults at the worst moments" } as const;
 /** How much of a run is played before its failure, in microseconds. */
 const REPLAY_LEAD = 300_000;
-
-/** The year whose conditions hold, for each choice of years. */
-const LAST_YEARS: Readonly<Record<Years, number>> = { "since-2025": 2026, "in-2024": 2024, "until-2023": 2023 };
-
-/** The years that can be chosen. The tests changed within the spans of `Years` too. */
-const TEST_YEARS = Array.from({ length: LATEST_YEAR - FIRST_YEAR + 1 }, (_, i) => LATEST_YEAR - i);
 
 /** Says in a sentence or two how a program runs here. */
 function whatItRunsAs({ serves, service, jobs }: Abilities): string {
@@ -51,7 +40,7 @@ function whatItRunsAs({ serves, service, jobs }: Abilities): string {
   if (service)
     return `Your program runs as the ${service.form === "single" ? "server" : "servers"} and the clients of the cluster. ${question}`;
   if (serves) return `Your program runs as the servers of the cluster. ${question}`;
-  return "The tests in this program can run here. To run a Raft or a key/value service on the stage, build it with the file “splitbrain_test.go”.";
+  return "The tests in this program run here, apart from the cluster on the stage. Only a Raft or a key/value service that is built with “splitbrain_test.go” runs there.";
 }
 
 /** Divides the tests of MapReduce, by their titles, into the one under the worst faults and those of the course. */
@@ -69,16 +58,13 @@ function tasksOfJobs(
 /** Returns true if the file is a saved run, and not a compiled program. */
 const isRun = ({ name }: File) => /\.json$/i.test(name);
 
-/** Sends `built-in` if the visitor asks for the tests of the built-in Raft. */
+/** Sends `built-in` if the visitor asks for the tests of the built-in Raft, and `year-chosen` after a choice of the year. */
 @customElement("sb-own-raft")
 export class GuestView extends LitElement {
   static override styles = [controls, findingStyle, guestStyle];
 
   @property({ attribute: false }) connection!: Connection;
-  /** The visitor's year of the course, which names the tests. */
-  @property() years: Years = "since-2025";
   @state() private seeds = 60;
-  @state() private chosenYear: number | null = null;
   /** The tasks that failed with the previously opened program. */
   @state() private failedBefore: readonly Task[] = [];
   @state() private servers = 5;
@@ -94,6 +80,7 @@ export class GuestView extends LitElement {
   constructor() {
     super();
     guestTests.redraws(this);
+    mit.redraws(this);
   }
 
   /**
@@ -107,7 +94,7 @@ export class GuestView extends LitElement {
       dropped.files = [];
     };
     dropped.arrived();
-    void Promise.all([mit.list(), restoreGuest()]).then(() => this.requestUpdate());
+    void Promise.all([mit.list(), restoreGuest()]).then(() => mit.redraw());
     void address("example").then((example) => {
       this.exampleUrl = example;
     });
@@ -233,6 +220,8 @@ export class GuestView extends LitElement {
     } finally {
       engine.end();
       this.reading = false;
+      // The year, and where it is chosen, depend on the open program.
+      mit.redraw();
     }
   }
 
@@ -256,16 +245,15 @@ export class GuestView extends LitElement {
   /** Draws the test buttons and the results for the open program, whose file has this name and `size` in bytes. */
   #drawOpenProgram(name: string, size: number) {
     const { isRunning } = guestTests;
+    const year = courseYear();
     const { serves, service, jobs, lacksSnapshots, tests: ownTests } = guest.can;
     const tests =
       service?.tests ?? mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
     const [trials, course] = jobs
-      ? tasksOfJobs(jobs, this.#year)
+      ? tasksOfJobs(jobs, year)
       : [
           [FAULT_TRIAL],
-          tests
-            .filter((test) => existsIn(test.function, this.#year))
-            .map(({ name }) => ({ kind: "test", name }) as const),
+          tests.filter((test) => existsIn(test.function, year)).map(({ name }) => ({ kind: "test", name }) as const),
         ];
     return html`<section>
         <h2>${name} <span class="soft">${bytes(size)}</span></h2>
@@ -282,7 +270,7 @@ export class GuestView extends LitElement {
           }
           ${
             ownTests.length > 0
-              ? html`<button ?disabled=${isRunning} title="The ${ownTests.length} tests in the folder of your lab, just as they are, in virtual time"
+              ? html`<button class=${serves ? "" : "primary"} ?disabled=${isRunning} title="The ${ownTests.length} tests in the folder of your lab, just as they are, in virtual time"
                 @click=${() => this.#runOnSeeds(ownTests.map((name) => ({ kind: "own", name })))}>Run the tests in your folder</button>`
               : nothing
           }
@@ -296,7 +284,7 @@ export class GuestView extends LitElement {
             .value=${String(this.seeds)} @change=${(event: Event) => {
               this.seeds = Math.max(1, Math.min(10_000, Math.round(Number(textOf(event))) || 1));
             }} /></label>
-          ${serves || jobs ? this.#yearChoice() : nothing}
+          ${drawYearChoice(() => this.dispatchEvent(new Event("year-chosen")), isRunning)}
         </div>
         ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
         ${statusOf(guestTests, { label: "Testing", bar: "Runs done" })}
@@ -309,20 +297,6 @@ export class GuestView extends LitElement {
         </div>
         ${this.#fileChoice("Rebuilt it? Choose it, or drop it here")}
       </section>`;
-  }
-
-  get #year(): number {
-    return this.chosenYear ?? yearOfTests(guest.can.tests) ?? LAST_YEARS[this.years];
-  }
-
-  #yearChoice() {
-    const choose = (event: Event) => {
-      this.chosenYear = Number(textOf(event));
-    };
-    return html`<label class="row" title="The year decides which tests the course has, and their time limits">Year
-      <select aria-label="Year of the tests" @change=${choose}>${TEST_YEARS.map(
-        (year) => html`<option ?selected=${year === this.#year}>${year}</option>`,
-      )}</select></label>`;
   }
 
   /** Draws the choice of the number of servers, and the button that starts a run with the user's program on them. */
@@ -340,7 +314,7 @@ export class GuestView extends LitElement {
     // Seed by seed, so that every test has run once before any runs again. A run under faults is short; a whole suite takes a minute.
     const seeds = tests.length === 1 ? this.seeds : Math.ceil(this.seeds / 20);
     const tasks = Array.from({ length: seeds }, (_, i) =>
-      tests.map((one) => ({ ...one, seed: i + 1, year: this.#year })),
+      tests.map((one) => ({ ...one, seed: i + 1, year: courseYear() })),
     ).flat();
     this.#runTasks(tasks);
   }
@@ -350,8 +324,12 @@ export class GuestView extends LitElement {
   }
 
   #results(tests: readonly LabTest[]) {
+    const title = (name: string) => {
+      if (name === EXTRA_TEST.name) return EXTRA_TEST.title;
+      return tests.some((test) => test.name === name) ? inYears(name, yearsAround(courseYear())) : name;
+    };
     return drawResults({
-      title: (name) => (tests.some((test) => test.name === name) ? inYears(name, this.years) : name),
+      title,
       open: (finding) => void this.#openFailedRun(finding),
       replay: (finding) => void this.#replay(finding),
     });
@@ -374,5 +352,6 @@ export class GuestView extends LitElement {
     guest.raft = null;
     void storeGuest();
     guestTests.clear();
+    mit.redraw();
   };
 }

@@ -1,16 +1,18 @@
 // The tools of the place Go labs. Below the user's program, it runs MIT's tests and compares their figures with the handout's. Each test opens as a run.
 
-import { labsOf, YEARS, type Years, yearsWith } from "@splitbrain/shared/course-years.js";
+import { existsIn, labsOf, yearsAround, yearsWith } from "@splitbrain/shared/course-years.js";
 import { bytes, count, inWords, list, sentence } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
+import { guest } from "../../engine/guest.js";
 import { isChecked } from "../../ui/dom/dom.js";
 import { statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
-import { mit, shortTitle, storeYears } from "./course-tests.js";
+import { mit, shortTitle } from "./course-tests.js";
 import "./guest.js";
 import { Panel } from "../../ui/panel.js";
+import { courseYear, drawYearChoice } from "./year-choice.js";
 
 /** What the labs are about, by the engine's names. */
 const PARTS: Readonly<Record<string, string>> = {
@@ -48,6 +50,7 @@ export class MitPanel extends Panel {
         border-top: 1px solid var(--line);
       }
       .row + label,
+      h2 + label,
       .going {
         margin-top: 10px;
       }
@@ -147,13 +150,13 @@ export class MitPanel extends Panel {
     const row = mit.wanted === null ? null : this.renderRoot.querySelector<HTMLElement>("tr[aria-current]");
     if (!row) return;
     row.scrollIntoView({ block: "center" });
-    // The row keeps its mark until the years are changed.
+    // The row keeps its mark until the year is changed.
     this.markedTest = mit.wanted;
     mit.wanted = null;
   }
 
   override render() {
-    return html`<sb-own-raft .connection=${this.connection} .years=${mit.years ?? "since-2025"}
+    return html`<sb-own-raft .connection=${this.connection} @year-chosen=${this.#onYearChosen}
       @built-in=${this.#runAllInView}></sb-own-raft>${this.#drawBuiltInTests()}`;
   }
 
@@ -173,25 +176,23 @@ export class MitPanel extends Panel {
     if (tests.length === 0) return html`<section><p class="soft" role="status">Loading the tests…</p></section>`;
     // Another place may lead to a test of other years.
     const wanted = tests.find((test) => test.name === (mit.wanted ?? this.markedTest));
-    const years = mit.years ?? "since-2025";
+    const year = courseYear();
     // `yearsWith` keeps the chosen years if they have the wanted test's lab, and else gives the latest years that have it.
-    const suites = labsOf(wanted ? yearsWith(wanted.suite, years) : years);
-    const shown = tests.filter((test) => suites.some(({ suite }) => suite === test.suite));
+    const labs = labsOf(wanted ? yearsWith(wanted.suite, yearsAround(year)) : yearsAround(year));
+    const shown = tests.filter(
+      (test) => labs.some(({ suite }) => suite === test.suite) && (test === wanted || existsIn(test.function, year)),
+    );
+    const suites = labs.filter(({ suite }) => shown.some((test) => test.suite === suite));
     const done = shown.flatMap((test) => outcomes.get(test.name) ?? []);
     const passed = done.filter(({ report }) => report.verdict.kind === "passed").length;
     return html`<section tabindex="-1">
         <h2>The course's tests, on Splitbrain's built-in Raft</h2>
-        <p>${mit.years ? "Your year of the course:" : "Which year of the course is yours?"}</p>
-        <div class="row" role="group" aria-label="Your year of the course">${(Object.keys(YEARS) as Years[]).map(
-          (one) =>
-            html`<button aria-pressed=${one === mit.years} title="The labs as they were numbered then"
-              @click=${() => this.#setYears(one)}>${YEARS[one]}</button>`,
-        )}</div>
+        ${guest.raft ? nothing : drawYearChoice(this.#onYearChosen)}
         <nav class="row labs" aria-label="Labs"><span>Lab</span>${suites.map(
           ({ suite, lab }) =>
             html`<button title=${PARTS[suite] ?? ""} aria-label="Lab ${lab}, ${PARTS[suite]}" @click=${() => this.#goTo(suite)}>${lab}</button>`,
         )}</nav>
-        <p class="soft">${count(shown.length, "test")} with the names that the course prints.
+        <p class="soft">${count(shown.length, "test")} of ${year}, with the names that the course prints.
           They run in virtual time, and the page checks all properties after every step. The handout's figures are shown below ours.</p>
         <div class="row">
           <label class="row">Seed <input type="number" min="0" max=${Number.MAX_SAFE_INTEGER} step="1" required
@@ -211,7 +212,7 @@ export class MitPanel extends Panel {
         this.#suite(
           suite,
           lab,
-          tests.filter((test) => test.suite === suite),
+          shown.filter((test) => test.suite === suite),
         ),
       )}`;
   }
@@ -290,13 +291,10 @@ export class MitPanel extends Panel {
     section?.focus({ preventScroll: true });
   }
 
-  /** Switches to the labs as they were numbered in these years of the course, and saves the choice in this browser. */
-  #setYears(years: Years) {
-    storeYears(years);
-    mit.years = years;
+  readonly #onYearChosen = () => {
     this.markedTest = null;
-    this.requestUpdate();
-  }
+    mit.redraw();
+  };
 
   /** Takes the seed from an input field and clears all results, unless the field is invalid. */
   #setSeed(field: HTMLInputElement) {

@@ -65,7 +65,7 @@ export const bugs = {
     replace: "",
     test: "TestOneClientUnreliable",
     cause: "Acquire does not return",
-    says: /1 call of Lock\.Acquire has not returned\. It is at lock\.go:\d+, called from lock_test\.go:\d+/,
+    says: /1 call of Lock\.Acquire has not returned\. It is at lock\.go:\d+, .*called from lock_test\.go:\d+/,
   },
   "releases-twice": {
     what: "Release writes again after ErrMaybe, and so frees a lock that another client has taken since.",
@@ -113,9 +113,9 @@ export const bugs = {
     file: "shardkv1/client.go",
     find: "\tck.config = nil\n",
     replace: "",
-    test: "TestLateMove5C",
-    cause: "Put does not return",
-    says: /1 call of Clerk\.Put has not returned/,
+    test: "worst",
+    cause: "Get does not return",
+    says: /“get k\d+” \(shard \d+\) has not returned after 30s$/,
   },
 };
 

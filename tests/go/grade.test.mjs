@@ -27,7 +27,7 @@ const whole = splitbrain(`grade class ${OPTIONS} --out whole`);
 test("a class gets its tables, and what has no verdict gets no points and no zero", () => {
   assert.equal(whole.status, 1, whole.stderr);
   assert.deepEqual(read("whole/class.csv").split("\r\n"), [
-    "student,Log,total,course alone,untested points,course tests,missed tests,limit tests,causes",
+    "student,Log,total,course alone,untested points,course failures,missed failures,not tested,causes",
     "'=ann,10,10,10,0,0,0,0,",
     'bob,0,0,0,0,1,0,0,"panic (course, 1 test)"',
     'cy,0,0,0,0,1,0,0,"does not compile (course, 1 test)"',

@@ -11,5 +11,5 @@ curl -fsSL https://go.dev/dl/go1.24.0.linux-amd64.tar.gz | tar -xz
 export PATH="$PWD/node/bin:$PWD/go/bin:$PATH" GOCACHE="$PWD/cache/build" GOMODCACHE="$PWD/cache/modules"
 npm install --global --prefix "$PWD/node" ./source/splitbrain.tgz
 go -C source/skeleton/src mod download
-# Otherwise each submission would spend a minute of its time on compiling Go's library.
+# Otherwise each submission would spend its time on compiling Go's library.
 GOOS=js GOARCH=wasm CGO_ENABLED=0 go build -trimpath std

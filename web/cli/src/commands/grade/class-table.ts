@@ -26,7 +26,12 @@ const LEGEND = [
   "course: the course's test would fail too.",
   "missed: a real bug that the course's tests miss.",
   "limit: not tested, which is no failure.",
-].join(" ");
+];
+const COUNT_COLUMNS: Readonly<Record<FailureClass, string>> = {
+  course: "course failures",
+  missed: "missed failures",
+  limit: "not tested",
+};
 
 type Table = (sheets: readonly Sheet[], skipped: readonly Skipped[]) => string;
 
@@ -71,7 +76,7 @@ export function classLines(sheets: readonly Sheet[], skipped: readonly Skipped[]
   const open = sheets.filter(({ items }) => !isGraded(items));
   const sections = [
     aligned([pointHeading(sheets), ...sheets.map((sheet) => pointRow(sheet, "no verdict"))], 1),
-    causes.length > 1 ? [...aligned(causes, 3), LEGEND] : ["No test failed."],
+    causes.length > 1 ? [...aligned(causes, 3), "", ...LEGEND] : ["No test failed."],
     ofStudents,
     nativeLines(sheets),
     [
@@ -102,7 +107,7 @@ const pointRow = ({ student, items }: Sheet, missing: string): Row => [
 
 /** Returns the points, followed by the number of tests in each class and by the causes. */
 const classRows = (sheets: readonly Sheet[]): Row[] => [
-  [...pointHeading(sheets), ...CLASSES.map((name) => `${name} tests`), "causes"],
+  [...pointHeading(sheets), ...CLASSES.map((name) => COUNT_COLUMNS[name]), "causes"],
   ...sheets.map((sheet) => [
     ...pointRow(sheet, "not judged"),
     ...CLASSES.map((name) => findingsIn(sheet).filter((finding) => finding.class === name).length),

@@ -59,7 +59,7 @@ export function gradescopeResults(items: Items): string {
   });
 }
 
-/** Returns the format of the action classroom-resources/autograding-grading-reporter, which release 86b51139 promised. */
+/** Returns the format of the action classroom-resources/autograding-grading-reporter. */
 const forClassroom = (items: Items) => ({
   version: 1,
   status: statusOf(items),
@@ -83,7 +83,7 @@ function headline(items: Items): string {
   const max = count(maxOf(items), "point");
   if (total === null) {
     const open = maxOf(items.filter((item) => pointsSoFar(item) === null));
-    return `NO VERDICT for ${open} of ${max}, so there is no total yet. These points are not lost. Ask the staff.`;
+    return `NO VERDICT for ${open} of ${max}, so there is no total yet. This is not a score of 0. Ask the staff.`;
   }
   if (!isGraded(items)) return `${total} of ${max} so far. This is PROVISIONAL: not all runs have finished.`;
   const byCourse = totalOf(items, coursePointsOf);

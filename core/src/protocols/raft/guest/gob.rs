@@ -77,10 +77,15 @@ impl<'a> Reader<'a> {
         Some(if bits & 1 == 1 { !number } else { number })
     }
 
-    /// Reads a string: its length, then its bytes. Invalid UTF-8 becomes replacement characters.
-    fn text(&mut self) -> Option<String> {
+    /// Reads a length, and then so many bytes.
+    fn bytes(&mut self) -> Option<&'a [u8]> {
         let length = self.uint()?;
-        Some(String::from_utf8_lossy(self.take(length)?).into_owned())
+        self.take(length)
+    }
+
+    /// Reads a string. Invalid UTF-8 becomes replacement characters.
+    fn text(&mut self) -> Option<String> {
+        Some(String::from_utf8_lossy(self.bytes()?).into_owned())
     }
 
     /// Advances `field` to the next field that is present, and returns false at the end of the struct. Gob sends the distance from the
@@ -155,8 +160,8 @@ impl<'a> Reader<'a> {
         if depth == MAX_DEPTH {
             return None;
         }
-        // The text that stands for a list or a map with `count` elements.
-        let many = |count: u64| format!("{count} of them");
+        // The value is read a second time from `start`, if its text has a name or a count that `skip` has passed over.
+        let mut start = Reader(self.0);
         Some(match (id, types.get(&id)) {
             (BOOL, _) => (self.uint()? == 1).to_string(),
             (INT, _) => self.int()?.to_string(),
@@ -165,42 +170,79 @@ impl<'a> Reader<'a> {
                 self.uint()?;
                 "a fraction".into()
             }
-            (BYTES, _) | (_, Some(Type::SelfEncoding)) => {
-                let length = self.uint()?;
-                self.take(length)?;
-                format!("{length} bytes")
-            }
+            (BYTES, _) | (_, Some(Type::SelfEncoding)) => format!("{} bytes", self.bytes()?.len()),
             (STRING, _) => self.text()?,
-            // An interface: the name of the type in it, the number of that type, and the value with its length.
+            // An interface begins with the name of the type in it.
             (INTERFACE, _) => {
-                let name = self.text()?;
-                if !name.is_empty() {
-                    self.int()?;
-                    let length = self.uint()?;
-                    self.take(length)?;
-                }
-                name
+                self.skip(id, types, depth)?;
+                start.text()?
             }
             (_, Some(Type::Struct(declared))) => {
                 let fields = self.fields(declared, types, depth + 1)?;
                 fields.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
             }
-            (_, Some(Type::List(element))) => {
-                let count = self.uint()?;
-                for _ in 0..count {
-                    self.value(*element, types, depth + 1)?;
-                }
-                many(count)
-            }
-            (_, Some(Type::Map(key, element))) => {
-                let count = self.uint()?;
-                for _ in 0..count {
-                    self.value(*key, types, depth + 1)?;
-                    self.value(*element, types, depth + 1)?;
-                }
-                many(count)
+            (_, Some(Type::List(_) | Type::Map(..))) => {
+                self.skip(id, types, depth)?;
+                format!("{} of them", start.uint()?)
             }
             _ => return None,
         })
+    }
+
+    /// Passes over a value as [`Reader::value`] does, but makes no text. A message can have thousands of log entries.
+    fn skip(&mut self, id: i64, types: &BTreeMap<i64, Type>, depth: u32) -> Option<()> {
+        if depth == MAX_DEPTH {
+            return None;
+        }
+        match (id, types.get(&id)) {
+            (BOOL | INT | UINT | FLOAT, _) => self.uint().map(drop),
+            (BYTES | STRING, _) | (_, Some(Type::SelfEncoding)) => self.bytes().map(drop),
+            // An interface: the name of the type in it, the number of that type, and the value with its length.
+            (INTERFACE, _) => {
+                if !self.bytes()?.is_empty() {
+                    self.int()?;
+                    self.bytes()?;
+                }
+                Some(())
+            }
+            (_, Some(Type::Struct(declared))) => {
+                let mut field_number = 0;
+                while self.next_field(&mut field_number)? {
+                    let (_, id) = declared.get(usize::try_from(field_number).ok()? - 1)?;
+                    self.skip(*id, types, depth + 1)?;
+                }
+                Some(())
+            }
+            (_, Some(Type::List(element))) => {
+                (0..self.uint()?).try_for_each(|_| self.skip(*element, types, depth + 1))
+            }
+            (_, Some(Type::Map(key, element))) => (0..self.uint()?).try_for_each(|_| {
+                self.skip(*key, types, depth + 1)?;
+                self.skip(*element, types, depth + 1)
+            }),
+            _ => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_fields_behind_lists_maps_and_interfaces_are_read() {
+        // What Go writes for `A{Log: []E{{1, "a"}, {2, nil}}, Map: map[string]int{"k": 1}, Any: 7, Data: []byte("xy"), Term: 3}`.
+        let message = b"\
+            \x3a\x7f\x03\x01\x01\x01\x41\x01\xff\x80\x00\x01\x05\x01\x03\x4c\x6f\x67\x01\xff\x84\x00\x01\x03\
+            \x4d\x61\x70\x01\xff\x86\x00\x01\x03\x41\x6e\x79\x01\x10\x00\x01\x04\x44\x61\x74\x61\x01\x0a\x00\
+            \x01\x04\x54\x65\x72\x6d\x01\x04\x00\x00\x00\x17\xff\x83\x02\x01\x01\x08\x5b\x5d\x6d\x61\x69\x6e\
+            \x2e\x45\x01\xff\x84\x00\x01\xff\x82\x00\x00\x1b\xff\x81\x03\x01\x01\x01\x45\x01\xff\x82\x00\x01\
+            \x02\x01\x01\x54\x01\x04\x00\x01\x01\x43\x01\x10\x00\x00\x00\x1e\xff\x85\x04\x01\x01\x0e\x6d\x61\
+            \x70\x5b\x73\x74\x72\x69\x6e\x67\x5d\x69\x6e\x74\x01\xff\x86\x00\x01\x0c\x01\x04\x00\x00\x2c\xff\
+            \x80\x01\x02\x01\x02\x01\x06\x73\x74\x72\x69\x6e\x67\x0c\x03\x00\x01\x61\x00\x01\x04\x00\x01\x01\
+            \x01\x6b\x02\x01\x03\x69\x6e\x74\x04\x02\x00\x0e\x01\x02\x78\x79\x01\x06\x00";
+        let read: Vec<_> =
+            fields(message).unwrap().iter().map(|(name, value)| format!("{name}={value}")).collect();
+        assert_eq!(read, ["Log=2 of them", "Map=1 of them", "Any=int", "Data=2 bytes", "Term=3"]);
     }
 }

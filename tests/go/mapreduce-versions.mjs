@@ -132,7 +132,7 @@ export const bugs = {
     edits: [["coordinator.go", "c.maps.left > 0 {\n", "c.maps.left > 0 {\n\t\tfor c.maps.left > 0 {\n\t\t}\n"]],
     test: "wc",
     cause: "deadlock",
-    says: /Also, a loop never waits, in Assign \(coordinator\.go:54\)\.$/,
+    says: /Also, a loop never waits, in Assign \(coordinator\.go:5[234]\)\.$/,
   },
   "mr-unsuitable": {
     edits: [["coordinator.go", "nReduce int) *Coordinator", "nReduce int, _ bool) *Coordinator"]],

@@ -55,6 +55,10 @@ test("clients that never pause pass, the same way each time", () => {
 });
 
 test("a service's own test finds its bug", () => {
-  assert.match(run("no-sessions", "TestFaults4B").reason, /Get\("[ab]"\) returned/);
+  // The bug shows only if the reply to an Append is lost, which not every seed does.
+  assert.match(
+    [1, 2, 3].map((seed) => run("no-sessions", "TestFaults4B", seed).reason).join("\n"),
+    /Get\("[ab]"\) returned/,
+  );
   assert.match(run("no-maybe", "TestFaults4C").reason, /returned ErrVersion/);
 });

@@ -41,8 +41,9 @@ interface Call {
   readonly line: number;
 }
 
-/** Removes the package and the receiver from the name of a function. */
-const shortName = (name: string) => name.replace(/^(.*\/)?[^.]*\.(\(.*?\)\.)?/, "");
+/** Returns “function (file:line)”, without the package, the receiver and the folder. `hedge` stands before the file. */
+const placeOf = ({ name, file, line }: Call, hedge: string) =>
+  `${name.replace(/^(.*\/)?[^.]*\.(\(.*?\)\.)?/, "")} (${hedge}${file.slice(file.lastIndexOf("/") + 1)}:${line})`;
 
 const folderOf = (file: string) => file.slice(0, file.lastIndexOf("/"));
 
@@ -125,13 +126,11 @@ export class LineTable {
       (calls) => calls.find(({ index }) => ends.every((others) => others.some((other) => other.index === index))) ?? [],
     );
     const [first] = shared.filter(({ line }) => line > UNKNOWN_LINE).sort((a, b) => a.line - b.line);
-    // The compiler gives `for {}` no line, so the code before it stands in.
-    if (first === undefined)
-      return (position & 0xffff) > 0
-        ? this.placeOfLoop(position - 1, (position & 0xffff) - 1)
-        : shortName(this.#nameOf(record));
-    const { name, file, line } = first;
-    return `${shortName(name)} (${file.slice(file.lastIndexOf("/") + 1)}:${line})`;
+    if (first !== undefined) return placeOf(first, "");
+    // The compiler gives a loop without a condition and a body no line, so the code before it stands in.
+    let block = position & 0xffff;
+    while (block > 0 && this.#valueAtBlock(record + FUNCTION.line, block) <= UNKNOWN_LINE) block--;
+    return placeOf(this.#callsAt(record, block).at(-1) as Call, "near ");
   }
 
   /** Returns the code position at which the function `name` starts; null if there is no such function. */

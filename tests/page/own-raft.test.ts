@@ -185,3 +185,37 @@ test("the file of a failed job runs its test again, and shows what happened", as
   for (const line of (await failure.locator("pre").innerText()).split("\n")) expect(line).toMatch(/W2.*rename/i);
   expect(await barriers(page)).toEqual([]);
 });
+
+/** Opens a program in the place Go labs, and chooses one seed. */
+async function openWithOneSeed(page: Page, name: string) {
+  await page.getByLabel("Choose raft.wasm").setInputFiles(program(name));
+  await page.getByLabel("Number of seeds").fill("1");
+  await page.getByLabel("Number of seeds").blur();
+}
+
+test("a Raft with a busy wait passes, with a warning that names the line", async ({ arrive }) => {
+  const { page } = await Lab.paused(await arrive({ hash: "#your-raft" }));
+  await openWithOneSeed(page, "busy");
+  await page.getByRole("button", { name: "Look for bugs" }).click();
+  await page.getByText("No failure in 1 run.").waitFor();
+  expect(await page.getByRole("group", { name: "A warning" }).innerText()).toMatch(
+    /A loop never waits, in applier \(raft\.go:\d+\)/,
+  );
+});
+
+test("one choice of the year selects the tests of a program, and those of the built-in Raft", async ({ arrive }) => {
+  const { page } = await Lab.paused(await arrive({ hash: "#your-raft" }));
+  await openWithOneSeed(page, "mr");
+  const year = page.getByLabel("Year of the course");
+  await until(
+    () => year.count(),
+    (choices) => choices === 1,
+    "the year has one choice",
+  );
+  await year.selectOption("2020");
+  await page.getByRole("table", { name: "Tests of 2A" }).waitFor();
+  await page.getByRole("button", { name: "Run the course's tests" }).click();
+  await page.getByText("No failure in 5 runs.").waitFor();
+  const names = await page.getByRole("table", { name: "Results" }).getByRole("rowheader").allInnerTexts();
+  expect(names).toEqual(["wc", "indexer", "map parallelism", "reduce parallelism", "crash"]);
+});

@@ -125,7 +125,7 @@ function drawBuildStep(lab: GoLab) {
   if (lab.commandFolder)
     return html`<li>The tests of this lab start each server as a process, so
       <a href="learn/your-raft.html#terminal" target="_blank">the command</a> must build it. Type
-      <code class="command">splitbrain test ${lab.commandFolder} --seeds 1 --save-program ${lab.program}</code>
+      <code class="command">splitbrain test ${lab.commandFolder} --seeds 1 <span>--save-program</span> ${lab.program}</code>
       It writes the program, and then runs each test once.</li>`;
   const { posix, powerShell } = buildCommands(lab.program);
   return html`<li>${lab.ourFile ? html`Save ${until(drawDownload(lab.ourFile), "splitbrain_test.go")} beside your <code>${lab.source}</code>. ` : nothing}In

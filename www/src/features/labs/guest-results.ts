@@ -40,7 +40,7 @@ export interface ResultActions {
 }
 
 export function drawResults(actions: ResultActions) {
-  const { tallies, findings, warnings, isRunning, problem } = guestTests;
+  const { names, tallies, findings, warnings, isRunning, problem } = guestTests;
   if (tallies.size === 0) return nothing;
   const passed = [...tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
   const limits = new Set([...tallies.values()].flatMap(({ skip }) => (skip?.isLimit ? [skip.why] : [])));
@@ -62,7 +62,10 @@ export function drawResults(actions: ResultActions) {
     )}
     <table class="small" aria-label="Results">
       <thead><tr><th scope="col">test</th><th scope="col">passed</th><th scope="col">failed on seed</th></tr></thead>
-      <tbody>${[...tallies].map(([name, tally]) => drawRow(actions.title(name), tally, actions))}</tbody>
+      <tbody>${names.map((name) => {
+        const tally = tallies.get(name);
+        return tally ? drawRow(actions.title(name), tally, actions) : nothing;
+      })}</tbody>
     </table>`;
 }
 
@@ -74,11 +77,12 @@ function drawRow(title: string, { passed, findings, skip }: Tally, { open }: Res
     drawClass(one.class, `${FAILURE_CLASSES[one.class].label}: ${one.cause}`),
   );
   if (skip?.isLimit) classes.push(drawClass("limit", FAILURE_CLASSES.limit.label));
+  const bySeed = [...findings].sort((a, b) => a.task.seed - b.task.seed);
   return html`<tr>
     <th scope="row">${title} ${classes}
       ${skip && !skip.isLimit ? html`<span class="soft">skipped: ${skip.why}</span>` : nothing}</th>
     <td class=${findings.length === 0 && passed > 0 ? "good" : ""}>${passed}</td>
-    <td>${findings.map(
+    <td>${bySeed.map(
       (finding) =>
         html`<button class="link" title=${finding.why} @click=${() => open(finding)}>${finding.task.seed}</button> `,
     )}</td></tr>`;
@@ -92,8 +96,8 @@ function drawFailure(finding: Finding, { title, replay }: ResultActions) {
   return html`<div class="finding" role="group" aria-label="A failure">
       <p>${drawClass(finding.class, FAILURE_CLASSES[finding.class].sentence)}</p>
       <p><strong>${task.kind === "job" ? why : sentence(why)}</strong></p>
-      ${rule ? html`<p class="soft">${rule.sentence} (${rule.citation})</p>` : nothing}
-      <p class="soft">${title(task.name)}, seed ${task.seed}. ${
+      ${rule ? html`<p class="soft">${rule.sentence}${why.includes(rule.citation) ? nothing : ` (${rule.citation})`}</p>` : nothing}
+      <p class="soft">Seed ${task.seed} of “${title(task.name)}”. ${
         script
           ? html`<button class="link" title="Open the run, and play the moments before the failure"
             @click=${() => replay(finding)}>Replay the failure</button>`

@@ -20,7 +20,7 @@ export const guestStyle = css`
   .drop .row + p {
     margin: 8px 0 0;
   }
-  .row + :is(.row, p) {
+  div.row + :is(.row, p) {
     margin-top: 10px;
   }
   code {
@@ -49,6 +49,10 @@ export const guestStyle = css`
     margin: 4px 0;
     padding: 6px 8px;
     user-select: all;
+  }
+  /* A line must not break at the hyphen of a flag. */
+  code.command span {
+    white-space: nowrap;
   }
   .ways {
     display: grid;
@@ -149,6 +153,12 @@ export const guestStyle = css`
     vertical-align: top;
     padding: 5px 6px 5px 0;
     text-align: left;
+  }
+  thead th {
+    white-space: nowrap;
+  }
+  td button {
+    margin-right: 4px;
   }
   tbody tr + tr > * {
     border-top: 1px solid var(--line);

@@ -60,8 +60,10 @@ interface Result {
 const TRIAL_SECONDS = 20;
 
 class GuestTests extends Search {
-  /** The results by the name of the test, in the order in which the tests began. */
+  /** The results by the name of the test. */
   readonly tallies = new Map<string, Tally>();
+  /** The names of the tests, in the order of their tasks. */
+  names: readonly string[] = [];
   /** The distinct warnings of all runs. */
   readonly warnings = new Set<string>();
 
@@ -79,6 +81,7 @@ class GuestTests extends Search {
   async run(tasks: readonly Task[], onFirstFailure: (finding: Finding) => void): Promise<void> {
     this.tallies.clear();
     this.warnings.clear();
+    this.names = [...new Set(tasks.map(({ name }) => name))];
     const program = guest.raft?.name ?? "";
     const waiting = tasks.values();
     let done = 0;

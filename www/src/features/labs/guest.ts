@@ -280,6 +280,8 @@ export class GuestView extends LitElement {
                 @click=${() => this.#runTasks(this.failedBefore)}>Run what failed again</button>`
               : nothing
           }
+        </div>
+        <div class="row">
           <label class="row" title="Each seed is another run">Seeds <input type="number" min="1" max="10000" step="1" aria-label="Number of seeds"
             .value=${String(this.seeds)} @change=${(event: Event) => {
               this.seeds = Math.max(1, Math.min(10_000, Math.round(Number(textOf(event))) || 1));

@@ -3,10 +3,20 @@
 import { expect, test } from "vitest";
 import { Remarks } from "../src/runtime/remarks.js";
 import { type Attempt, verdictOf } from "../src/runtime/verdict.js";
+import { Files } from "../src/system/files.js";
 
 function made(output: string, exitCode: number | null, clock: Partial<Attempt["workClock"]> = {}): Attempt {
   const workClock = { slowedAt: null, isTooCostly: false, total: 1, ...clock };
-  return { lines: [output], output, exitCode, seconds: 1, trap: undefined, workClock, remarks: new Remarks() };
+  return {
+    lines: [output],
+    output,
+    exitCode,
+    seconds: 1,
+    trap: undefined,
+    workClock,
+    remarks: new Remarks(),
+    files: new Files(),
+  };
 }
 
 const passing = (total = 1) => made("PASS", 0, { total });

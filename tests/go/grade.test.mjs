@@ -53,7 +53,7 @@ test("a student gets the reason in three forms, and only the staff gets the seed
   assert.match(read("whole/students/cy/feedback.txt"), /\n {4}\.\/raft\.go:\d+:\d+: rf\.lag undefined/);
   const open = JSON.parse(read("whole/students/di/results.json"));
   assert.match(open.output, /^NO VERDICT.*This file is a text/s);
-  assert.deepEqual([open.score, open.tests], [undefined, []]);
+  assert.deepEqual([open.score, open.extra_data.final], [0, false]);
   for (const path of Object.keys(contentsOf(at("whole/students"))))
     for (const secret of [String(SEED), folder])
       assert.ok(!(path + read(`whole/students/${path}`)).includes(secret), path);
@@ -171,8 +171,8 @@ test("results.json is true after SIGKILL, and each test has a seed before any ha
     const { score, tests, output } = JSON.parse(read("results/results.json"));
     return [score, tests.map((item) => item.score), /NO VERDICT for \d+|PROVISIONAL/.exec(output)?.[0]];
   };
-  assert.deepEqual(afterWrites(1), [undefined, [], "NO VERDICT for 10"]);
-  assert.deepEqual(afterWrites(2), [undefined, [5], "NO VERDICT for 5"]);
+  assert.deepEqual(afterWrites(1), [0, [0, 0], "NO VERDICT for 10"]);
+  assert.deepEqual(afterWrites(2), [5, [5, 0], "NO VERDICT for 5"]);
   assert.deepEqual(afterWrites(3), [10, [5, 5], "PROVISIONAL"]);
   assert.match(read("killed/students/ann/feedback.txt"), /^NO VERDICT for 5 of 10 points/);
 });

@@ -40,9 +40,7 @@ function expectResults(cwd: string, results: string, { json, path, text }: Relea
   }
   for (const student of some(readdirSync(path("grading/whole/students")))) {
     const file = `students/${student}/results.json`;
-    const { score, output } = json<{ score: number; output: string }>(`grading/whole/${file}`);
-    // The release wrongly gave 0 points for what had no verdict.
-    expect(JSON.parse(read(file)).score, student).toBe(output.includes("NOT JUDGED") ? undefined : score);
+    expect(JSON.parse(read(file)).score, student).toBe(json<{ score: number }>(`grading/whole/${file}`).score);
   }
   const names = (folder: string) =>
     readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => name.replace(/\.gz$/, ""));

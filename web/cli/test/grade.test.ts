@@ -98,12 +98,12 @@ test("there are provisional points once each test has had a seed", () => {
   expect(pointsSoFar(itemOf(markOf(passed, null), markOf(missed, null), markOf(passed, timeout)))).toBe(40);
 });
 
-test("no file of a student has a number for an item in which nothing was tested", () => {
+test("an item in which nothing was tested has no verdict, also in the files that need a score", () => {
   const files = feedbackFiles([itemOf(markOf(passed)), { ...itemOf(markOf(limit)), name: "Hard", lab: "lock" }]);
   const { score, tests, output } = JSON.parse(files["results.json"] ?? "");
-  expect([score, tests.length, tests[0].score]).toEqual([undefined, 1, 60]);
+  expect([score, tests.length, tests[0].score]).toEqual([60, 2, 60]);
   expect(output).toMatch(/^NO VERDICT for 60 of 120 points.*Hard: no number.*T1: not tested/s);
-  expect(JSON.parse(files["classroom.json"] ?? "").tests[1].score).toBeNull();
+  expect(JSON.parse(files["classroom.json"] ?? "").tests[1]).toMatchObject({ status: "error", score: 0 });
   expect(files["feedback.txt"]).not.toMatch(/\b0 of/);
 });
 

@@ -5,7 +5,7 @@ import { FAILURE_CLASSES } from "@splitbrain/shared/failure-class.js";
 import { count } from "@splitbrain/shared/format.js";
 import { escapeLine } from "../../io/terminal.js";
 import { distinctMarks, isFinal, isUntested, type Mark, type MarkedItem } from "./marks.js";
-import { coursePointsOf, isGraded, maxOf, pointsSoFar, rounded, totalOf } from "./points.js";
+import { coursePointsOf, isGraded, maxOf, pointsSoFar, rounded, scoreOf, totalOf } from "./points.js";
 
 type Items = readonly MarkedItem[];
 
@@ -30,14 +30,11 @@ function asText(items: Items): string {
   return `${[headline(items), ...items.map(itemText)].join("\n\n")}\n`;
 }
 
-/**
- * Returns Gradescope's results.json: https://gradescope-autograders.readthedocs.io/en/latest/specs/. Without a total it needs a score for
- * each entry of `tests`, so an item without a number is described in `output` instead.
- */
+/** Returns Gradescope's results.json: https://gradescope-autograders.readthedocs.io/en/latest/specs/. It needs a score in any case. */
 export function gradescopeResults(items: Items): string {
   const open = items.filter((item) => pointsSoFar(item) === null);
   return asJson({
-    score: totalOf(items, pointsSoFar) ?? undefined,
+    score: totalOf(items, scoreOf),
     output: [headline(items), ...open.map(itemText)].join("\n\n"),
     // What the command prints is for the staff.
     stdout_visibility: "hidden",
@@ -48,14 +45,12 @@ export function gradescopeResults(items: Items): string {
         kind ? [{ lab, test, verdict, class: kind, cause }] : [],
       ),
     },
-    tests: items
-      .filter((item) => !open.includes(item))
-      .map((item) => ({
-        name: item.name,
-        score: pointsSoFar(item),
-        max_score: rounded(item.points),
-        output: messageOf(item),
-      })),
+    tests: items.map((item) => ({
+      name: item.name,
+      score: scoreOf(item),
+      max_score: rounded(item.points),
+      output: messageOf(item),
+    })),
   });
 }
 
@@ -67,7 +62,7 @@ const forClassroom = (items: Items) => ({
   tests: items.map((item) => ({
     name: item.name,
     status: statusOf([item]),
-    score: pointsSoFar(item),
+    score: scoreOf(item),
     message: messageOf(item),
   })),
 });

@@ -26,6 +26,11 @@ export function pointsSoFar({ points, marks, missed = 1 }: MarkedItem): Points {
   return byCourse === null ? null : rounded(missed * withOurs + (1 - missed) * byCourse);
 }
 
+/** For the formats that need a number: returns the points so far, or else the shares of the tests that have passed. */
+export const scoreOf = (item: MarkedItem): number =>
+  pointsSoFar(item) ??
+  rounded(keptPoints(item.points, item.marks.filter(isCounted), ({ verdict }) => verdict !== "passed") ?? 0);
+
 /** Returns the part of an item's points that its tests keep without being tested in full. */
 export function untestedPointsOf(item: MarkedItem): Points {
   const points = pointsOf(item);

@@ -76,7 +76,7 @@ export function verdictOf(name: string, attempt: (pace: Pace) => Attempt): TestR
   if (result.outcome !== "failed")
     warnings.push(
       `${name} failed on a slowed computer, but ${run.exitCode === 0 ? "passed" : "could not be finished"} at full speed. ` +
-        `The cause is a deadline in your code, or a bug that needs a rare order of events. The failure was: ${reasonIn(first.output, first.trap)}`,
+        `Either the test or your code needs more speed, or a bug needs a rare order of events. The failure was: ${reasonIn(first.output, first.trap)}`,
     );
   return { ...result, warnings };
 }

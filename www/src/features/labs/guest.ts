@@ -6,7 +6,7 @@ import type { Abilities } from "@splitbrain/go-host/guest-file.js";
 import { guestFile } from "@splitbrain/go-host/guest-file.js";
 import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
 import { existsIn, inYears, yearsAround } from "@splitbrain/shared/course-years.js";
-import { bytes, errorText } from "@splitbrain/shared/format.js";
+import { bytes, count, errorText } from "@splitbrain/shared/format.js";
 import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -288,6 +288,7 @@ export class GuestView extends LitElement {
             }} /></label>
           ${drawYearChoice(() => this.dispatchEvent(new Event("year-chosen")), isRunning)}
         </div>
+        <p class="soft">A whole set of tests takes long, so it runs on ${count(this.#seedsOfSet, "seed")}.</p>
         ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
         ${statusOf(guestTests, { label: "Testing", bar: "Runs done" })}
         ${this.#results(tests)}
@@ -311,10 +312,14 @@ export class GuestView extends LitElement {
       <button title="Start a run whose servers are this program" @click=${this.#startRun}>Start a run with it</button>`;
   }
 
-  /** Runs a single test on the chosen number of seeds, or several tests on a twentieth of that number each. */
+  /** A run under faults is short, but a whole set of tests takes a minute. So the set gets a twentieth of the seeds. */
+  get #seedsOfSet(): number {
+    return Math.ceil(this.seeds / 20);
+  }
+
   #runOnSeeds(tests: readonly Omit<Task, "seed" | "year">[]) {
-    // Seed by seed, so that every test has run once before any runs again. A run under faults is short; a whole suite takes a minute.
-    const seeds = tests.length === 1 ? this.seeds : Math.ceil(this.seeds / 20);
+    // Seed by seed, so that every test has run once before any runs again.
+    const seeds = tests.length === 1 ? this.seeds : this.#seedsOfSet;
     const tasks = Array.from({ length: seeds }, (_, i) =>
       tests.map((one) => ({ ...one, seed: i + 1, year: courseYear() })),
     ).flat();

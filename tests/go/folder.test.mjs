@@ -122,3 +122,25 @@ for (const flag of ["--json", "--watch"])
         interrupted: true,
       });
   });
+
+test("a lab is built with the faster gob", () => {
+  const lookup = `package lock
+
+import ("bytes"; "encoding/gob"; "runtime/debug"; "testing")
+
+type Entry struct{ Command Probe }
+type Probe int
+
+func (Probe) GobEncode() ([]byte, error) { return debug.Stack(), nil }
+
+func TestGob(t *testing.T) {
+	var stream bytes.Buffer
+	gob.NewEncoder(&stream).Encode([]Entry{{1}})
+	if !bytes.Contains(stream.Bytes(), []byte("gob.encodeElements")) { t.Fatal("this is Go's own gob") }
+}
+`;
+  const files = { ...LOCK, "src/go.mod": GO_MOD, "src/kvsrv1/lock/lock_test.go": lookup };
+  const { status, stdout } = commandIn(withFiles(files))("test src/kvsrv1/lock --own --seeds 1");
+  assert.equal(status, 0, stdout);
+  assert.match(stdout, /^ok +TestGob/m);
+});

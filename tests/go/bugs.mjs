@@ -156,4 +156,11 @@ export const loops = {
     replace: "rf.commitIndex = index\n\t\tfor n := uint64(index); index >= 2 && n != 1; n++ {\n\t\t}\n",
     line: "for n := uint64(index)",
   },
+  "long-polling-loop": {
+    what: "A server takes a lock in a long loop that ends, as a debug message that formats the whole log does.",
+    find: "rf.commitIndex = index\n",
+    replace:
+      "rf.commitIndex = index\n\t\tfor n := 0; index == 1 && n < 2000000; n++ {\n\t\t\tvar mu sync.Mutex\n\t\t\tmu.Lock()\n\t\t\tmu.Unlock()\n\t\t}\n",
+    line: "for n := 0; index == 1",
+  },
 };

@@ -113,11 +113,12 @@ test("a server that never leaves a loop fails the test, and the loop is known", 
   assert.ok(places.length === 1 && places[0].endsWith(place), `${place} is not ${places}`);
 });
 
-test("a loop that may be a long computation is a limit of the simulator", () => {
-  const { verdict, finding, place } = judge("long-loop", RAFT_TESTS, isBasic);
-  assert.deepEqual([verdict, finding.class, finding.cause], ["skipped", "limit", "long loop"]);
-  assert.ok(finding.why.includes(place), `${place} is not in: ${finding.why}`);
-});
+for (const name of ["long-loop", "long-polling-loop"])
+  test(`a loop that may be a long computation is a limit of the simulator (${name})`, () => {
+    const { verdict, finding, place } = judge(name, RAFT_TESTS, isBasic);
+    assert.deepEqual([verdict, finding.class, finding.cause], ["skipped", "limit", "long loop"]);
+    assert.ok(finding.why.includes(place), `${place} is not in: ${finding.why}`);
+  });
 
 test("a MapReduce with busy waits passes, but a failure that a release saved for it replays", () => {
   const program = read("mr-busy");

@@ -145,7 +145,7 @@ function runJob(program: Program, setup: Setup, seed: number, check: (job: Job) 
     const remarks = program.takeRemarks();
     const run = { warnings: [...warnings, ...remarks.warnings], seconds: job.events.now / SECOND, trace, attempts };
     if (failure === null) return { verdict: "passed", class: null, cause: null, why: null, ...run };
-    const limit = remarks.limit ?? limitReached(job);
+    const limit = remarks.limit ?? remarks.guess ?? limitReached(job);
     return limit
       ? { verdict: "skipped", class: "limit", ...limit, ...run }
       : { verdict: "failed", ...failure, why: remarks.explain(failure.why), ...run };

@@ -143,11 +143,12 @@ export class Program {
     return remarks;
   }
 
-  /** Returns and clears only the limit in `remarks`. The engine calls it after each run. */
+  /** Returns and clears only the limit in `remarks`. The engine calls it after each run. A guest cannot run without parking, so a guess is a limit. */
   takeLimit(): Limit | null {
-    const { limit } = this.remarks;
+    const { limit, guess } = this.remarks;
     this.remarks.limit = null;
-    return limit;
+    this.remarks.guess = null;
+    return limit ?? guess;
   }
 
   /** Returns the `busyWaits` for a process on this machine; null if the program has no table of lines. */

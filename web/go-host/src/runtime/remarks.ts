@@ -35,13 +35,13 @@ export const lacking = (feature: string): Limit => ({
 export class Remarks {
   /** If it is set, a failure of the run says nothing about the program. */
   limit: Limit | null = null;
-  /** Whether a loop was parked that might have ended by itself. */
-  hasGuessed = false;
+  /** Set if a loop was parked that might have ended by itself. A failure then counts only if it also happens without parking. */
+  guess: Limit | null = null;
   readonly #places = new Set<string>();
 
   /** Notes a busy wait. `place` is its function and line. */
   noteLoop(place: string, evidence: Evidence): void {
-    if (evidence !== "repeats") this.hasGuessed = true;
+    if (evidence !== "repeats") this.guess ??= longLoopAt(place);
     if (evidence === "lasts") this.limit ??= longLoopAt(place);
     this.#places.add(place);
   }

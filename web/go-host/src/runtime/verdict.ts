@@ -85,7 +85,7 @@ export function verdictOf(name: string, attempt: (pace: Pace) => Attempt): TestR
 function mayDistortionExplain(run: Attempt): boolean {
   const { exitCode, seconds, workClock, output, remarks } = run;
   if (exitCode === 0 || workClock.isTooCostly || remarks.limit !== null) return false;
-  if (remarks.hasGuessed) return true;
+  if (remarks.guess !== null) return true;
   // A test that has got nowhere in its last minute, at full speed, is stuck.
   return workClock.slowedAt !== null && !(isTimedOut(output) && seconds - workClock.slowedAt / 1e9 > 60);
 }

@@ -6,10 +6,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { fileURLToPath } from "node:url";
+import { COMMAND, env, ours } from "./support/class.mjs";
 
-const here = fileURLToPath(new URL(".", import.meta.url));
-const COMMAND = join(here, "../../web/pkg/cli/splitbrain.js");
+const here = ours("tests/go");
 
 const folder = mkdtempSync(join(tmpdir(), "splitbrain-processes-"));
 after(() => rmSync(folder, { recursive: true }));
@@ -19,7 +18,7 @@ for (const path of ["src/labgob", "src/labrpc", "2026/labrpc", "processes/."])
 /** Runs `splitbrain test` on one seed, and returns the results by the names of the tests. */
 function resultsOf(...words) {
   const args = [COMMAND, "test", "--own", "--seeds", "1", "--jobs", "1", "--json", ...words];
-  const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
+  const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, env, encoding: "utf8" });
   assert.notEqual(stdout, "", stderr);
   return Object.fromEntries(JSON.parse(stdout).tests.map((result) => [result.name, result]));
 }

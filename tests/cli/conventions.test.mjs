@@ -56,7 +56,7 @@ test("bash completes commands, options and their values", () => {
     out(`eval "$(splitbrain completion bash)"; COMP_WORDS=(splitbrain ${words.join(" ")}); COMP_CWORD=${words.length}
       _splitbrain splitbrain '${words.at(-1)}' '${words.at(-2) ?? "splitbrain"}'; echo "\${COMPREPLY[*]}"`).trim();
   assert.equal(offers("c"), "check completion");
-  assert.equal(offers("test", "x", "--s"), "--suite --seeds");
+  assert.equal(offers("test", "x", "--s"), "--suite --seeds --save-program");
   assert.equal(offers("grade", "--lab", "kv"), "kvsrv kvsrv-2024 kvraft");
   assert.equal(offers("check", "good"), "");
   assert.equal(offers("job", "word"), "word-count");

@@ -193,7 +193,7 @@ stillOpens("the page shows the progress, the story, the year and the theme that 
       await load(page, "#your-raft");
       await page.getByLabel("Choose raft.wasm").waitFor({ state: "attached" });
       expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
-      await page.getByRole("button", { name: "2024", pressed: true }).waitFor();
+      expect(await page.getByRole("combobox", { name: "Year of the course" }).inputValue()).toBe("2024");
       await page.getByRole("banner").getByRole("link", { name: "Learn" }).click();
       await page.getByRole("switch", { name: "Quiz me", checked: true }).waitFor();
       for (const [name] of lessons)

@@ -63,16 +63,16 @@ export const listPackages = (recipe: Recipe, template: string, signal: AbortSign
     return output.split(/\r?\n/).filter((line) => line !== "");
   });
 
-/** Writes the overlay of a recipe into a temporary folder, which exists while `use` runs. `library` has texts for paths in Go's library. */
+/** Writes the overlay of a recipe into a temporary folder, which exists while `use` runs. `stdlibFiles` are paths in Go's standard library, with their texts. */
 async function withOverlay<Value>(
   recipe: Recipe,
-  library: readonly [string, string][],
+  stdlibFiles: readonly [string, string][],
   use: (prepared: Prepared) => Promise<Value>,
 ): Promise<Value> {
   const scratch = inTemporary(() => realpathSync(mkdtempSync(join(tmpdir(), "splitbrain-"))));
   try {
     const overlay = { ...recipe.replaced };
-    for (const [i, [path, code]] of [...textsOf(recipe), ...library].entries()) {
+    for (const [i, [path, code]] of [...textsOf(recipe), ...stdlibFiles].entries()) {
       const copy = join(scratch, `${i}-${basename(path)}`);
       inTemporary(() => writeFileSync(copy, code));
       overlay[path] = copy;

@@ -43,7 +43,8 @@ export class RandomStrings {
       parts.push({ text, at: text.length < MIN_UNIQUE_CHARS ? null : (times.get(text) ?? null) });
       from += text.length;
     }
-    // Most characters are strings of length 1 by chance. The tests never mix that length with another.
+    // The alphabet has only 64 characters, so almost any text matches the random strings of length 1. No test appends those and longer ones
+    // to the same value, so a split that has both is a false match.
     const single = parts.filter(({ text }) => text.length === 1).length;
     return single === 0 || single === parts.length ? parts : null;
   }

@@ -2,32 +2,36 @@
 # Builds the npm package `splitbrain` into web/pkg: the engine as WebAssembly, with its JavaScript and its TypeScript
 # types. The folder also gets two other modules, which the page loads when they are first needed: the extras, whose files
 # keep their published name `labs`, and the interpreter of user programs.
+#
+# With --quick the core is compiled only once, and the first module is larger.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-. tools/versions.sh
-. tools/clang.sh
+. tools/wasm.sh
 target=${CARGO_TARGET_DIR:-target}
 built=wasm32-unknown-unknown/wasm
 bound=target/make/pkg
 rm -rf "$bound" && mkdir -p "$bound"
+options=(--lib --target wasm32-unknown-unknown "${wasm_options[@]}")
+bindgen=(--locked --quiet --manifest-path tools/bindgen/Cargo.toml --target-dir "$BINDGEN_HOME")
 
-# Panic messages contain the paths of source files. The path of cargo's folder is replaced, because the bytes must not depend
-# on the machine. The two options of LLVM buy speed with bytes: more inlining, and copies of up to 256 bytes without
-# `memory.copy`, which is a call in V8.
-flags="'--remap-path-prefix=${CARGO_HOME:-$HOME/.cargo}=cargo', '-Cllvm-args=-inline-threshold=100', '-Cllvm-args=-max-store-memcpy=32'"
-options=(--locked --lib --target wasm32-unknown-unknown --profile wasm --config "target.wasm32-unknown-unknown.rustflags=[$flags]")
-
-# Cargo optimises across crates only if a library is built as nothing but a module. That makes the first module smaller and a
-# step a tenth quicker. It has a folder of its own, so that the other two are built meanwhile.
-cargo rustc --package splitbrain-web --crate-type cdylib --target-dir "$target/first" "${options[@]}" &
-first=$!
-trap 'kill "$first" 2>/dev/null || true' EXIT
-cargo build --package splitbrain-extras --package splitbrain-script "${options[@]}"
-wait "$first"
+# The core takes longest and has one thread. These builds use the other cores meanwhile, so each has a folder of its own.
+trap 'kill $(jobs -p) 2>/dev/null || true' EXIT
+nice cargo build "${bindgen[@]}" &
+if [ "${1:-}" = --quick ]; then
+    first=$target
+else
+    # Cargo optimises across crates only if a library is built as nothing but a module. That makes the first module smaller and a
+    # step a tenth quicker.
+    first=$target/first
+    CARGO_PROFILE_WASM_LTO=fat cargo rustc --package splitbrain-web --crate-type cdylib --target-dir "$first" "${options[@]}" &
+fi
+others=$(jobs -p)
+cargo build --package splitbrain-web --package splitbrain-extras --package splitbrain-script "${options[@]}"
+for job in $others; do wait "$job"; done
 
 # Creates NAME.js, NAME.d.ts and NAME_bg.wasm of each.
-cargo run --locked --manifest-path tools/bindgen/Cargo.toml --target-dir "$BINDGEN_HOME" -- "$bound" \
-    "$target/first/$built/splitbrain_web.wasm=splitbrain" "$target/$built/splitbrain_extras.wasm=labs" "$target/$built/splitbrain_script.wasm=script"
+cargo run "${bindgen[@]}" -- "$bound" \
+    "$first/$built/splitbrain_web.wasm=splitbrain" "$target/$built/splitbrain_extras.wasm=labs" "$target/$built/splitbrain_script.wasm=script"
 # The types name Symbol.dispose, which not every user's compiler settings include.
 for name in splitbrain labs script; do
     types=$(cat "$bound/$name.d.ts")

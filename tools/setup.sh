@@ -12,10 +12,14 @@ cd "$(dirname "$0")/.."
 
 say() { printf '  %s\n' "$*" >&2; }
 give_up() { printf '\n  %s\n\n' "$@" >&2; exit 1; }
+# missing LINE...: notes a tool that cannot be installed here. All of them are named together, before anything is compiled.
+problems=
+missing() { problems+=$'\n'$(printf '  %s\n' "$@")$'\n'; }
 has() { command -v "$1" >/dev/null 2>&1; }
 
 rust() {
-    has cargo || give_up "Rust is missing. Install it with rustup (https://rustup.rs), then run this again."
+    has cargo || missing "Rust is missing. Install it with rustup (https://rustup.rs), then run this again."
+    has "${CC:-cc}" || missing "A C compiler is missing, which Rust links with (Debian: build-essential; macOS: xcode-select --install)."
     # Without rustup (a distribution's cargo) the pinned toolchain has no effect. The compiler then checks its own
     # version.
     if has rustup && ! rustc --version >/dev/null 2>&1; then
@@ -25,12 +29,10 @@ rust() {
 }
 
 wasm_target() {
-    rust
-    [ -d "$(rustc --print target-libdir --target wasm32-unknown-unknown)" ] && return
-    has rustup || give_up "Rust's wasm32-unknown-unknown target is missing, and rustup, which would add it, as well." \
-        "Install rustup (https://rustup.rs), or your distribution's package of the target."
-    say "adding Rust's wasm32-unknown-unknown target"
-    rustup target add wasm32-unknown-unknown
+    if ! has rustc || [ -d "$(rustc --print target-libdir --target wasm32-unknown-unknown)" ]; then return; fi
+    has rustup && say "adding Rust's wasm32-unknown-unknown target" && rustup target add wasm32-unknown-unknown ||
+        missing "Rust's wasm32-unknown-unknown target is missing, and could not be added." \
+            "Install rustup (https://rustup.rs), or your distribution's package of the target."
 }
 
 # cargo_tool FOLDER CRATE VERSION [FLAG...]: builds a tool in a temporary folder and then moves it to its place, so that
@@ -39,7 +41,6 @@ cargo_tool() {
     local home=$1 crate=$2 version=$3
     shift 3
     [ -d "$home/bin" ] && return
-    rust
     say "building $crate $version into $home (a few minutes, once for all clones)"
     mkdir -p "$(dirname "$home")"
     local fresh
@@ -61,10 +62,10 @@ wasm_pack() { cargo_tool "$WASM_PACK_HOME" wasm-pack "$WASM_PACK_VERSION" --lock
 semver_checks() { cargo_tool "$SEMVER_CHECKS_HOME" cargo-semver-checks "$SEMVER_CHECKS_VERSION" --locked; }
 
 node_js() {
-    has node && has npm || give_up "Node.js with npm is missing: install Node $NODE_VERSION or newer (https://nodejs.org)."
+    has node && has npm || { missing "Node.js with npm is missing: install Node $NODE_VERSION or newer (https://nodejs.org)."; return; }
     node -e 'const [a, b] = process.versions.node.split(".").map(Number), [c, d] = process.argv[1].split(".").map(Number);
              process.exit(a > c || (a === c && b >= d) ? 0 : 1)' "$NODE_VERSION" ||
-        give_up "Node.js $(node --version) is too old: $NODE_VERSION or newer is needed (https://nodejs.org)."
+        missing "Node.js $(node --version) is too old: $NODE_VERSION or newer is needed (https://nodejs.org)."
 }
 
 # apt_install WHAT OPTION-OR-PACKAGE...: installs packages with apt, if apt exists and needs no password from the user;
@@ -89,10 +90,10 @@ c_for_wasm() {
     (. tools/clang.sh && [ -n "$CC_wasm32_unknown_unknown" ] && [ -n "$AR_wasm32_unknown_unknown" ]) && return
     apt_install "clang $CLANG_VERSION, for the interpreter of user code, which is C" --no-install-recommends "clang-$CLANG_VERSION" "llvm-$CLANG_VERSION"
     . tools/clang.sh
-    [ -n "$CC_wasm32_unknown_unknown" ] || give_up "A clang that knows WebAssembly is missing, for the interpreter of user code, which is C." \
+    [ -n "$CC_wasm32_unknown_unknown" ] || missing "A clang that knows WebAssembly is missing, for the interpreter of user code, which is C." \
         "Install LLVM's clang $CLANG_OLDEST or newer (Debian: clang-$CLANG_VERSION and llvm-$CLANG_VERSION; macOS: brew install llvm)," \
         "or name one in CC_wasm32_unknown_unknown."
-    [ -n "$AR_wasm32_unknown_unknown" ] || give_up "llvm-ar is missing, which comes with LLVM (Debian: llvm-$CLANG_VERSION; macOS: brew install llvm)," \
+    [ -n "$AR_wasm32_unknown_unknown" ] || missing "llvm-ar is missing, which comes with LLVM (Debian: llvm-$CLANG_VERSION; macOS: brew install llvm)," \
         "or name one in AR_wasm32_unknown_unknown."
 }
 
@@ -115,14 +116,16 @@ go_lang() {
     tools/go.sh >/dev/null || give_up "Go was installed into $GO_HOME, but it does not run."
 }
 
+need_browser() {
+    local why
+    why=$(tools/browser.sh "$@" 2>&1) || missing "${why#  }"
+}
+
 browser() {
     tools/browser.sh >/dev/null 2>&1 && tools/browser.sh --driver >/dev/null 2>&1 && return
     apt_install "chromium and chromium-driver, for the tests that run in a browser" chromium chromium-driver
-    # Each call prints what is missing and how to install it.
-    local missing=0
-    tools/browser.sh >/dev/null || missing=1
-    tools/browser.sh --driver >/dev/null || missing=1
-    [ "$missing" -eq 0 ] || give_up "The tests that run in a browser need both."
+    need_browser
+    need_browser --driver
 }
 
 # The tests also run without it, more slowly.
@@ -134,17 +137,16 @@ headless_shell() {
 firefox() {
     tools/browser.sh --firefox >/dev/null 2>&1 && return
     apt_install "Firefox, in which the element is tested too" firefox-esr
-    tools/browser.sh --firefox >/dev/null || give_up "A test needs it."
+    need_browser --firefox
 }
 
+to_compile=
 for part in "$@"; do
     case $part in
         rust) rust ;;
         wasm-target) wasm_target ;;
         clang) c_for_wasm ;;
-        wasm-bindgen) wasm_bindgen ;;
-        wasm-pack) wasm_pack ;;
-        semver-checks) semver_checks ;;
+        wasm-bindgen | wasm-pack | semver-checks) to_compile+=" ${part//-/_}" ;;
         node) node_js ;;
         go) go_lang ;;
         browser) browser; headless_shell ;;
@@ -152,3 +154,8 @@ for part in "$@"; do
         *) give_up "setup.sh does not know '$part'; it knows rust, wasm-target, clang, wasm-bindgen, wasm-pack, semver-checks, node, go, browser and firefox." ;;
     esac
 done
+if [ -n "$problems" ]; then
+    printf '%s\n' "$problems" >&2
+    exit 1
+fi
+for tool in $to_compile; do "$tool"; done

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Runs one stage of `make test`: tools/stage.sh KIND NAME SENTENCE COMMAND...
+# Runs one stage of `make test` or `make proofs`: tools/stage.sh KIND NAME SENTENCE COMMAND...
 #
 # KIND is `tests` for a test runner, which must report at least one test, or `tool` for a program whose exit code is the
 # one result, such as a linter.
 #
-# Writes the output to target/make/NAME.log, `passed failed seconds` to NAME.result, and, if the stage passed,
-# an empty file NAME.ok. That file has the time of the start, so a source file that was saved while the stage ran makes it
-# out of date.
+# Writes the output to target/make/NAME.log, and prints it only if the stage fails, because stages run side by side. Writes
+# `passed failed seconds cpu-seconds` to NAME.result, and, if the stage passed, an empty file NAME.ok. That file has the time
+# of the start, so a source file that was saved while the stage ran makes it out of date.
 set -uo pipefail
 kind=$1 name=$2 sentence=$3
 shift 3
@@ -15,10 +15,13 @@ mkdir -p target/make
 rm -f "$mark.ok"
 touch "$mark.began"
 
-printf '\n▸ %s\n' "$sentence"
-SECONDS=0
-"$@" </dev/null 2>&1 | tee "$mark.log"
-status=${PIPESTATUS[0]}
+printf '▸ %s: %s\n' "$name" "$sentence"
+# Cargo would look for the job server of make, which only a recursive make is given.
+unset MAKEFLAGS MFLAGS
+TIMEFORMAT='%0R %0U %0S'
+times=$({ time "$@" </dev/null >"$mark.log" 2>&1; } 2>&1)
+status=$?
+read -r seconds user system <<<"${times##*$'\n'}"
 
 # Adds up the counts of cargo and wasm-bindgen, Vitest, node:test and `go test -v`. node:test reports a file without tests
 # as one test that passed.
@@ -35,11 +38,17 @@ read -r passed failed empty < <(sed $'s/\x1b\\[[0-9;]*m//g' "$mark.log" | awk '
 if [ "$kind" = tool ]; then
     passed=$((status == 0)) failed=0
 elif [ "$status" -eq 0 ] && { [ "$passed" -eq 0 ] || [ "$empty" -gt 0 ]; }; then
-    echo "The stage $name fails because it, or one of its files, ran no test." | tee -a "$mark.log"
+    echo "The stage $name fails because it, or one of its files, ran no test." >>"$mark.log"
     status=1
 fi
 if [ "$status" -ne 0 ] && [ "$failed" -eq 0 ]; then failed=1; fi
-echo "$passed $failed $SECONDS" >"$mark.result"
+echo "$passed $failed $seconds $((user + system))" >"$mark.result"
 
-if [ "$status" -eq 0 ]; then mv "$mark.began" "$mark.ok"; else rm -f "$mark.began"; fi
+if [ "$status" -eq 0 ]; then
+    mv "$mark.began" "$mark.ok"
+else
+    rm -f "$mark.began"
+    cat "$mark.log"
+    printf '✖ %s failed\n' "$name"
+fi
 exit "$status"

@@ -1,0 +1,44 @@
+# `make proofs`: the checks that take longer than a test may. Like the stages of `make test`, one that has passed is not run again until
+# one of its files changes, so an interrupted run resumes.
+
+PROOF_STAGES := from-git planted-go many-seeds many-protocols many-cases go-versions native-go semver browsers clusters whole-page
+# These compare times with the real clock.
+ALONE += clusters whole-page
+
+proofs: STAGES := $(PROOF_STAGES)
+proofs: ## what takes longer than a test may: more seeds, every Go, other browsers, real clusters, installing from git; STAGES runs only some
+	@tools/setup.sh $(BUILD_TOOLS) go browser firefox semver-checks
+	@+$(call run_stages,$(STAGES))
+
+$(PROOF_STAGES:%=$(OUT)/%.ok): tools/stage.sh
+
+$(OUT)/many-seeds.ok: $(RUNNERS)
+	@$(tool) "thousands of seeds under random faults, with every check on" \
+		sh -ec '$(call sweep,cargo sweep,swarm:2000 locks:500 versions:200 shards:300 jobs:1000 endings:5000 batches:1000 late-looks:1000)'
+
+$(OUT)/many-cases.ok: $(RUNNERS) $(NPM) $(call files,tests/engine core/scenarios core/example-protocols)
+	@$(tests) "the tests of the engine, on more cases" env PROOFS=1 $(cargo_test) --test engine -- --nocapture
+
+$(OUT)/many-protocols.ok: $(WASM) $(NODE) $(RUNNERS) $(call files,core/example-protocols tests/protocols)
+	@$(tests) "the example protocols on 1,000 seeds, natively and in Chrome" $(in_chrome) sh -ec '\
+		cargo build --locked --quiet --release --package splitbrain-tests --bin runner; \
+		RUNNER=$(CARGO_OUT)/release/runner SEEDS=1000 $(node_test) tests/protocols/*.test.mjs'
+
+$(OUT)/native-go.ok: $(call files,tests/go/src)
+	@$(tool) "our labs in Go pass their tests natively" env GOTOOLCHAIN=local "$$(tools/go.sh)" -C tests/go/src test ./...
+
+$(OUT)/planted-go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go)
+	@$(tool) "every planted bug in Go is found, and correct labs pass" $(in_chrome) node tests/go/proofs.mjs
+
+$(OUT)/semver.ok: $(CRATE) tools/semver.sh
+	@$(tool) "cargo-semver-checks finds no break since the latest release" tools/semver.sh 286b7fbf
+
+$(OUT)/clusters.ok: $(WASM) $(CLI) $(call files,tests/logs)
+	@$(tests) "the logs of real clusters of etcd, Vault and NATS" $(node_test) tests/logs/clusters.proof.mjs
+
+$(OUT)/whole-page.ok: $(DIST) $(CLI) $(call vitest_files,tests/page) $(call files,tests/jobs)
+	@$(tests) "the page at every size, with every frame" env PROOFS=1 $(page_tests) --disable-console-intercept
+
+# It installs the last commit, not the working tree.
+$(OUT)/from-git.ok: $(NODE) $(EVERYTHING)
+	@$(tests) "the package and the crate install from git" $(in_chrome) PROOFS=1 $(BIN)/vitest run --root tests/package

@@ -1,5 +1,5 @@
-// A chart of bars over time that can be zoomed, dragged and walked through with a mouse, fingers or keys. The chart of a history and
-// the chart of a job are made of it; each says what its bars are and how they look.
+// A chart of bars over time that can be zoomed, dragged and walked through with a mouse, fingers or keys. A subclass, such as the chart
+// of a history, says what its bars are and how they look.
 
 import { css, LitElement } from "lit";
 import { property, query, state } from "lit/decorators.js";

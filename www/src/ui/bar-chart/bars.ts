@@ -1,4 +1,4 @@
-// Bars in lanes over time, and the part of the time axis that is in view. The chart of a history and the chart of a job share this.
+// Bars in lanes over time, and the part of the time axis that is in view.
 
 import { bisect } from "../../model/bisect.js";
 import { type Limits, panned, type TimeWindow } from "./window.js";

@@ -1,5 +1,5 @@
-// The input of a chart over time: a mouse, a wheel, fingers, keys and buttons point, press, pan and zoom. The charts of bars and the space-time
-// diagram share it.
+// The input of a chart over time: a mouse, a wheel, fingers, keys and buttons point, press, pan and zoom. The chart of bars, the space-time
+// diagram and the picture of server logs share it.
 
 import { html, nothing } from "lit";
 import { distance, type Point } from "../../model/geometry/geometry.js";

@@ -79,7 +79,7 @@ $(OUT)/page-unit.ok: $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(call files,www/test
 $(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/go-host/test web/shared/test)
 	@$(tests) "unit tests of the command, the Go host and their shared code" $(BIN)/vitest run --root web --maxWorkers 100% .test.ts
 
-$(OUT)/tools.ok: $(NODE) $(wildcard tools/*.test.mjs) tools/serve.mjs
+$(OUT)/tools.ok: $(NODE) $(wildcard tools/*.test.mjs tools/*.sh) tools/serve.mjs
 	@$(tests) "unit tests of the tools" $(node_test) tools/*.test.mjs
 
 $(OUT)/clippy-wasm.ok: $(WASM) $(call files,tests/wasm web/script/tests)

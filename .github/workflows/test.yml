@@ -11,15 +11,19 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     strategy:
       fail-fast: false
+      # The parts of tests/tests.mk run side by side. Only the command depends on the version of Node.
       matrix:
-        node: [20, 22, 24]
+        part: [native, command, page]
+        node: [24]
+        include:
+          - { part: command, node: 20 }
+          - { part: command, node: 22 }
     steps:
       - uses: actions/checkout@v6
-        # The crate is compared with the commits of the releases.
-        with: { fetch-depth: 0, persist-credentials: false }
+        with: { persist-credentials: false }
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
@@ -27,6 +31,6 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/splitbrain
-          key: tools-${{ runner.os }}-${{ hashFiles('tools/versions.sh', 'Cargo.lock') }}
+          key: tools-${{ runner.os }}-${{ matrix.part }}-${{ hashFiles('tools/versions.sh', 'Cargo.lock') }}
           restore-keys: tools-${{ runner.os }}-
-      - run: .ci/run
+      - run: .ci/run PART=${{ matrix.part }}

@@ -7,7 +7,7 @@ import examples from "../../core/example-protocols/index.json";
 import { addressOf, hasRun, PLACES, type PlaceId, routeOf, SCENES } from "../../www/src/model/places.js";
 import { barriers } from "./support/barriers.js";
 import { coveredNodes } from "./support/covered.js";
-import { Lab, until } from "./support/lab.js";
+import { Lab, type Listing, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
 import { SIZES, type Size, test } from "./support/visit.js";
 
@@ -27,11 +27,28 @@ const PLACES_AND_VIEWS = PLACE_IDS.flatMap((place) => [
   addressOf({ place }),
   ...(hasRun(place) && place !== "lesson" ? SCENES.map((scene) => addressOf({ place, scene })) : []),
 ]);
-const PROTOCOLS = [
-  ...examples.map(({ name }) => name),
-  "new",
-  ...challenges.map(({ name }) => `challenge/${name}`),
-].map((key) => `#protocol=${key}`);
+
+/** An address, and what decides its layout. */
+type Stop = readonly [address: string, layout: string];
+
+const PROTOCOLS: Stop[] = [
+  ...examples.map(({ name, nodes }): Stop => [`#protocol=${name}`, `an example of ${nodes} nodes`]),
+  ["#protocol=new", "a new protocol"],
+  ...challenges.map(({ name }): Stop => [`#protocol=challenge/${name}`, "a challenge"]),
+];
+
+/** The lines of a story that choose its kinds of node and its panel. */
+const LAYOUT = /^(workers|protocol|replicas|participants|spares|panel \S+)/gm;
+const storyStop = ({ name, text }: Listing["stories"][number]): Stop => [
+  `#story=${name}`,
+  [name.split("/")[0], ...(text.match(LAYOUT) ?? []).slice(0, 1)].join(),
+];
+
+/** Returns one address of each layout. The proofs visit them all. */
+const toVisit = (stops: Stop[]): string[] =>
+  inject("proofs")
+    ? stops.map(([address]) => address)
+    : [...new Map(stops.map(([address, layout]) => [layout, address])).values()];
 
 /** Changes the address, and waits until its place is drawn whole and paused. Returns its view; null for a full page. */
 async function open(page: Page, address: string): Promise<string | null> {
@@ -95,7 +112,7 @@ async function tour(page: Page, addresses: readonly string[]): Promise<string[]>
 
 const sizes = Object.keys(SIZES) as Size[];
 for (const [turn, size] of sizes.entries()) {
-  // They share one layout, so `make test` opens each story and protocol at one size only. The proofs use all three.
+  // `make test` opens a story or a protocol at one size only. The proofs use all three.
   const inTurn = (_: string, index: number) => inject("proofs") || index % sizes.length === turn;
 
   test(`every place, view, story and protocol fits the window, shows its nodes and has no barriers (${size})`, {
@@ -103,9 +120,9 @@ for (const [turn, size] of sizes.entries()) {
   }, async ({ arrive }) => {
     const page = await arrive({ size, hash: "", reducedMotion: "reduce" });
     const lab = await Lab.paused(page);
-    const stories = (await lab.listing()).stories.map(({ name }) => `#story=${name}`);
+    const stories = (await lab.listing()).stories.map(storyStop);
     expect(stories.length).toBeGreaterThan(50);
-    const found = await tour(page, [...PLACES_AND_VIEWS, ...[...PROTOCOLS, ...stories].filter(inTurn)]);
+    const found = await tour(page, [...PLACES_AND_VIEWS, ...toVisit([...PROTOCOLS, ...stories]).filter(inTurn)]);
     expect(found.join("\n")).toBe("");
   });
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares the public items of the crate with those of a commit: tools/semver.sh 86b51139
+# Compares the public items of the crate with those of a commit: tools/semver.sh 286b7fbf
 #
 # cargo-semver-checks could document both versions itself, but it would compile their dependencies twice, and document the commit at
 # every run. Here they share their dependencies, and the commit is documented once for each version of Rust.
@@ -16,9 +16,11 @@ documented=$work/doc/splitbrain.json
 baseline=$TOOLS/rustdoc-$RUST_VERSION-$commit.json
 
 # document WORKSPACE: describes the crate in $documented. The private items tell which structs users can write out in full.
+# The empty flags override .cargo/config.toml: users build without splitbrain_unstable.
 document() {
     rm -f "$documented"
-    RUSTC_BOOTSTRAP=1 cargo rustdoc --quiet --locked --manifest-path "$1/Cargo.toml" --target-dir "$work" --package splitbrain --lib \
+    CARGO_ENCODED_RUSTFLAGS='' CARGO_ENCODED_RUSTDOCFLAGS='' RUSTC_BOOTSTRAP=1 \
+        cargo rustdoc --quiet --locked --manifest-path "$1/Cargo.toml" --target-dir "$work" --package splitbrain --lib \
         -- -Z unstable-options --output-format json --document-private-items --document-hidden-items --cap-lints allow
 }
 

@@ -131,6 +131,26 @@ keepsWorking(
   having("programs/protocols.html"),
 );
 
+keepsWorking(
+  "an author's page has its job and its diagram, with their commands",
+  (release) =>
+    visit(release, {}, async (page) => {
+      await page.goto(`${site.address}job.html`);
+      const [job, diagram] = [page.locator("#job"), page.locator("#diagram")];
+      await diagram.locator("sb-diagram").waitFor();
+      await page.evaluate("tour()");
+      await job.getByText("The output equals the sequential run").filter({ visible: true }).first().waitFor();
+      expect(await job.getByRole("combobox", { name: "Program", exact: true }).inputValue()).toBe("inverted-index");
+      await job
+        .locator("sb-follow-key")
+        .getByText(/whale \d/)
+        .first()
+        .waitFor();
+      await diagram.locator("sb-diagram").waitFor({ state: "hidden" });
+    }),
+  having("programs/job.html"),
+);
+
 /** Loads the page anew, also if only the fragment of the address changes. */
 async function load(page: Page, address: string): Promise<void> {
   await page.goto("about:blank");
@@ -148,19 +168,38 @@ interface Links {
   readonly runs: Record<string, string>;
   /** The title of the protocol at each address. */
   readonly protocols: Record<string, string>;
+  /** The title of the page at each address, and the view or section that it shows. */
+  readonly places?: Record<string, [title: string, part?: string]>;
   readonly ownStory: string;
   readonly logs: string;
 }
 
+/** Returns the releases whose JSON file has this key. */
+const havingKey = (file: string, key: string) => some(having(file).filter(({ json }) => key in json<object>(file)));
+
 stillOpens(
-  "the links to protocols, to a run of one, to a user's story and to a log pattern open",
+  "each place, view and example protocol is at its address",
   (release) =>
     visit(release, {}, async (page) => {
-      const { runs, protocols, ownStory, logs } = release.json<Links>("links.json");
+      const { protocols, places = {} } = release.json<Links>("links.json");
+      for (const [link, [title, part]] of Object.entries(places)) {
+        await page.goto(site.address + link);
+        await expect.poll(() => page.title(), { timeout: 60_000, message: link }).toContain(`${title} · `);
+        if (part) await page.locator("[aria-current]").filter({ hasText: part, visible: true }).first().waitFor();
+      }
       for (const [link, title] of some(Object.entries(protocols))) {
         await page.goto(site.address + link);
         await programIn(page, title).waitFor();
       }
+    }),
+  havingKey("links.json", "protocols"),
+);
+
+stillOpens(
+  "the links to a run of a protocol, to a user's story and to a log pattern open",
+  (release) =>
+    visit(release, {}, async (page) => {
+      const { runs, ownStory, logs } = release.json<Links>("links.json");
       await load(page, runs["protocol-quiet-broken"] ?? "");
       await page.getByRole("button", { name: "Run this code" }).click();
       await page
@@ -176,35 +215,39 @@ stillOpens(
       await load(page, logs);
       await expectLogPattern(page, release);
     }),
-  having("logs"),
+  having("logs/ships.log"),
 );
 
 // What a visitor sees is compared, and not what is stored, so that the page may move things to other keys.
 
-stillOpens("the page shows the progress, the story, the year and the theme that it kept", (release) => {
-  const stored = release.json<Record<string, string>>("storage.json");
-  const story = stored["splitbrain-story"]?.trimEnd() ?? expect.unreachable();
-  const [lessons, feats] = [
-    JSON.parse(stored["splitbrain.course"] ?? "").done,
-    JSON.parse(stored["splitbrain.feats"] ?? ""),
-  ];
-  return visit(release, stored, async (page) => {
-    for (const _ of ["migrates", "reads the result"]) {
-      await load(page, "#your-raft");
-      await page.getByLabel("Choose raft.wasm").waitFor({ state: "attached" });
-      expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
-      expect(await page.getByRole("combobox", { name: "Year of the course" }).inputValue()).toBe("2024");
-      await page.getByRole("banner").getByRole("link", { name: "Learn" }).click();
-      await page.getByRole("switch", { name: "Quiz me", checked: true }).waitFor();
-      for (const [name] of lessons)
-        await page.locator(`a[href="#story=${name}"]`).getByRole("img", { name: "done" }).first().waitFor();
-      expect(await page.getByRole("img", { name: "done" }).count()).toBe(lessons.length);
-      await page.getByText(`Achievements: ${feats.length} earned`).waitFor();
-      await page.getByRole("link", { name: "Write a story" }).click();
-      await expectTyped(page.getByRole("textbox", { name: "Story" }), story);
-    }
-  });
-});
+stillOpens(
+  "the page shows the progress, the story, the year and the theme that it kept",
+  (release) => {
+    const stored = release.json<Record<string, string>>("storage.json");
+    const story = stored["splitbrain-story"]?.trimEnd() ?? expect.unreachable();
+    const [lessons, feats] = [
+      JSON.parse(stored["splitbrain.course"] ?? "").done,
+      JSON.parse(stored["splitbrain.feats"] ?? ""),
+    ];
+    return visit(release, stored, async (page) => {
+      for (const _ of ["migrates", "reads the result"]) {
+        await load(page, "#your-raft");
+        await page.getByLabel("Choose raft.wasm").waitFor({ state: "attached" });
+        expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
+        expect(await page.getByRole("combobox", { name: "Year of the course" }).inputValue()).toBe("2024");
+        await page.getByRole("banner").getByRole("link", { name: "Learn" }).click();
+        await page.getByRole("switch", { name: "Quiz me", checked: true }).waitFor();
+        for (const [name] of lessons)
+          await page.locator(`a[href="#story=${name}"]`).getByRole("img", { name: "done" }).first().waitFor();
+        expect(await page.getByRole("img", { name: "done" }).count()).toBe(lessons.length);
+        await page.getByText(`Achievements: ${feats.length} earned`).waitFor();
+        await page.getByRole("link", { name: "Write a story" }).click();
+        await expectTyped(page.getByRole("textbox", { name: "Story" }), story);
+      }
+    });
+  },
+  havingKey("storage.json", "splitbrain.course"),
+);
 
 stillOpens(
   "each draft of a protocol is in its editor, and passed challenges stay passed",
@@ -246,8 +289,15 @@ stillOpens(
         await expectLogPattern(page, release);
       }
     }),
-  having("logs"),
+  having("logs/ships.log"),
 );
+
+/** Fills the tab's session storage, in a page of the site that runs no cluster and so leaves the storage alone. */
+async function restoreSession(page: Page, { json }: Release): Promise<void> {
+  await page.route("**/blank.html", (route) => route.fulfill({ contentType: "text/html", body: "" }));
+  await page.goto(`${site.address}blank.html`);
+  await page.evaluate((kept) => void Object.assign(sessionStorage, kept), json<object>("session.json"));
+}
 
 stillOpens(
   "a tab that is reloaded has its run, and the user's program in Go",
@@ -256,13 +306,10 @@ stillOpens(
       const row = release.json<{ database: string; store: string; key: string; value: { raft: { name: string } } }>(
         "indexed-db.json",
       );
-      // A page of the site that runs no cluster, and so leaves the storage alone.
-      await page.route("**/blank.html", (route) => route.fulfill({ contentType: "text/html", body: "" }));
       await page.route("**/program", (route) =>
         route.fulfill({ body: Buffer.from(release.program(row.value.raft.name)) }),
       );
-      await page.goto(`${site.address}blank.html`);
-      await page.evaluate((kept) => void Object.assign(sessionStorage, kept), release.json<object>("session.json"));
+      await restoreSession(page, release);
       await page.evaluate(async ({ database, store, key, value }) => {
         const bytes = new Uint8Array(await (await fetch("program")).arrayBuffer());
         const opening = indexedDB.open(database);
@@ -278,4 +325,65 @@ stillOpens(
       await page.getByRole("heading", { name: row.value.raft.name }).waitFor();
     }),
   having("indexed-db.json"),
+);
+
+const field = (page: Page, name: string) => page.getByRole("textbox", { name, exact: true });
+
+stillOpens(
+  "a new tab has the drafts of a job, a history and a user's protocol, and the version that was set aside",
+  (release) => {
+    const stored = release.json<Record<string, string>>("storage.json");
+    const own = Object.keys(stored).flatMap((key) => /^splitbrain\.protocol\/(own\/.*)/.exec(key)?.[1] ?? []);
+    return visit(release, stored, async (page) => {
+      const choice = (name: string) => page.getByRole("combobox", { name, exact: true });
+      await load(page, "#mapreduce/program");
+      await expectTyped(field(page, "Program"), "return sum / rows;");
+      const aside = page.getByRole("group", { name: /^Version set aside/ });
+      await aside.getByRole("button", { name: "Show", exact: true }).click();
+      await aside.getByText("// my first attempt").waitFor();
+      expect(await field(page, "Text to run on").inputValue()).toBe(stored["splitbrain.job-text/"]);
+      expect(await page.getByLabel("Reduce tasks", { exact: true }).inputValue()).toBe("5");
+
+      await page.goto(`${site.address}#histories`);
+      expect(await field(page, "History as text").inputValue()).toBe(stored["splitbrain.history-text"]);
+      await choice("Model").selectOption("own");
+      expect(await field(page, "Your model in JavaScript").inputValue()).toBe(stored["splitbrain.history-model"]);
+      await page.goto(`${site.address}#your-raft`);
+      expect(await choice("Year of the course").inputValue()).toBe("2022");
+      await page.goto(`${site.address}#protocol=${own[0]}`);
+      await expectTyped(programIn(page, "Mine"), "// my protocol");
+    });
+  },
+  havingKey("storage.json", "splitbrain.job-options/"),
+);
+
+stillOpens(
+  "a tab that is reloaded has its logs with their patterns, and the run of each place",
+  (release) =>
+    visit(release, release.json("storage.json"), async (page) => {
+      await restoreSession(page, release);
+      const row = release.json<{ database: string; store: string; key: string; value: { content: string }[] }>(
+        "stored-logs.json",
+      );
+      await page.evaluate(async ({ database, store, key, value }) => {
+        const files = value.map((file) => ({ ...file, content: new Blob([file.content]) }));
+        const opening = indexedDB.open(database);
+        opening.onupgradeneeded = () => opening.result.createObjectStore(store).put(files, key);
+        await new Promise((resolve) => opening.addEventListener("success", resolve));
+        history.replaceState(null, "", "./#logs");
+      }, row);
+      await page.reload();
+      await page.getByRole("tab", { name: "Report" }).click();
+      await page.getByText("S1 stepped down as leader for lack of a quorum").first().waitFor();
+      await page.getByRole("tab", { name: "Patterns" }).click();
+      expect(await field(page, "Log patterns").inputValue()).toBe("# not used yet");
+
+      await page.goto(`${site.address}#kv`);
+      await page.getByText("put name Ishmael").first().waitFor();
+      await page.goto(`${site.address}#mapreduce`);
+      await page.getByText("The output equals the sequential run").filter({ visible: true }).first().waitFor();
+      await page.goto(`${site.address}#protocol`);
+      await page.getByRole("button", { name: /^N1, first/ }).waitFor();
+    }),
+  having("stored-logs.json"),
 );

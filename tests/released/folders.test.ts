@@ -1,7 +1,7 @@
 // The folders that the command of a release wrote, with today's command.
 
 import { spawnSync } from "node:child_process";
-import { readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { scratch } from "../embedding/support/packed.mjs";
@@ -30,13 +30,13 @@ function gradingOf({ unpack }: Release): string {
 }
 
 /** Expects the points of the release's grading of the whole class in the folder `results`, and every file that it had. */
-function expectResults(cwd: string, results: string, { json, path, text }: Release): void {
+function expectResults(cwd: string, results: string, { files, json, path, text }: Release): void {
   const read = (name: string) => readFileSync(join(cwd, results, name), "utf8");
   const rowsOf = (table: string) => table.split("\r\n").map((row) => row.split(","));
-  for (const table of ["class.csv", "rules.csv"]) {
+  for (const table of files("grading/whole", ".csv")) {
     const released = rowsOf(text(`grading/whole/${table}`));
     // New columns follow those of the release.
-    expect(rowsOf(read(table)).map((row) => row.slice(0, released[0]?.length))).toEqual(released);
+    expect(rowsOf(read(table)).map((row, i) => row.slice(0, released[i]?.length))).toEqual(released);
   }
   for (const student of some(readdirSync(path("grading/whole/students")))) {
     const file = `students/${student}/results.json`;
@@ -48,28 +48,17 @@ function expectResults(cwd: string, results: string, { json, path, text }: Relea
 }
 
 stillOpens(
-  "grade goes on in a folder of results, with the same points",
+  "grade grades a folder of results again, also one that was cut off, with the same points",
   (release) => {
     const cwd = gradingOf(release);
-    const written = () => statSync(join(cwd, "whole/staff/ann/sheet.json")).mtimeMs;
-    const before = written();
-    splitbrain(cwd, `${GRADE} --out whole`, 1);
-    expectResults(cwd, "whole", release);
-    // Another version grades everyone again, because its tests may differ.
-    const { settings } = release.json<{ settings: Record<string, string> }>("grading/shard-1/shard-1-of-2.json");
-    if (splitbrain(cwd, "--version", 0).trim() === settings["versions of Splitbrain"]) expect(written()).toBe(before);
-  },
-  having("grading"),
-);
-
-stillOpens(
-  "a student whose grading was cut off gets the same points from the same rubric",
-  (release) => {
-    const cwd = gradingOf(release);
-    for (const name of ["class.txt", "class.csv", "rules.csv", "students/ann", "staff/ann/sheet.json"])
+    // The grading was cut off before the tables of the class. Ann is done, but today's tests may differ.
+    for (const name of ["class.txt", "class.csv", "rules.csv", "students/bob", "staff/bob/sheet.json"])
       rmSync(join(cwd, "whole", name), { recursive: true });
     splitbrain(cwd, `${GRADE} --out whole`, 1);
     expectResults(cwd, "whole", release);
+    const basisIn = (sheet: string) => JSON.parse(sheet).basis;
+    const sheet = "whole/staff/ann/sheet.json";
+    expect(basisIn(readFileSync(join(cwd, sheet), "utf8"))).not.toEqual(basisIn(release.text(`grading/${sheet}`)));
   },
   having("grading"),
 );
@@ -88,14 +77,69 @@ stillOpens(
 
 stillOpens(
   "test goes on in its folder of failures, and begins with what failed soonest",
-  ({ json, unpack }) => {
+  (release) => {
+    const { json, unpack } = release;
     const cwd = scratch();
     unpack("failures", join(cwd, "splitbrain-failures"));
     const [soonest] = json<{ seed: number; at: number }[]>("failures/kvraft.failed").sort((a, b) => a.at - b.at);
     // Every seed fails, so seed 1 would be told first if the file were not read.
     expect(soonest?.seed).toBe(2);
-    const said = splitbrain(cwd, "test src/kvraft --year 2024 --run same.key --seeds 2 --jobs 1", 1, addLabs(cwd));
+    const said = splitbrain(
+      cwd,
+      "test src/kvraft --year 2024 --run same.key --seeds 2 --jobs 1",
+      1,
+      addLabs(cwd, release),
+    );
     expect(/fails with seed (\d+)/.exec(said)?.[1]).toBe("2");
   },
   having("failures/kvraft.failed"),
+);
+
+/** Returns a folder with the release's programs and logs, and with what `job`, `search` and `check --report` wrote of them. */
+function resultsOf({ unpack }: Release): string {
+  const folder = scratch();
+  for (const name of ["programs", "logs", "folders"]) unpack(name, folder);
+  return folder;
+}
+
+stillOpens(
+  "job writes the same output into its folder, and removes the earlier files that it no longer writes",
+  (release) => {
+    const cwd = resultsOf(release);
+    splitbrain(cwd, "job mean.js rain.csv --skip-header --reduce-tasks 1 --out output", 0);
+    const lines = release
+      .files("folders/output", "")
+      .filter((name) => name.startsWith("mr-out"))
+      .map((name) => release.text(`folders/output/${name}`));
+    const sorted = (text: string) => text.split("\n").sort();
+    expect(sorted(readFileSync(join(cwd, "output/mr-out-0"), "utf8"))).toEqual(sorted(lines.join("")));
+    expect(readdirSync(join(cwd, "output")).sort()).toEqual([".splitbrain-files", "_SUCCESS", "mr-out-0"]);
+  },
+  having("folders/output"),
+);
+
+stillOpens(
+  "a regression test of search fails with the bug and passes with the fix, and search goes on in its folder",
+  (release) => {
+    const cwd = resultsOf(release);
+    writeFileSync(join(cwd, "forgetful.js"), release.text("programs/register.js").replace("= disk(", "= memory("));
+    for (const story of release.files("folders/found", ".story.txt")) {
+      expect(splitbrain(cwd, `story found/${story} --protocol forgetful.js`, 1)).toContain("reads see the last write");
+      splitbrain(cwd, `story found/${story} --protocol register.js`, 0);
+    }
+    splitbrain(cwd, "search forgetful.js --jobs 1 --out found", 1);
+  },
+  having("folders/found"),
+);
+
+stillOpens(
+  "check replaces its incident report",
+  (release) => {
+    const cwd = resultsOf(release);
+    writeFileSync(join(cwd, "outage.log"), release.text("logs/outage.log").replaceAll("09:00:", "11:00:"));
+    splitbrain(cwd, "check outage.log --patterns outage.lesson --report incident.md", 2);
+    for (const name of ["incident.md", "incident.svg"])
+      expect(readFileSync(join(cwd, name), "utf8"), name).toContain("11:00:");
+  },
+  having("folders/incident.md"),
 );

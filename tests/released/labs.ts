@@ -2,17 +2,18 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { RELEASES } from "./promise.js";
+import { RELEASES, type Release } from "./promise.js";
 
 /**
- * Writes the programs of all releases into a folder, and a lab in src/kvraft. Returns a PATH whose `go` builds kvraft.wasm from that lab.
+ * Writes the programs of a release and of those before it into a folder, and a lab in src/kvraft. Returns a PATH whose `go` builds
+ * kvraft.wasm from that lab.
  */
-export function addLabs(folder: string): string {
+export function addLabs(folder: string, release: Release): string {
   const write = (name: string, content: string | Uint8Array) => {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content, { mode: 0o755 });
   };
-  for (const { files, program } of RELEASES)
+  for (const { files, program } of RELEASES.slice(0, RELEASES.indexOf(release) + 1))
     for (const name of files("failures", ".wasm.gz").map((file) => file.replace(/\.gz$/, "")))
       write(name, program(name));
   write("src/go.mod", "module 6.5840\n");

@@ -2,33 +2,45 @@
 
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { basename, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import init, { setProtocolInterpreter, story } from "splitbrain/labs";
 import initScript, { runProtocol } from "splitbrain/script";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { packed, scratch } from "../embedding/support/packed.mjs";
 import { breaks } from "./declarations.js";
 import { addLabs } from "./labs.js";
-import { having, keepsWorking, ROOT, run, some } from "./promise.js";
+import { having, keepsWorking, LATEST, RELEASES, ROOT, run, some } from "./promise.js";
 
 const { folder, home } = packed();
-const EXAMPLES = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "debug/examples");
-// With the whole workspace, cargo uses what `cargo test` has built.
-const build = (example: string) =>
-  run(`cargo build --locked --workspace --features splitbrain-tests/released --example ${example}`.split(" "));
 
-keepsWorking("the npm package declares all that it declared", ({ files, text }) => {
-  const found = files("types", ".d.ts").flatMap((file) =>
-    breaks(text(`types/${file}`), readFileSync(join(home, file), "utf8")).map((one) => `${file}: ${one}`),
-  );
-  if (found.length > 0) throw new Error(found.join("\n"));
+test("the crates and the package have one version, which no release has: grade tells its results apart by it", () => {
+  const { version } = JSON.parse(readFileSync(join(home, "package.json"), "utf8"));
+  expect(readFileSync(join(ROOT, "Cargo.toml"), "utf8")).toContain(`\nversion = "${version}"\n`);
+  expect(RELEASES.filter((release) => release.version === version).map(({ commit }) => commit)).toEqual([]);
 });
 
-keepsWorking("every module of the package and every page of the site is at its address", ({ json }) => {
-  const addresses = json<{ package: string[]; site: string[] }>("addresses.json");
-  for (const name of some(addresses.package)) createRequire(join(folder, "any.js")).resolve(name);
-  expect(some(addresses.site).filter((file) => !existsSync(join(home, "page", file)))).toEqual([]);
-});
+keepsWorking(
+  "the npm package declares all that it declared",
+  ({ files, text }) => {
+    const declared = (file: string) =>
+      (file === "labs.d.ts" ? text("types/splitbrain.d.ts") : "") + text(`types/${file}`);
+    const found = files("types", ".d.ts").flatMap((file) =>
+      breaks(declared(file), readFileSync(join(home, file), "utf8")).map((one) => `${file}: ${one}`),
+    );
+    if (found.length > 0) throw new Error(found.join("\n"));
+  },
+  [LATEST],
+);
+
+keepsWorking(
+  "every module of the package and every page of the site is at its address",
+  ({ json }) => {
+    const addresses = json<{ package: string[]; site: string[] }>("addresses.json");
+    for (const name of some(addresses.package)) createRequire(join(folder, "any.js")).resolve(name);
+    expect(some(addresses.site).filter((file) => !existsSync(join(home, "page", file)))).toEqual([]);
+  },
+  having("addresses.json"),
+);
 
 keepsWorking("a program in TypeScript compiles, and prints what it printed", ({ path, text }) => {
   cpSync(path("programs/library.mts"), join(folder, "library.mts"));
@@ -48,18 +60,22 @@ async function expectUnderstood(lines: readonly string[], code?: string): Promis
   expect(() => story(text, true, code)).toThrow(new RegExp(`^line ${lines.length + 1}: .*nonsense`));
 }
 
-keepsWorking("every line, fact and name of the story language is understood", ({ json }) => {
-  const part = partsOf(json("language.json"));
-  return expectUnderstood([
-    ...["The head", "Telling and waiting", "Deeds"].flatMap(part),
-    ...part("Facts").map((fact) => `expect ${fact}`),
-    ...part("Topics").map((topic) => `tell ${topic}`),
-    ...part("Messages").map((message) => `drop every ${message} to S1`),
-    ...part("Properties").map((property) => `expect ${property} is broken`),
-    ...part("Rules").map((rule) => `rule ${rule} off`),
-    ...["Questions", "A goal"].flatMap(part),
-  ]);
-});
+keepsWorking(
+  "every line, fact and name of the story language is understood",
+  ({ json }) => {
+    const part = partsOf(json("language.json"));
+    return expectUnderstood([
+      ...["The head", "Telling and waiting", "Deeds"].flatMap(part),
+      ...part("Facts").map((fact) => `expect ${fact}`),
+      ...part("Topics").map((topic) => `tell ${topic}`),
+      ...part("Messages").map((message) => `drop every ${message} to S1`),
+      ...part("Properties").map((property) => `expect ${property} is broken`),
+      ...part("Rules").map((rule) => `rule ${rule} off`),
+      ...["Questions", "A goal"].flatMap(part),
+    ]);
+  },
+  having("language.json"),
+);
 
 keepsWorking(
   "every line and fact about a protocol is understood",
@@ -80,22 +96,14 @@ keepsWorking(
   having("runs/shelf-paxos.json"),
 );
 
-keepsWorking("programs in Rust compile and run", ({ commit, files, path }) => {
-  build(`${commit}-*`);
-  for (const file of files("programs", ".rs")) {
-    const program = join(EXAMPLES, `${commit}-${basename(file, ".rs")}`);
-    if (file === "check-history.rs")
-      expect(run([program, path("programs/history.edn")], ROOT, 1)).toContain("nothing explains line 4");
-    else if (file === "own-protocol.rs") expect(run([program])).toContain("has confirmed 1, and counts 0");
-    else run([program]);
-  }
-});
-
-keepsWorking("a shell script finds every command, flag and exit code", ({ has, text, unpack }) => {
-  if (text("programs/commands.sh").includes("check-history")) build("check-history");
+keepsWorking("a shell script finds every command, flag and exit code", (release) => {
+  const { has, text, unpack } = release;
+  if (text("programs/commands.sh").includes("check-history"))
+    run(["tests/released/outside/cargo.sh", "build", "--bin", "check-history"]);
+  const examples = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "outside/debug");
   const cwd = scratch();
   unpack("programs", cwd);
   if (has("logs")) unpack("logs", join(cwd, "logs"));
-  const places = [join(folder, "node_modules/.bin"), EXAMPLES, addLabs(cwd)].join(":");
+  const places = [join(folder, "node_modules/.bin"), examples, addLabs(cwd, release)].join(":");
   run(["env", `PATH=${places}`, "bash", "commands.sh"], cwd);
 });

@@ -10,7 +10,10 @@ import { test } from "vitest";
 export const ROOT = join(import.meta.dirname, "../..");
 
 export class Release {
-  constructor(readonly commit: string) {}
+  constructor(
+    readonly commit: string,
+    readonly version: string,
+  ) {}
 
   path = (name: string): string => join(import.meta.dirname, this.commit, name);
   has = (name: string): boolean => existsSync(this.path(name));
@@ -35,8 +38,8 @@ export class Release {
   };
 }
 
-export const LATEST = new Release("86b51139");
-export const RELEASES = [new Release("37cb9c0"), LATEST];
+export const LATEST = new Release("286b7fbf", "1.0.0");
+export const RELEASES = [new Release("37cb9c0", "0.1.0"), new Release("86b51139", "1.0.0"), LATEST];
 
 /** Returns the list, and throws if it is empty: a loop over nothing would pass. */
 export function some<T>(list: T[]): T[] {

@@ -10,7 +10,7 @@ import init, { Playground, setInterpreter } from "splitbrain";
 import initLabs, * as labs from "splitbrain/labs";
 import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { expect } from "vitest";
-import { having, ROOT, some, stillOpens } from "./promise.js";
+import { having, RELEASES, ROOT, some, stillOpens } from "./promise.js";
 
 interface Saved {
   readonly script: string;
@@ -39,7 +39,7 @@ await Promise.all([init(), initLabs(), initScript()]);
 setInterpreter(interpret);
 labs.setProtocolInterpreter(runProtocol);
 
-function expectEnd(script: string, { end, fingerprint, broken }: Saved, name: string): void {
+function expectEnd({ script, end, fingerprint, broken }: Saved, name: string): void {
   const { config, acts } = JSON.parse(script);
   const needsExtras = config.protocol || config.others?.replica;
   const run = (needsExtras ? labs.Playground : Playground).fromScript(script, [], true);
@@ -52,15 +52,22 @@ function expectEnd(script: string, { end, fingerprint, broken }: Saved, name: st
 }
 
 stillOpens("each saved run ends where it ended", ({ files, json }) => {
-  for (const file of files("runs", ".json")) {
-    const saved = json<Saved>(`runs/${file}`);
-    expectEnd(saved.script, saved, file);
-  }
+  for (const file of files("runs", ".json")) expectEnd(json(`runs/${file}`), file);
 });
 
-stillOpens("each link opens the same run", async ({ json }) => {
+stillOpens(
+  "the run that job saved ends where it ended",
+  ({ text }) => {
+    const script = text("folders/output/_run.json");
+    const { saved, fingerprint } = JSON.parse(script);
+    expectEnd({ script, end: saved, fingerprint }, "_run.json");
+  },
+  having("folders/output"),
+);
+
+stillOpens("each link holds its saved run", async ({ json }) => {
   for (const [name, link] of some(Object.entries(json<Links>("links.json").runs)))
-    expectEnd(await decode(link.slice(PREFIX.length)), json(`runs/${name}.json`), name);
+    expect(await decode(link.slice(PREFIX.length)), name).toBe(json<Saved>(`runs/${name}.json`).script);
 });
 
 stillOpens("every story that had an address still has it", ({ json }) => {
@@ -91,11 +98,13 @@ stillOpens("the text of each story gives the same run, beats, questions and task
 });
 
 stillOpens("each failure of a user's program in Go fails again in the same step", async ({ files, program, text }) => {
+  for (const name of files("failures", ".wasm.gz").map((file) => file.replace(/\.gz$/, ""))) {
+    const bytes = program(name);
+    labs.setGuestProgram((await guestFile(name, bytes)).hash, Program.read(bytes));
+  }
   for (const file of files("failures", ".json")) {
     const script = text(`failures/${file}`);
     const { config, saved, fingerprint } = JSON.parse(script);
-    const bytes = program(config.program.name);
-    labs.setGuestProgram((await guestFile(config.program.name, bytes)).hash, Program.read(bytes));
     const run = labs.Playground.fromScript(script, [], false);
     while (!run.seek(saved.at, saved.step, 1000).done);
     // A whole service is judged by what its clients saw, and a Raft by the properties.
@@ -108,8 +117,8 @@ stillOpens("each failure of a user's program in Go fails again in the same step"
 
 stillOpens(
   "each example protocol has its text, which stories quote",
-  ({ json }) => {
-    for (const name of some(json<Record<string, string[]>>("language.json")["The shelf"] ?? [])) {
+  ({ files, json }) => {
+    for (const name of some(files("runs", ".json").flatMap((file) => /^shelf-(.*)\.json$/.exec(file)?.[1] ?? []))) {
       const { protocol } = JSON.parse(json<Saved>(`runs/shelf-${name}.json`).script).config;
       expect(labs.storyProgram(`title A story\nprotocol ${name}`), name).toMatchObject({
         code: protocol.script.code,
@@ -117,12 +126,12 @@ stillOpens(
       });
     }
   },
-  having("runs/shelf-paxos.json"),
+  RELEASES.slice(1),
 );
 
-/** Returns each fact as its line, server, kind, term and other server, and each verdict with the lines that it names. */
+/** Returns each fact as its line, server, kind, term and other server, each verdict with the lines that it names, and the outages. */
 function resultOf(logs: labs.ServerLogs) {
-  const { servers, verdicts } = logs.report();
+  const { servers, verdicts, incident } = logs.report();
   const { line, server, kind, kinds, term, other } = logs.facts();
   const name = (index = -1) => servers[index] ?? null;
   return {
@@ -132,19 +141,20 @@ function resultOf(logs: labs.ServerLogs) {
       outcome,
       findings.flatMap(({ places }) => places.map(({ line }) => line)),
     ]),
+    outages: incident.outages.map(({ cause, scope, length }) => [cause.id, scope, length?.least]),
   };
 }
 
 stillOpens(
-  "each log pattern finds the same facts in its log, with the same verdicts",
+  "each log pattern finds the same facts in its log, with the same verdicts and outages",
   ({ files, json, path, text }) => {
     for (const file of files("logs", ".log")) {
       const logs = new labs.ServerLogs();
       logs.add(file, readFileSync(path(`logs/${file}`)));
       logs.teach(text(`logs/${file.replace(/log$/, "lesson")}`));
       while (logs.advance(1 << 20) < 1);
-      const { facts, verdicts } = json<ReturnType<typeof resultOf>>(`logs/${file.replace(/log$/, "json")}`);
-      expect(resultOf(logs), file).toEqual({ facts, verdicts: expect.arrayContaining(verdicts) });
+      const recorded = json<{ verdicts: unknown[] }>(`logs/${file.replace(/log$/, "json")}`);
+      expect(resultOf(logs), file).toMatchObject({ ...recorded, verdicts: expect.arrayContaining(recorded.verdicts) });
     }
   },
   having("logs"),

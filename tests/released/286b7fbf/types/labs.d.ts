@@ -1,0 +1,3392 @@
+/// <reference lib="esnext.disposable" />
+/* tslint:disable */
+/* eslint-disable */
+
+/** A model of your own, such as `new Model(code)` of `splitbrain/script`. States and operations are JSON. */
+export interface OwnModel {
+    initial(): string;
+    /** The state after `{ f, input, output, pending, process, key }`; undefined if the answer is impossible. */
+    step(state: string, operation: string): string | undefined;
+    /** Whether the operation changes no state at all. */
+    reads(operation: string): boolean;
+}
+
+
+
+/** A part of the language of scenarios, with examples of what can be written. */
+export interface Forms {
+    title: string;
+    about: string;
+    /** What the entries are: whole lines, facts that stand in lines, or names that stand in both. */
+    written: "lines" | "facts" | "names";
+    entries: { example: string; means: string }[];
+}
+
+
+
+/** A user's program that can run as a server. */
+export interface GuestProgram {
+    /** Creates a process in which nothing has happened yet. All its randomness comes from the seed. */
+    boot(seed: number): GuestInstance;
+    /** Creates a process that goes on where another one was saved. */
+    restore(saved: GuestSaved): GuestInstance;
+    /** Set if the program is a whole key/value service and not only a Raft. */
+    readonly service?: ServiceForm | undefined;
+    /** Returns and clears the limit of the host at which a process was stopped: a short, stable phrase and a sentence. */
+    takeLimit?(): { readonly cause: string; readonly why: string } | null;
+}
+
+/** A key/value service: replicated with `Append` (until 2024), replicated with versions, or a single server with versions. */
+export type ServiceForm = "sessions" | "versions" | "single";
+
+/** A process. */
+export interface GuestInstance {
+    /** Gives it an event at a virtual time in microseconds, and returns what it does until it waits. */
+    feed(at: number, event: Uint8Array): Uint8Array;
+    save(): GuestSaved;
+    /** It is not needed any more. */
+    release(): void;
+}
+
+/** A copy of a process's memory. */
+export interface GuestSaved {
+    /** How many bytes it takes besides earlier copies. */
+    readonly bytes: number;
+}
+
+
+
+/** Events in the order of time, as columns. `none` is 65535 in 16 bits, 255 in 8 bits, and -1 in the others. */
+export interface DiagramEvents {
+    /** The step in which it happened, or in which the message was sent that did not arrive. */
+    step: Float64Array;
+    /** In microseconds, like all times. */
+    at: Float64Array;
+    /** The step that caused it. */
+    cause: Float64Array;
+    /** The place of what happened in `DiagramWords.whats`. */
+    what: Uint8Array;
+    /** Where it happened. A message that did not arrive belongs to its sender. */
+    node: Uint16Array;
+    /** The node at the other end of the message. */
+    other: Uint16Array;
+    /** When the message was sent. */
+    sent: Float64Array;
+    /** When it arrives, or would arrive if it were not lost. */
+    due: Float64Array;
+    /** The place of the message's kind in `DiagramWords.kinds`. */
+    kind: Uint8Array;
+    /** The sender's term. */
+    term: Float64Array;
+}
+
+/** The number of events of each node in periods of equal length, from the beginning of the run. */
+export interface DiagramCounts {
+    /** The length of a period. */
+    length: number;
+    nodes: number;
+    /** The counts of all nodes in the first period, then those in the second, and so on. */
+    counts: Uint32Array;
+}
+
+/** What led to the violation of a protocol's property. */
+export interface CausalChain {
+    /** The sentences in order, each with the step after which it is told. The last one names the violation. */
+    lines: { step: number; at: number; node: number | null; text: string }[];
+    /** The steps of nodes that are a part of the chain. */
+    steps: number[];
+    /** Its messages that were lost on the way or are in flight. */
+    undelivered: [sentInStep: number, to: number][];
+    /** When it begins and ends, without the wait for the check of a liveness property. */
+    from: number;
+    to: number;
+}
+
+/** A step in words. */
+export interface DiagramTold {
+    text: string;
+    section: string | null;
+    changes: string[];
+    notes: string[];
+}
+
+
+
+/** Something that the course's tester or the student wrote into the record of a test. */
+export interface TestNote {
+    /** A fault or its end; a check by the tester, with its result if it has one; what the tester says of the test; the student's own. */
+    kind: "fault" | "check" | "passed" | "failed" | "test" | "own";
+    /** The name of its row, such as `Server 0`. */
+    tag: string;
+    text: string;
+    /** Empty if there is no more than the text. */
+    details: string;
+    /** Like the times of operations. */
+    from: number;
+    to: number;
+}
+
+
+
+/** The bounds of the model checker. */
+export interface OrderLimits {
+    /** The maximum number of events in a row. */
+    depth: number;
+    /** The maximum number of states. A million take about 100 MB. */
+    states: number;
+    /** The maximum numbers of time-outs, lost messages and crashes in one order of events; null for no limit. */
+    alarms: number | null;
+    losses: number | null;
+    crashes: number | null;
+}
+
+
+
+/** The facts of one part of the logs in corrected order, as columns of one length. */
+export interface LogFacts {
+    /** Microseconds since the first fact. It never falls. */
+    at: Float64Array;
+    file: Uint32Array;
+    /** From 1. */
+    line: Uint32Array;
+    /** The place of the line's writer in `LogsReport.servers`. */
+    server: Uint32Array;
+    /** The place of what happened in `kinds`. */
+    kind: Uint8Array;
+    /** -1 if it is not logged. */
+    term: Float64Array;
+    /** 0 if it is not logged, 1 for a follower, 2 for a candidate, 3 for a leader. */
+    role: Uint8Array;
+    /** The other server, or -1. */
+    other: Int32Array;
+    /** The fact that sent what this one received, or -1. The message between the two is that fact's. */
+    cause: Int32Array;
+    /** The place of the message's kind in `messages`, or -1. */
+    message: Int32Array;
+    kinds: string[];
+    messages: LogMessage[];
+    /** The time of the first fact in microseconds since 1970, to be printed as UTC. Null if the lines have no time of day. */
+    origin: number | null;
+    /** False if the lines have no time. The facts are then a millisecond apart. */
+    hasClock: boolean;
+}
+
+
+
+/** The first difference between two runs. */
+export interface Difference {
+    here: DifferentSide;
+    there: DifferentSide;
+}
+
+/** One run's part in a difference. */
+export interface DifferentSide {
+    /** The first action that the other run does not have. */
+    act: DifferentStep | null;
+    /** The first step that differs and is no action. If the actions made no difference, neither run has one. */
+    step: DifferentStep | null;
+}
+
+/** A step in a sentence. */
+export interface DifferentStep {
+    at: number;
+    step: number;
+    text: string;
+}
+
+
+
+/** The options of a random search. */
+export interface Terms {
+    /** The duration of each run, in microseconds of virtual time. */
+    lasts: number;
+    /** The fault categories to inject. Without any, the runs differ only in their random timing. */
+    troubles: ("crashes" | "partitions" | "messages" | "timers" | "disks")[];
+    /** Whether every client sends one operation after another. Otherwise clients go on as they do now. */
+    busy: boolean;
+}
+
+/** An estimated probability, in thousandths. `least` and `most` bound its 95 % confidence interval. */
+export interface Share {
+    seen: number;
+    least: number;
+    most: number;
+}
+
+
+
+/** What a history is one of. */
+export type HistoryModel = "register" | "kv" | "queue" | "versions" | "stack" | "set" | "priority-queue" | "max-priority-queue" | "lock" | "etcd";
+
+/** Called now and then: steps taken, keys decided, keys in all. */
+export type HistoryProgress = (steps: number, decided: number, of: number) => void;
+
+
+
+/** What the course's tester prints behind a test. */
+export interface Figures {
+    /** How long it took, in microseconds: virtual here, real in the handout. */
+    took: number;
+    /** Requests sent. */
+    rpcs: number;
+    /** Their size and that of the replies, each in its own project's encoding; null in lab 1 and in the handout of lab 3. */
+    bytes: number | null;
+    /** Commands committed; in lab 3 operations of clients that returned, in lab 1 tasks completed. */
+    commits: number;
+}
+
+/** Why a test did not pass, and where it was seen. */
+export interface LabFailure {
+    why: string;
+    at: number;
+    step: number;
+    /** Whether a correct Raft may fail so too. */
+    unlucky: boolean;
+}
+
+/** What is said of a test on a seed. */
+export interface LabReport {
+    name: string;
+    suite: string;
+    seed: number;
+    verdict: { kind: "passed" } | { kind: "failed" | "unlucky"; failure: LabFailure };
+    figures: Figures;
+    handout: Figures | null;
+    steps: number;
+}
+
+/**
+ * A coordinator.
+ */
+export interface FlowCoordinator {
+    id: NodeId;
+    name: string;
+    status: FlowNode["status"];
+    cutOff: boolean;
+    /**
+     * Null while it is down.
+     */
+    role: "alone" | "standby" | "taking-over" | "in-charge" | null;
+}
+
+/**
+ * A counterexample after shrinking.
+ */
+export interface SmallRun {
+    acts: number;
+    servers: number;
+    clients: number;
+    /**
+     * The saved run, which opens at the violation.
+     */
+    script: string;
+    /**
+     * A description of each event.
+     */
+    beats: string[];
+    /**
+     * The ids of the protocol's assumptions that the run breaks.
+     */
+    breached: string[];
+    /**
+     * The run as a scenario: a test that fails if the property holds.
+     */
+    test: string;
+    /**
+     * A story with `protocol given` that fails while the bug is there, and passes after the fix. Empty if the nodes run no protocol.
+     */
+    regression: string;
+}
+
+/**
+ * A counterexample: an order of events that violates a property.
+ */
+export interface OrdersFind {
+    property: string;
+    why: string;
+    /**
+     * The number of its events.
+     */
+    events: number;
+    /**
+     * A saved run with exactly these events. It opens at the violation.
+     */
+    script: string;
+}
+
+/**
+ * A counterexample: its seed, the violated property, the reason, and the saved run as JSON.
+ */
+export interface SearchFind {
+    seed: number;
+    property: string;
+    why: string;
+    script: string;
+}
+
+/**
+ * A counterexample: the violated property, the reason, and the saved run as JSON.
+ */
+export interface HuntFind {
+    property: string;
+    why: string;
+    script: string;
+}
+
+/**
+ * A failure of a job's program.
+ */
+export interface JobProblem {
+    message: string;
+    kind: Failure["kind"];
+    /**
+     * The line of the program, from 1.
+     */
+    line: number | null;
+    column: number | null;
+    task: TaskRef | null;
+    /**
+     * What the program was working on.
+     */
+    record: QuotedRecord | null;
+}
+
+/**
+ * A fault that no property covers, such as separate clusters that lead at once.
+ */
+export interface LogAlert {
+    /**
+     * The kind of fault: `separate-clusters`, `shared-id` or `wrong-cluster`.
+     */
+    id: string;
+    /**
+     * What to do about it.
+     */
+    advice: string;
+    /**
+     * What the lines say.
+     */
+    sentence: string;
+    /**
+     * The lines.
+     */
+    places: LogPlace[];
+}
+
+/**
+ * A file, and what was found in it.
+ */
+export interface LogFile {
+    /**
+     * The file's name.
+     */
+    name: string;
+    /**
+     * The number of its lines.
+     */
+    lines: number;
+    /**
+     * The number of its lines that contain a fact.
+     */
+    facts: number;
+    /**
+     * The log format in which it was read, if any matches.
+     */
+    form: string | null;
+}
+
+/**
+ * A flow, or its changes since an earlier update.
+ */
+export interface FlowUpdate {
+    /**
+     * The number of this update, from 1.
+     */
+    serial: number;
+    /**
+     * If false, `flow` has only the tasks that have changed, and its splits and its matrix are empty unless they have changed.
+     */
+    isWhole: boolean;
+    flow: Flow;
+}
+
+/**
+ * A group or a test.
+ */
+export interface LogPart {
+    /**
+     * The part's name.
+     */
+    name: string;
+    /**
+     * The number of its facts.
+     */
+    facts: number;
+    /**
+     * True if a property is violated in it.
+     */
+    broken: boolean;
+    /**
+     * The servers that wrote its lines.
+     */
+    servers: string[];
+}
+
+/**
+ * A history that was checked, as far as the steps allowed.
+ */
+export interface JudgedHistory {
+    verdict: "yes" | "no" | "undecided";
+    steps: number;
+    keys: JudgedKey[];
+    model: HistoryModel | "own";
+    /**
+     * What was assumed or passed over when the file was read. Show it with the verdict.
+     */
+    notes: string[];
+    /**
+     * An assumption on which a “no” may rest. It is removed by this `initial`, or by `nilIsUnknown` if that is null.
+     */
+    doubt: HistoryDoubt | null;
+    /**
+     * Set if the search reached its limit of memory. If it is stuck, more steps do not help.
+     */
+    shortage: MemoryShortage | null;
+}
+
+/**
+ * A key and a value.
+ */
+export interface JobPair {
+    key: string;
+    value: string;
+}
+
+/**
+ * A key in its reduce task.
+ */
+export interface ReduceLineage {
+    reduce: number;
+    stage: "waiting" | "shuffling" | "grouped" | "written";
+    counted: CountedAttempt | null;
+    /**
+     * The first 200 values in the files that were fetched.
+     */
+    values: string[];
+    count: number;
+    output: OutputLine | null;
+}
+
+/**
+ * A key in one map task.
+ */
+export interface MapLineage {
+    map: number;
+    file: string;
+    /**
+     * Null while the files are renamed but not yet reported.
+     */
+    counted: CountedAttempt | null;
+    /**
+     * The first 20 lines.
+     */
+    lines: InputLine[];
+    lineCount: number;
+    /**
+     * The first 50 values before the combiner.
+     */
+    emitted: string[];
+    emittedCount: number;
+    /**
+     * The first 50 values in the intermediate file.
+     */
+    written: string[];
+    writtenCount: number;
+}
+
+/**
+ * A key with its first values, and the number of all.
+ */
+export interface JobGroup {
+    key: string;
+    values: string[];
+    count: number;
+}
+
+/**
+ * A key, with the number and the size of its pairs.
+ */
+export interface HeavyKey {
+    key: string;
+    pairs: number;
+    bytes: number;
+}
+
+/**
+ * A kind of message.
+ */
+export interface DiagramKind {
+    name: string;
+    letter: string;
+    reply: boolean;
+}
+
+/**
+ * A kind of message.
+ */
+export interface LogMessage {
+    name: string;
+    letter: string;
+    reply: boolean;
+}
+
+/**
+ * A line at which the servers did what our Raft would not.
+ */
+export interface LogStop {
+    /**
+     * The line.
+     */
+    place: LogPlace;
+    /**
+     * The index of the line's fact.
+     */
+    fact: number;
+    /**
+     * What the servers did, and what our Raft does instead.
+     */
+    why: string;
+}
+
+/**
+ * A line from which a key came.
+ */
+export interface InputLine {
+    /**
+     * Its number in its file.
+     */
+    line: number;
+    /**
+     * A long line is cut around the key.
+     */
+    text: string;
+    /**
+     * Where the key stands in `text`, in UTF-16 units. A program may emit a key that stands nowhere.
+     */
+    ranges: [number, number][];
+    /**
+     * The number of pairs with the key that the line gave; 0 after a text search.
+     */
+    pairs: number;
+}
+
+/**
+ * A line of a file.
+ */
+export interface LogPlace {
+    /**
+     * The file's index, in the order in which the files were added.
+     */
+    file: number;
+    /**
+     * The line's number, from 1.
+     */
+    line: number;
+}
+
+/**
+ * A line of a split, a pair, a group or a record of output.
+ */
+export interface RecordRow {
+    /**
+     * For a split: `file:line`.
+     */
+    key: string;
+    /**
+     * For a split: the line. For a group: its first values, with commas.
+     */
+    value: string;
+    /**
+     * For a split: the line's number in its file.
+     */
+    line: number | null;
+    partition: number | null;
+    /**
+     * For a group: its first 50 values.
+     */
+    values: string[] | null;
+    /**
+     * For a group: the number of its values.
+     */
+    count: number | null;
+}
+
+/**
+ * A line of a split, with its number in its file.
+ */
+export interface SplitLine {
+    line: number;
+    text: string;
+}
+
+/**
+ * A meaning that a sentence can be given.
+ */
+export interface LogMeaning {
+    /**
+     * The word that begins a pattern.
+     */
+    name: string;
+    /**
+     * The meaning in plain words.
+     */
+    title: string;
+    /**
+     * What the slots of such a sentence can be.
+     */
+    fields: LogField[];
+}
+
+/**
+ * A message in flight that carries data to an attempt that reads, or from one that writes.
+ */
+export interface AttemptTransfer {
+    /**
+     * Its id among the flights of the frame.
+     */
+    flight: number;
+    /**
+     * For a reduce that reads: the map. For a map that writes: the partition. Otherwise 0.
+     */
+    part: number;
+}
+
+/**
+ * A node that takes part in jobs.
+ */
+export interface FlowNode {
+    id: NodeId;
+    name: string;
+    status: "up" | "down" | "paused";
+    /**
+     * True if the network separates it from the job.
+     */
+    cutOff: boolean;
+}
+
+/**
+ * A pair, with the reduce task that would get it.
+ */
+export interface PreviewPair {
+    key: string;
+    value: string;
+    partition: number;
+}
+
+/**
+ * A period without a leader.
+ */
+export interface LogOutage {
+    /**
+     * Who had no leader, when and for how long.
+     */
+    sentence: string;
+    /**
+     * Whether that is known of the cluster.
+     */
+    scope: LogScope;
+    /**
+     * The servers whose lines show it.
+     */
+    servers: string[];
+    /**
+     * The first line that shows it.
+     */
+    from: LogMoment;
+    /**
+     * The last sign of the old leader, if no line tells when it failed. The outage began between this and `from`.
+     */
+    earliest: LogMoment | null;
+    /**
+     * The line that ends it. `None` if the logs end first.
+     */
+    to: LogMoment | null;
+    /**
+     * The line that ends it, or else the last one that shows it.
+     */
+    until: LogMoment;
+    /**
+     * Its position if the gravest outage comes first, from 0.
+     */
+    rank: number;
+    /**
+     * `None` without time stamps.
+     */
+    length: LogLength | null;
+    /**
+     * Why it began.
+     */
+    cause: LogCause;
+    /**
+     * What else contributed, or made it last.
+     */
+    factors: LogCause[];
+    /**
+     * The warnings shortly before it and during it.
+     */
+    warnings: LogWarning[];
+}
+
+/**
+ * A piece of a line.
+ */
+export interface LogPiece {
+    /**
+     * The text.
+     */
+    text: string;
+    /**
+     * True for a number or an id, which can be given a field.
+     */
+    slot: boolean;
+}
+
+/**
+ * A place in a job that has records.
+ */
+export type RecordSource = { kind: "split"; map: number } | { kind: "emitted"; map: number } | { kind: "intermediate"; map: number; reduce: number } | { kind: "temporary"; phase: "map" | "reduce"; number: number; attempt: number; part: number } | { kind: "groups"; reduce: number } | { kind: "output"; reduce: number | null };
+
+/**
+ * A possible answer to a question.
+ */
+export interface Choice {
+    text: string;
+    right: boolean;
+    /**
+     * Why it is right, or why a user would choose it and what is wrong with that.
+     */
+    why: string | null;
+}
+
+/**
+ * A property, with the place in the paper that states it.
+ */
+export interface BrokenRule {
+    name: string;
+    sentence: string;
+    citation: string;
+}
+
+/**
+ * A question, to which the run gives the answer.
+ */
+export interface Question {
+    /**
+     * When it is asked.
+     */
+    at: number;
+    step: number;
+    text: string;
+    /**
+     * The possible answers. Exactly one is right.
+     */
+    choices: Choice[];
+    /**
+     * When the run has given the answer.
+     */
+    answeredAt: number;
+    answeredStep: number;
+    /**
+     * The step that decided it: from this step until the answer, what the right answer says was true.
+     */
+    decidedStep: number;
+}
+
+/**
+ * A reason for an outage.
+ */
+export interface LogCause {
+    /**
+     * Such as `lost-quorum` or `unknown`. `docs/incidents.md` lists them.
+     */
+    id: string;
+    /**
+     * Such as `lost quorum`.
+     */
+    title: string;
+    /**
+     * What the lines say.
+     */
+    sentence: string;
+    /**
+     * How the cause follows from the lines.
+     */
+    basis: LogBasis;
+    /**
+     * A few of these lines.
+     */
+    places: LogPlace[];
+    /**
+     * The name of the story that shows it, such as `raft/check-quorum`.
+     */
+    lesson: string;
+    /**
+     * What to check.
+     */
+    advice: string;
+}
+
+/**
+ * A record of `map`, or a group of `combine`, `partition` or `reduce`.
+ */
+export type QuotedRecord = { kind: "input"; file: string; line: number | null; text: string } | { kind: "group"; key: string; values: string[]; count: number };
+
+/**
+ * A run under faults.
+ */
+export interface Trial {
+    /**
+     * The seed.
+     */
+    seed: number;
+    /**
+     * What went wrong first; null if everything held until the end.
+     */
+    broken: TrialFailure | null;
+    /**
+     * How long it ran, in microseconds of virtual time.
+     */
+    took: number;
+    /**
+     * The run, which opens where it ended.
+     */
+    script: string;
+}
+
+/**
+ * A run with another protocol.
+ */
+export interface Rerun {
+    /**
+     * The run, saved at the same time as the one before.
+     */
+    script: string;
+    /**
+     * The number of actions that are left out, because the message, the timer or the node that they need is not there.
+     */
+    leftOut: number;
+}
+
+/**
+ * A scenario that was run to its end, or to the moment at which its goal begins.
+ */
+export interface Story {
+    title: string;
+    /**
+     * Where in the papers its subject is described.
+     */
+    paper: string;
+    /**
+     * The address of the bug report that it reproduces. It begins with `https://`.
+     */
+    report: string | null;
+    /**
+     * The panel that opens beside it, such as `logs`.
+     */
+    panel: string | null;
+    beats: Beat[];
+    end: StoryEnd;
+    /**
+     * The run, as a `Playground` opens it.
+     */
+    script: string;
+    questions: Question[];
+    /**
+     * The sentence to take along.
+     */
+    take: string | null;
+    goal: Goal | null;
+    /**
+     * What runs differently than in an earlier release because a bug was fixed, as a sentence.
+     */
+    corrected: string | null;
+}
+
+/**
+ * A sentence with its evidence.
+ */
+export interface LogStatement {
+    /**
+     * The sentence.
+     */
+    sentence: string;
+    /**
+     * How it follows from the lines.
+     */
+    basis: LogBasis;
+    /**
+     * A few of these lines. A sentence about what the logs lack has none.
+     */
+    places: LogPlace[];
+}
+
+/**
+ * A task with its attempts and its output.
+ */
+export interface FlowTask {
+    phase: "map" | "reduce";
+    number: number;
+    /**
+     * What the coordinator believes: a task whose worker has crashed is running until its time-out.
+     */
+    state: "idle" | "running" | "done";
+    /**
+     * Oldest first. A run remembers the last 4,096 attempts of a job.
+     */
+    attempts: FlowAttempt[];
+    /**
+     * The `attempt` whose output counts.
+     */
+    counted: number | null;
+    /**
+     * Its files under their final names.
+     */
+    output: TaskOutput | null;
+}
+
+/**
+ * A test of the course.
+ */
+export interface LabTest {
+    /**
+     * The lab or the part of one: 1, 2A to 2D, 3A and 3B.
+     */
+    suite: string;
+    /**
+     * What the course prints before it runs.
+     */
+    name: string;
+    /**
+     * Its function in the course's code. One function of lab 3 is three tests.
+     */
+    function: string;
+    /**
+     * What the handout prints behind it; null if its year did not have the test.
+     */
+    handout: Figures | null;
+}
+
+/**
+ * A test that was run: what is said of it, and the run as a saved run that a `Playground` opens.
+ */
+export interface LabOutcome {
+    report: LabReport;
+    /**
+     * The name of the property that a failed test violated, such as `election-safety` or `linearizability`; null if another condition of
+     * the test did not hold.
+     */
+    property: string | null;
+    script: string;
+}
+
+/**
+ * A time in which a node was down; `to` is null while it is.
+ */
+export interface DiagramOutage {
+    node: number;
+    from: number;
+    to: number | null;
+}
+
+/**
+ * A worker.
+ */
+export interface FlowWorker {
+    id: NodeId;
+    name: string;
+    status: FlowNode["status"];
+    cutOff: boolean;
+    /**
+     * In per cent of the usual speed.
+     */
+    speed: number;
+    /**
+     * Its task in the latest job.
+     */
+    task: TaskRef | null;
+    attempt: number | null;
+    /**
+     * Null while it is down.
+     */
+    doing: AttemptActivity["doing"] | "idle" | null;
+}
+
+/**
+ * All lines that differ only in their numbers and ids.
+ */
+export interface LogSentence {
+    /**
+     * The number of these lines.
+     */
+    count: number;
+    /**
+     * The first of them.
+     */
+    place: LogPlace;
+    /**
+     * That line, without the clock and the host before it.
+     */
+    pieces: LogPiece[];
+    /**
+     * The meaning that a built-in format or the user's patterns give it.
+     */
+    meaning: string | null;
+    /**
+     * What its words suggest.
+     */
+    guess: LogGuess;
+}
+
+/**
+ * An action that a goal allows, and how often.
+ */
+export interface Allowed {
+    what: string;
+    most: number | null;
+}
+
+/**
+ * An assumption of a protocol.
+ */
+export interface StatedAssumption {
+    /**
+     * Its stable name, such as `links` or `own-1`.
+     */
+    id: string;
+    /**
+     * What it says, for people.
+     */
+    title: string;
+    /**
+     * The line of its `assume`.
+     */
+    line: number;
+}
+
+/**
+ * An assumption on which a “no” may rest.
+ */
+export interface HistoryDoubt {
+    text: string;
+    initial: string | null;
+}
+
+/**
+ * An attempt at a task.
+ */
+export interface FlowAttempt {
+    /**
+     * Identifies the attempt among those at its task.
+     */
+    attempt: number;
+    /**
+     * Its place among them, from 1.
+     */
+    ordinal: number;
+    worker: NodeId;
+    backup: boolean;
+    from: Micros;
+    to: Micros | null;
+    end: "running" | "committed" | "late" | "failed" | "crashed" | "lost";
+    /**
+     * The reason for its end, if there is more to say.
+     */
+    note: string;
+    /**
+     * The time of its time-out, as long as the coordinator waits for it.
+     */
+    deadline: Micros | null;
+    /**
+     * The time at which it timed out.
+     */
+    overdueAt: Micros | null;
+    /**
+     * Null unless its worker is making it now.
+     */
+    activity: AttemptActivity | null;
+    temporary: TemporaryFiles | null;
+    /**
+     * For a reduce with an activity: the maps whose files have fully arrived.
+     */
+    fetched: number[] | null;
+    /**
+     * For a reduce with an activity: the maps whose files it is asking for.
+     */
+    fetching: number[] | null;
+    transfers: AttemptTransfer[];
+}
+
+/**
+ * An operation of a history.
+ */
+export interface HistoryOperation {
+    /**
+     * The process that called.
+     */
+    process: number;
+    key: string | null;
+    /**
+     * In words: `x: read → 1`.
+     */
+    text: string;
+    /**
+     * Whether it leaves the object as it is.
+     */
+    reads: boolean;
+    /**
+     * In the file's own unit; in microseconds in the history of a run, and of a test if its record is timed.
+     */
+    called: number;
+    /**
+     * null if nobody learned what came of it.
+     */
+    returned: number | null;
+    /**
+     * The line of the file, from 1; null in the history of a run or of a test.
+     */
+    line: number | null;
+    /**
+     * In the history of a run: which operation it is, and the steps of its call and its return.
+     */
+    origin: OperationOrigin | null;
+}
+
+/**
+ * Asks for some records of a source.
+ */
+export interface RecordQuery {
+    source: RecordSource;
+    /**
+     * Only records with this text in their key or value, in upper or lower case. Those whose key equals it come first.
+     */
+    search?: string;
+    /**
+     * `value` compares numbers as numbers, and groups by their size.
+     */
+    sort?: "file" | "key" | "value";
+    descending?: boolean;
+    offset?: number;
+    /**
+     * The default is 100.
+     */
+    limit?: number;
+    /**
+     * True if long values are not cut.
+     */
+    whole?: boolean;
+}
+
+/**
+ * Every record of a job. A list is null if its file or its groups do not exist at this moment.
+ */
+export interface AllRecords {
+    version: string;
+    /**
+     * By map.
+     */
+    splits: SplitLine[][];
+    /**
+     * By map, before the combiner.
+     */
+    emitted: (JobPair[] | null)[];
+    /**
+     * By map, and then by reduce task.
+     */
+    intermediate: (JobPair[] | null)[][];
+    temporary: TemporaryRecords[];
+    /**
+     * By reduce task. They grow during the shuffle.
+     */
+    groups: (JobGroup[] | null)[];
+    outputs: (JobPair[] | null)[];
+    /**
+     * Null if the program fails in a map task.
+     */
+    sizes: FinalSizes | null;
+}
+
+/**
+ * How a history is read and checked.
+ */
+export interface HistoryOptions {
+    /**
+     * Without it, the calls in the file decide.
+     */
+    model?: HistoryModel | undefined;
+    /**
+     * What a register, or each key of a store, holds at first, written as in EDN.
+     */
+    initial?: string | undefined;
+    /**
+     * Whether a read of nil fits any value, as in Jepsen.
+     */
+    nilIsUnknown?: boolean | undefined;
+    /**
+     * The field that says which object a call is about, if that is not `key`.
+     */
+    key?: string | undefined;
+    /**
+     * The MiB for the states of the search: 1024, and at most 3072.
+     */
+    memory?: number | undefined;
+}
+
+/**
+ * How a key gets its reduce task.
+ */
+export interface Partitioning {
+    /**
+     * `hash` and `host` give `hash % reduces`. `range` gives `firstByte * reduces / 128`, rounded down. `program` is the user's own
+     * `partition`. `in-turn` deals pairs out without regard to their keys, while the rule `partition-by-hash` is off.
+     */
+    by: "hash" | "host" | "range" | "program" | "in-turn";
+    reduces: number;
+    reduce: number | null;
+    /**
+     * The key, or the host of a URL.
+     */
+    hashed: string | null;
+    hash: number | null;
+    /**
+     * At most 127.
+     */
+    firstByte: number | null;
+}
+
+/**
+ * How a sentence follows from its lines.
+ */
+export type LogBasis = "logged" | "inferred";
+
+/**
+ * How far a user has come with the goal of a story.
+ */
+export interface Judged {
+    state: "open" | "solved" | "failed";
+    /**
+     * When this was decided; the run's end while the goal is open.
+     */
+    at: number;
+    step: number;
+    /**
+     * The number of actions that count until then.
+     */
+    spent: number;
+    /**
+     * How many of them belong to each item of the allowance.
+     */
+    done: number[];
+    /**
+     * What is missing or what was not allowed, as a sentence; empty if the goal is reached.
+     */
+    why: string;
+    /**
+     * When the goal will be reached if nothing changes, because what it wants is true and must only last; null while it is not.
+     */
+    due: number | null;
+}
+
+/**
+ * How often a search has injected one kind of fault.
+ */
+export interface FaultCount {
+    id: string;
+    label: string;
+    count: number;
+    /**
+     * Why the search leaves this kind out; null if it does not.
+     */
+    excluded: string | null;
+}
+
+/**
+ * How the lines of a key were found, from the most to the least certain way.
+ */
+export type LinesBy = "record" | "line-alone" | "text-search";
+
+/**
+ * Lines that contradict a property.
+ */
+export interface LogFinding {
+    /**
+     * What the lines say.
+     */
+    sentence: string;
+    /**
+     * The lines. The last one violates the property.
+     */
+    places: LogPlace[];
+    /**
+     * The index of the part.
+     */
+    part: number;
+    /**
+     * The index of the last line's fact in that part.
+     */
+    fact: number;
+    /**
+     * How many more lines say the same.
+     */
+    repeats: number;
+    /**
+     * The name of the rule of Raft that prevents this.
+     */
+    rule: string | null;
+    /**
+     * The name of the story that shows it.
+     */
+    story: string | null;
+    /**
+     * What to check in one's own code.
+     */
+    advice: string;
+}
+
+/**
+ * Names a task of a job.
+ */
+export interface TaskRef {
+    phase: "map" | "reduce";
+    /**
+     * From 0.
+     */
+    number: number;
+}
+
+/**
+ * One call of `map`.
+ */
+export interface PreviewRecord {
+    file: string;
+    line: number;
+    /**
+     * The first argument of `map`.
+     */
+    key: string;
+    text: string;
+    /**
+     * True if the record is a large split, of which `map` got only the first lines.
+     */
+    cut: boolean;
+    /**
+     * The first 200.
+     */
+    pairs: PreviewPair[];
+    pairCount: number;
+    logs: string[];
+    problem: JobProblem | null;
+}
+
+/**
+ * One sentence of what happened.
+ */
+export interface LogBeat {
+    /**
+     * The sentence.
+     */
+    sentence: string;
+    /**
+     * The index of the fact that it describes.
+     */
+    fact: number;
+    /**
+     * That fact's time, such as `06:04:50.123`. `None` without time stamps.
+     */
+    time: string | null;
+}
+
+/**
+ * Some records of a source.
+ */
+export interface RecordPage {
+    version: string;
+    /**
+     * The name of the file or the task.
+     */
+    name: string;
+    exists: boolean;
+    /**
+     * For emitted pairs: their size in the format of intermediate files.
+     */
+    bytes: number;
+    /**
+     * The number of all records.
+     */
+    total: number;
+    /**
+     * The number of those that match the search.
+     */
+    matching: number;
+    /**
+     * True if the file ends in a part of a record.
+     */
+    torn: boolean;
+    rows: RecordRow[];
+}
+
+/**
+ * The answer for one property, with its reasons.
+ */
+export interface LogVerdict {
+    /**
+     * The property's name, such as `election-safety`.
+     */
+    property: string;
+    /**
+     * The property in plain words.
+     */
+    title: string;
+    /**
+     * The answer.
+     */
+    outcome: LogOutcome;
+    /**
+     * How much was seen, what was violated, or why there is no verdict.
+     */
+    sentence: string;
+    /**
+     * What violates the property. If the outcome is unknown: what looks like a violation, and may have another cause.
+     */
+    findings: LogFinding[];
+}
+
+/**
+ * The answer for one property.
+ */
+export type LogOutcome = "holds" | "broken" | "unknown";
+
+/**
+ * The attempt whose output counts for a task.
+ */
+export interface CountedAttempt {
+    attempt: number;
+    /**
+     * Its place among the attempts at the task, from 1.
+     */
+    ordinal: number;
+    worker: NodeId;
+    backup: boolean;
+}
+
+/**
+ * The bytes that a job has moved. A task counts with its furthest living or counted attempt, so lost work makes the numbers fall.
+ */
+export interface JobBytes {
+    /**
+     * Read by map tasks.
+     */
+    input: number;
+    /**
+     * Fetched by reduce tasks.
+     */
+    shuffle: number;
+    /**
+     * Written by reduce tasks.
+     */
+    output: number;
+}
+
+/**
+ * The costs of a user's protocol in one random run. After the faults, the run continues until its liveness properties are checked.
+ */
+export interface FutureCosts {
+    requests: number;
+    /**
+     * The number of messages between the nodes during the run, without the recovery phase.
+     */
+    messages: number;
+    /**
+     * The time within which half of the requests were answered, in microseconds.
+     */
+    median: number;
+    steps: number;
+    /**
+     * True if the run exceeded the step limit, so that its liveness properties were not checked.
+     */
+    givenUp: boolean;
+    /**
+     * True if the run broke an assumption, and was checked only up to there.
+     */
+    discarded: boolean;
+}
+
+/**
+ * The elections of a log as a story.
+ */
+export interface LogPlay {
+    /**
+     * The story's text.
+     */
+    story: string;
+    /**
+     * The number of terms whose election it plays.
+     */
+    elections: number;
+    /**
+     * The first line at which the servers did what our Raft would not.
+     */
+    stop: LogStop | null;
+    /**
+     * What the story leaves out or has to assume.
+     */
+    remarks: string[];
+}
+
+/**
+ * The failure of a job, and the records that it has skipped.
+ */
+export interface JobProblems {
+    version: string;
+    failure: JobProblem | null;
+    /**
+     * The first 20.
+     */
+    skipped: JobProblem[];
+    skippedCount: number;
+}
+
+/**
+ * The first line that shows a leader.
+ */
+export interface LogLeaderChange {
+    /**
+     * The leader's name.
+     */
+    server: string;
+    /**
+     * Its term, if the lines tell it.
+     */
+    term: number | null;
+    /**
+     * The line's time.
+     */
+    time: LogMoment;
+    /**
+     * Such as `s1 became leader in term 3.`, without the time.
+     */
+    sentence: string;
+}
+
+/**
+ * The first records of a job with their pairs.
+ */
+export interface JobPreview {
+    records: PreviewRecord[];
+    /**
+     * True if the input has more records.
+     */
+    more: boolean;
+    /**
+     * An error in the program's text, or else the problem of the first record that has one.
+     */
+    problem: JobProblem | null;
+    /**
+     * What the program printed while it was loaded.
+     */
+    logs: string[];
+}
+
+/**
+ * The first thing that went wrong in a run under faults.
+ */
+export interface TrialFailure {
+    /**
+     * The property that was broken; null if a condition of a test did not hold.
+     */
+    rule: BrokenRule | null;
+    /**
+     * The name of that property, or `linearizability` for a wrong answer of a key/value service.
+     */
+    property: string | null;
+    why: string;
+    at: number;
+    step: number;
+}
+
+/**
+ * The identity of an operation in a run, and the steps of its call and its return.
+ */
+export interface OperationOrigin {
+    client: number;
+    life: number;
+    number: number;
+    calledStep: number;
+    returnedStep: number | null;
+}
+
+/**
+ * The input of a map task.
+ */
+export interface FlowSplit {
+    /**
+     * The name of the file that it is a part of.
+     */
+    name: string;
+    firstLine: number;
+    lines: number;
+    bytes: number;
+    /**
+     * True once it is in the store.
+     */
+    loaded: boolean;
+}
+
+/**
+ * The keys of a partition, over those of its intermediate files that exist.
+ */
+export interface HeavyKeys {
+    version: string;
+    pairs: number;
+    keys: number;
+    bytes: number;
+    /**
+     * The keys with the most pairs.
+     */
+    heaviest: HeavyKey[];
+}
+
+/**
+ * The latest job and the nodes that run it, at one moment.
+ */
+export interface Flow {
+    /**
+     * Null before the first job. While no coordinator is in charge, it is the job as the last one knew it.
+     */
+    job: FlowJob | null;
+    /**
+     * The input of each map task.
+     */
+    splits: FlowSplit[];
+    maps: FlowTask[];
+    reduces: FlowTask[];
+    /**
+     * The size of the file `mr-M-R` in bytes, at the index `M * reduces.length + R`; 0 if it is empty or not there.
+     */
+    matrix: Uint32Array;
+    coordinators: FlowCoordinator[];
+    store: FlowNode;
+    workers: FlowWorker[];
+}
+
+/**
+ * The length of an outage, in microseconds.
+ */
+export interface LogLength {
+    /**
+     * Such as `10.8 s` or `at least 20 ms`.
+     */
+    text: string;
+    /**
+     * From the first line that shows the outage to its end, or to the last line.
+     */
+    least: number;
+    /**
+     * `None` if its beginning or its end is outside the logs.
+     */
+    most: number | null;
+    /**
+     * An estimate, if the leader failed without a line: `least` and the election time-out in which its followers waited.
+     */
+    likely: number | null;
+}
+
+/**
+ * The moment at which a story ends.
+ */
+export interface StoryEnd {
+    at: number;
+    step: number;
+}
+
+/**
+ * The number of runs that were discarded because of one assumption.
+ */
+export interface DiscardedRuns {
+    id: string;
+    title: string;
+    count: number;
+}
+
+/**
+ * The numbers of pairs and groups that the job will have in the end, for a layout that does not jump.
+ */
+export interface FinalSizes {
+    intermediate: number[][];
+    groups: number[];
+}
+
+/**
+ * The output of a task.
+ */
+export interface TaskOutput {
+    /**
+     * The store, or a worker.
+     */
+    at: NodeId;
+    bytes: number;
+    /**
+     * It is unreachable while its node is down or cut off, and lost if its disk was wiped or the coordinator has given it up.
+     */
+    state: "available" | "unreachable" | "lost";
+}
+
+/**
+ * The progress of a guided search.
+ */
+export interface HuntProgress {
+    /**
+     * The number of runs that were tried.
+     */
+    tried: number;
+    /**
+     * How many of them exceeded the step limit, so that their liveness properties were not checked.
+     */
+    givenUp: number;
+    /**
+     * How many broke an assumption, and were checked only up to there. Present only for a user's protocol, as is `faults`.
+     */
+    discarded?: number;
+    faults?: FaultCount[];
+    /**
+     * The best counterexample so far.
+     */
+    found: HuntFind | null;
+    /**
+     * Whether the violation is visible outside the servers, which ends the search.
+     */
+    done: boolean;
+}
+
+/**
+ * The progress of the model checker.
+ */
+export interface OrdersProgress {
+    /**
+     * The moment at which the search starts, in microseconds.
+     */
+    from: number;
+    /**
+     * The number of different states so far.
+     */
+    states: number;
+    /**
+     * Every order of this many events has been tried.
+     */
+    depth: number;
+    done: boolean;
+    /**
+     * Whether no state within the limits was left out.
+     */
+    complete: boolean;
+    /**
+     * The shortest counterexample; null if there is none so far.
+     */
+    found: OrdersFind | null;
+}
+
+/**
+ * The progress of the search for a long wait.
+ */
+export interface WaitProgress {
+    /**
+     * The number of runs that were tried.
+     */
+    tried: number;
+    /**
+     * The name of the client that waits.
+     */
+    client: string;
+    /**
+     * The shortest counterexample so far, as a saved run.
+     */
+    script: string | null;
+    /**
+     * A description of each fault of that run.
+     */
+    faults: string[];
+    /**
+     * True if all runs were tried, or no run can be shorter.
+     */
+    done: boolean;
+}
+
+/**
+ * The protocol that the nodes of a story run.
+ */
+export interface StoryProgram {
+    /**
+     * Its text, after the story's changes.
+     */
+    code: string;
+    nodes: number;
+    /**
+     * The name of the example protocol that the story's head gives; null if it gives none.
+     */
+    shelf: string | null;
+    /**
+     * True if the text is that of an example protocol. Any other text runs only with `programs`.
+     */
+    isOurs: boolean;
+}
+
+/**
+ * The reason why a history is not linearizable.
+ */
+export interface HistoryFailure {
+    /**
+     * The first operation whose answer nothing explains.
+     */
+    blamed: HistoryOperation;
+    /**
+     * At most 20 other operations that fit into no order with it.
+     */
+    unplaced: HistoryOperation[];
+}
+
+/**
+ * The record of a key in an output file.
+ */
+export interface OutputLine {
+    file: string;
+    line: number;
+    value: string;
+    text: string;
+}
+
+/**
+ * The records of a temporary file.
+ */
+export interface TemporaryRecords {
+    phase: "map" | "reduce";
+    number: number;
+    attempt: number;
+    part: number;
+    pairs: JobPair[];
+}
+
+/**
+ * The report on the logs and their chosen part.
+ */
+export interface LogsReport {
+    /**
+     * What must be said before all else, over all parts.
+     */
+    alerts: LogAlert[];
+    /**
+     * When the chosen part had no leader, and why.
+     */
+    incident: LogIncident;
+    /**
+     * How the servers that write were told apart, over all parts.
+     */
+    identities: LogIdentity[];
+    /**
+     * The files, in the order in which they were added.
+     */
+    files: LogFile[];
+    /**
+     * The servers of the chosen part.
+     */
+    servers: string[];
+    /**
+     * The groups or tests that the logs have.
+     */
+    parts: LogPart[];
+    /**
+     * The index of the chosen part.
+     */
+    part: number;
+    /**
+     * What was corrected about the clocks, and where that was not possible.
+     */
+    clocks: string;
+    /**
+     * What else could change an answer.
+     */
+    remarks: string[];
+    /**
+     * One verdict for each property, over all parts.
+     */
+    verdicts: LogVerdict[];
+    /**
+     * What happened in the chosen part.
+     */
+    story: LogBeat[];
+}
+
+/**
+ * The report that a search reached its limit of memory.
+ */
+export interface MemoryShortage {
+    text: string;
+    stuck: boolean;
+}
+
+/**
+ * The result of one random run.
+ */
+export interface Future {
+    seed: number;
+    /**
+     * The server that leads at its end.
+     */
+    leader: number | null;
+    /**
+     * The number of operations that were answered.
+     */
+    answers: number;
+    /**
+     * The longest time that a client waited, or still waits, for an answer, in microseconds.
+     */
+    waited: number;
+    /**
+     * The violation, if any. The run ends there.
+     */
+    broken: FutureViolation | null;
+    /**
+     * Present only for a user's protocol.
+     */
+    costs?: FutureCosts;
+    /**
+     * The injected faults. Present only for a user's protocol.
+     */
+    faults?: FaultCount[];
+}
+
+/**
+ * The runs of one call of `searchProtocol`.
+ */
+export interface SearchOptions {
+    /**
+     * The first seed.
+     */
+    from: number;
+    /**
+     * The most runs.
+     */
+    count: number;
+    /**
+     * The distance from one seed to the next; 1 by default.
+     */
+    step?: number;
+    /**
+     * No further run begins after this much real time.
+     */
+    milliseconds?: number;
+    /**
+     * The id of an assumption to drop.
+     */
+    without?: string | null;
+}
+
+/**
+ * The settings and the totals of a job.
+ */
+export interface FlowJob {
+    id: number;
+    /**
+     * The program's name, such as `word-count` or `script`.
+     */
+    app: string;
+    records: "whole" | "lines";
+    /**
+     * True if the job asks for a combiner.
+     */
+    combine: boolean;
+    phase: "loading" | "map" | "reduce" | "done" | "failed";
+    /**
+     * An unfinished job waits while none of its replicated coordinators is in charge, and is aborted if it was lost with a coordinator.
+     */
+    control: "running" | "waiting" | "aborted";
+    intermediate: "shared" | "local";
+    taskTimeout: Micros;
+    backupAfter: Micros | null;
+    submittedAt: Micros;
+    doneAt: Micros | null;
+    mapsDone: number;
+    reducesDone: number;
+    inputBytes: number;
+    inputLines: number;
+    /**
+     * The pairs of the completed maps, before the combiner.
+     */
+    pairsEmitted: number;
+    /**
+     * The same after the combiner; null if no combiner has run.
+     */
+    pairsCombined: number | null;
+    skippedRecords: number;
+    /**
+     * The size of each reduce task's intermediate files.
+     */
+    partitionBytes: number[];
+    bytes: JobBytes;
+    /**
+     * True if the output equals that of a sequential run; null until that is known.
+     */
+    equal: boolean | null;
+    /**
+     * The task that made the job fail.
+     */
+    failed: TaskRef | null;
+    /**
+     * Changes whenever a record or a lineage may change.
+     */
+    version: string;
+}
+
+/**
+ * The state of the search for a lineage.
+ */
+export interface LineageProgress {
+    /**
+     * From 0 to 1.
+     */
+    fraction: number;
+    /**
+     * Null until the search has ended.
+     */
+    lineage: Lineage | null;
+}
+
+/**
+ * The temporary files of an attempt.
+ */
+export interface TemporaryFiles {
+    at: NodeId;
+    bytes: number;
+    /**
+     * The size of each file.
+     */
+    parts: number[];
+    /**
+     * True if no worker is making the attempt any more.
+     */
+    abandoned: boolean;
+}
+
+/**
+ * The time of a line.
+ */
+export interface LogMoment {
+    /**
+     * Such as `06:04:50.123`, with the date if the part covers several days. Without time stamps, such as `line 12`.
+     */
+    text: string;
+    /**
+     * The time in the diagram: microseconds since the part's first fact.
+     */
+    at: number;
+    /**
+     * The index of the line's fact.
+     */
+    fact: number;
+    /**
+     * The line.
+     */
+    place: LogPlace;
+}
+
+/**
+ * The time that a part covers.
+ */
+export interface LogPeriod {
+    /**
+     * Its first fact.
+     */
+    from: LogMoment;
+    /**
+     * Its last fact.
+     */
+    to: LogMoment;
+    /**
+     * Such as `2024-05-01 06:04:12 to 06:05:30 (78 s)`.
+     */
+    text: string;
+}
+
+/**
+ * The verdict on a history file.
+ */
+export interface HistoryReport {
+    verdict: "yes" | "no" | "undecided";
+    /**
+     * The verdict and its reasons, as lines of text.
+     */
+    text: string;
+    /**
+     * What Porcupine's page draws, if it was asked for.
+     */
+    drawing: string | null;
+    model: HistoryModel | "own";
+    /**
+     * The number of operations.
+     */
+    operations: number;
+    /**
+     * The number of keys.
+     */
+    keys: number;
+    steps: number;
+    /**
+     * What was assumed or passed over when the file was read.
+     */
+    notes: string[];
+    doubt: HistoryDoubt | null;
+    shortage: MemoryShortage | null;
+    /**
+     * Set if the verdict is “no”.
+     */
+    failure: HistoryFailure | null;
+}
+
+/**
+ * The violation that ended a random run.
+ */
+export interface FutureViolation {
+    property: string;
+    sentence: string;
+    why: string;
+    at: number;
+    step: number;
+}
+
+/**
+ * The warnings of one kind by one server about one peer.
+ */
+export interface LogWarning {
+    /**
+     * The lines' meaning, such as `slow-disk`.
+     */
+    id: string;
+    /**
+     * The server that wrote them.
+     */
+    server: string;
+    /**
+     * Such as `s1 could not reach s2 (14 lines).`, without the times.
+     */
+    sentence: string;
+    /**
+     * The number of lines.
+     */
+    count: number;
+    /**
+     * The first of them.
+     */
+    from: LogMoment;
+    /**
+     * The last of them.
+     */
+    to: LogMoment;
+    /**
+     * A few of them.
+     */
+    places: LogPlace[];
+}
+
+/**
+ * The way of one key through a job, as far as it has come.
+ */
+export interface Lineage {
+    version: string;
+    key: string;
+    /**
+     * True if a map that has output has emitted the key.
+     */
+    found: boolean;
+    /**
+     * If it was not found: similar keys that do occur.
+     */
+    near: string[];
+    /**
+     * The number of maps without output. Nothing is said about them.
+     */
+    mapsPending: number;
+    /**
+     * The number of its pairs before the combiner.
+     */
+    emitted: number;
+    /**
+     * The number of its pairs in intermediate files.
+     */
+    written: number;
+    lineCount: number;
+    mapCount: number;
+    /**
+     * All maps that have emitted it.
+     */
+    emittedBy: number[];
+    /**
+     * The number of pairs that each of these has emitted.
+     */
+    emittedCounts: number[];
+    /**
+     * The first 50 of these maps.
+     */
+    maps: MapLineage[];
+    /**
+     * The least certain way in which lines were found.
+     */
+    linesBy: LinesBy;
+    partition: Partitioning;
+    /**
+     * Null if the key has no single reduce task.
+     */
+    reduce: ReduceLineage | null;
+}
+
+/**
+ * What a few short runs have shown of a protocol.
+ */
+export interface ProtocolTrial {
+    /**
+     * False if the protocol cannot run: it does not load, or it keeps state where the engine cannot see it.
+     */
+    runs: boolean;
+    /**
+     * Why it cannot run, or else the first error of a handler or a property in the trial.
+     */
+    mistake: ProtocolMistake | null;
+    /**
+     * The fields of a node, such as `acceptor.promised`.
+     */
+    fields: string[];
+    /**
+     * The time of the last request that it plans, in microseconds.
+     */
+    planned: number;
+    /**
+     * What it states with `assume(…)`.
+     */
+    assumptions: StatedAssumption[];
+    /**
+     * The names of the properties that it declares.
+     */
+    properties: string[];
+    /**
+     * The names of its nodes, without the client.
+     */
+    names: string[];
+}
+
+/**
+ * What a run says about a user's program.
+ */
+export interface Judgement {
+    /**
+     * An unlucky run fails as a correct Raft can fail too. A skipped one has reached a limit of the simulator.
+     */
+    verdict: "passed" | "failed" | "unlucky" | "skipped";
+    /**
+     * Null if the run passed.
+     */
+    finding: RunFinding | null;
+    /**
+     * Under faults only `took` is measured.
+     */
+    figures: Figures;
+    servers: number;
+    /**
+     * The saved run, which opens at the failure.
+     */
+    script: string;
+}
+
+/**
+ * What a server's program printed in one step. If it ended there, this has the whole trace.
+ */
+export interface Printed {
+    at: number;
+    step: number;
+    text: string;
+}
+
+/**
+ * What a server's program says of itself.
+ */
+export interface Inside {
+    /**
+     * Its state: the fields of the program's own struct, as Go prints them.
+     */
+    state: string;
+    /**
+     * Where each goroutine stands in the source code, as Go prints it.
+     */
+    goroutines: string;
+    /**
+     * The goroutines in the user's own code: what each waits for, and its functions from the innermost on.
+     */
+    stacks: { waits: string; frames: { name: string; place: string }[] }[];
+}
+
+/**
+ * What a slot can be.
+ */
+export interface LogField {
+    /**
+     * The word that marks it in a pattern.
+     */
+    name: string;
+    /**
+     * The field in plain words.
+     */
+    title: string;
+    /**
+     * True if the sentence cannot have its meaning without this field.
+     */
+    required: boolean;
+}
+
+/**
+ * What a task has counted and skipped. Both are empty until the task is completed.
+ */
+export interface TaskReport {
+    version: string;
+    counters: Counter[];
+    /**
+     * The first 20.
+     */
+    skipped: JobProblem[];
+    skippedCount: number;
+}
+
+/**
+ * What a worker does in an attempt.
+ */
+export interface AttemptActivity {
+    /**
+     * The reading of a reduce task is the shuffle.
+     */
+    doing: "reading" | "computing" | "writing" | "renaming" | "reporting";
+    /**
+     * The bytes that are read or written; 0 in the other steps.
+     */
+    done: number;
+    /**
+     * The bytes to read or to write.
+     */
+    total: number;
+    /**
+     * The beginning of the computing time.
+     */
+    since: Micros | null;
+    /**
+     * The end of the computing time.
+     */
+    until: Micros | null;
+}
+
+/**
+ * What is said at one moment of a story.
+ */
+export interface Beat {
+    at: number;
+    step: number;
+    text: string;
+}
+
+/**
+ * What is said of the operations of one key.
+ */
+export interface JudgedKey {
+    key: string | null;
+    /**
+     * How many there are.
+     */
+    operations: number;
+    verdict: "yes" | "no" | "undecided";
+    /**
+     * Places of operations: the one linearization, or the longest partial ones, longest first.
+     */
+    orders: number[][];
+    /**
+     * The operation that nothing explains.
+     */
+    blamed: number | null;
+    /**
+     * It, and what cannot be placed before it either.
+     */
+    unplaced: number[];
+    /**
+     * What the key holds after the longest partial linearization.
+     */
+    held: string | null;
+}
+
+/**
+ * What one call of `searchProtocol` has tried and found.
+ */
+export interface SearchBatch {
+    /**
+     * The number of all runs, with a failing one.
+     */
+    runs: number;
+    /**
+     * How many of them exceeded the step limit.
+     */
+    givenUp: number;
+    /**
+     * The runs that broke an assumption, and were checked only up to there.
+     */
+    discardedBy: DiscardedRuns[];
+    /**
+     * How many runs broke the dropped assumption; null if none was dropped.
+     */
+    outside: number | null;
+    faults: FaultCount[];
+    found: SearchFind | null;
+}
+
+/**
+ * What the numbers in `DiagramEvents` mean.
+ */
+export interface DiagramWords {
+    whats: ("start" | "receive" | "miss" | "alarm" | "write" | "configure" | "ask" | "fault" | "crash" | "lose" | "fly")[];
+    kinds: DiagramKind[];
+}
+
+/**
+ * What the record of a test has besides its operations.
+ */
+export interface TestRecord {
+    /**
+     * The test's function in the course's code, such as `TestReElection3A`; null if the record does not name it.
+     */
+    test: string | null;
+    /**
+     * The numbers of the clients. The process of an operation is a place in this list.
+     */
+    clients: number[];
+    /**
+     * In the order of their beginnings.
+     */
+    notes: TestNote[];
+    /**
+     * `exact`: microseconds since the earliest moment. `estimated`: the same, but those of notes are estimated from the operations
+     * before and after them. `order`: they only give the order.
+     */
+    times: "exact" | "estimated" | "order";
+    model: HistoryModel;
+}
+
+/**
+ * What the user is to do from the end of a story.
+ */
+export interface Goal {
+    at: number;
+    step: number;
+    task: string;
+    /**
+     * What helps, from little to much.
+     */
+    hints: string[];
+    /**
+     * The number of actions that the solution needs.
+     */
+    par: number;
+    /**
+     * The virtual time that the user has, in microseconds.
+     */
+    within: number;
+    /**
+     * The actions that are allowed, by the name of the action in a saved run. Some actions have several names: `cut`, `open` and `hold` for a link,
+     * `links` for the quality of links, `drop`, `duplicate`, `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything`
+     * stands for each action that the list does not name. If `most` is null, there is no limit, and the action is not counted.
+     */
+    allowance: Allowed[];
+    /**
+     * A run that reaches the goal, as a `Playground` opens it.
+     */
+    solution: string;
+    /**
+     * What is done in it, in words: a sentence for each action.
+     */
+    deeds: string[];
+}
+
+/**
+ * What the words of a sentence suggest. A guess is never used until a person accepts it.
+ */
+export interface LogGuess {
+    /**
+     * The name of a meaning.
+     */
+    meaning: string | null;
+    /**
+     * The name of a field for each slot, in the order of the slots.
+     */
+    fields: (string | null)[];
+    /**
+     * Why the guess may well be wrong. A draft pattern file then has it as a comment.
+     */
+    doubt: string | null;
+}
+
+/**
+ * When a part had no leader, and why.
+ */
+export interface LogIncident {
+    /**
+     * The sentences of the first paragraph.
+     */
+    summary: LogStatement[];
+    /**
+     * From the first to the last understood line. `None` without time stamps.
+     */
+    period: LogPeriod | null;
+    /**
+     * The leaders, oldest first. Of very many, the first and the last ones.
+     */
+    leaders: LogLeaderChange[];
+    /**
+     * The number of leaders that `leaders` leaves out.
+     */
+    leaders_omitted: number;
+    /**
+     * The periods without a leader, oldest first. Of very many, the longest ones and the last.
+     */
+    outages: LogOutage[];
+    /**
+     * The number of periods that `outages` leaves out.
+     */
+    outages_omitted: number;
+    /**
+     * The warnings that belong to none of `outages`.
+     */
+    warnings: LogWarning[];
+    /**
+     * Sentences that name the lines or logs that would tell more.
+     */
+    missing: string[];
+}
+
+/**
+ * Where a server's name comes from.
+ */
+export interface LogIdentity {
+    /**
+     * The name that is shown.
+     */
+    server: string;
+    /**
+     * What identifies it: `line`, `column`, `label`, `prefix` or `file`.
+     */
+    source: string;
+    /**
+     * True if the lines may be those of several servers.
+     */
+    guessed: boolean;
+    /**
+     * Its other names, ids and addresses.
+     */
+    aliases: string[];
+    /**
+     * All of this in plain words, with the reason for a guess.
+     */
+    sentence: string;
+}
+
+/**
+ * Who had no leader.
+ */
+export type LogScope = "cluster" | "servers";
+
+/**
+ * Why a run did not pass.
+ */
+export interface RunFinding {
+    /**
+     * The course's test would fail too, or it misses this bug, or the simulator cannot decide.
+     */
+    class: "course" | "missed" | "limit";
+    /**
+     * A short phrase that stays the same in later releases, such as `election safety` or `too many RPCs`.
+     */
+    cause: string;
+    why: string;
+    /**
+     * The virtual time in microseconds.
+     */
+    at: number;
+    /**
+     * The property that a checker found violated; null for any other cause.
+     */
+    rule: BrokenRule | null;
+}
+
+
+
+/**
+ * The diagram of a run up to some moment.
+ */
+export class Diagram {
+    private constructor();
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Returns the events and the messages in flight between two virtual times (microseconds), or only counts if there are too many.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    between(from: number, to: number): DiagramEvents | DiagramCounts;
+    /**
+     * Returns what led to the violation of a protocol's property; null if the property has held as far as the diagram goes.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    causalChain(property: string): CausalChain | null;
+    /**
+     * Switches to the changed run in `script`.
+     * The events are kept if the runs differ only after the diagram's end; otherwise it starts again.
+     * `texts` and `programs` are as in `open`.
+     *
+     * # Errors
+     * If the text is not a saved run.
+     */
+    follow(script: string, texts: string[], programs: boolean): void;
+    /**
+     * Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by about 16,000 steps at most.
+     * Returns true when it has reached them.
+     */
+    goOn(at: number, step: number): boolean;
+    /**
+     * Opens the diagram of a run from its saved run, with no events yet: `goOn` adds them. `texts` are the job inputs that the saved run names
+     * by their hashes. Programs that users have written run only if `programs` is true.
+     *
+     * # Errors
+     * If the text is not a saved run.
+     */
+    static open(script: string, texts: string[], programs: boolean): Diagram;
+    /**
+     * Returns the times in which nodes were down.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    outages(): DiagramOutage[];
+    /**
+     * Like `words`, but the kinds of message also include those of this run's protocol, if a user has written it.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    ownWords(): DiagramWords;
+    /**
+     * Describes the step numbered `step`; null if there is none. With `to`, describes the step's message to that node that did not arrive.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    tell(step: number, to?: number | null): DiagramTold | null;
+    /**
+     * Returns the virtual time at which the diagram ends so far, in microseconds.
+     */
+    until(): number;
+    /**
+     * Returns the names for the numbers in the columns `what` and `kind` of `DiagramEvents`.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    static words(): DiagramWords;
+}
+
+/**
+ * A history of operations.
+ */
+export class History {
+    private constructor();
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Checks if the history is linearizable, in at most `steps` steps, and returns the verdict on the whole and on each key. Calls
+     * `progress` now and then.
+     *
+     * # Errors
+     * If an operation of a test is not understood, or any exception that `progress` throws.
+     */
+    judge(steps: number, progress: HistoryProgress): JudgedHistory;
+    /**
+     * Returns all operations that clients called in a run, up to the moment at which it was saved. If the saved run contains only the
+     * hash of a text, the text is taken from `texts`. Programs that users have written run only if `programs` is true. `progress` gets the
+     * number of steps taken as its first argument, and the number of all steps as both others.
+     *
+     * # Errors
+     * If the text is not a saved run, or any exception that `progress` throws.
+     */
+    static ofRun(script: string, texts: string[], programs: boolean, progress: HistoryProgress): History;
+    /**
+     * Reads the bytes of a history file in any known format and encoding. With `own`, a user's model in JavaScript, it is checked against that
+     * model.
+     *
+     * # Errors
+     * If the file is not a history, or an option does not fit it.
+     */
+    static open(bytes: Uint8Array | number[], options: HistoryOptions, own?: OwnModel | null): History;
+    /**
+     * Returns the operations in the order of their calls.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    operations(): HistoryOperation[];
+    /**
+     * Reads a history of a `model` in Jepsen's EDN format, as lines of JSON with one operation each, or from the HTML page that the tester
+     * of MIT's course writes. Such a page names its model itself.
+     *
+     * # Errors
+     * If the text is not a history. The error gives line, column, what was expected and what was found.
+     */
+    static read(text: string, model: HistoryModel): History;
+    /**
+     * If the history was read from the page of one of MIT's tests, returns what that has besides its operations: the test's name, its
+     * clients and its notes. Null for any other history.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    record(): TestRecord | null;
+    /**
+     * Checks the history in at most `steps` steps, and returns the verdict as text.
+     * With `draws`, the result also has the data for Porcupine's visualization.
+     *
+     * # Errors
+     * If there is no history to check, or any exception that `progress` throws.
+     */
+    report(steps: number, draws: boolean, progress: HistoryProgress): HistoryReport;
+    /**
+     * Returns the history as Jepsen's EDN, as lines of JSON, or as the data for Porcupine's visualization. The last format
+     * includes the result of a check in at most `steps` steps.
+     *
+     * # Errors
+     * If the format does not exist, or any exception that `progress` throws.
+     */
+    write(form: "edn" | "lines" | "porcupine", steps: number, progress: HistoryProgress): string;
+}
+
+/**
+ * A guided search for a counterexample.
+ */
+export class Hunt {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Continues the search for about `milliseconds` of real time, and returns its progress with any counterexample.
+     *
+     * # Errors
+     * If the counterexample cannot be replayed or saved, as when a protocol keeps state that the engine cannot see.
+     */
+    advance(milliseconds: number): HuntProgress;
+    /**
+     * Starts a search from the current moment of `run`. `seed` determines which runs it tries.
+     *
+     * # Errors
+     * If the seed is not a whole number from 0 to 2^53 - 1.
+     */
+    constructor(run: Playground, seed: number);
+}
+
+/**
+ * Answers questions about the latest job of a run, at the run's present moment. It holds only caches, so it never changes the run.
+ */
+export class JobReader {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Returns every record of a small job; null if there is no job, or if it has more than `limit` input lines or pairs.
+     */
+    allRecords(run: Playground, limit: number): AllRecords | null;
+    /**
+     * Like `flow`, but leaves out what the caller has from the update with the number `serial`.
+     */
+    flowSince(run: Playground, serial: number): FlowUpdate | null;
+    /**
+     * Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no workers.
+     */
+    flow(run: Playground): Flow | null;
+    /**
+     * Returns the keys with the most pairs in the intermediate files of a reduce task; null if there is no job.
+     */
+    heaviestKeys(run: Playground, reduce: number, limit: number): HeavyKeys | null;
+    /**
+     * Follows a key through the job for about `milliseconds` of real time; null if there is no job. Call it again until the answer has a
+     * lineage, which describes the moment of the first call. Another key, or `afresh`, ends a search that is under way.
+     */
+    lineage(run: Playground, key: string, milliseconds: number, afresh?: boolean | null): LineageProgress | null;
+    /**
+     * Creates a reader with empty caches.
+     */
+    constructor();
+    /**
+     * Returns why the job failed and which records it skipped, with the records quoted; null if there is no job.
+     */
+    problems(run: Playground): JobProblems | null;
+    /**
+     * Returns some records of a file, or some groups of a reduce task; null if there is no job.
+     */
+    records(run: Playground, query: RecordQuery): RecordPage | null;
+    /**
+     * Returns what a completed task has counted and skipped; null if there is no job.
+     */
+    task(run: Playground, task: TaskRef): TaskReport | null;
+}
+
+/**
+ * The search for the shortest run in which a client waits longer than a limit.
+ */
+export class LongWait {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Continues the search for about `milliseconds` of real time, and returns its progress with any counterexample.
+     *
+     * # Errors
+     * If the counterexample cannot be replayed or saved, as when a protocol keeps state that the engine cannot see.
+     */
+    advance(milliseconds: number): WaitProgress;
+    /**
+     * Creates a search that starts from the run's present moment and tries up to `runs` runs. `limit` is the wait to exceed, in
+     * microseconds of virtual time.
+     *
+     * # Errors
+     * If the limit is not between 1 ms and a minute, or no client is running.
+     */
+    constructor(run: Playground, limit: number, runs: number);
+}
+
+/**
+ * A bounded model checker. It tries every order of events from the moment at which a run was saved.
+ */
+export class Orders {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Continues the search for about `milliseconds` of real time, and returns its progress with any counterexample.
+     *
+     * # Errors
+     * If the counterexample cannot be replayed or saved, as when a protocol keeps state that the engine cannot see.
+     */
+    advance(milliseconds: number): OrdersProgress;
+    /**
+     * Starts a search from the moment at which the run in `script` was saved. If `quiet` is true, the run first goes on until no message is
+     * in flight: each of them could arrive at any time, which multiplies the states. If the saved run contains only the hash of a
+     * text, the text is taken from `texts`.
+     *
+     * # Errors
+     * If the text is not a saved run, or if its cluster cannot be searched. The error says why.
+     */
+    constructor(script: string, texts: string[], quiet: boolean, limits: OrderLimits);
+}
+
+/**
+ * The logs of some servers. Add the files, call `advance` until it returns 1, and ask.
+ */
+export class ServerLogs {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Adds a file.
+     *
+     * # Errors
+     * If it is no text. Nothing changes then.
+     */
+    add(name: string, bytes: Uint8Array | number[]): void;
+    /**
+     * Reads about so many bytes more. Returns the share that is done, which is 1 only when all is read and checked.
+     */
+    advance(bytes: number): number;
+    /**
+     * Chooses the part that is shown: a group, or one test of several.
+     *
+     * # Errors
+     * If there is no such part.
+     */
+    choose(part: number): void;
+    /**
+     * Returns the facts of the chosen part.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    facts(): LogFacts;
+    /**
+     * Returns the log pattern that gives a sentence a meaning. `fields` names what each of its slots is.
+     *
+     * # Errors
+     * If there is no such sentence, meaning or field, or if the fields do not fit the meaning.
+     */
+    lessonLine(sentence: number, meaning: string, fields: (string | null)[]): string;
+    /**
+     * Returns up to `count` lines of a file, beginning with the line `from`. Lines count from 1.
+     */
+    lines(file: number, from: number, count: number): string[];
+    /**
+     * Returns the meanings that a sentence can be given.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    meanings(): LogMeaning[];
+    /**
+     * Creates logs without a file.
+     */
+    constructor();
+    /**
+     * Returns the line of a fact of the chosen part.
+     *
+     * # Errors
+     * If there is no such fact.
+     */
+    place(fact: number): LogPlace;
+    /**
+     * Writes the elections of the chosen part as a story, and runs it. The story ends at the first line at which the servers did what our
+     * Raft would not.
+     *
+     * # Errors
+     * If the logs name more servers than a cluster can have.
+     */
+    play(): LogPlay;
+    /**
+     * Returns the verdicts and what happened. Until all is read it has no parts and no verdicts.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    report(): LogsReport;
+    /**
+     * Returns the different sentences of the logs, from which patterns can be made. Their order does not depend on the patterns.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    sentences(): LogSentence[];
+    /**
+     * Sets the log patterns, or none with an empty text. Reading begins anew.
+     *
+     * # Errors
+     * If a line of the patterns is invalid. Nothing changes then.
+     */
+    teach(lesson: string): void;
+    /**
+     * Describes a fact of the chosen part in one sentence. Returns an empty text if there is no such fact.
+     */
+    tell(fact: number): string;
+}
+
+/**
+ * The shrinker: it searches for the smallest run that violates the same property.
+ */
+export class Smaller {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Tries smaller runs for about this many milliseconds of real time. Returns false if no smaller run is left to try.
+     */
+    advanceFor(milliseconds: number): boolean;
+    /**
+     * Tries one smaller run. Returns false if no smaller run is left to try.
+     */
+    advance(): boolean;
+    /**
+     * Starts to shrink the run in `script`. The run must have been saved at or after the violation of the named property.
+     *
+     * # Errors
+     * If the text is not a saved run, or if the property holds in it.
+     */
+    constructor(script: string, property: string);
+    /**
+     * Returns the smallest run so far: its size, the saved run, a description, and a test that replays it.
+     *
+     * # Errors
+     * If the run cannot be saved, or written as a scenario.
+     */
+    result(): SmallRun;
+    /**
+     * The number of actions in the smallest run so far.
+     */
+    readonly acts: number;
+    /**
+     * The number of runs that were tried.
+     */
+    readonly tried: number;
+}
+
+/**
+ * Translates one line of a scenario, such as `crash leader`, to actions for the moment at which `script` was saved.
+ *
+ * # Errors
+ * If the saved run is not a run, or the line is not an action that can be done at that moment.
+ */
+export function acts(script: string, line: string): Action[];
+
+/**
+ * Returns the first difference between the runs in the saved runs `here` and `there`; null if they are equal. Both are
+ * followed for a minute beyond the moments at which they were saved. `texts` are the job inputs that the saved runs name by
+ * hash. Programs that users have written run only if `programs` is true.
+ *
+ * # Errors
+ * If a text is not a saved run, or if the runs began with different configurations.
+ */
+export function difference(here: string, there: string, texts: string[], programs: boolean): Difference | null;
+
+/**
+ * Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted; null if there is none. Throws
+ * if the job's size is not allowed.
+ */
+export function findJobProblem(job: JobInput): JobProblem | null;
+
+/**
+ * Simulates the random run of one seed, and returns it as a saved run that opens at its end.
+ *
+ * # Errors
+ * If the options are malformed, or the seed is not a whole number from 0 to 2^53 - 1.
+ */
+export function future(run: Playground, terms: Terms, seed: number): string;
+
+/**
+ * Simulates one random run from the current moment of `run` for each of `count` seeds, starting with `from`. `run` does not change.
+ *
+ * # Errors
+ * If the options are malformed, or a seed is not a whole number from 0 to 2^53 - 1.
+ */
+export function futures(run: Playground, terms: Terms, from: number, count: number): Future[];
+
+/**
+ * Returns the state and the goroutine stacks of the user's program on the server `node`; null if it is down or runs our Raft.
+ * The run does not change.
+ *
+ * # Errors
+ * None that a caller could cause.
+ */
+export function inside(run: Playground, node: number): Inside | null;
+
+/**
+ * Returns the bytes that the latest job has read, shuffled and written so far; null if there is no job.
+ */
+export function jobBytes(run: Playground): JobBytes | null;
+
+/**
+ * Checks how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run, which must begin as the
+ * scenario's own does. The other arguments are those that `story` got.
+ *
+ * # Errors
+ * If the text is not a scenario with a goal, or the saved run is not a run.
+ */
+export function judge(text: string, script: string, programs?: boolean | null, code?: string | null, nodes?: number | null): Judged;
+
+/**
+ * Runs the test called `name` on the program that was passed to `setGuestProgram`, with this seed and with the conditions that the course
+ * had in `year`. A test that fails runs again as the course has it, to find its class. `program` is the program's name for messages.
+ *
+ * # Errors
+ * If no program was set, if the test does not exist, or if the seed is not a whole number from 0 to 2^53 - 1.
+ */
+export function judgeTest(name: string, seed: number, program: string, year: number): Judgement;
+
+/**
+ * Like `trial`, but returns the class and the cause of a failure. The course has no such test, so the class is never `course`.
+ *
+ * # Errors
+ * If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.
+ */
+export function judgeUnderFaults(seed: number, program: string, seconds: number): Judgement;
+
+/**
+ * Returns every kind of line that a scenario can have, with examples, as a reference for authors.
+ */
+export function language(): Forms[];
+
+/**
+ * Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints for each.
+ */
+export function previewJob(job: JobInput, limit: number): JobPreview;
+
+/**
+ * Returns the latest texts that the user's program on the server `node` has printed up to this moment, oldest first, also if the server is
+ * down.
+ *
+ * # Errors
+ * None that a caller could cause.
+ */
+export function printed(run: Playground, node: number): Printed[];
+
+/**
+ * Returns the number of nodes that a protocol states with `cluster(…)`; nothing if it states none, or fails before it does. This runs
+ * the code outside of its handlers.
+ */
+export function protocolNodes(code: string): number | undefined;
+
+/**
+ * Runs the test called `name` with this seed, and returns its report and the recorded run. The rules of the protocols that `without` names
+ * are switched off. `chapters` are the input texts of MapReduce, which only the tests of lab 1 need. If `program` gives a name, the
+ * servers run the user's Raft that was passed to `setGuestProgram`; otherwise they run ours.
+ *
+ * # Errors
+ * If the test or a rule does not exist, if a test of lab 1 has no chapters, or if the seed is not a whole number from 0 to
+ * 2^53 - 1.
+ */
+export function run(name: string, seed: number, without: string[], chapters: string[], program?: string | null): LabOutcome;
+
+/**
+ * Runs the protocol `code` on so many nodes under the faults of one seed after the other, and stops at the first violation. A seed
+ * always gives the same run, so callers can divide the seeds among workers.
+ *
+ * # Errors
+ * If the options are malformed, or the protocol does not load, lacks the dropped assumption, or hides state from the engine.
+ */
+export function searchProtocol(code: string, nodes: number, options: SearchOptions): SearchBatch;
+
+/**
+ * Returns the tests for the key/value service that was passed to `setGuestProgram`; none if that program is only a Raft.
+ *
+ * # Errors
+ * None that a caller could cause.
+ */
+export function serviceTests(): LabTest[];
+
+/**
+ * Registers the user's Raft program for later runs. `hash` is the hash of its file, by which saved runs refer to it.
+ */
+export function setGuestProgram(hash: string, program: GuestProgram): void;
+
+/**
+ * Sets the interpreter for runs whose nodes are a protocol in JavaScript: the function `runProtocol` of `splitbrain/script`.
+ *
+ * # Errors
+ * If it is no function.
+ */
+export function setProtocolInterpreter(run: (request: Uint8Array) => Uint8Array): void;
+
+/**
+ * Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total of `of` runs.
+ *
+ * # Errors
+ * None that a caller could cause.
+ */
+export function shares(hits: Uint32Array | number[], of: number): Share[];
+
+/**
+ * Runs the scenario in `text`, and returns the story for the page: its texts, questions and goal, and the recorded run.
+ *
+ * A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an unchanged example, it runs only
+ * if `programs` is true. `code` is a program from outside: for a story without one, or in the place of the story's own with its changes.
+ * `nodes` run it, unless the story says how many.
+ *
+ * # Errors
+ * If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives the line and
+ * what is wrong there.
+ */
+export function story(text: string, programs?: boolean | null, code?: string | null, nodes?: number | null): Story;
+
+/**
+ * Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes` are as for `story`.
+ *
+ * # Errors
+ * If a line of the head that describes the protocol is wrong.
+ */
+export function storyProgram(text: string, code?: string | null, nodes?: number | null): StoryProgram | null;
+
+/**
+ * Returns all tests in the course's order.
+ *
+ * # Errors
+ * None that a caller could cause.
+ */
+export function tests(): LabTest[];
+
+/**
+ * Runs the user's program that was passed to `setGuestProgram` as the servers of a cluster, under the faults of this seed, until a
+ * property is broken or `seconds` of virtual time are over. Some seeds choose a scripted test instead, which ignores `seconds`, as all do for a key/value service. `program`
+ * is the program's name for messages. Returns the run and its first failure, if any.
+ *
+ * # Errors
+ * If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.
+ */
+export function trial(seed: number, program: string, seconds: number): Trial;
+
+/**
+ * Loads the protocol `code` for so many nodes, and tries it in a few short runs. Returns whether it can run, its first error and its
+ * fields. Do this before you open a run with it.
+ *
+ * # Errors
+ * None that a caller could cause.
+ */
+export function tryProtocol(code: string, nodes: number): ProtocolTrial;
+
+/**
+ * Repeats the saved run `script` with the protocol `code` on so many nodes, to show what an edit changes. The seed is the same, and
+ * so are the actions (faults and requests) and their times.
+ *
+ * # Errors
+ * If the text is not the saved run of a protocol, or the new protocol does not load.
+ */
+export function withProtocol(script: string, code: string, nodes: number): Rerun;
+
+/**
+ * Converts the run in `script` to the text of a scenario with this title, to which an author can add explanations.
+ *
+ * # Errors
+ * If the saved run is not a run, or if the run cannot be written as a scenario that leads to the same state.
+ */
+export function writeStory(script: string, title: string): string;
+
+export interface InitOutput {
+    readonly memory: WebAssembly.Memory;
+    readonly __wbg_diagram_free: (a: number, b: number) => void;
+    readonly __wbg_history_free: (a: number, b: number) => void;
+    readonly __wbg_hunt_free: (a: number, b: number) => void;
+    readonly __wbg_jobreader_free: (a: number, b: number) => void;
+    readonly __wbg_longwait_free: (a: number, b: number) => void;
+    readonly __wbg_orders_free: (a: number, b: number) => void;
+    readonly __wbg_playground_free: (a: number, b: number) => void;
+    readonly __wbg_serverlogs_free: (a: number, b: number) => void;
+    readonly __wbg_smaller_free: (a: number, b: number) => void;
+    readonly acts: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly decodeTextFile: (a: number, b: number) => [number, number, number];
+    readonly diagram_between: (a: number, b: number, c: number) => [number, number, number];
+    readonly diagram_causalChain: (a: number, b: number, c: number) => [number, number, number];
+    readonly diagram_follow: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number];
+    readonly diagram_goOn: (a: number, b: number, c: number) => number;
+    readonly diagram_open: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly diagram_outages: (a: number) => [number, number, number];
+    readonly diagram_ownWords: (a: number) => [number, number, number];
+    readonly diagram_tell: (a: number, b: number, c: number) => [number, number, number];
+    readonly diagram_until: (a: number) => number;
+    readonly diagram_words: () => [number, number, number];
+    readonly difference: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
+    readonly findJobProblem: (a: any) => [number, number, number];
+    readonly freshSeed: () => [number, number, number];
+    readonly future: (a: number, b: any, c: number) => [number, number, number, number];
+    readonly futures: (a: number, b: any, c: number, d: number) => [number, number, number];
+    readonly history_judge: (a: number, b: number, c: any) => [number, number, number];
+    readonly history_ofRun: (a: number, b: number, c: number, d: number, e: number, f: any) => [number, number, number];
+    readonly history_open: (a: number, b: number, c: any, d: number) => [number, number, number];
+    readonly history_operations: (a: number) => [number, number, number];
+    readonly history_read: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly history_record: (a: number) => [number, number, number];
+    readonly history_report: (a: number, b: number, c: number, d: any) => [number, number, number];
+    readonly history_write: (a: number, b: number, c: number, d: number, e: any) => [number, number, number, number];
+    readonly hunt_advance: (a: number, b: number) => [number, number, number];
+    readonly hunt_new: (a: number, b: number) => [number, number, number];
+    readonly inside: (a: number, b: number) => [number, number, number];
+    readonly jobBytes: (a: number) => [number, number, number];
+    readonly jobreader_allRecords: (a: number, b: number, c: number) => [number, number, number];
+    readonly jobreader_flow: (a: number, b: number) => [number, number, number];
+    readonly jobreader_flowSince: (a: number, b: number, c: number) => [number, number, number];
+    readonly jobreader_heaviestKeys: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly jobreader_lineage: (a: number, b: number, c: any, d: any, e: number) => [number, number, number];
+    readonly jobreader_new: () => number;
+    readonly jobreader_problems: (a: number, b: number) => [number, number, number];
+    readonly jobreader_records: (a: number, b: number, c: any) => [number, number, number];
+    readonly jobreader_task: (a: number, b: number, c: any) => [number, number, number];
+    readonly judge: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number) => [number, number, number];
+    readonly judgeTest: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number];
+    readonly judgeUnderFaults: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly language: () => [number, number, number];
+    readonly longwait_advance: (a: number, b: number) => [number, number, number];
+    readonly longwait_new: (a: number, b: number, c: number) => [number, number, number];
+    readonly orders_advance: (a: number, b: number) => [number, number, number];
+    readonly orders_new: (a: number, b: number, c: number, d: number, e: number, f: any) => [number, number, number];
+    readonly playground_act: (a: number, b: any) => [number, number, number];
+    readonly playground_ahead: (a: number, b: any, c: any) => [number, number, number];
+    readonly playground_attempts: (a: number) => [number, number, number];
+    readonly playground_branchAs: (a: number, b: any, c: any, d: any) => [number, number, number];
+    readonly playground_branches: (a: number) => [number, number, number];
+    readonly playground_checkScript: (a: number, b: any) => [number, number, number];
+    readonly playground_checks: (a: number) => [number, number, number];
+    readonly playground_clientHistory: (a: number, b: any, c: any, d: any) => [number, number, number];
+    readonly playground_config: (a: number) => [number, number, number];
+    readonly playground_defaultConfig: () => [number, number, number];
+    readonly playground_dropNextReply: (a: number, b: any) => [number, number];
+    readonly playground_feats: (a: number) => [number, number, number];
+    readonly playground_file: (a: number, b: any, c: any, d: any, e: any) => [number, number, number, number];
+    readonly playground_files: (a: number) => [number, number, number];
+    readonly playground_fingerprint: (a: number) => [number, number];
+    readonly playground_frame: (a: number) => [number, number, number];
+    readonly playground_frameFor: (a: number, b: any) => [number, number, number];
+    readonly playground_fromScript: (a: any, b: any, c: number) => [number, number, number];
+    readonly playground_jobOutput: (a: number) => [number, number, number];
+    readonly playground_logs: (a: number, b: any, c: any) => [number, number, number];
+    readonly playground_marks: (a: number, b: any) => [number, number, number];
+    readonly playground_open: (a: any) => [number, number, number];
+    readonly playground_operations: (a: number, b: any) => [number, number, number];
+    readonly playground_operationsWith: (a: number, b: any, c: any) => [number, number, number];
+    readonly playground_provokeTrap: (a: number) => void;
+    readonly playground_rules: (a: number) => [number, number, number];
+    readonly playground_runLocally: (a: any) => [number, number, number, number];
+    readonly playground_runUntil: (a: number, b: any, c: any) => [number, number, number];
+    readonly playground_script: (a: number) => [number, number, number, number];
+    readonly playground_scriptOf: (a: number, b: number) => [number, number, number, number];
+    readonly playground_seek: (a: number, b: any, c: any, d: any) => [number, number, number];
+    readonly playground_service: (a: number) => [number, number, number];
+    readonly playground_stateMachines: (a: number, b: any) => [number, number, number];
+    readonly playground_step: (a: number) => [number, number, number];
+    readonly playground_stepBack: (a: number) => [number, number, number];
+    readonly playground_stepsSince: (a: number, b: any, c: any) => [number, number, number];
+    readonly playground_submit: (a: number, b: any) => [number, number, number];
+    readonly playground_switchBranch: (a: number, b: any) => [number, number];
+    readonly playground_tryJob: (a: number, b: any) => [number, number, number];
+    readonly playground_why: (a: number, b: any) => [number, number, number];
+    readonly previewJob: (a: any, b: any) => [number, number, number];
+    readonly printed: (a: number, b: number) => [number, number, number];
+    readonly protocolNodes: (a: number, b: number) => number;
+    readonly run: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number) => [number, number, number];
+    readonly say_where_it_failed: () => void;
+    readonly searchProtocol: (a: number, b: number, c: number, d: any) => [number, number, number];
+    readonly serverlogs_add: (a: number, b: number, c: number, d: number, e: number) => [number, number];
+    readonly serverlogs_advance: (a: number, b: number) => number;
+    readonly serverlogs_choose: (a: number, b: number) => [number, number];
+    readonly serverlogs_facts: (a: number) => [number, number, number];
+    readonly serverlogs_lessonLine: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number, number];
+    readonly serverlogs_lines: (a: number, b: number, c: number, d: number) => [number, number];
+    readonly serverlogs_meanings: (a: number) => [number, number, number];
+    readonly serverlogs_new: () => number;
+    readonly serverlogs_place: (a: number, b: number) => [number, number, number];
+    readonly serverlogs_play: (a: number) => [number, number, number];
+    readonly serverlogs_report: (a: number) => [number, number, number];
+    readonly serverlogs_sentences: (a: number) => [number, number, number];
+    readonly serverlogs_teach: (a: number, b: number, c: number) => [number, number];
+    readonly serverlogs_tell: (a: number, b: number) => [number, number];
+    readonly serviceTests: () => [number, number, number];
+    readonly setGuestProgram: (a: number, b: number, c: any) => void;
+    readonly setInterpreter: (a: any) => [number, number];
+    readonly setProtocolInterpreter: (a: any) => [number, number];
+    readonly shares: (a: number, b: number, c: number) => [number, number, number];
+    readonly sizeLimits: () => [number, number, number];
+    readonly smaller_acts: (a: number) => number;
+    readonly smaller_advance: (a: number) => number;
+    readonly smaller_advanceFor: (a: number, b: number) => number;
+    readonly smaller_new: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly smaller_result: (a: number) => [number, number, number];
+    readonly smaller_tried: (a: number) => number;
+    readonly story: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number];
+    readonly storyProgram: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly tests: () => [number, number, number];
+    readonly trial: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly tryProtocol: (a: number, b: number, c: number) => [number, number, number];
+    readonly version: () => [number, number];
+    readonly withProtocol: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly writeStory: (a: number, b: number, c: number, d: number) => [number, number, number, number];
+    readonly __wbindgen_malloc: (a: number, b: number) => number;
+    readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
+    readonly __wbindgen_free: (a: number, b: number, c: number) => void;
+    readonly __wbindgen_exn_store: (a: number) => void;
+    readonly __externref_table_alloc: () => number;
+    readonly __wbindgen_externrefs: WebAssembly.Table;
+    readonly __externref_table_dealloc: (a: number) => void;
+    readonly __externref_drop_slice: (a: number, b: number) => void;
+    readonly __wbindgen_start: () => void;
+}

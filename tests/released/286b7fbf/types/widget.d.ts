@@ -1,0 +1,18 @@
+// <split-brain> as an anywidget module, in one file.
+
+/**
+ * The widget's model in the notebook. It has the traits `story`, `protocol`, `nodes`, `controls`, `panel`, `picture`, `theme` and `height`. Custom
+ * messages are commands.
+ */
+export interface Model {
+  get(name: string): unknown;
+  on?(event: string, listener: (value: unknown) => void): void;
+}
+
+export interface AnyWidget {
+  initialize(context: { model: Model }): void;
+  render(context: { model: Model; el: HTMLElement }): () => void;
+}
+
+declare const widget: AnyWidget;
+export default widget;

@@ -1,0 +1,65 @@
+//! The two promises for a user of the crate, who builds without `--cfg splitbrain_unstable`. `cargo.sh` runs these tests.
+
+use serde_json::Value;
+use splitbrain::cluster::Watch;
+use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+#[cfg(splitbrain_unstable)]
+compile_error!("this crate must be built as a user's is, without --cfg splitbrain_unstable");
+
+/// Returns the files with this extension in a folder of every release, each with the release's commit.
+fn released(folder: &str, extension: &str) -> Vec<(String, PathBuf)> {
+    let list = |folder: &Path| fs::read_dir(folder).into_iter().flatten().map(|entry| entry.unwrap().path());
+    let mut found = Vec::new();
+    for release in list(Path::new(env!("RELEASED"))) {
+        let commit = release.file_name().unwrap().to_str().unwrap();
+        let files = list(&release.join(folder)).filter(|file| file.extension() == Some(extension.as_ref()));
+        found.extend(files.map(|file| (commit.to_owned(), file)));
+    }
+    assert!(!found.is_empty(), "no release has a file {folder}/*.{extension}");
+    found
+}
+
+#[test]
+fn the_programs_of_releases_run() {
+    for (commit, source) in released("programs", "rs") {
+        let name = source.file_stem().unwrap().to_str().unwrap();
+        let (arguments, code, text): (&[&str], _, _) = match name {
+            "check-history" => (&["history.edn"], 1, "nothing explains line 4"),
+            "own-protocol" => (&[], 0, "has confirmed 1, and counts 0"),
+            _ => (&[], 0, ""),
+        };
+        let program =
+            Path::new(env!("CARGO_BIN_EXE_check-history")).with_file_name(format!("{commit}-{name}"));
+        let output =
+            Command::new(program).args(arguments).current_dir(source.parent().unwrap()).output().unwrap();
+        assert_eq!(output.status.code(), Some(code), "{commit}-{name}: {output:?}");
+        assert!(String::from_utf8_lossy(&output.stdout).contains(text), "{commit}-{name}: {output:?}");
+    }
+}
+
+/// `stored.test.ts` expects the same fingerprints of the WebAssembly modules, which are built with the switch.
+#[test]
+fn the_saved_runs_of_releases_end_where_they_ended() {
+    let mut replayed = 0;
+    for (_, file) in released("runs", "json") {
+        let recorded: Value = serde_json::from_str(&fs::read_to_string(&file).unwrap()).unwrap();
+        let saved = SavedRun::<Watch>::from_json(recorded["script"].as_str().unwrap());
+        let saved = saved.unwrap_or_else(|error| panic!("{file:?}: {error}"));
+        // The interpreter of JavaScript is no part of the crate.
+        if saved.to_json().unwrap().contains(r#""script":{"#) {
+            continue;
+        }
+        let mut run = Timeline::from_saved_run(saved).unwrap_or_else(|error| panic!("{file:?}: {error}"));
+        let at = serde_json::from_value(recorded["end"]["at"].clone()).unwrap();
+        run.seek(Target { at, step: None }, &mut || true);
+        assert_eq!(recorded["end"]["step"], run.now().step, "{file:?}");
+        assert_eq!(recorded["fingerprint"], format!("{:016x}", run.world().fingerprint()), "{file:?}");
+        replayed += 1;
+    }
+    assert!(replayed > 0, "every run was skipped");
+    println!("{replayed} runs were replayed");
+}

@@ -7,7 +7,7 @@ use crate::base::time::Span;
 use crate::check::Verdicts;
 use crate::check::protocol::ProtocolChecker;
 use crate::node::{Effect, Kind, Message as _, NodeId};
-use crate::protocols::scripted::client::{self, MAX_REQUESTS, ONCE};
+use crate::protocols::scripted::client::{self, MAX_REQUESTS};
 use crate::protocols::scripted::interpreter::Event;
 use crate::protocols::scripted::node::{self, Output};
 use crate::protocols::scripted::{
@@ -83,7 +83,7 @@ pub(super) fn request(
     };
     let program = &config.program;
     let requests = || program.handlers(Event::Request).map(|(_, name)| name);
-    let (name, what) = (program.request_name(what), what.strip_suffix(ONCE).unwrap_or(what));
+    let (name, what) = (program.request_name(what), client::asked_once(what).unwrap_or(what));
     let name =
         name.ok_or_else(|| match requests().map(|name| name.0).collect::<Vec<_>>().join(", ").as_str() {
             "" => "this protocol has no ask(…), so its nodes cannot be asked for anything".into(),

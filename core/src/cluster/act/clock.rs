@@ -11,27 +11,36 @@ use crate::node::{Intervention, NodeId};
 use crate::protocols::scripted::{Name, client, is_used};
 use crate::sim::Action;
 use alloc::format;
-use alloc::string::ToString as _;
+use alloc::string::{String, ToString as _};
 
 /// The name of the request. The names in a protocol have no spaces.
-pub(crate) const CLOCK_OFFSET: &str = "clock offset";
+const CLOCK_OFFSET: &str = "clock offset";
 
 impl Act {
     /// Returns the action that sets the clock of a protocol's node to true time plus `offset` microseconds, at most an hour either way.
     /// The clock keeps its rate, and running timers do not move.
     pub fn set_clock(node: NodeId, offset: i64) -> Act {
-        Act::Request { node, what: CLOCK_OFFSET.into(), value: offset.to_string() }
+        let (what, value) = clock_request(offset);
+        Act::Request { node, what, value }
     }
 
     /// Returns the node and the offset of an action from [`Act::set_clock`]; none for any other action.
     pub fn clock_offset(&self) -> Option<(NodeId, i64)> {
         match self {
-            Act::Request { node, what, value } if is_used() && what == CLOCK_OFFSET => {
-                Some((*node, value.parse().ok()?))
-            }
+            Act::Request { node, what, value } if sets_clock(what) => Some((*node, value.parse().ok()?)),
             _ => None,
         }
     }
+}
+
+/// Returns the name and the value of the request that sets a clock to true time plus `offset` microseconds.
+pub(crate) fn clock_request(offset: i64) -> (String, String) {
+    (CLOCK_OFFSET.into(), offset.to_string())
+}
+
+/// Returns true if the request with this name sets a clock.
+pub(super) fn sets_clock(name: &str) -> bool {
+    is_used() && name == CLOCK_OFFSET
 }
 
 pub(super) fn translate(cluster: &Cluster<'_>, node: NodeId, value: &str) -> Translated {
@@ -57,7 +66,7 @@ pub(super) fn translate(cluster: &Cluster<'_>, node: NodeId, value: &str) -> Tra
 /// Returns the intervention that [`translate`] has put into a request; none for a real request.
 pub(in crate::cluster) fn intervention(request: &Request) -> Option<Intervention> {
     match request {
-        Request::Caller(request) if is_used() && request.name.0 == CLOCK_OFFSET => {
+        Request::Caller(request) if sets_clock(request.name.0) => {
             request.value.parse().ok().map(Intervention::ClockOffset)
         }
         _ => None,

@@ -10,7 +10,7 @@ mod once;
 
 pub use super::mit::MitNetwork;
 pub use crate::compat::act::*;
-pub(crate) use clock::CLOCK_OFFSET;
+pub(crate) use clock::clock_request;
 pub(super) use clock::intervention;
 
 use super::config::is_default;

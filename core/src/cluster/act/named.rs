@@ -72,6 +72,12 @@ fn offered(kind: Kind, config: &Config) -> impl Iterator<Item = &'static Named> 
     NAMED.iter().filter(move |named| (named.is_offered)(kind, config))
 }
 
+/// Translates an [`Act::Ask`] for a built-in node. `what` is a name, which a space and a value may follow.
+pub(super) fn translate_ask(cluster: &Cluster<'_>, node: NodeId, what: &str) -> Translated {
+    let (name, value) = what.split_once(' ').unwrap_or((what, ""));
+    translate(cluster, node, name, value)
+}
+
 /// Translates the action `name` for a built-in node. `value` is empty if it has none.
 pub(super) fn translate(cluster: &Cluster<'_>, node: NodeId, name: &str, value: &str) -> Translated {
     let mut known = Vec::new();

@@ -2,19 +2,18 @@
 
 use super::Act;
 use crate::node::NodeId;
-use crate::protocols::scripted::client::ONCE;
-use alloc::format;
+use crate::protocols::scripted::client::{asked_once, name_once};
 
 impl Act {
     /// Returns the action that makes the client ask `node` for `what`, and never ask again. `value` is written as in JavaScript.
     pub fn request_once(node: NodeId, what: &str, value: &str) -> Act {
-        Act::Request { node, what: format!("{what}{ONCE}"), value: value.into() }
+        Act::Request { node, what: name_once(what), value: value.into() }
     }
 
     /// Returns the arguments of [`Act::request_once`]; none for any other action.
     pub fn as_request_once(&self) -> Option<(NodeId, &str, &str)> {
         match self {
-            Act::Request { node, what, value } => Some((*node, what.strip_suffix(ONCE)?, value)),
+            Act::Request { node, what, value } => Some((*node, asked_once(what)?, value)),
             _ => None,
         }
     }

@@ -1,6 +1,6 @@
 //! Translates an [`Act`] into actions of the world, by the kind of node that it addresses.
 
-use super::{Act, CLOCK_OFFSET, clock, named, validate};
+use super::{Act, clock, named, validate};
 use crate::cluster::config::Config;
 use crate::cluster::member::{self, Kind, Member, MemberConfig};
 use crate::cluster::roster::{Roster, in_charge, server};
@@ -12,7 +12,6 @@ use crate::protocols::kv::store::Service;
 use crate::protocols::kv::{self, Mix, Op, Text};
 use crate::protocols::mapreduce::{self, job::Job};
 use crate::protocols::raft::{self, members::Members};
-use crate::protocols::scripted::is_used;
 use crate::protocols::shards::controller;
 use crate::sim::{Action, World};
 use alloc::string::String;
@@ -55,7 +54,7 @@ impl Act {
             Act::Speed { node, percent } => cluster.set_speed(node, percent),
             Act::Join { node, group } => shards::change(config, node, group, controller::Request::Join),
             Act::Leave { node, group } => shards::change(config, node, group, controller::Request::Leave),
-            Act::Request { node, what, value } if is_used() && what == CLOCK_OFFSET => {
+            Act::Request { node, what, value } if clock::sets_clock(&what) => {
                 clock::translate(&cluster, node, &value)
             }
             Act::Request { node, what, value } if config.protocol.is_some() => {
@@ -65,10 +64,7 @@ impl Act {
             Act::Ask { node, what } if config.protocol.is_some() => {
                 protocol::request(world, node, &what, "null")
             }
-            Act::Ask { node, what } => {
-                let (name, value) = what.split_once(' ').unwrap_or((&what, ""));
-                named::translate(&cluster, node, name, value)
-            }
+            Act::Ask { node, what } => named::translate_ask(&cluster, node, &what),
             // `None` selects all links. They are slower if the servers run a user's own Raft.
             Act::Network { mode } => Ok(Action::Quality(None, mode.quality(config.program.is_some()))),
             Act::Rule { rule, on } => return Ok(switch_rule(config, world, AnyRule::named(&rule)?, on)),

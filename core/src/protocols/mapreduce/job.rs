@@ -85,7 +85,7 @@ pub struct Input {
 const FROM_LINE: &str = "\nfrom line ";
 
 /// Reads the name of an input as the name of its file and the number of its first line in that file.
-pub(crate) fn file_and_first_line(name: &str) -> (&str, u32) {
+fn file_and_first_line(name: &str) -> (&str, u32) {
     let split = name.rsplit_once(FROM_LINE).and_then(|(file, line)| Some((file, line.parse().ok()?)));
     split.unwrap_or((name, 1))
 }

@@ -23,7 +23,17 @@ pub const RETRY_TIMEOUT: Span = Span::secs(1);
 pub const MAX_REQUESTS: u16 = 1_000;
 
 /// Follows the name of a [`Request`] that is not to be retried, because that struct can gain no field. The names in a protocol have no spaces.
-pub(crate) const ONCE: &str = " once";
+const ONCE: &str = " once";
+
+/// Returns the name by which the client is told to ask for `what` and never to retry.
+pub(crate) fn name_once(what: &str) -> String {
+    alloc::format!("{what}{ONCE}")
+}
+
+/// Returns what a name from [`name_once`] asks for; none for the name of a request that is retried.
+pub(crate) fn asked_once(name: &str) -> Option<&str> {
+    name.strip_suffix(ONCE)
+}
 
 /// The configuration of the client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -215,7 +225,7 @@ impl Node for Client {
             Input::Timer(Timer::Tick) => out.set_timer(Timer::Tick, every_second),
             Input::Timer(Timer::NextRequest) => self.make_planned_request(at, out),
             Input::Timer(Timer::Retry) => self.retry(at, out),
-            Input::Call { request, .. } => match request.name.0.strip_suffix(ONCE) {
+            Input::Call { request, .. } => match asked_once(request.name.0) {
                 Some(name) => self.make_request(at, Request { name: Name(name), ..request }, true, out),
                 None => self.make_request(at, request, false, out),
             },

@@ -9,12 +9,12 @@ use super::{Loaded, Read};
 use crate::base::json;
 use crate::base::tagged::Tagged as _;
 use crate::base::time::Span;
-use crate::cluster::act::{Act, CLOCK_OFFSET};
+use crate::cluster::act::{Act, clock_request};
 use crate::cluster::rules::AnyRule;
 use crate::node::NodeId;
 use crate::protocols::kv::Op;
 use crate::protocols::mapreduce::{Program, Records, Spec};
-use crate::protocols::scripted::client::ONCE;
+use crate::protocols::scripted::client::name_once;
 use crate::scenario::{Change, NodeStatement, Statement};
 use crate::sim::{Fault, FlightAction, Gate};
 use alloc::format;
@@ -235,14 +235,14 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         "a node is asked for something by name; `ask S1 snapshot` makes a server take a snapshot",
         |rest, program| {
             node_statement(rest, |more| {
-                if program.is_some() { request(more, "") } else { Ok(NodeStatement::Please(more.into())) }
+                if program.is_some() { request(more, str::to_string) } else { Ok(NodeStatement::Please(more.into())) }
             })
         },
     ),
     Syntax::new(
         "ask-once N1 put 1",
         "the client of a protocol asks and never retries, so the outcome may stay unknown; `allow` calls this `ask`",
-        |rest, _| node_statement(rest, |more| request(more, ONCE)),
+        |rest, _| node_statement(rest, |more| request(more, name_once)),
     ),
     Syntax::new(
         "rule current-term-commit off",
@@ -337,25 +337,26 @@ fn client_operation(rest: &str, read: impl FnOnce(&str) -> Result<Op, LineError>
     node_statement(rest, |more| read(more).map(NodeStatement::Ask))
 }
 
-/// Parses a request to a protocol, which may have a value: `propose "red"`. `suffix` is added to its name.
-fn request(text: &str, suffix: &str) -> Result<NodeStatement, LineError> {
+/// Parses a request to a protocol, which may have a value: `propose "red"`. `name` gives the name under which it is sent.
+fn request(text: &str, name: fn(&str) -> String) -> Result<NodeStatement, LineError> {
     match split(text) {
         ("", _) => Err(LineError::Why("a request is written like this: `ask N1 propose \"red\"`".into())),
         // The value is JavaScript text, so a missing value is written `null`.
-        (what, "") => Ok(NodeStatement::Request { what: format!("{what}{suffix}"), value: "null".into() }),
-        (what, value) => Ok(NodeStatement::Request { what: format!("{what}{suffix}"), value: value.into() }),
+        (what, "") => Ok(NodeStatement::Request { what: name(what), value: "null".into() }),
+        (what, value) => Ok(NodeStatement::Request { what: name(what), value: value.into() }),
     }
 }
 
 /// Parses the offset of a node's clock: `N1 ahead by 200 ms`.
 fn clock(rest: &str, _: Loaded<'_>) -> StatementResult {
     node_statement(rest, |more| {
-        let value = match split(more) {
-            ("ahead", by) => span_after("by ", by)?.0.to_string(),
-            ("behind", by) => format!("-{}", span_after("by ", by)?.0),
+        let offset = match split(more) {
+            ("ahead", by) => span_after("by ", by)?.0.cast_signed(),
+            ("behind", by) => -span_after("by ", by)?.0.cast_signed(),
             _ => return Err(LineError::Syntax),
         };
-        Ok(NodeStatement::Request { what: CLOCK_OFFSET.into(), value })
+        let (what, value) = clock_request(offset);
+        Ok(NodeStatement::Request { what, value })
     })
 }
 

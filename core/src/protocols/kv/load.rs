@@ -114,8 +114,8 @@ impl Load {
     /// Returns the operation number `n`, counted from zero. It depends on the load's key, on `n` and on what the client
     /// has read. Each written value names its command, so all written values differ, and a value shows which writes
     /// produced it.
-    /// `value` is what it writes, if it is a write.
-    pub(super) fn operation(&self, n: u64, value: String, history: &History) -> Op {
+    /// `value` returns what it writes, if it is a write.
+    pub(super) fn operation(&self, n: u64, value: impl FnOnce() -> String, history: &History) -> Op {
         let Mix { hot, writes, cas, deletes, versions, .. } = self.mix;
         let rng = KeyedRng::new(self.key).key(n);
         let is_hot = rng.key(DRAW_HOT).happens(Ratio::per_mille(hot));
@@ -127,19 +127,19 @@ impl Load {
         // A put must name the key's present version. If the client does not know that version, it reads the key first.
         if versions {
             return match last_version(history, &key) {
-                Some(version) => Op::PutAt { key, value: value.into(), version },
+                Some(version) => Op::PutAt { key, value: value().into(), version },
                 None => Op::Get { key },
             };
         }
         match rng.key(DRAW_KIND_OF_WRITE).below(1_000) {
             kind if kind < cas => {
-                Op::Cas { expected: last_known_value(history, &key), key, value: value.into() }
+                Op::Cas { expected: last_known_value(history, &key), key, value: value().into() }
             }
             kind if kind < cas.saturating_add(deletes) => Op::Delete { key },
-            _ if rng.key(DRAW_PUT_OR_APPEND).below(2) == 0 => Op::Put { key, value: value.into() },
+            _ if rng.key(DRAW_PUT_OR_APPEND).below(2) == 0 => Op::Put { key, value: value().into() },
             // The letter of a readable value separates it from the one before.
-            _ if self.mix.is_readable() => Op::Append { key, value: value.into() },
-            _ => Op::Append { key, value: format!(",{value}").into() },
+            _ if self.mix.is_readable() => Op::Append { key, value: value().into() },
+            _ => Op::Append { key, value: format!(",{}", value()).into() },
         }
     }
 }

@@ -191,7 +191,7 @@ impl Store {
     /// Returns the reply to a get of this key: its value, with its version if it has one.
     pub fn read(&self, key: &Text) -> Reply {
         match self.0.get(key) {
-            Some(Held { value, version: 1.. }) => Reply::Versioned(value.clone(), self.version(key)),
+            Some(Held { value, version: version @ 1.. }) => Reply::Versioned(value.clone(), *version),
             held => Reply::Value(held.map(|held| held.value.clone())),
         }
     }
@@ -231,6 +231,11 @@ impl Store {
     /// Returns the version of a key; 0 if the key does not exist, or if the store has no versions.
     pub fn version(&self, key: &Text) -> u64 {
         self.0.get(key).map_or(0, |held| held.version)
+    }
+
+    /// Returns a key's value with its version.
+    pub(crate) fn held(&self, key: &Text) -> Option<&Held> {
+        self.0.get(key)
     }
 
     /// Returns all keys with what they hold, sorted by key.

@@ -1,5 +1,6 @@
 //! Shared text with a stored hash, used for keys and values.
 
+use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::string::String;
 use core::cmp::Ordering;
@@ -13,43 +14,55 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 /// how the text was built. A change of any single byte changes it. The hash of two joined texts can be computed from
 /// their hashes and lengths.
 #[derive(Clone)]
-pub struct Text {
-    text: Rc<str>,
+pub struct Text(Rc<Contents>);
+
+struct Contents {
+    /// The first eight bytes, filled up with zeros, as a big-endian number. Most keys are short, so a store orders them by this alone.
+    head: u64,
     hash: u64,
+    text: Box<str>,
 }
 
 const BASE: u64 = 0x9e37_79b9_7f4a_7c15;
 
 impl Text {
+    fn new(text: Box<str>, hash: u64) -> Text {
+        let head = text
+            .bytes()
+            .zip((0..8).rev())
+            .fold(0, |head, (byte, place)| head | u64::from(byte) << (8 * place));
+        Text(Rc::new(Contents { head, hash, text }))
+    }
+
     /// Returns the text as a string slice.
     pub fn as_str(&self) -> &str {
-        &self.text
+        &self.0.text
     }
 
     /// Returns the length in bytes.
     pub fn len(&self) -> u64 {
-        self.text.len() as u64
+        self.0.text.len() as u64
     }
 
     /// Returns true if the text is empty.
     pub fn is_empty(&self) -> bool {
-        self.text.is_empty()
+        self.0.text.is_empty()
     }
 
     /// Returns the stored hash of the contents.
     pub fn hash(&self) -> u64 {
-        self.hash
+        self.0.hash
     }
 
     /// Returns this text followed by another one. Both are copied, so this takes time in proportion to the length of
     /// the result. The hash is not computed from the bytes again.
     #[must_use]
     pub fn followed_by(&self, tail: &Text) -> Text {
-        let mut text = String::with_capacity(self.text.len() + tail.text.len());
-        text.push_str(&self.text);
-        text.push_str(&tail.text);
-        let hash = self.hash.wrapping_mul(base_to_the(tail.len())).wrapping_add(tail.hash);
-        Text { text: text.into(), hash }
+        let mut text = String::with_capacity(self.0.text.len() + tail.0.text.len());
+        text.push_str(self.as_str());
+        text.push_str(tail.as_str());
+        let hash = self.hash().wrapping_mul(base_to_the(tail.len())).wrapping_add(tail.hash());
+        Text::new(text.into(), hash)
     }
 }
 
@@ -94,7 +107,7 @@ fn hash_bytes(bytes: &[u8]) -> u64 {
 
 impl From<&str> for Text {
     fn from(text: &str) -> Text {
-        Text { text: text.into(), hash: hash_bytes(text.as_bytes()) }
+        Text::new(text.into(), hash_bytes(text.as_bytes()))
     }
 }
 
@@ -112,7 +125,7 @@ impl Default for Text {
 
 impl PartialEq for Text {
     fn eq(&self, other: &Self) -> bool {
-        self.hash == other.hash && (Rc::ptr_eq(&self.text, &other.text) || self.text == other.text)
+        Rc::ptr_eq(&self.0, &other.0) || self.hash() == other.hash() && self.as_str() == other.as_str()
     }
 }
 
@@ -125,27 +138,29 @@ impl PartialOrd for Text {
 }
 
 impl Ord for Text {
+    #[inline]
     fn cmp(&self, other: &Self) -> Ordering {
-        if Rc::ptr_eq(&self.text, &other.text) {
-            Ordering::Equal
-        } else if self.text.len() <= 8 {
-            // Most keys are short, and a call of `memcmp` takes longer than this loop.
-            self.text.bytes().cmp(other.text.bytes())
-        } else {
-            self.text.cmp(&other.text)
-        }
+        self.0.head.cmp(&other.0.head).then_with(|| {
+            let (one, other) = (self.as_str(), other.as_str());
+            // A text that fits into the common head is a prefix of the other one.
+            if one.len().min(other.len()) <= size_of::<u64>() {
+                one.len().cmp(&other.len())
+            } else {
+                one.cmp(other)
+            }
+        })
     }
 }
 
 impl fmt::Debug for Text {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Debug::fmt(&self.text, f)
+        fmt::Debug::fmt(self.as_str(), f)
     }
 }
 
 impl fmt::Display for Text {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Display::fmt(&self.text, f)
+        fmt::Display::fmt(self.as_str(), f)
     }
 }
 
@@ -153,9 +168,9 @@ impl Serialize for Text {
     /// Writes the text for a text format, and only its length and hash for a binary one, which is used for fingerprints.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if serializer.is_human_readable() {
-            serializer.serialize_str(&self.text)
+            serializer.serialize_str(self.as_str())
         } else {
-            (self.len(), self.hash).serialize(serializer)
+            (self.len(), self.hash()).serialize(serializer)
         }
     }
 }
@@ -178,6 +193,31 @@ mod tests {
             let (head, tail) = (Text::from(&whole[..at]), Text::from(&whole[at..]));
             let joined = head.followed_by(&tail);
             assert_eq!((joined.as_str(), joined.hash()), (whole, Text::from(whole).hash()), "cut at {at}");
+        }
+    }
+
+    #[test]
+    fn texts_are_ordered_as_strings_are() {
+        let texts = [
+            "",
+            "\0",
+            "a",
+            "a\0",
+            "b",
+            "é",
+            "k10",
+            "k9",
+            "1234567",
+            "1234567\0",
+            "1234567\0a",
+            "12345678",
+            "12345678ab",
+            "12345678b",
+        ];
+        for one in texts {
+            for other in texts {
+                assert_eq!(Text::from(one).cmp(&other.into()), one.cmp(other), "{one:?} {other:?}");
+            }
         }
     }
 

@@ -235,7 +235,11 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         "a node is asked for something by name; `ask S1 snapshot` makes a server take a snapshot",
         |rest, program| {
             node_statement(rest, |more| {
-                if program.is_some() { request(more, str::to_string) } else { Ok(NodeStatement::Please(more.into())) }
+                if program.is_some() {
+                    request(more, str::to_string)
+                } else {
+                    Ok(NodeStatement::Please(more.into()))
+                }
             })
         },
     ),

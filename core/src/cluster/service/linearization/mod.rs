@@ -5,6 +5,8 @@
 //! every answer has such a moment, the points prove that the history is linearizable. An answer without one proves nothing yet, because
 //! another order than the log's may explain it. Only then is there a search.
 
+mod ring;
+
 use super::events::{PathEvent, PathEventKind, RequestId};
 use super::refutation::{answer, refutes};
 use crate::base::fingerprint::fingerprint;
@@ -21,9 +23,10 @@ use crate::protocols::raft::log::{Index, Log};
 use crate::sim::{Step, WorldEvent};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+use ring::Ring;
 
 /// The number of operations that are kept of each client.
-const KEPT: u64 = 2_048;
+const KEPT: usize = 2_048;
 
 /// The number of time-outs that are kept of each operation.
 const MAX_RETRIES: usize = 8;
@@ -95,9 +98,8 @@ pub struct Linearization {
 
 #[derive(Clone, Debug, Default)]
 struct Client {
-    /// Its last operation. Nearly every step that needs one needs this one, so it is not in the tree.
-    latest: Option<Rc<Interval>>,
-    earlier: Tree<(Time, u64), Rc<Interval>>,
+    /// Its latest operations, in the order of their calls.
+    intervals: Ring<Interval, KEPT>,
     /// True if its first operations are no longer kept.
     is_truncated: bool,
     /// True if one of those is a write without a clear answer. It may take effect at any time, so no search can do without it.
@@ -141,13 +143,10 @@ impl Linearization {
     pub fn between(&self, from: Time, to: Time, limit: usize) -> (Vec<&Interval>, bool) {
         let (mut found, mut is_complete) = (Vec::new(), true);
         for (_, client) in self.clients.iter() {
-            let earlier = client.earlier.range(..=(to, u64::MAX)).rev().map(|(_, interval)| &**interval);
-            let called =
-                client.latest.as_deref().filter(|latest| latest.called.at <= to).into_iter().chain(earlier);
+            let called = client.intervals.iter().rev().skip_while(|interval| interval.called.at > to);
             let overlapping = called.take_while(|interval| interval.end().is_none_or(|end| end.at >= from));
             found.extend(overlapping.take(limit.saturating_add(1)));
-            is_complete &=
-                !client.is_truncated || client.earlier.first().is_some_and(|(key, _)| key.0 <= from);
+            is_complete &= client.complete_from().is_none_or(|first| first.at <= from);
         }
         // With the key as a pointer, both orders share one sort function in the binary.
         let sort = |found: &mut [&Interval], key: fn(&Interval) -> u64| {
@@ -218,10 +217,11 @@ impl Linearization {
             point: None,
             unexplained: false,
         };
-        let latest = Rc::new(interval);
-        match self.clients.get_mut(&session.client) {
-            Some(client) => client.begin(latest),
-            None => self.clients.insert(session.client, Client { latest: Some(latest), ..Client::default() }),
+        if !self.clients.contains_key(&session.client) {
+            self.clients.insert(session.client, Client::default());
+        }
+        if let Some(client) = self.clients.get_mut(&session.client) {
+            client.begin(interval);
         }
         self.offer_read(session.client, Basis::KeyHadValue, now);
     }
@@ -235,8 +235,8 @@ impl Linearization {
         if client.is_some() && owner.is_none() {
             return;
         }
-        let number = owner.map_or(command.number, |owner| owner.number);
-        let owner = owner.map(|owner| (owner.called, owner.end().is_none()));
+        let number = owner.map_or(command.number, |(_, owner)| owner.number);
+        let owner = owner.map(|(position, owner)| (position, owner.end().is_none()));
         if service == Service::Sessions {
             if self.executed.get(&session).is_some_and(|&last| number <= last) {
                 return;
@@ -251,16 +251,16 @@ impl Linearization {
             return;
         }
         let point = self.new_point(now);
-        if let Some((called, _)) = owner
-            && let Some(interval) =
-                self.clients.get_mut(&session.client).and_then(|one| one.called_at(called))
+        if let Some((position, _)) = owner
+            && let Some(client) = self.clients.get_mut(&session.client)
         {
+            let interval = client.intervals.at_mut(position);
             match interval.returned {
                 // “Maybe” leaves open whether and when a put takes effect.
-                None | Some((Reply::Maybe, _)) => Rc::make_mut(interval).point = Some(point),
+                None | Some((Reply::Maybe, _)) => interval.point = Some(point),
                 Some(_) if self.verdict == Linearizability::Holds => {
-                    Rc::make_mut(interval).unexplained = true;
-                    self.verdict = Linearizability::Unknown(interval.clone());
+                    interval.unexplained = true;
+                    self.verdict = Linearizability::Unknown(Rc::new(interval.clone()));
                 }
                 Some(_) => {}
             }
@@ -331,9 +331,8 @@ impl Linearization {
             self.searches += 1;
             let (mut history, _) = self.between(Time::ZERO, Time(u64::MAX), usize::MAX);
             history.retain(|interval| interval.op.key() == unexplained.op.key());
-            let truncated = self.clients.iter().filter(|(_, client)| client.is_truncated);
             let complete_from =
-                truncated.filter_map(|(_, client)| Some(client.earlier.first()?.1.called.step)).max();
+                self.clients.iter().filter_map(|(_, client)| Some(client.complete_from()?.step)).max();
             if refutes(&history, complete_from) {
                 self.verdict = Linearizability::Violated(unexplained);
                 return;
@@ -346,40 +345,34 @@ impl Linearization {
 }
 
 impl Client {
-    fn begin(&mut self, interval: Rc<Interval>) {
+    fn begin(&mut self, interval: Interval) {
         self.candidates.clear();
-        if let Some(last) = self.latest.replace(interval) {
-            self.earlier.insert((last.called.at, last.called.step), last);
-        }
-        if self.earlier.len() == KEPT
-            && let Some((&oldest, interval)) = self.earlier.first()
-        {
-            self.lacks_open_write |= !interval.op.is_read() && answer(interval).is_none();
+        if let Some(oldest) = self.intervals.next_to_drop() {
+            self.lacks_open_write |= !oldest.op.is_read() && answer(oldest).is_none();
             self.is_truncated = true;
-            self.earlier.remove(&oldest);
         }
+        self.intervals.push(interval);
+    }
+
+    /// Returns the call of its oldest operation that is kept; none if all are kept.
+    fn complete_from(&self) -> Option<StepTime> {
+        self.intervals.iter().next().filter(|_| self.is_truncated).map(|oldest| oldest.called)
     }
 
     fn pending(&self) -> Option<&Interval> {
-        self.latest.as_deref().filter(|latest| latest.end().is_none())
+        self.intervals.last().filter(|latest| latest.end().is_none())
     }
 
     fn pending_mut(&mut self) -> Option<&mut Interval> {
-        self.latest.as_mut().filter(|latest| latest.end().is_none()).map(Rc::make_mut)
+        self.intervals.last_mut().filter(|latest| latest.end().is_none())
     }
 
-    fn called_at(&mut self, called: StepTime) -> Option<&mut Rc<Interval>> {
-        let latest = self.latest.as_mut().filter(|latest| latest.called == called);
-        latest.or_else(|| self.earlier.get_mut(&(called.at, called.step)))
-    }
-
-    /// Returns the operation for which a command was sent. With the rule `retry-keeps-number` off, a retry has a higher number.
-    fn owner_of(&self, command: &Command) -> Option<&Interval> {
-        let owns = |one: &&Interval| {
+    /// Returns the operation for which a command was sent, with its position. With the rule `retry-keeps-number` off, a retry has a higher
+    /// number.
+    fn owner_of(&self, command: &Command) -> Option<(usize, &Interval)> {
+        self.intervals.iter().enumerate().rfind(|(_, one)| {
             one.session == command.session && one.number <= command.number && one.op == command.op
-        };
-        let earlier = || self.earlier.iter().map(|(_, interval)| &**interval).rfind(owns);
-        self.latest.as_deref().filter(owns).or_else(earlier)
+        })
     }
 }
 

@@ -41,7 +41,7 @@ impl History {
     }
 
     /// Lets a client read another key `count` times.
-    fn keep_busy(&mut self, client: u16, count: u64) {
+    fn keep_busy(&mut self, client: u16, count: usize) {
         for _ in 0..count {
             self.run(client, Op::Get { key: "other".into() }, Reply::Value(None));
         }

@@ -303,7 +303,7 @@ impl Clerk {
         let Some(load) = &mut self.load else { return };
         // The clients are numbered after the servers.
         let position = self.config.id.index().saturating_sub(self.config.servers.len());
-        let value = load.mix.value(self.session, position, self.next_number);
+        let value = || load.mix.value(self.session, position, self.next_number);
         let op = load.operation(load.begun, value, &self.history);
         load.begun = load.begun.saturating_add(1);
         self.enqueue(Work::Do(op));

@@ -57,7 +57,7 @@ pub struct Violation {
 /// Returns each property that is checked in this run, with its first violation so far. If the nodes run a user's protocol, returns its
 /// own properties instead, and the check that no handler fails.
 pub(crate) fn checks(run: &Run) -> Vec<Check> {
-    let watch = run.timeline().subject();
+    let watch = run.bare_timeline().subject();
     let roster = watch.roster();
     // Builds the entry of one property, and looks up its violation by its name.
     let check = |name, sentence, citation, claim| {

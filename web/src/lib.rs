@@ -29,6 +29,7 @@ pub mod rules;
 pub mod files;
 mod input;
 pub mod convert;
+mod deferred;
 mod engine;
 mod engine_pairs;
 mod guest;

@@ -82,7 +82,7 @@ impl Playground {
     /// Returns the config of this run.
     #[wasm_bindgen(unchecked_return_type = "Config")]
     pub fn config(&self) -> Answer {
-        Ok(give(self.run.timeline().config())?)
+        Ok(give(self.run.bare_timeline().config())?)
     }
 
     /// Takes one step forward.
@@ -318,7 +318,7 @@ impl Playground {
     /// Returns a hash of all steps up to the present moment, as 16 hexadecimal digits. It shows whether two runs took the same steps.
     #[must_use]
     pub fn fingerprint(&self) -> String {
-        format!("{:016x}", self.run.timeline().world().fingerprint())
+        format!("{:016x}", self.run.bare_timeline().world().fingerprint())
     }
 
     /// Makes the engine trap, as a bug in it would. Only tests use this.

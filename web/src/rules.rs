@@ -26,7 +26,7 @@ pub struct Rule {
 
 /// Returns all rules, and whether each is on at the present moment.
 pub(crate) fn rules(run: &Run) -> Vec<Rule> {
-    let rules_on = AllRules::of(run.timeline().world());
+    let rules_on = AllRules::of(run.bare_timeline().world());
     let rule = |rule: AnyRule| Rule {
         name: rule.name(),
         section: rule.about().citation,

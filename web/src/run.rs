@@ -1,5 +1,6 @@
 //! A run as the page uses it. [`crate::Playground`] adds the conversion from and to JavaScript.
 
+use crate::deferred::Deferred;
 use crate::engine::engine;
 use crate::error::{CallError, Code};
 use crate::files::read_saved_run;
@@ -20,7 +21,7 @@ const MAX_IDLE: Span = Span::secs(3_600);
 
 /// A run, with some data for the page that the timeline does not keep.
 pub struct Run {
-    timeline: Timeline<Watch>,
+    timeline: Deferred,
     /// The action with which each branch began, except for the first branch.
     labels: Vec<String>,
     /// The hashes of the texts that are bundled with the page. A saved run contains only the hashes of these texts.
@@ -43,11 +44,8 @@ impl Run {
         config.engine = engine();
         config.guests = current_guest();
         config.runtime = runtime();
-        Ok(Run::from_timeline(
-            Timeline::open_with(config, Watch::with_highlights)
-                .map_err(|why| Code::InvalidArgument.because(why))?,
-            BTreeSet::new(),
-        ))
+        let timeline = Deferred::open(config).map_err(|why| Code::InvalidArgument.because(why))?;
+        Ok(Run::from_timeline(timeline, BTreeSet::new()))
     }
 
     /// Opens a saved run at its beginning. If the saved run contains only the hash of a text, the text is taken from `texts`. If the saved run
@@ -67,7 +65,7 @@ impl Run {
         let bundled = resolve_texts(&mut script, texts)?;
         let timeline = Timeline::from_saved_run_with(script, Watch::with_highlights)
             .map_err(|why| Code::InvalidSavedRun.because(why))?;
-        Ok(Run::from_timeline(timeline, bundled))
+        Ok(Run::from_timeline(timeline.into(), bundled))
     }
 
     /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it leaves the present branch. The
@@ -75,34 +73,39 @@ impl Run {
     pub fn branch(&mut self, json: &str, texts: Vec<String>, label: String) -> Result<Moment, CallError> {
         let mut script = read_saved_run(json)?;
         // JSON cannot hold what runs users' code (see `open`), so the saved run gets that from this run.
-        let config = self.timeline.config();
+        let config = self.timeline.bare().config();
         (script.config.engine, script.config.guests) = (config.engine.clone(), config.guests.clone());
         script.config.runtime = config.runtime.clone();
         self.bundled.extend(resolve_texts(&mut script, texts)?);
         (self.seeking, self.dropping) = (None, None);
-        self.timeline.branch(script).map_err(|why| Code::InvalidSavedRun.because(why))?;
+        self.timeline.recorded_mut().branch(script).map_err(|why| Code::InvalidSavedRun.because(why))?;
         self.labels.push(label);
         Ok(self.now())
     }
 
     /// Returns the timeline, and drops the data for the page.
     pub fn into_timeline(self) -> Timeline<Watch> {
-        self.timeline
+        self.timeline.into_recorded()
     }
 
     /// Wraps a timeline that has only its first branch. `bundled` has the hashes of the page's own texts that its jobs read.
-    fn from_timeline(timeline: Timeline<Watch>, bundled: BTreeSet<Hash>) -> Run {
+    fn from_timeline(timeline: Deferred, bundled: BTreeSet<Hash>) -> Run {
         Run { timeline, labels: Vec::new(), bundled, seeking: None, dropping: None }
     }
 
-    /// Returns the timeline of the run.
+    /// Returns the timeline of the run, with its marks and records. The first call may have to replay the run.
     pub fn timeline(&self) -> &Timeline<Watch> {
-        &self.timeline
+        self.timeline.recorded()
+    }
+
+    /// Returns the timeline without a replay, for a caller that needs no marks and no records.
+    pub(crate) fn bare_timeline(&self) -> &Timeline<Watch> {
+        self.timeline.bare()
     }
 
     /// Returns the present moment.
     pub fn now(&self) -> Moment {
-        self.timeline.now().into()
+        self.timeline.bare().now().into()
     }
 
     /// Takes one step. Does nothing if no step will ever follow.
@@ -110,27 +113,32 @@ impl Run {
         if self.drop_reply_in_flight() {
             return self.now();
         }
-        let (now, end) = (self.timeline.now(), self.timeline.end());
+        let (now, end) = (self.timeline.bare().now(), self.timeline.bare().end());
         // A copy of the cluster finds the time of its next event. Recorded actions may come up to the end of the branch, so the limit covers
         // both.
-        let next =
-            self.timeline.world().clone().step_until(MAX_TIME.min(now.at + MAX_IDLE)).map(|step| step.at);
+        let next = self
+            .timeline
+            .bare()
+            .world()
+            .clone()
+            .step_until(MAX_TIME.min(now.at + MAX_IDLE))
+            .map(|step| step.at);
         let limit = next.unwrap_or(now.at).max(end.at);
         // A recorded action that is no longer possible is passed over without a step.
-        while self.timeline.step(limit) && self.timeline.now().step == now.step {}
+        while self.timeline.bare_mut().step(limit) && self.timeline.bare().now().step == now.step {}
         self.now()
     }
 
     /// Goes back by exactly one step.
     pub fn step_back(&mut self) -> Moment {
         self.dropping = None;
-        self.timeline.step_back();
+        self.timeline.recorded_mut().step_back();
         self.now()
     }
 
     /// Runs forward to a time, for as long as `keep_going` returns true. A time in the past counts as the present.
     pub fn run_until(&mut self, at: Time, keep_going: impl FnMut() -> bool) -> Result<Progress, CallError> {
-        let at = at.max(self.timeline.now().at);
+        let at = at.max(self.timeline.bare().now().at);
         self.seek(Target { at, step: None }, keep_going)
     }
 
@@ -143,7 +151,7 @@ impl Run {
                 to.at
             )));
         }
-        let now = self.timeline.now();
+        let now = self.timeline.bare().now();
         let is_in_the_past = to.at < now.at || to.step.is_some_and(|step| step < now.step);
         // `from` only serves to measure the progress. A seek that takes several calls keeps it; a seek into the past counts from time 0.
         let from = match self.seeking.take() {
@@ -153,8 +161,10 @@ impl Run {
         };
         if is_in_the_past {
             self.dropping = None;
+            self.timeline.recorded_mut();
         }
-        let done = self.advance_until_dropped(to, &mut keep_going) && self.timeline.seek(to, &mut keep_going);
+        let done = self.advance_until_dropped(to, &mut keep_going)
+            && self.timeline.bare_mut().seek(to, &mut keep_going);
         let thousandths = if done { 1_000 } else { self.progress_in_thousandths(from, to) };
         self.seeking = (!done).then_some(Seek { to, from });
         Ok(Progress { done, moment: self.now(), thousandths })
@@ -168,7 +178,7 @@ impl Run {
     /// Has the next reply to a client dropped as soon as it is in flight, or with none withdraws that request. Going back in time withdraws
     /// it too.
     pub fn drop_next_reply(&mut self, how: Option<ReplyDrop>) -> Result<(), CallError> {
-        how.map_or(Ok(()), |how| how.check(self.timeline.subject().roster()))?;
+        how.map_or(Ok(()), |how| how.check(self.timeline.bare().subject().roster()))?;
         self.dropping = how;
         Ok(())
     }
@@ -176,8 +186,8 @@ impl Run {
     /// Takes single steps towards `to` while a reply is to be dropped. Returns false if `keep_going` stopped that.
     fn advance_until_dropped(&mut self, to: Target, keep_going: &mut dyn FnMut() -> bool) -> bool {
         while self.dropping.is_some()
-            && to.step.is_none_or(|step| self.timeline.now().step < step)
-            && (self.drop_reply_in_flight() || self.timeline.step(to.at))
+            && to.step.is_none_or(|step| self.timeline.bare().now().step < step)
+            && (self.drop_reply_in_flight() || self.timeline.bare_mut().step(to.at))
         {
             if !keep_going() {
                 return false;
@@ -188,7 +198,7 @@ impl Run {
 
     /// Drops the reply that was asked for, if it is in flight now. Returns true if it was.
     fn drop_reply_in_flight(&mut self) -> bool {
-        let Some(faults) = self.dropping.and_then(|how| how.faults(self.timeline.world())) else {
+        let Some(faults) = self.dropping.and_then(|how| how.faults(self.timeline.bare().world())) else {
             return false;
         };
         self.dropping = None;
@@ -199,7 +209,7 @@ impl Run {
     /// Returns how much of the way from `from` (a time and a step number) to `to` is done, in thousandths. It is measured in steps if the
     /// target names a later step, otherwise in time.
     fn progress_in_thousandths(&self, from: (Time, u64), to: Target) -> u32 {
-        let now = self.timeline.now();
+        let now = self.timeline.bare().now();
         let (from_time, from_step) = from;
         let (done, total) = match to.step {
             Some(step) if step > from_step => (now.step.saturating_sub(from_step), step - from_step),
@@ -210,18 +220,25 @@ impl Run {
 
     /// Does an action at the present moment. In the past, this creates a new branch.
     pub fn act(&mut self, act: Act) -> Result<Moment, CallError> {
-        self.timeline.act(act).map_err(|why| Code::Refused.because(why))?;
+        // A job's step can take seconds, which a replay must not spend again.
+        let is_job = matches!(act, Act::Submit { .. });
+        let timeline = if is_job { self.timeline.recorded_mut() } else { self.timeline.bare_mut() };
+        timeline.act(act).map_err(|why| Code::Refused.because(why))?;
         self.seeking = None;
-        let branch = self.timeline.now().branch as usize;
+        let branch = self.timeline.bare().now().branch as usize;
         // A branch without a label is new: it is labelled with the description of this action and its time.
         if branch > self.labels.len() {
             let description = self
-                .timeline
+                .timeline()
                 .trace()
                 .next_back()
-                .map(|step| describe_step(step, self.timeline.subject().roster()));
+                .map(|step| describe_step(step, self.timeline.bare().subject().roster()));
             let action_text = description.map_or(String::new(), |description| description.text);
-            self.labels.push(format!("{} ({})", action_text.trim_end_matches('.'), self.timeline.now().at));
+            self.labels.push(format!(
+                "{} ({})",
+                action_text.trim_end_matches('.'),
+                self.timeline.bare().now().at
+            ));
         }
         Ok(self.now())
     }
@@ -245,9 +262,11 @@ impl Run {
     /// Switches to the beginning of another branch.
     pub fn switch(&mut self, branch: u64) -> Result<(), CallError> {
         (self.seeking, self.dropping) = (None, None);
-        let known = self.timeline.branches().count();
+        let known = self.timeline.bare().branches().count();
         match u32::try_from(branch) {
-            Ok(branch) => self.timeline.switch(branch).map_err(|why| Code::InvalidArgument.because(why)),
+            Ok(branch) => {
+                self.timeline.recorded_mut().switch(branch).map_err(|why| Code::InvalidArgument.because(why))
+            }
             Err(_) => Err(Code::InvalidArgument
                 .because(format!("there is no branch {branch}: this run has {known}, numbered from 0"))),
         }
@@ -255,12 +274,12 @@ impl Run {
 
     /// Returns the current branch as a saved run, the JSON from which a run is replayed. Its field `saved` is the present moment.
     pub fn script(&self) -> Result<String, CallError> {
-        self.script_to_json(self.timeline.saved_run())
+        self.script_to_json(self.timeline.bare().saved_run())
     }
 
     /// Returns any branch as a saved run, with its furthest moment as `saved`.
     pub fn script_of(&self, branch: u32) -> Result<String, CallError> {
-        let script = self.timeline.saved_run_of(branch);
+        let script = self.timeline.bare().saved_run_of(branch);
         self.script_to_json(
             script.ok_or_else(|| Code::InvalidArgument.because(format!("there is no branch {branch}")))?,
         )

@@ -5,6 +5,7 @@
 //! numbers. It names a range for a timer, and the world draws the delay; it sends a message, and the world decides what
 //! becomes of it.
 
+use crate::base::fingerprint::wording;
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
 use alloc::rc::Rc;
@@ -163,7 +164,7 @@ pub enum Effect<N: Node> {
     /// Record the reason for a decision.
     Note(N::Note),
     /// End the node's process, as a crash does. The text says why.
-    Halt(Rc<str>),
+    Halt(#[serde(serialize_with = "wording")] Rc<str>),
 }
 
 impl<N: Node> Effect<N> {
@@ -254,16 +255,17 @@ impl Kind {
 /// Writes the methods of [`Message`] from a table: `pattern => request(class, name, letter);` or `reply(…);` for each kind.
 /// `+ Variant(type);` before them adds the messages of a protocol that this one contains.
 macro_rules! kinds {
-    ($(+ $inner:ident($messages:ty);)? $($pattern:pat $(if $guard:expr)? => $make:ident($($known:literal),+);)+) => {
+    ($(+ $inner:ident($messages:ty);)?
+     $($(#[cfg($gate:meta)])? $pattern:pat $(if $guard:expr)? => $make:ident($($known:literal),+);)+) => {
         fn kind(&self) -> &'static $crate::node::Kind {
             match self {
                 $(Self::$inner(message) => message.kind(),)?
-                $($pattern $(if $guard)? => const { &$crate::node::Kind::$make($($known),+) },)+
+                $($(#[cfg($gate)])? $pattern $(if $guard)? => const { &$crate::node::Kind::$make($($known),+) },)+
             }
         }
 
         fn kinds() -> alloc::vec::Vec<&'static $crate::node::Kind> {
-            let own = [$(const { &$crate::node::Kind::$make($($known),+) }),+];
+            let own = [$($(#[cfg($gate)])? const { &$crate::node::Kind::$make($($known),+) }),+];
             core::iter::empty()$(.chain(<$messages>::kinds()))?.chain(own).collect()
         }
     };

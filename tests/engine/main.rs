@@ -7,6 +7,7 @@ mod course;
 mod difference;
 mod example_assumptions;
 mod goals;
+mod growth;
 mod guided_search;
 mod headline;
 mod jobs;

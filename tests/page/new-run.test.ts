@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import { decoded } from "./support/code.js";
 import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
@@ -25,4 +26,12 @@ test("a new run shows the settings of its place first, and can mix the systems",
   await lab.button("New run").click();
   await expect.poll(() => field("Groups").inputValue()).toBe("3");
   await expect.poll(groupsOfLastRun).toBe("2");
+});
+
+test("a new run can have no-op entries, and one with workers has a stable fingerprint", async ({ arrive }) => {
+  const lab = await Lab.paused(await arrive());
+  await lab.newRun({ "New leader adds a no-op": "on", "MapReduce workers": "1" });
+  await expect.poll(() => lab.logs()).toContain("no-op");
+  const { config } = JSON.parse(await decoded(new URL(await lab.link()).hash));
+  expect(config).toMatchObject({ noOp: true, stableFingerprint: true });
 });

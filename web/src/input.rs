@@ -51,6 +51,8 @@ export interface Config {
     preVote?: boolean;
     /** Whether a leader that no majority answers steps down. */
     checkQuorum?: boolean;
+    /** Whether a new leader appends a no-op entry, and so commits the entries of earlier terms without waiting for a command. */
+    noOp?: boolean;
     /** The protection against repeated requests: sessions, or versions of the keys, as in MIT's labs since 2025. */
     service?: "sessions" | "versions";
     /** How reads are answered: by way of the log, by asking a majority who leads, under a lease, or locally, against the rules. */
@@ -81,6 +83,11 @@ export interface Config {
     host?: "service" | "tester";
     /** The names of rules that are off from the beginning. */
     without?: string[];
+    /**
+     * Whether the run's fingerprint leaves out the texts and lines of errors in users' code, which a later release may word otherwise.
+     * Set it for a new run.
+     */
+    stableFingerprint?: boolean;
 }
 
 /** One thing done to the cluster. Ratios are per mille. */

@@ -141,6 +141,8 @@ fn entry(link: &Link<Command>, outcome: Option<ApplyResult>, names: Names<'_>) -
             // `op` and `short` format the entry as text: `put x 1`, or `members S1 S2 S3`.
             Content::Command(command) => op(&command.op),
             Content::Members(members) => short(members, names),
+            Content::NoOp => "no-op".into(),
+            other => format!("{other:?}"),
         },
         client: command.map(|command| command.session.client),
         number: command.map(|command| command.number),

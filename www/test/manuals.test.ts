@@ -41,8 +41,8 @@ const SERVICE_CHECKS = ["same-state", "exactly-once", "fresh-reads", "one-lock-h
 const run = Playground.open({ judged: LIVENESS });
 const [rules, checks] = [run.rules(), run.checks()];
 run.free();
-// The engine leaves these two out while they have their defaults.
-const defaults: Config = { spares: 0, service: "sessions", ...Playground.defaultConfig() };
+// The engine leaves these out while they have their defaults.
+const defaults: Config = { spares: 0, noOp: false, service: "sessions", ...Playground.defaultConfig() };
 
 const code = (text: string) => `\`${text}\``;
 

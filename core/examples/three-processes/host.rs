@@ -213,8 +213,8 @@ impl Host {
             }
             // A change of membership takes a log index, but does not change the store.
             Output::Members { index, .. } => self.applied = index,
-            // This host never makes the requests that these outputs answer.
-            Output::CondInstall { .. } | Output::Read { .. } | Output::ReadLost { .. } => {}
+            // The other outputs answer requests that this host never makes, or need settings that it leaves off.
+            _ => {}
         }
         Ok(())
     }

@@ -76,8 +76,8 @@ impl Deliveries {
                 }
                 self.record_snapshot(server, *index, data)
             }
-            Output::Accepted { .. } | Output::NotLeader { .. } | Output::Members { .. } => Ok(()),
-            Output::CondInstall { .. } | Output::Read { .. } | Output::ReadLost { .. } => Ok(()),
+            // The other outputs deliver nothing to the tester.
+            _ => Ok(()),
         }
         .map(|()| true)
     }

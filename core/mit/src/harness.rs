@@ -153,7 +153,15 @@ impl<L: Lab> Harness<L> {
             }
             (_, guests) => (None, guests),
         };
-        let config = Config { program, seating, guests, ..config };
+        let config = Config {
+            // A guest that panics prints its stack, with the lines of our own Go files.
+            #[cfg(splitbrain_unstable)]
+            stable_fingerprint: program.is_some(),
+            program,
+            seating,
+            guests,
+            ..config
+        };
         let (watch, world) = Watch::open(&config)?;
         Ok(Harness {
             counts: Counts::new(config.roster().len()),

@@ -18,9 +18,26 @@ pub fn fingerprint<T: Serialize + ?Sized>(value: &T) -> u64 {
 /// A fingerprint to which values are added one after the other. Each round is a bijection of the state, so a change of
 /// any one word changes the result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Fingerprint(u64);
+pub struct Fingerprint {
+    state: u64,
+    /// True if the fields that [`wording`] marks are left out.
+    is_stable: bool,
+}
+
+/// Serialises the text or the line of an error. A stable fingerprint leaves it out, and any other serialiser sees the plain value.
+pub(crate) fn wording<T: Serialize, S: ser::Serializer>(value: &T, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_newtype_struct(WORDING, value)
+}
+
+const WORDING: &str = "splitbrain::Wording";
 
 impl Fingerprint {
+    /// Returns this fingerprint, which from now on leaves out the texts and lines of errors if `is_stable` is true.
+    #[cfg(splitbrain_unstable)]
+    pub(crate) fn stable(self, is_stable: bool) -> Fingerprint {
+        Fingerprint { is_stable, ..self }
+    }
+
     /// Adds a value: everything that it serialises.
     pub fn absorb<T: Serialize + ?Sized>(&mut self, value: &T) {
         let Ok(()) = value.serialize(&mut *self);
@@ -28,7 +45,7 @@ impl Fingerprint {
 
     /// Returns the fingerprint of everything added so far.
     pub fn value(self) -> u64 {
-        let z = (self.0 ^ (self.0 >> 32)).wrapping_mul(0xd6e8_feb8_6659_fd93);
+        let z = (self.state ^ (self.state >> 32)).wrapping_mul(0xd6e8_feb8_6659_fd93);
         let z = (z ^ (z >> 32)).wrapping_mul(0xd6e8_feb8_6659_fd93);
         z ^ (z >> 32)
     }
@@ -36,7 +53,7 @@ impl Fingerprint {
     /// Mixes a 64-bit number into the fingerprint.
     #[inline]
     pub fn word(&mut self, word: u64) {
-        self.0 = (self.0.rotate_left(26) ^ word)
+        self.state = (self.state.rotate_left(26) ^ word)
             .wrapping_add(0x2545_f491_4f6c_dd1d)
             .wrapping_mul(0x9e37_79b9_7f4a_7c15);
     }
@@ -142,8 +159,8 @@ impl ser::Serializer for &mut Fingerprint {
     fn serialize_unit_variant(self, _: &'static str, index: u32, _: &'static str) -> Done {
         self.serialize_u32(index)
     }
-    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &'static str, value: &T) -> Done {
-        value.serialize(self)
+    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, name: &'static str, value: &T) -> Done {
+        if self.is_stable && name == WORDING { Ok(()) } else { value.serialize(self) }
     }
     fn serialize_newtype_variant<T: Serialize + ?Sized>(
         self,

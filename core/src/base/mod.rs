@@ -11,5 +11,6 @@ pub mod json;
 pub mod tagged;
 pub mod rules;
 pub mod notes;
+pub(crate) mod unstable;
 
 pub use crate::compat::base::*;

@@ -56,22 +56,23 @@ pub trait Rule: Copy + Debug + Eq + Ord + 'static {
 
 /// Declares a protocol's rules: `Variant "name" Kind "citation" "meaning";` for each.
 macro_rules! rules {
-    ($($rule:ident $name:literal $kind:ident $citation:literal $meaning:literal;)+) => {
+    ($($(#[cfg($gate:meta)])? $rule:ident $name:literal $kind:ident $citation:literal $meaning:literal;)+) => {
         /// The rules of this protocol that can be switched off.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[cfg_attr(any($($($gate,)?)+), non_exhaustive)]
         pub enum Rule {
-            $(#[doc = $meaning] $rule,)+
+            $($(#[cfg($gate)])? #[doc = $meaning] $rule,)+
         }
 
         /// The set of rules that are on.
         pub type Rules = $crate::base::rules::Rules<Rule>;
 
         impl $crate::base::rules::Rule for Rule {
-            const ALL: &'static [Rule] = &[$(Rule::$rule),+];
+            const ALL: &'static [Rule] = &[$($(#[cfg($gate)])? Rule::$rule),+];
             fn about(self) -> &'static $crate::base::rules::About {
                 use $crate::base::rules::{About, Promise};
                 const TABLE: &[About] =
-                    &[$(About { name: $name, promise: Promise::$kind, citation: $citation, meaning: $meaning }),+];
+                    &[$($(#[cfg($gate)])? About { name: $name, promise: Promise::$kind, citation: $citation, meaning: $meaning }),+];
                 &TABLE[self as usize]
             }
             fn place(self) -> u32 {

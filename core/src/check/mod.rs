@@ -36,35 +36,36 @@ pub use crate::compat::check::*;
 
 /// Declares the properties: `Variant "name" When "citation" "sentence";` for each.
 macro_rules! properties {
-    ($($property:ident $name:literal $when:ident $citation:literal $sentence:literal;)+) => {
+    ($($(#[cfg($gate:meta)])? $property:ident $name:literal $when:ident $citation:literal $sentence:literal;)+) => {
         /// A property that must hold in every run.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[cfg_attr(any($($($gate,)?)+), non_exhaustive)]
         pub enum Property {
-            $(#[doc = $sentence] $property,)+
+            $($(#[cfg($gate)])? #[doc = $sentence] $property,)+
         }
 
         impl Property {
             /// All properties, in reading order.
-            pub const ALL: &'static [Property] = &[$(Property::$property),+];
+            pub const ALL: &'static [Property] = &[$($(#[cfg($gate)])? Property::$property),+];
 
             /// Returns its name, as in saved runs, links and reports.
             pub const fn name(self) -> &'static str {
-                match self { $(Property::$property => $name),+ }
+                match self { $($(#[cfg($gate)])? Property::$property => $name),+ }
             }
 
             /// Returns what must hold, in one sentence.
             pub const fn sentence(self) -> &'static str {
-                match self { $(Property::$property => $sentence),+ }
+                match self { $($(#[cfg($gate)])? Property::$property => $sentence),+ }
             }
 
             /// Returns the section of the paper that states it.
             pub const fn citation(self) -> &'static str {
-                match self { $(Property::$property => $citation),+ }
+                match self { $($(#[cfg($gate)])? Property::$property => $citation),+ }
             }
 
             /// Returns when the property is checked: after every step, only after the faults have stopped, or only in sweeps.
             pub const fn when(self) -> When {
-                match self { $(Property::$property => When::$when),+ }
+                match self { $($(#[cfg($gate)])? Property::$property => When::$when),+ }
             }
         }
     };

@@ -93,6 +93,14 @@ pub struct Config {
     /// The names of the properties of progress that are checked in this run. Otherwise only sweeps check them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub judged: Vec<String>,
+    /// True if a new leader appends a no-op entry, so that it commits the entries of earlier terms without waiting for a command (§8).
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip_serializing_if = "is_default")]
+    pub no_op: bool,
+    /// True if the run's fingerprint leaves out the texts and lines of the errors in users' code, which a later release may word otherwise.
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip_serializing_if = "is_default")]
+    pub stable_fingerprint: bool,
     /// Runs the MapReduce programs that users write. The caller who opens the run supplies it; it is not saved with the run.
     #[serde(skip)]
     pub engine: Engine,
@@ -102,6 +110,10 @@ pub struct Config {
     /// Loads `protocol`. The caller who opens the run supplies it; it is not saved with the run.
     #[serde(skip)]
     pub runtime: Runtime,
+    #[cfg(splitbrain_unstable)]
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub non_exhaustive: crate::base::unstable::NonExhaustive,
 }
 
 /// Identifies the file of a guest, a user's own Raft program. A run with a guest can be opened only with that file.
@@ -152,6 +164,12 @@ impl Default for Config {
             engine: Engine::default(),
             guests: None,
             runtime: Runtime::default(),
+            #[cfg(splitbrain_unstable)]
+            no_op: false,
+            #[cfg(splitbrain_unstable)]
+            stable_fingerprint: false,
+            #[cfg(splitbrain_unstable)]
+            non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
         }
     }
 }
@@ -254,6 +272,13 @@ impl Config {
         }
         if self.program.is_some() && self.spares > 0 {
             return Err("a user's program does not support membership changes: use no spare servers".into());
+        }
+        #[cfg(splitbrain_unstable)]
+        if self.program.is_some() && self.no_op {
+            return Err(
+                "a user's program decides itself whether it appends a no-op entry: switch that setting off"
+                    .into(),
+            );
         }
         // `Guests::program` is the hash of the guest's file that the caller has loaded.
         if self.seating.service && (self.program.is_none() || self.host != Host::Service || self.workers > 0)

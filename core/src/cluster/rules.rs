@@ -3,6 +3,7 @@
 use super::config::Config;
 use super::member::Member;
 use crate::base::rules::{About, Rule as _};
+use crate::base::unstable::with_remedy;
 use crate::protocols::kv::server::Reads;
 use crate::protocols::two_phase_commit;
 use crate::protocols::{kv, mapreduce, raft, shards};
@@ -13,26 +14,29 @@ use alloc::vec::Vec;
 
 /// Generates `AnyRule` from the list of protocols: `Protocol "title" (its rules);` for each.
 macro_rules! any_rule {
-    ($($protocol:ident $title:literal ($rule:ty);)+) => {
+    ($($(#[cfg($gate:meta)])? $protocol:ident $title:literal ($rule:ty);)+) => {
         /// A rule of any protocol.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         #[allow(missing_docs, reason = "one variant for each protocol")]
-        pub enum AnyRule { $($protocol($rule),)+ }
+        #[cfg_attr(any($($($gate,)?)+), non_exhaustive)]
+        pub enum AnyRule { $($(#[cfg($gate)])? $protocol($rule),)+ }
 
         impl AnyRule {
             /// Returns all rules, protocol by protocol.
             pub fn all() -> impl Iterator<Item = AnyRule> {
-                core::iter::empty()$(.chain(<$rule>::ALL.iter().copied().map(AnyRule::$protocol)))+
+                let all = core::iter::empty();
+                $($(#[cfg($gate)])? let all = all.chain(<$rule>::ALL.iter().copied().map(AnyRule::$protocol));)+
+                all
             }
 
             /// Returns the title of the rule's protocol.
             pub fn protocol(self) -> &'static str {
-                match self { $(AnyRule::$protocol(_) => $title,)+ }
+                match self { $($(#[cfg($gate)])? AnyRule::$protocol(_) => $title,)+ }
             }
 
             /// Returns the rule's name, meaning and citation.
             pub fn about(self) -> &'static About {
-                match self { $(AnyRule::$protocol(rule) => rule.about(),)+ }
+                match self { $($(#[cfg($gate)])? AnyRule::$protocol(rule) => rule.about(),)+ }
             }
 
             /// Returns the rule's name.
@@ -54,9 +58,9 @@ any_rule! {
 impl AnyRule {
     /// Returns the rule with this name, or an error that says where the rules are listed.
     pub fn named(name: &str) -> Result<AnyRule, String> {
-        AnyRule::all()
-            .find(|rule| rule.name() == name)
-            .ok_or_else(|| format!("there is no rule `{name}`: the rules are listed under Rules"))
+        AnyRule::all().find(|rule| rule.name() == name).ok_or_else(|| {
+            with_remedy(format!("there is no rule `{name}`: the rules are listed under Rules"))
+        })
     }
 }
 

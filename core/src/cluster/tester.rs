@@ -25,11 +25,15 @@ pub fn written(view: &View<Command>, index: Index) -> Option<Bytes> {
     if !(base..=log.last_index()).contains(&index) {
         return None;
     }
-    // These are the entries after `base`, up to `index`. A tester's command is stored as the value of a put.
+    // These are the entries after `base`, up to `index`. A tester's command is stored as the value of a put. An entry
+    // without a command, such as a no-op, gets an empty one, so that the others keep their indexes.
     for link in log.range(base, index) {
-        let command = link.entry.command()?.op.value()?;
+        let command = match link.entry.command() {
+            Some(command) => command.op.value()?.as_str(),
+            None => "",
+        };
         bytes.extend(u32::try_from(command.len()).ok()?.to_le_bytes());
-        bytes.extend(command.as_str().as_bytes());
+        bytes.extend(command.as_bytes());
     }
     Some(Bytes::new(&bytes))
 }

@@ -147,6 +147,11 @@ fn setting_lines(config: &Config) -> Vec<String> {
     lines.extend(config.lease_look.map(|every| format!("lease-look {}", format_span(every))));
     lines.extend(config.pre_vote.then(|| "pre-vote on".into()));
     lines.extend(config.check_quorum.then(|| "check-quorum on".into()));
+    #[cfg(splitbrain_unstable)]
+    {
+        lines.extend(config.no_op.then(|| "no-op on".into()));
+        lines.extend(config.stable_fingerprint.then(|| "stable-fingerprint on".into()));
+    }
     lines.push(format!("service {}", variant_name(&config.service)));
     lines.push(format!("reads {}", variant_name(&config.reads)));
     lines.push(format!("lease-drift {} ppm", config.lease_drift));

@@ -195,11 +195,7 @@ impl Effects {
         let step = world.last_step();
         self.count_cause(step, world);
         // Some kinds bring their own test for whether a step shows their effect.
-        for (kind, shows_effect) in Kind::SEEN {
-            if shows_effect(step, world) {
-                self.counts.count(*kind);
-            }
-        }
+        Kind::seen_in(step, world, |kind| self.counts.count(kind));
         self.count_worker_faults(step);
         for event in &step.deeds {
             match event {

@@ -14,44 +14,52 @@ use alloc::vec;
 use serde::{Serialize, Serializer};
 
 /// Whether a fault of some kind has changed an outcome in this step.
-pub(super) type Seen = fn(&Step<Member>, &World<Member>) -> bool;
+type Seen = fn(&Step<Member>, &World<Member>) -> bool;
 
 /// Declares the kinds: `Variant "name" in (per mille of the seeds, weight) "when one counts" |inject| acts, when |step, world| seen;`.
 macro_rules! kinds {
     ($(
-        $kind:ident $name:literal $(in ($on:literal, $weight:literal))? $counts:literal
+        $(#[cfg($gate:meta)])? $kind:ident $name:literal $(in ($on:literal, $weight:literal))? $counts:literal
         |$inject:ident| $acts:expr $(, when $seen:expr)?;
     )+) => {
         /// A kind of fault. It is counted when it changed an outcome, not when it was merely done.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[cfg_attr(any($($($gate,)?)+), non_exhaustive)]
         pub enum Kind {
-            $(#[doc = $counts] $kind,)+
+            $($(#[cfg($gate)])? #[doc = $counts] $kind,)+
         }
 
         impl Kind {
             /// All kinds, in the order of reports.
-            pub const ALL: &'static [Kind] = &[$(Kind::$kind),+];
+            pub const ALL: &'static [Kind] = &[$($(#[cfg($gate)])? Kind::$kind),+];
 
             /// For a swarm in which everything can happen: in how many seeds in a thousand a kind is on, and its weight there.
             pub const EVERYWHERE: &'static [(Kind, u32, u32)] = &[$($((Kind::$kind, $on, $weight),)?)+];
 
-            /// The kinds that a single step shows, and how.
-            pub(super) const SEEN: &'static [(Kind, Seen)] = &[$($((Kind::$kind, $seen),)?)+];
+            /// Calls `found` with each kind whose own test says that it has changed an outcome in this step.
+            pub(super) fn seen_in(step: &Step<Member>, world: &World<Member>, mut found: impl FnMut(Kind)) {
+                $($(#[cfg($gate)])? {$(
+                    let seen: Seen = $seen;
+                    if seen(step, world) {
+                        found(Kind::$kind);
+                    }
+                )?})+
+            }
 
             /// Its name in reports.
             pub fn name(self) -> &'static str {
-                match self { $(Kind::$kind => $name),+ }
+                match self { $($(#[cfg($gate)])? Kind::$kind => $name),+ }
             }
 
             /// Returns the sentence for reports that says when a fault of this kind counts as having changed an outcome.
             pub fn counts(self) -> &'static str {
-                match self { $(Kind::$kind => $counts),+ }
+                match self { $($(#[cfg($gate)])? Kind::$kind => $counts),+ }
             }
 
             /// Plans one fault of this kind, and returns its actions with their delays; no actions if there is nothing now to which it
             /// could be done.
             pub(super) fn acts(self, inject: &mut Injector<'_>) -> Acts {
-                match self { $(Kind::$kind => { let $inject = inject; $acts })+ }
+                match self { $($(#[cfg($gate)])? Kind::$kind => { let $inject = inject; $acts })+ }
             }
         }
     };

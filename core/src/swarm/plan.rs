@@ -111,6 +111,8 @@ impl Plan {
             } else {
                 Coordination::Plain
             },
+            #[cfg(splitbrain_unstable)]
+            no_op: profile.no_op,
             ..Config::default()
         };
         // The shortest election time-out is given in twentieths of a round of votes, and the longest in tenths of the shortest.
@@ -181,6 +183,10 @@ impl Plan {
         (config.servers, config.spares) = (config.servers.max(3), 0);
         self.kinds.retain(|(kind, _)| !kind.is_of_members());
         config.election_timeout = TIMEOUT;
+        #[cfg(splitbrain_unstable)]
+        {
+            (config.no_op, config.stable_fingerprint) = (false, true);
+        }
         config.heartbeat = Span::millis(100);
         (config.pre_vote, config.check_quorum, config.reads) = (false, false, Reads::Log);
         (config.program, config.guests) = (Some(program), Some(guests));

@@ -26,6 +26,7 @@ pub(crate) fn open(seed: u64) -> Timeline<Watch> {
         others: if two_phase_commit { [("participant".into(), 3)].into() } else { [].into() },
         pre_vote: of(3),
         check_quorum: of(5),
+        no_op: of(9),
         max_raft_state: of(11).then_some(300),
         without: if of(10) { vec![rules[(seed / 10 % 4) as usize].into()] } else { Vec::new() },
         seed,

@@ -208,7 +208,7 @@ fn parse_script(script: &str) -> Result<SavedRun<Watch>, JsError> {
 ///
 /// A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an unchanged example, it runs only
 /// if `programs` is true. `code` is a program from outside: for a story without one, or in the place of the story's own with its changes.
-/// `nodes` run it, unless the story says how many.
+/// `nodes` run it, unless the story says how many. With `stableFingerprint`, a run that can have a user's code gets that setting of `Config`.
 ///
 /// # Errors
 /// If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives the line and
@@ -219,8 +219,12 @@ pub fn story(
     programs: Option<bool>,
     code: Option<String>,
     nodes: Option<u16>,
+    #[wasm_bindgen(js_name = stableFingerprint)] stable_fingerprint: Option<bool>,
 ) -> Result<JsValue, JsError> {
-    let scenario = parse(text, programs, supplied_protocol(code, nodes).as_ref())?;
+    let mut scenario = parse(text, programs, supplied_protocol(code, nodes).as_ref())?;
+    let config = &mut scenario.config;
+    config.stable_fingerprint |=
+        stable_fingerprint == Some(true) && (config.protocol.is_some() || config.workers > 0);
     let telling = scenario.run().map_err(run_error)?;
     let RunPosition { at, step, .. } = telling.timeline.now();
     // Converts one text of the story, with the moment at which it is said, for the page.
@@ -313,8 +317,9 @@ fn goal_for_page(
     })
 }
 
-/// The arguments that decide which scenario is checked: its text, whether programs may run, and the protocol from outside.
-type JudgeKey = (String, Option<bool>, Option<Protocol>);
+/// The arguments that decide which scenario is checked: its text, whether programs may run, the protocol from outside, and whether the
+/// fingerprint is stable.
+type JudgeKey = (String, Option<bool>, Option<Protocol>, bool);
 
 thread_local! {
     /// The goal checker of the scenario that was asked about last. A run that has only grown since then costs it only the new steps.
@@ -334,11 +339,14 @@ pub fn judge(
     code: Option<String>,
     nodes: Option<u16>,
 ) -> Result<JsValue, JsError> {
-    let key: JudgeKey = (text.into(), programs, supplied_protocol(code, nodes));
     let script = read_saved_run(script)?;
+    let key: JudgeKey =
+        (text.into(), programs, supplied_protocol(code, nodes), script.config.stable_fingerprint);
     JUDGE.with_borrow_mut(|cached| {
         if cached.as_ref().is_none_or(|(cached_key, _)| *cached_key != key) {
-            let judge = GoalChecker::new(&parse(text, programs, key.2.as_ref())?).map_err(run_error)?;
+            let mut scenario = parse(text, programs, key.2.as_ref())?;
+            scenario.config.stable_fingerprint = script.config.stable_fingerprint;
+            let judge = GoalChecker::new(&scenario).map_err(run_error)?;
             *cached = Some((key, judge));
         }
         let Some((_, judge)) = cached else { return Err(JsError::new("the goal checker is missing")) };

@@ -5,9 +5,10 @@ use crate::check::linearizable::{Call, Model};
 use alloc::borrow::Cow;
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 
 /// Each model with its name, what it is, and its calls. A file's model is the first one here that has all its calls.
-pub(super) const MODELS: [(Model, &str, &str, &str); 10] = [
+pub(super) const MODELS: &[(Model, &str, &str, &str)] = &[
     (Model::Register, "register", "a register", ":read, :write or :cas"),
     (Model::KeyValue, "kv", "a store", ":read or :get, :write or :put, :cas, :append or :delete"),
     (Model::Queue, "queue", "a queue", ":enqueue, :dequeue, :peek or :drain"),
@@ -37,7 +38,7 @@ pub fn name_of(model: Model) -> &'static str {
 
 /// Returns the names of the built-in models, as a list for people.
 pub fn model_names() -> String {
-    MODELS.map(|(_, name, ..)| name).join(", ")
+    MODELS.iter().map(|&(_, name, ..)| name).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the error for the call `name`, which `model` does not have. The error lists the calls that the model has.

@@ -24,6 +24,8 @@ pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
         backup_after: cluster.backup_after,
         disks: cluster.intermediate,
         engine: cluster.engine.clone(),
+        #[cfg(splitbrain_unstable)]
+        stable_fingerprint: cluster.stable_fingerprint,
         rules: setup.rules(),
         coordinators: coordinators.clone(),
         // The other settings keep their defaults.

@@ -139,6 +139,8 @@ impl Setup<'_> {
             rules: self.rules(),
             entries_per_message,
             lease_look,
+            #[cfg(splitbrain_unstable)]
+            no_op: self.config.no_op,
             ..raft::Config::new(id, peers)
         };
         raft::Config { heartbeat, election_timeout, snapshot_chunk, pre_vote, check_quorum, ..usual }

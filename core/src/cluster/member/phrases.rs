@@ -8,23 +8,25 @@ use serde::Serialize;
 /// Declares an enum whose variants can be named in scenarios. A row has the variant, its name, and a few words about it.
 /// The method `$about` returns these words, and the documentation of a variant has them after `$doc`.
 macro_rules! named {
-    ($(#[$meta:meta])* pub enum $list:ident: $doc:literal, $vis:vis fn $about:ident; $($item:ident $name:literal $words:literal;)+) => {
+    ($(#[$meta:meta])* pub enum $list:ident: $doc:literal, $vis:vis fn $about:ident;
+     $($(#[cfg($gate:meta)])? $item:ident $name:literal $words:literal;)+) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         $(#[$meta])*
-        pub enum $list { $(#[doc = concat!($doc, " ", $words, ".")] $item,)+ }
+        #[cfg_attr(any($($($gate,)?)+), non_exhaustive)]
+        pub enum $list { $($(#[cfg($gate)])? #[doc = concat!($doc, " ", $words, ".")] $item,)+ }
 
         impl $list {
             /// Every variant.
-            pub const ALL: [$list; [$($name),+].len()] = [$($list::$item),+];
+            pub const ALL: [$list; [$($(#[cfg($gate)])? $name),+].len()] = [$($(#[cfg($gate)])? $list::$item),+];
 
             /// Returns its name in a scenario.
             pub const fn name(self) -> &'static str {
-                match self { $($list::$item => $name,)+ }
+                match self { $($(#[cfg($gate)])? $list::$item => $name,)+ }
             }
 
             /// Describes it in a few words, which can be a part of a sentence.
             $vis const fn $about(self) -> &'static str {
-                match self { $($list::$item => $words,)+ }
+                match self { $($(#[cfg($gate)])? $list::$item => $words,)+ }
             }
         }
     };

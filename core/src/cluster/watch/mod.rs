@@ -215,6 +215,8 @@ impl Subject for Watch {
         config.check_others()?;
         let world =
             config.with_assumed_links(World::new(config.members(&config.rules()?), config.settings()));
+        #[cfg(splitbrain_unstable)]
+        let world = world.with_stable_fingerprint(config.stable_fingerprint);
         let watch = Watch {
             config: config.clone(),
             checkers: Checkers::new(config),

@@ -178,7 +178,9 @@ impl Executor {
             Effect::Output(raft::Output::Apply { index, term, command }) => {
                 self.apply(index, term, &command, out);
             }
-            Effect::Output(raft::Output::Members { index, .. }) => self.skip_membership_entry(index, out),
+            Effect::Output(raft::Output::Members { index, .. }) => self.skip_entry(index, out),
+            #[cfg(splitbrain_unstable)]
+            Effect::Output(raft::Output::NoOp { index }) => self.skip_entry(index, out),
             Effect::Output(raft::Output::Snapshot { index, data, .. }) => {
                 self.install_snapshot(index, &data, out)
             }
@@ -265,8 +267,8 @@ impl Executor {
         waiting.insert(position, Waiter { index, term, session, number });
     }
 
-    /// Marks the entry at `index`, a membership change, as applied. A client that waits for this index is redirected.
-    fn skip_membership_entry(&mut self, index: Index, out: &mut impl Outbox<Server>) {
+    /// Marks the entry at `index`, which holds no command, as applied. A client that waits for this index is redirected.
+    fn skip_entry(&mut self, index: Index, out: &mut impl Outbox<Server>) {
         self.last_applied = index;
         if let Ok(position) = self.waiting.binary_search_by_key(&index, |waiter| waiter.index) {
             let waiter = Rc::make_mut(&mut self.waiting).remove(position);

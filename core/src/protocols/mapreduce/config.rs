@@ -4,6 +4,7 @@ use super::engine::Engine;
 use super::job::{Job, JobError, JobId};
 use super::kept::{Keep, Kept};
 use super::rules::Rules;
+use super::script::Failure;
 use crate::base::time::Span;
 use crate::node::NodeId;
 use alloc::rc::Rc;
@@ -59,6 +60,14 @@ pub struct Config {
     pub rules: Rules,
     /// Runs the programs that users write.
     pub engine: Engine,
+    /// True if replicated coordinators store a job's failure without its text and line, which the servers' logs would hash.
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip)]
+    pub stable_fingerprint: bool,
+    #[cfg(splitbrain_unstable)]
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub non_exhaustive: crate::base::unstable::NonExhaustive,
 }
 
 /// Where map tasks keep their output.
@@ -97,7 +106,20 @@ impl Config {
             alive: (Span::millis(500), (Span::secs(2), Span::secs(3))),
             rules: Rules::ALL,
             engine: Engine::default(),
+            #[cfg(splitbrain_unstable)]
+            stable_fingerprint: false,
+            #[cfg(splitbrain_unstable)]
+            non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
         }
+    }
+
+    /// Returns a failure as replicated coordinators store it.
+    pub(super) fn stored(&self, failure: &Failure) -> Failure {
+        #[cfg(splitbrain_unstable)]
+        if self.stable_fingerprint {
+            return Failure { record: failure.record, ..Failure::new(failure.kind, "") };
+        }
+        failure.clone()
     }
 
     /// Returns the coordinator at the index `index` of `coordinators`. An index out of range gives the store's id, to avoid a panic.

@@ -4,6 +4,7 @@
 //! change it only if it knows the latest state, and of two coordinators that both believe they are in charge, only one
 //! succeeds. The host of this crate provides the store, which must answer requests in the order in which they were sent.
 
+use super::config::Config;
 use super::counters::Counters;
 use super::job::{Job, JobId, Phase, TaskId};
 use super::message::Call;
@@ -132,15 +133,21 @@ impl SharedJob {
 impl Shared {
     /// Returns the state that these events would give at the time `at`, as JSON for the store and as a value; `self` does not change.
     /// `reduces` is the number of reduce tasks of the running job.
-    pub(super) fn after_events(&self, at: Time, events: &[Proposal], reduces: u32) -> (Rc<str>, Shared) {
+    pub(super) fn after_events(
+        &self,
+        at: Time,
+        events: &[Proposal],
+        reduces: u32,
+        config: &Config,
+    ) -> (Rc<str>, Shared) {
         let mut shared = self.clone();
-        events.iter().for_each(|proposal| shared.apply(at, &proposal.event, reduces));
+        events.iter().for_each(|proposal| shared.apply(at, &proposal.event, reduces, config));
         (shared.text(), shared)
     }
 
     /// Applies an event to the state; a job that has ended no longer changes. `reduces` is the number of reduce tasks of the running job,
     /// which ends when that many are completed.
-    fn apply(&mut self, at: Time, event: &Event, reduces: u32) {
+    fn apply(&mut self, at: Time, event: &Event, reduces: u32, config: &Config) {
         if let Event::Claimed(_) = event {
             self.jobs = self.jobs.saturating_add(1);
             self.died = None;
@@ -180,9 +187,9 @@ impl Shared {
                     }
                 }
             }
-            Event::Failed(failure) => {
+            Event::Failed(JobFailure { task, failure }) => {
                 job.over_at = Some(at);
-                job.failure = Some(failure.clone());
+                job.failure = Some(JobFailure { task: *task, failure: config.stored(failure) });
             }
         }
     }

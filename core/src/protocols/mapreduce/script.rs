@@ -5,6 +5,7 @@
 //! and no network, and it limits steps instead of time. So the same call always has the same answer, unless it reaches a limit
 //! that depends on the machine ([`FailureKind::is_portable`]).
 
+use crate::base::fingerprint::wording;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
@@ -116,10 +117,13 @@ pub struct Failure {
     /// What kind of failure it is.
     pub kind: FailureKind,
     /// A sentence for the author of the program: what was wrong and how to correct it.
+    #[serde(serialize_with = "wording")]
     pub message: String,
     /// The line of the program, from 1, if it is known.
+    #[serde(serialize_with = "wording")]
     pub line: Option<u32>,
     /// The column, from 1, if it is known.
+    #[serde(serialize_with = "wording")]
     pub column: Option<u32>,
     /// The index in the call of the record or group that was being processed, if any.
     pub record: Option<u32>,

@@ -66,6 +66,8 @@ impl<C: Command> Raft<C> {
             out.output(match &entry.content {
                 Content::Command(command) => Output::Apply { index, term, command: command.clone() },
                 Content::Members(members) => Output::Members { index, members: members.clone() },
+                #[cfg(splitbrain_unstable)]
+                Content::NoOp => Output::NoOp { index },
             });
         }
     }

@@ -190,7 +190,19 @@ impl<C: Command> Raft<C> {
         // A pre-vote for the next term may still be running. The new leader does not need it any more.
         self.canvassed = None;
         out.cancel_timer(Timer::Election);
+        #[cfg(splitbrain_unstable)]
+        self.append_no_op(out);
         self.heartbeat_due(out);
+    }
+
+    /// Appends a no-op entry if the setting is on; the first heartbeat carries it. A leader counts replicas only for entries of its own
+    /// term (§5.4.2), so without this entry the older ones wait for a client's command (§8).
+    #[cfg(splitbrain_unstable)]
+    fn append_no_op(&mut self, out: &mut impl Outbox<Self>) {
+        if self.config.no_op {
+            self.hard.log.push(super::Entry { term: self.hard.current_term, content: super::Content::NoOp });
+            self.persist_entries(out);
+        }
     }
 }
 

@@ -40,6 +40,14 @@ pub struct Config {
     /// The interval at which a leader looks whether its lease has ended; none if it looks at every read.
     #[serde(serialize_with = "if_set")]
     pub lease_look: Option<Span>,
+    /// True if a new leader appends a no-op entry at once (§8).
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip)]
+    pub no_op: bool,
+    #[cfg(splitbrain_unstable)]
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub non_exhaustive: crate::base::unstable::NonExhaustive,
 }
 
 impl Config {
@@ -58,6 +66,10 @@ impl Config {
             rules: Rules::ALL,
             entries_per_message: None,
             lease_look: None,
+            #[cfg(splitbrain_unstable)]
+            no_op: false,
+            #[cfg(splitbrain_unstable)]
+            non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
         }
     }
 }
@@ -145,6 +157,7 @@ pub enum Request<C: Command> {
 
 /// An output of a server to its host.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(splitbrain_unstable, non_exhaustive)]
 pub enum Output<C: Command> {
     /// The leader has added the proposed command to its log, but the command is not committed yet. Another command may
     /// still replace it: only the command that is applied at that index counts.
@@ -204,6 +217,12 @@ pub enum Output<C: Command> {
         index: Index,
         /// True if the host may install it.
         install: bool,
+    },
+    /// A new leader's no-op entry is committed (§8). It takes the place of a command at this index.
+    #[cfg(splitbrain_unstable)]
+    NoOp {
+        /// The index of the entry.
+        index: Index,
     },
 }
 

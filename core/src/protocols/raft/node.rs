@@ -373,6 +373,10 @@ impl<C: Command> Raft<C> {
         self.config.lease_drift = config.lease_drift;
         self.config.entries_per_message = config.entries_per_message;
         self.config.lease_look = config.lease_look;
+        #[cfg(splitbrain_unstable)]
+        {
+            self.config.no_op = config.no_op;
+        }
         // This is the old setting. A leader that did not check its quorum has no such timer yet, and starts one if the check is now on.
         let checks_quorum = core::mem::replace(&mut self.config.check_quorum, config.check_quorum);
         if matches!(self.role, Role::Leader { .. }) && !checks_quorum {

@@ -9,8 +9,8 @@
 //! clocks run at nearly equal rates.
 //!
 //! The leader must also know which entries are committed. A new leader does not know this until it has committed an
-//! entry of its own term (§5.4.2). This Raft adds no empty entry for that purpose: reads wait for the first command, or
-//! the host sends the first read through the log as a command ([`Raft::can_read`]).
+//! entry of its own term (§5.4.2). With the setting `no_op` it appends one as soon as it is elected. Otherwise reads wait
+//! for the first command, or the host sends the first read through the log as a command ([`Raft::can_read`]).
 
 use super::host::{Output, Timer};
 use super::log::{Command, Index};

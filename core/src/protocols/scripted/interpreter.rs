@@ -3,6 +3,7 @@
 //! Handlers, fields and properties are named by their indexes in the lists of the [`Outline`].
 
 use super::extension::{Query, Reply};
+use crate::base::fingerprint::wording;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -213,8 +214,10 @@ pub struct Verdict {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProtocolError {
     /// The line, from 1; none if no line is to blame.
+    #[serde(serialize_with = "wording")]
     pub line: Option<u32>,
     /// What is wrong and how to correct it.
+    #[serde(serialize_with = "wording")]
     pub message: String,
     /// False for the limits on memory and stack, which another machine may reach at another place.
     pub is_portable: bool,

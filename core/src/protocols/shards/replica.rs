@@ -164,6 +164,8 @@ impl Replica {
                     answer(waiter.session, waiter.request, outcome.clone(), out);
                 }
             }
+            #[cfg(splitbrain_unstable)]
+            (raft::Output::NoOp { index }, _) => self.last_applied = index,
             (raft::Output::Snapshot { index, data, .. }, _) => {
                 self.last_applied = index;
                 match decode(&data) {

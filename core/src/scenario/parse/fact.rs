@@ -4,6 +4,7 @@
 
 use super::tokens::{addressed, nodes, number, word};
 use super::{Loaded, Read, protocol};
+use crate::base::unstable::with_remedy;
 use crate::check::Property;
 use crate::protocols::shards::store::State as ShardState;
 use crate::scenario::NodeName;
@@ -202,7 +203,9 @@ pub(super) fn shown(text: &str) -> Option<Read<Fact>> {
 /// Returns the error for a text that is not `what`, such as “a fact”. It lists the `examples` of facts.
 pub(super) fn unknown<'a>(text: &str, what: &str, examples: impl Iterator<Item = &'a str>) -> String {
     let known = examples.map(|example| format!("`{example}`")).collect::<Vec<_>>().join(", ");
-    format!("`{text}` is not {what}: use {known}, each also after `not`, and several with `and` between them")
+    with_remedy(format!(
+        "`{text}` is not {what}: use {known}, each also after `not`, and several with `and` between them"
+    ))
 }
 
 /// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns none for a text of another syntax.

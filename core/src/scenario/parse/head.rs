@@ -83,6 +83,8 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
         "a leader that reaches no majority steps down",
         set!(check_quorum, switch),
     ),
+    #[cfg(splitbrain_unstable)]
+    Syntax::new("no-op on", "a new leader appends a no-op entry", set!(no_op, switch)),
     Syntax::new(
         "reads log",
         "how reads are answered; also `read-index`, `lease` and `local`",
@@ -137,6 +139,12 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
         "intermediate local",
         "what map tasks write stays on their workers' disks; also `shared`",
         set!(intermediate, one_of("shared, local")),
+    ),
+    #[cfg(splitbrain_unstable)]
+    Syntax::new(
+        "stable-fingerprint on",
+        "the run's fingerprint leaves out the texts and lines of errors in a program",
+        set!(stable_fingerprint, switch),
     ),
     // The key changes nothing in the run, and `Scenario` may not gain a field. The page reads the line from the story's text.
     Syntax::new(

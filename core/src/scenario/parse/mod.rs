@@ -15,6 +15,7 @@ use super::directive::carry;
 use super::quotes::split_last;
 use super::{Beat, Choice, Line, NodeSelector, Question, Scenario, ScenarioError, Source};
 use crate::base::time::Span;
+use crate::base::unstable::with_remedy;
 use crate::cluster::config::Config;
 use crate::describe::Topic;
 use crate::protocols::scripted::{Program, Protocol, Runtime};
@@ -142,7 +143,7 @@ fn parse_body_line(
     }
     let beat = try_beat(line, program).unwrap_or_else(|| {
         let at_the_beginning = part == Part::Story && lines.is_empty();
-        Err(if at_the_beginning { head::unknown(word) } else { unknown(word) })
+        Err(with_remedy(if at_the_beginning { head::unknown(word) } else { unknown(word) }))
     })?;
     if part == Part::Solution && matches!(beat, Beat::Question(_) | Beat::Answered) {
         return Err("questions come before the goal".into());

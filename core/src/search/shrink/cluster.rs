@@ -138,6 +138,8 @@ const SETTINGS: &[fn(&mut Config)] = &[
         (config.intermediate, config.coordinator) = (intermediate, coordinator);
     },
     |config| (config.reads, config.lease_drift) = (Config::default().reads, Config::default().lease_drift),
+    #[cfg(splitbrain_unstable)]
+    |config| config.no_op = false,
 ];
 
 impl Case<Watch> {

@@ -4,6 +4,7 @@ use super::{Subject, Timeline};
 use crate::base::bytes::Hash;
 use crate::base::json;
 use crate::base::time::{Span, Time};
+use crate::base::unstable::with_remedy;
 use crate::sim::World;
 use alloc::format;
 use alloc::string::String;
@@ -168,7 +169,8 @@ impl<S: Subject> SavedRun<S> {
                 ));
             }
         }
-        let read: Written<S> = json::read(text).map_err(malformed)?;
+        let read: Written<S> =
+            json::read(text).map_err(|error| SavedRunError(with_remedy(malformed(error).0)))?;
         if read.acts.len() > MAX_ACTS {
             let many = read.acts.len();
             return Err(SavedRunError(format!("this run has {many} actions; the limit is {MAX_ACTS}")));

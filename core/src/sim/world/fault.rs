@@ -40,7 +40,8 @@ macro_rules! optional {
 /// `name` gives a node its name.
 macro_rules! faults {
     ($(
-        $(#[$doc:meta])* $fault:ident $name:literal $({ $($(#[$attribute:meta])* $field:ident: $type:ty),+ $(,)? })?
+        $(#[doc = $doc:literal])* $(#[cfg($gate:meta)])?
+        $fault:ident $name:literal $({ $($(#[$attribute:meta])* $field:ident: $type:ty),+ $(,)? })?
             needs($before:ident) $needs:expr,
             $(is($now:ident) $is:expr,)?
             does($after:ident) $does:expr,
@@ -50,7 +51,7 @@ macro_rules! faults {
             /// One thing that goes wrong, or is put right again.
             #[expect(missing_docs, reason = "each field is named in the sentence of its variant")]
             pub enum Fault by "do" {
-                $($(#[$doc])* $fault $name $({ $($(#[$attribute])* $field: $type),+ })?)+
+                $($(#[doc = $doc])* $(#[cfg($gate)])? $fault $name $({ $($(#[$attribute])* $field: $type),+ })?)+
             }
         }
 
@@ -70,7 +71,8 @@ macro_rules! faults {
             #[allow(unused_variables, reason = "most fields are not the node")]
             pub fn node(&self) -> Option<NodeId> {
                 match self {
-                    $(Fault::$fault $({ $($field),+ })? => { $($(if_node!($field { return Some(*$field); });)+)? })+
+                    $($(#[cfg($gate)])?
+                    Fault::$fault $({ $($field),+ })? => { $($(if_node!($field { return Some(*$field); });)+)? })+
                 }
                 None
             }
@@ -80,7 +82,8 @@ macro_rules! faults {
             #[allow(unused_variables, reason = "most fields are not the node")]
             pub fn at(mut self, target: NodeId) -> Fault {
                 match &mut self {
-                    $(Fault::$fault $({ $($field),+ })? => { $($(if_node!($field { *$field = target; });)+)? })+
+                    $($(#[cfg($gate)])?
+                    Fault::$fault $({ $($field),+ })? => { $($(if_node!($field { *$field = target; });)+)? })+
                 }
                 self
             }
@@ -89,7 +92,8 @@ macro_rules! faults {
             #[allow(unused_variables, reason = "not every fault tells all of its fields")]
             pub fn describe(&self, name: &dyn Fn(NodeId) -> String) -> String {
                 match self {
-                    $(Fault::$fault $({ $($field),+ })? => { let $of = name; $description.into() })+
+                    $($(#[cfg($gate)])?
+                    Fault::$fault $({ $($field),+ })? => { let $of = name; $description.into() })+
                 }
             }
         }
@@ -99,7 +103,8 @@ macro_rules! faults {
             #[allow(unused_variables, reason = "not every fault needs something of all its fields")]
             pub(super) fn allows_fault(&self, fault: &Fault) -> Allowed {
                 match fault {
-                    $(Fault::$fault $({ $($field),+ })? => { let $before = self; $needs })+
+                    $($(#[cfg($gate)])?
+                    Fault::$fault $({ $($field),+ })? => { let $before = self; $needs })+
                 }
             }
 
@@ -108,7 +113,8 @@ macro_rules! faults {
             #[allow(unused_variables, reason = "most faults always change something")]
             pub(super) fn is_already(&self, fault: &Fault) -> bool {
                 match fault {
-                    $(Fault::$fault $({ $($field),+ })? => { $(let $now = self; return $is;)? })+
+                    $($(#[cfg($gate)])?
+                    Fault::$fault $({ $($field),+ })? => { $(let $now = self; return $is;)? })+
                 }
                 #[allow(unreachable_code, reason = "a fault without such an expression always changes something")]
                 false
@@ -117,7 +123,8 @@ macro_rules! faults {
             /// Applies a fault to the world. The fault must have passed `allows_fault`.
             pub(super) fn enact_fault(&mut self, fault: &Fault) {
                 match fault {
-                    $(Fault::$fault $({ $($field),+ })? => { let $after = self; $does })+
+                    $($(#[cfg($gate)])?
+                    Fault::$fault $({ $($field),+ })? => { let $after = self; $does })+
                 }
             }
         }

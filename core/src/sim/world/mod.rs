@@ -104,6 +104,13 @@ impl<N: Node> World<N> {
         self
     }
 
+    /// Returns the same world. If `is_stable` is true, its fingerprint leaves out the texts and lines of errors.
+    #[cfg(splitbrain_unstable)]
+    pub(crate) fn with_stable_fingerprint(mut self, is_stable: bool) -> World<N> {
+        self.fingerprint = self.fingerprint.stable(is_stable);
+        self
+    }
+
     /// Returns true if a partition holds messages, and false if it loses them.
     pub fn partitions_hold(&self) -> bool {
         self.network.partition_gate == Gate::Hold

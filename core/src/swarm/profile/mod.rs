@@ -98,6 +98,12 @@ pub struct Profile {
     pub moments: &'static [(Trigger, u32)],
     /// For each kind of fault: in how many of a thousand seeds it is on, and its weight there.
     pub kinds: &'static [(Kind, u32, u32)],
+    /// True if a new leader appends a no-op entry.
+    #[cfg(splitbrain_unstable)]
+    pub no_op: bool,
+    #[cfg(splitbrain_unstable)]
+    #[doc(hidden)]
+    pub non_exhaustive: crate::base::unstable::NonExhaustive,
 }
 
 impl Profile {
@@ -144,6 +150,8 @@ pub const ALL: &[&Profile] = &[
     &OLD_MEMBERS,
     &BATCHES,
     &LATE_LOOKS,
+    #[cfg(splitbrain_unstable)]
+    &NO_OPS,
 ];
 
 /// Latencies from those in a rack to those in a city. The election time-outs are proportional to them, so that much
@@ -205,6 +213,10 @@ pub const SWARM: Profile = Profile {
         (Trigger::Stored, 3),
     ],
     kinds: Kind::EVERYWHERE,
+    #[cfg(splitbrain_unstable)]
+    no_op: false,
+    #[cfg(splitbrain_unstable)]
+    non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
 };
 
 /// Like [`SWARM`], for Raft alone. It has no jobs and only a few slow clients, so that many more seeds are run in the
@@ -226,6 +238,10 @@ pub const SERVICE: Profile = Profile {
     cas: (100, 500),
     ..SWARM
 };
+
+/// Like [`SWARM`], with leaders that begin their terms with a no-op entry.
+#[cfg(splitbrain_unstable)]
+pub const NO_OPS: Profile = Profile { name: "no-ops", no_op: true, ..SWARM };
 
 /// Only servers with a little load. The profiles below add faults to it.
 const SERVERS: Profile = Profile {
@@ -266,6 +282,10 @@ const SERVERS: Profile = Profile {
     keen: 1_000,
     moments: &[],
     kinds: &[],
+    #[cfg(splitbrain_unstable)]
+    no_op: false,
+    #[cfg(splitbrain_unstable)]
+    non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
 };
 
 /// Many candidates at once, messages that are reordered and copied, and voters that crash right after a vote and return

@@ -60,8 +60,10 @@ export class Host {
   /** Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */
   async open(config: Config, ask: Ask): Promise<Answer> {
     const extras = await extrasFor(config, true);
+    // Only users' code raises errors. Other runs do without the setting, so that a Rust program needs no switch to open them.
+    const stableFingerprint = Boolean(config.protocol || config.program) || config.workers !== 0;
     return guarded(() => {
-      this.#replaceRun((extras?.Playground ?? Playground).open(config), extras);
+      this.#replaceRun((extras?.Playground ?? Playground).open({ ...config, stableFingerprint }), extras);
       const engine = this.#openRun();
       const settleUntil = config.protocol || (config.servers === 0 && config.workers > 0) ? 0 : SETTLE_WITHIN;
       for (let at = SETTLE_STRIDE; at <= settleUntil && engine.frame().leader === null; at += SETTLE_STRIDE) {

@@ -13,7 +13,7 @@ export const programOf = ({ text, program }: Listed): Promise<StoryProgram | nul
  * the user first if the code may be a stranger's.
  */
 export async function run(listed: Listed): Promise<Story> {
-  return extras.story(listed.text, ...(await prepareProtocolArguments(listed)));
+  return extras.story(listed.text, ...(await prepareProtocolArguments(listed)), true);
 }
 
 /** Checks whether the user's run, saved as `script`, has solved or failed the task of the story `listed`, or is still open. */

@@ -16,7 +16,7 @@ import { FIRST_GROUP, GROUPS, type Group, type GroupName, NODES, type Setting, S
  */
 function initialConfig(defaults: Config, last: Config | null): Config {
   // The engine leaves these out if they are as usual.
-  const base: Config = { spares: 0, service: "sessions", ...structuredClone(defaults) };
+  const base: Config = { spares: 0, noOp: false, service: "sessions", ...structuredClone(defaults) };
   if (!last || last.protocol || last.host === "tester") return base;
   if (Boolean(last.others?.replica) !== Boolean(base.others?.replica)) return base;
   // A number above the form's maximum is not copied.

@@ -60,6 +60,12 @@ export const GROUPS = {
       title: "A leader that no majority answers steps down",
       choices: ON_OFF,
     },
+    noOp: {
+      label: "New leader adds a no-op",
+      title:
+        "A new leader appends an empty entry, so it commits the entries of earlier terms without waiting for a command (§8)",
+      choices: ON_OFF,
+    },
     entriesPerMessage: {
       label: "Entries in a message",
       title: "The most entries that a leader sends in one message; empty for all that the follower lacks",

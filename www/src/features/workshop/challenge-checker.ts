@@ -103,7 +103,15 @@ function openCluster(
   // A level gives milliseconds. The engine takes the shortest and the longest latency in microseconds.
   const network = latency === undefined ? {} : { latency: [latency * 1000, latency * 1000] as [number, number] };
   const protocol = { nodes, script: { code } };
-  return extras.Playground.open({ servers: 0, clients: 0, workers: 0, protocol, loss, ...network });
+  return extras.Playground.open({
+    servers: 0,
+    clients: 0,
+    workers: 0,
+    protocol,
+    loss,
+    stableFingerprint: true,
+    ...network,
+  });
 }
 
 /** Returns the length (in microseconds) and the kinds of fault of a level's runs, as the engine takes them. */

@@ -244,7 +244,17 @@ fn describe_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: b
                 // A server without others answers itself.
                 // `progress` has one item for each follower; the leader is added unless it is that follower.
                 let majority = members::majority(view, progress.len() + usize::from(from != to));
-                format!("{to} has {majority}: it leads term {}.", view.raft.current_term)
+                let text = format!("{to} has {majority}: it leads term {}.", view.raft.current_term);
+                match view.raft.log.link(view.raft.log.last_index()) {
+                    #[cfg(splitbrain_unstable)]
+                    Some(last)
+                        if last.entry.term == view.raft.current_term
+                            && last.entry.content == crate::protocols::raft::Content::NoOp =>
+                    {
+                        format!("{text} It appends a no-op as entry {}.", last.index)
+                    }
+                    _ => text,
+                }
             }
             Role::Candidate { votes } => {
                 let count = votes.iter().filter(|(_, vote)| *vote == Vote::Granted).count();

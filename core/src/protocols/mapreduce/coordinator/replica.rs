@@ -174,7 +174,7 @@ impl Coordinator {
         let mut events = core::mem::take(&mut replica.waiting);
         let reduces = self.job.as_ref().map_or(0, |job| job.view.job.reduce_tasks());
         // The state that these events would give, as JSON text and parsed. `replica.shared` changes only when the store confirms it.
-        let (mut value, mut shared) = replica.shared.after_events(at, &events, reduces);
+        let (mut value, mut shared) = replica.shared.after_events(at, &events, reduces, &self.config);
         let completed = events.iter().find_map(|proposal| match &proposal.event {
             Event::Completed { task, .. } => Some(*task),
             _ => None,
@@ -183,7 +183,7 @@ impl Coordinator {
             // The state is too long. Let the job fail now, while there is still room to record the failure.
             let event = Event::Failed(JobFailure { task, failure: state_too_long_failure() });
             events = [Proposal { event, is_applied: false }].into();
-            (value, shared) = replica.shared.after_events(at, &events, reduces);
+            (value, shared) = replica.shared.after_events(at, &events, reduces, &self.config);
         }
         // `Change` is a compare-and-set. It fails if another coordinator has written the state since this one last saw it.
         let change =
@@ -459,7 +459,15 @@ fn restore_job(job: Job, recorded: &SharedJob, attempt_base: u32, rules: Rules) 
     running.view.lost = recorded.lost.iter().fold(0, |sum: u32, &(_, times)| sum.saturating_add(times));
     running.view.counters = Rc::new(recorded.counters.clone());
     if let Some(at) = recorded.over_at {
-        running.end(at, recorded.failure.clone());
+        let mut failed = recorded.failure.clone();
+        // In a run with a stable fingerprint, the store has no text for the failure.
+        if let Some(JobFailure { failure, .. }) =
+            failed.as_mut().filter(|failed| failed.failure.message.is_empty())
+        {
+            failure.message =
+                "the job failed under the previous coordinator: run it again to see the error".into();
+        }
+        running.end(at, failed);
     }
     running
 }

@@ -76,11 +76,15 @@ pub struct Entry<C> {
 /// What an entry is about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
+#[cfg_attr(splitbrain_unstable, non_exhaustive)]
 pub enum Content<C> {
     /// A command for the host's state machine, opaque to Raft.
     Command(C),
     /// From this entry on the cluster has these members (§6).
     Members(Rc<Members>),
+    /// Nothing. A new leader appends this to have an entry of its own term to commit (§8).
+    #[cfg(splitbrain_unstable)]
+    NoOp,
 }
 
 impl<C> Entry<C> {
@@ -89,7 +93,7 @@ impl<C> Entry<C> {
         Entry { term, content: Content::Command(command) }
     }
 
-    /// Returns the entry's command; none if the entry changes the cluster's members.
+    /// Returns the entry's command; none for a change of the members or a no-op.
     pub fn command(&self) -> Option<&C> {
         if let Content::Command(command) = &self.content { Some(command) } else { None }
     }
@@ -149,6 +153,8 @@ pub fn chain_hash<C: Command>(before: u64, entry: &Entry<C>) -> u64 {
     match &entry.content {
         Content::Command(command) => hash.absorb(command),
         Content::Members(members) => hash.absorb(members),
+        #[cfg(splitbrain_unstable)]
+        Content::NoOp => {}
     }
     hash.value()
 }
@@ -356,11 +362,12 @@ impl<C: Command> Log<C> {
         let index = self.last_index() + 1;
         let before = self.last.take();
         let bytes = before.as_ref().map_or(self.base.bytes, |link| link.bytes);
+        let unchanged = || before.as_ref().map_or(&self.base.members, |link| &link.members).clone();
         let (size, members) = match &entry.content {
-            Content::Command(command) => {
-                (command.size(), before.as_ref().map_or(&self.base.members, |link| &link.members).clone())
-            }
+            Content::Command(command) => (command.size(), unchanged()),
             Content::Members(members) => (members.size(), Some(members.clone())),
+            #[cfg(splitbrain_unstable)]
+            Content::NoOp => (0, unchanged()),
         };
         let bytes = bytes.saturating_add(TERM_BYTES).saturating_add(size);
         let jump = before.as_ref().and_then(|before| far_ancestor(before, self.root));

@@ -121,6 +121,7 @@ function taskFor(source: ProgramSource, files: readonly InputFile[], values: Val
     taskTimeout,
     backupAfter: values["backup-tasks"] ? backupAfterFor(taskTimeout) : null,
     intermediate: values["local-disks"] ? "local" : "shared",
+    stableFingerprint: true,
   };
   return { job, config, faults: options.faults, savesRun: values["save-run"] };
 }

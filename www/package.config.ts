@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { defineConfig } from "vite";
+import { checkNotices, notices } from "../tools/notices/plugin.js";
 import { files } from "./build/files.js";
 import { styles } from "./build/styles.js";
 
@@ -34,9 +35,9 @@ export default defineConfig(({ mode }) => {
     // A bundler copies the worker as it is, so it must be a single file.
     worker: {
       format: "es",
-      plugins: () => [files("package")],
+      plugins: () => [files("package"), checkNotices()],
       rolldownOptions: { output: { entryFileNames: "[name].js", codeSplitting: false } },
     },
-    plugins: [styles, files(isWidget ? "widget" : "package")],
+    plugins: [styles, files(isWidget ? "widget" : "package"), notices(isWidget ? undefined : ".."), checkNotices()],
   };
 });

@@ -1,6 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { defineConfig } from "vite";
+import { checkNotices, notices } from "../tools/notices/plugin.js";
 import { files } from "./build/files.js";
 import { firstFile } from "./build/first.js";
 import { offline } from "./build/offline.js";
@@ -29,9 +30,9 @@ export default defineConfig({
       preserveEntrySignatures: "strict",
     },
   },
-  worker: { format: "es" },
+  worker: { format: "es", plugins: () => [checkNotices()] },
   // The binding finds its wasm file beside itself; pre-bundling would part them.
   optimizeDeps: { exclude: ["splitbrain"] },
-  plugins: [styles, files("site"), offline()],
+  plugins: [styles, files("site"), notices("."), checkNotices(), offline()],
   test: { include: ["test/**/*.test.ts"], environment: "node", maxWorkers: "100%" },
 } as Parameters<typeof defineConfig>[0]);

@@ -124,7 +124,3 @@ test("grade, merge and test give typed JSON", () => {
   const [{ runs, passed }] = json(`test - --run initial.election --seeds 1 --jobs 1 <${program("raft")}`, 0).tests;
   assert.deepEqual([runs, passed, folder.has("splitbrain-failures")], [1, 1, false]);
 });
-
-test("the package has the notices of the libraries in the command", () => {
-  assert.match(readFileSync(ours("web/pkg/cli/LICENSES.md"), "utf8"), /## commander .*Permission is hereby granted/s);
-});

@@ -18,6 +18,7 @@ test("the large parts are copied only on request, and then stay", () => {
   assert.ok(megabytesIn(ours("web/pkg/page")) - megabytesIn(folder.at("public")) > 20);
   const has = (...names) => names.map((name) => folder.has(`public/my clusters/${name}`));
   assert.deepEqual(has("splitbrain.js", "embed.html", "LICENSE-MIT", "index.html"), [true, true, true, false]);
+  assert.match(folder.read("public/my clusters/THIRD-PARTY-NOTICES.txt"), /Fabrice Bellard/);
   folder.run("splitbrain copy public/my\\ clusters --texts", 0);
   assert.deepEqual(has("texts/moby-dick.json", "go/raft.wasm"), [true, false]);
   assert.doesNotMatch(folder.run("splitbrain copy public/my\\ clusters --go", 0).stdout, /Left out/);

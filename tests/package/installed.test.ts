@@ -184,6 +184,7 @@ test("the README's example prints what the README says, and the licences are the
   write("example.mjs", EXAMPLE);
   expect(run(process.execPath, "example.mjs").stdout).toBe(blocks(read(home, "README.md"), "text")[0]);
   for (const licence of ["LICENSE-APACHE", "LICENSE-MIT"]) expect(read(home, licence)).toMatch(/\S/);
+  expect(read(home, "THIRD-PARTY-NOTICES.txt")).toBe(read(home, "page/THIRD-PARTY-NOTICES.txt"));
 });
 
 test("the examples of the manuals are strict TypeScript, also for a compiler that checks the package's types", () => {

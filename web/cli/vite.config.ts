@@ -1,18 +1,19 @@
 import { join } from "node:path";
 import { defineConfig } from "vite";
+import { checkNotices } from "../../tools/notices/plugin.js";
 
 const from = (path: string) => join(import.meta.dirname, path);
 
 // The command `splitbrain` for Node, into the npm package. It uses the engine of the same package.
 export default defineConfig({
   publicDir: false,
-  // The package has no dependencies, so libraries are bundled. `license` writes their notices beside the bundle.
+  // The package has no dependencies, so libraries are bundled.
   ssr: { noExternal: true },
+  plugins: [checkNotices()],
   build: {
     target: "node20",
     ssr: true,
     minify: true,
-    license: { fileName: "LICENSES.md" },
     outDir: from("../pkg/cli"),
     emptyOutDir: true,
     rolldownOptions: {

@@ -1,5 +1,6 @@
 // The dialog that lists the page's keys, and what the signs on the stage mean.
 
+import noticesAddress from "virtual:notices";
 import { css, html } from "lit";
 import { customElement } from "lit/decorators.js";
 import { Dialog } from "../../ui/dialog.js";
@@ -80,6 +81,9 @@ export class Keys extends Dialog {
     h3 {
       margin: 0 0 -8px;
     }
+    a {
+      color: var(--accent);
+    }
   `;
   protected readonly heading = "Keys and signs";
 
@@ -92,6 +96,8 @@ export class Keys extends Dialog {
       <p class="soft">With a mouse or a finger: drag a line between servers or a loop around some to separate them;
         drag a message along its path, to its receiver or off its line; drag a fault above the timeline to another time.
         Click a link to cut it or to change its quality, and a message to see its actions. Keys work while Splitbrain has the focus.</p>
-      ${table("Signs", SIGNS)}`;
+      ${table("Signs", SIGNS)}
+      <p class="soft">Splitbrain is free software, and contains the work of others:
+        see the <a href=${noticesAddress()} target="_blank">third-party notices</a>.</p>`;
   }
 }

@@ -1,17 +1,25 @@
-// The service worker, with which the page works offline after the first visit. While there is a network, files come from there, so that the
-// page is never out of date. The page and the engine are cached at once (the build inserts their list below). The editor follows at the first
-// click or key. The extras, the interpreter of user programs and the texts are cached when they are used.
+// The service worker, with which the page works offline after the first visit, and an open tab survives a deployment. Files with a hash in
+// their names never change, so they come from the cache. All others come from the network while there is one, so that the page is never
+// out of date. The page and the engine are cached at once. The editor follows at the first click or key. The extras, the interpreter of
+// user programs and the texts are cached when they are used.
+//
+// A new worker waits until the last tab of the previous one is closed, and only then deletes the files of earlier builds. Until then the
+// previous worker also serves the tabs of the new build.
 
-const CACHE = "splitbrain";
-const first = FIRST;
+const { scope } = self.registration;
+/** Each copy of the site on an origin has its own cache. */
+const CACHE = `splitbrain ${scope}`;
+/** The cache that all copies on an origin shared in releases up to 1.0. */
+const SHARED_CACHE = "splitbrain";
+/** The files of this build, which the build inserts. */
+const { first, rest } = FILES;
 
 self.addEventListener("install", (event) => {
-  event.waitUntil(keep(first));
-  self.skipWaiting();
+  event.waitUntil(install());
 });
 
 self.addEventListener("activate", (event) => {
-  event.waitUntil(self.clients.claim());
+  event.waitUntil(activate());
 });
 
 self.addEventListener("message", (event) => {
@@ -23,60 +31,87 @@ self.addEventListener("message", (event) => {
 self.addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || new URL(request.url).origin !== self.location.origin) return;
-  event.respondWith(fresh(event));
+  event.respondWith(answer(event));
 });
 
-/** Caches the files that are missing, and anew those whose names have no hash of their contents. */
-async function keep(files) {
-  const cache = await caches.open(CACHE);
-  const missing = await Promise.all(
-    files.map(async (file) => !/-[\w-]{8}\.\w+$/.test(file) || !(await cache.match(file))),
-  );
-  const add = async (file) => {
-    const response = await fetch(file);
-    if (!response.ok) throw new Error(`${file}: ${response.status}`);
-    await store(file, response);
-  };
-  await Promise.all(files.filter((_, i) => missing[i]).map(add));
+async function install() {
+  await keep(first);
+  // A worker that uses the shared cache deletes files that open tabs and other copies need, so it is replaced at once.
+  if (await caches.match(scope, { cacheName: SHARED_CACHE, ignoreVary: true })) await self.skipWaiting();
 }
 
-/** The name of a file in the cache. Hosts serve `x.html` as `x` too, and `index.html` as its folder, so these have one name. */
-function keyOf(address) {
-  const { origin, pathname } = new URL(address, self.location.href);
-  return origin + pathname.replace(/\.html$/, "").replace(/\/index$/, "/");
+async function activate() {
+  await self.clients.claim();
+  await forgetEarlierBuilds();
+  // This comes last, because tabs that need these files may still be open.
+  await leaveSharedCache();
 }
 
-/** A browser refuses to show a page from a response that was redirected, so only the contents of such a response are kept. */
-async function store(address, response) {
-  const cache = await caches.open(CACHE);
-  await cache.put(keyOf(address), response.redirected ? new Response(response.body, response) : response);
-}
-
-async function keepTheRest(everything = false) {
-  const { later, used } = await (await fetch("offline.json")).json();
-  await keep(everything ? [...later, ...used] : later);
-  await forgetOthers([...first, ...later, ...used]);
-}
-
-async function fresh(event) {
+async function answer(event) {
   const { request } = event;
+  const kept = () => caches.match(keyOf(request.url), { cacheName: CACHE, ignoreVary: true }).catch(() => {});
+  const unchanged = isHashed(request.url) && (await kept());
+  if (unchanged) return unchanged;
   try {
     const response = await fetch(request);
     // A cache that is full or not allowed must not spoil a good answer.
     if (response.ok) event.waitUntil(store(request.url, response.clone()).catch(() => {}));
     return response;
   } catch (error) {
-    const kept = await caches.match(keyOf(request.url), { cacheName: CACHE, ignoreVary: true });
-    if (kept) return kept;
-    throw error;
+    return (await kept()) ?? Promise.reject(error);
   }
 }
 
-/** Deletes the files of earlier builds from the cache. */
-async function forgetOthers(files) {
-  const cache = await caches.open(CACHE);
-  const wanted = new Set(files.map(keyOf));
-  for (const request of await cache.keys()) {
-    if (!wanted.has(request.url) && !request.url.includes("/texts/")) await cache.delete(request);
-  }
+/** Caches the other files of the build that the site has now, which may be newer than this worker. */
+async function keepTheRest(everything = false) {
+  const { later, used } = await (await fetch("offline.json", { cache: "no-cache" })).json();
+  await keep(everything ? [...later, ...used] : later);
 }
+
+/** Caches the files that are missing, and anew those whose names have no hash of their contents. */
+async function keep(files) {
+  const cache = await caches.open(CACHE);
+  const add = async (file) => {
+    if (isHashed(file) && (await cache.match(file, { ignoreVary: true }))) return;
+    const response = await fetch(file, { cache: isHashed(file) ? "default" : "no-cache" });
+    if (!response.ok) throw new Error(`${file}: ${response.status}`);
+    await store(file, response);
+  };
+  await Promise.all(files.map(add));
+}
+
+/** A browser refuses to show a page from a response that was redirected, so only the contents of such a response are kept. */
+async function store(address, response) {
+  // Some hosts answer every unknown address with a page, which must not take the place of a script for good.
+  if (isHashed(address) && response.headers.get("content-type")?.startsWith("text/html")) return;
+  const cache = await caches.open(CACHE);
+  await cache.put(keyOf(address), response.redirected ? new Response(response.body, response) : response);
+}
+
+async function forgetEarlierBuilds() {
+  const cache = await caches.open(CACHE);
+  for (const request of await cache.keys()) if (!isOfThisBuild(request.url)) await cache.delete(request);
+}
+
+/** Moves this copy's files out of the shared cache. Other copies may still use that cache, so the last one deletes it. */
+async function leaveSharedCache() {
+  if (!(await caches.has(SHARED_CACHE))) return;
+  const [shared, own] = await Promise.all([caches.open(SHARED_CACHE), caches.open(CACHE)]);
+  for (const request of await shared.keys()) {
+    const { url } = request;
+    if (!isHashed(url) && !isOfThisBuild(url)) continue;
+    if (!(await own.match(keyOf(url), { ignoreVary: true }))) await store(url, await shared.match(request));
+    await shared.delete(request);
+  }
+  if ((await shared.keys()).length === 0) await caches.delete(SHARED_CACHE);
+}
+
+/** The name of a file in the cache. Hosts serve `x.html` as `x` too, and `index.html` as its folder, so these have one name. */
+function keyOf(address) {
+  const { origin, pathname } = new URL(address, scope);
+  return origin + pathname.replace(/\.html$/, "").replace(/\/index$/, "/");
+}
+
+const keys = new Set([...first, ...rest].map(keyOf));
+const isOfThisBuild = (address) => keys.has(keyOf(address)) || address.startsWith(`${scope}texts/`);
+const isHashed = (address) => keyOf(address).startsWith(`${scope}assets/`) && /-[\w-]{8}\.\w+$/.test(address);

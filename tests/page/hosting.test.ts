@@ -37,7 +37,7 @@ for (const redirects of [false, true])
     await page.goto(`${address}learn/raft.html`);
     const missing = async () => {
       const { later, used } = await (await fetch("../offline.json")).json();
-      const kept = (await (await caches.open("splitbrain")).keys()).map(({ url }) => url).join();
+      const kept = (await (await caches.open(`splitbrain ${location.origin}/`)).keys()).map(({ url }) => url).join();
       return [...later, ...used].filter((file: string) => !kept.includes(file.replace(".html", "")));
     };
     await until(
@@ -75,4 +75,12 @@ test("a user's Raft opens in a page that came by plain HTTP from another machine
   await page.getByLabel("Choose raft.wasm").setInputFiles(join(import.meta.dirname, "../../target/go/raft.wasm"));
   await page.getByRole("button", { name: "Look for bugs" }).waitFor();
   await (await Lab.at(page)).leader();
+});
+
+test("Help links to the third-party notices", async ({ arrive }) => {
+  const page = await arrive();
+  await page.getByRole("button", { name: "Help", exact: true }).click();
+  const link = page.getByRole("link", { name: "third-party notices" });
+  const [notices] = await Promise.all([page.waitForEvent("popup"), link.click()]);
+  await notices.getByText("Saúl Ibarra Corretgé").waitFor();
 });

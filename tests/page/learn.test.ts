@@ -184,7 +184,10 @@ test("after the first visit a tutorial needs no network", async ({ arrive }) => 
   const page = await arrive({ serviceWorkers: "allow", hash: "learn/raft.html" });
   // All files are kept, the stories and their engine too.
   await until(
-    () => page.evaluate(async () => (await (await caches.open("splitbrain")).keys()).map(({ url }) => url).join()),
+    () =>
+      page.evaluate(async () =>
+        (await (await caches.open(`splitbrain ${location.origin}/`)).keys()).map(({ url }) => url).join(),
+      ),
     (kept) => [/labs_bg/, /stories\.json/, /learn\/raft/].every((file) => file.test(kept)),
     "the files are kept",
   );

@@ -14,7 +14,8 @@ export function offline(): Plugin {
       const page = String((bundle["index.html"] as { source?: unknown } | undefined)?.source);
       const first = new Set(
         files.filter(
-          (file) => page.includes(file) || /(worker|later|logs|qr)-.*\.js$|splitbrain_bg.*\.wasm$/.test(file),
+          (file) =>
+            page.includes(file) || /(worker|later|logs|qr|missing-file)-.*\.js$|splitbrain_bg.*\.wasm$/.test(file),
         ),
       );
       // A set also goes through what is added meanwhile.
@@ -26,8 +27,8 @@ export function offline(): Plugin {
       const used = files.filter((file) => /(labs|script)_bg.*\.wasm$|^go\/.*\.wasm$/.test(file));
       const later = files.filter((file) => !first.has(file) && !used.includes(file));
       const source = readFileSync(join(import.meta.dirname, "../offline.js"), "utf8").replace(
-        "FIRST",
-        JSON.stringify(["./", ...first]),
+        "FILES",
+        JSON.stringify({ first: ["./", ...first], rest: [...later, ...used] }),
       );
       this.emitFile({ type: "asset", fileName: "offline.json", source: JSON.stringify({ later, used }) });
       this.emitFile({ type: "asset", fileName: "offline.js", source: minifySync("offline.js", source).code });

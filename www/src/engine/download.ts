@@ -13,5 +13,5 @@ export async function download(name: Name, title: string): Promise<Response> {
   const response = url ? await fetch(url).catch(() => null) : null;
   // None of these files is a page, but some servers answer every unknown address with one.
   if (response?.ok && !response.headers.get("content-type")?.startsWith("text/html")) return response;
-  throw await downloadError(name, new Error(`Could not download ${title}. Check the connection and try again.`));
+  throw await downloadError(name, new Error(`Could not download ${title}. Check the connection, or reload the page.`));
 }

@@ -5,6 +5,7 @@ import type { OPTIONAL_PARTS } from "@splitbrain/shared/optional-parts.js";
 
 /** The path of the folder into which Vite's development server bundles dependencies. */
 const VITE_CACHE = /(vite|cache).*\/(deps\/[\w.]+|\w+_bg\.wasm)$/;
+const HASHED = /\/assets\/[^/]+-[\w-]{8}\.\w+$/;
 /** Some hosts of static files answer 403 for a missing file, so as not to reveal which files exist. */
 const MISSING = [403, 404, 410];
 
@@ -28,7 +29,11 @@ export async function missingFileError(name: Name): Promise<Error | null> {
   const fix = VITE_CACHE.test(pathname)
     ? `must add optimizeDeps: { exclude: ["splitbrain"] } to the configuration of Vite`
     : `can add it with ${copy}${flag ? "" : ", or import “splitbrain/widget” if the bundler copies no files"}`;
-  return new Error(`The file ${pathname} is missing from this site. The site's author ${fix}.`);
+  // A deployment removes the files of the earlier build that have a hash in their names.
+  const advice = HASHED.test(pathname)
+    ? "The site was probably updated: reload the page. If that does not help, the site's author"
+    : "The site's author";
+  return new Error(`The file ${pathname} is missing from this site. ${advice} ${fix}.`);
 }
 
 async function isMissing(url: string): Promise<boolean> {

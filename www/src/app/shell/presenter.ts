@@ -16,7 +16,10 @@ export class Presenter extends Controller {
       void workspace.requestFullscreen?.().catch(() => {});
       import("../../features/presentation/present.js").catch(() => {
         this.set(false);
-        workspace.connection.say("Could not download the presentation. Connect to the network and try again.", "error");
+        workspace.connection.say(
+          "Could not download the presentation. Check the connection, or reload the page.",
+          "error",
+        );
       });
     } else if (workspace.matches(":fullscreen")) void document.exitFullscreen();
   }

@@ -35,7 +35,7 @@ export const loadExtras = once(async () => {
   } catch {
     throw moduleError(
       "labs",
-      "Could not download the engine module for jobs, tests, stories, searches and checkers. Check the connection and try again.",
+      "Could not download the engine module for jobs, tests, stories, searches and checkers. Check the connection, or reload the page.",
     );
   }
 });
@@ -51,7 +51,7 @@ export const loadInterpreter = once(async () => {
   } catch {
     throw moduleError(
       "script",
-      "Could not download the JavaScript interpreter. Check the connection and try again, or choose a built-in application.",
+      "Could not download the JavaScript interpreter. Check the connection, reload the page, or choose a built-in application.",
     );
   }
 });

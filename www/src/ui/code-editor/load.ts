@@ -10,7 +10,7 @@ export async function loadEditor(connection: Connection): Promise<boolean> {
     await import("./code.js");
     return true;
   } catch {
-    connection.say("Could not download the editor. Check the connection and try again.", "error");
+    connection.say("Could not download the editor. Check the connection, or reload the page.", "error");
     return false;
   }
 }

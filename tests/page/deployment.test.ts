@@ -1,0 +1,157 @@
+// The service worker when a site is deployed anew, and when one origin has two copies of it.
+
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { chromium, type Page } from "playwright-core";
+import { expect, inject, onTestFinished } from "vitest";
+import { limitFrameRate } from "./support/frames.mjs";
+import { JobPanel } from "./support/job.js";
+import { Lab, until } from "./support/lab.js";
+import { test } from "./support/visit.js";
+
+/** Stands for the service worker of the releases up to 1.0: it keeps a copy's files in the cache that all copies share. */
+const releasedWorker = (files: string[]) => `
+  oninstall = (event) => event.waitUntil(caches.open("splitbrain").then((cache) => cache.addAll(${JSON.stringify(files)})));
+  onactivate = (event) => event.waitUntil(clients.claim());
+  onfetch = (event) => event.respondWith(fetch(event.request));`;
+
+/**
+ * A visitor at a host that serves the site in every folder, such as `a/`. Each `build` has its number in the hashes of its files, and the
+ * host has only the current one.
+ */
+async function hosted() {
+  const site = { build: 1, hasReleasedWorker: false };
+  const hashed = /-[\w-]{8}\.(?:js|css|svg|wasm)\b/g;
+  const server = createServer(async ({ url = "" }, response) => {
+    const [, folder = "", path = ""] = /^\/(\w+)\/(.*)/.exec(url) ?? [];
+    const mark = `-${folder}${site.build}`;
+    if (path.startsWith("assets/") && !path.includes(`${mark}-`)) return response.writeHead(404).end();
+    const file = await fetch(new URL(path.replace(`${mark}-`, "-"), inject("address")), {
+      headers: { "accept-encoding": "identity" },
+    });
+    response.writeHead(file.status, {
+      "cache-control": "no-store",
+      "content-type": file.headers.get("content-type") ?? "",
+    });
+    if (path.endsWith(".wasm")) return response.end(new Uint8Array(await file.arrayBuffer()));
+    const text = (await file.text()).replace(hashed, (end) => mark + end);
+    const isReleased = path === "offline.js" && site.hasReleasedWorker;
+    response.end(
+      isReleased
+        ? releasedWorker(["./", ...(text.match(/assets\/([\w-]+\.js|splitbrain_bg[\w-]+\.wasm)/g) ?? [])])
+        : text,
+    );
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const switchOff = () => server.close().closeAllConnections();
+  const browser = await chromium.connect(inject("browser"));
+  onTestFinished(() => browser.close().finally(switchOff));
+  const context = await browser.newContext();
+  context.setDefaultTimeout(45_000);
+  await context.addInitScript(limitFrameRate);
+  /** Opens a tab, and waits until a service worker answers for it. */
+  const open = async (path: string) => {
+    const page = await context.newPage();
+    await page.goto(address + path);
+    await page.waitForFunction(() => navigator.serviceWorker.controller);
+    return page;
+  };
+  return { site, open, switchOff };
+}
+
+/** Returns the addresses in all caches of the origin, or in the one with this name. */
+const cached = (page: Page, name?: string) =>
+  page.evaluate(async (name) => {
+    const names = (await caches.keys()).filter((one) => one === (name ?? one));
+    const requests = await Promise.all(names.map(async (one) => (await caches.open(one)).keys()));
+    return requests.flat().map(({ url }) => url);
+  }, name);
+
+/** Presses a key, and waits until the files that this makes the service worker fetch are cached. */
+async function touch(page: Page) {
+  await page.keyboard.press("Shift");
+  const later: string[] = await page.evaluate(async () => (await (await fetch("offline.json")).json()).later);
+  const scripts = later.filter((file) => file.endsWith(".js")).map((file) => new URL(file, page.url()).href);
+  const missing = async () => {
+    const kept = await cached(page);
+    return scripts.filter((script) => !kept.includes(script));
+  };
+  await until(missing, (files) => files.length === 0, "the scripts are cached");
+}
+
+/** Has the browser install the site's current service worker, which then waits or is active. */
+async function update(page: Page) {
+  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  const isInstalled = async () => {
+    const { installing, active } = await navigator.serviceWorker.ready;
+    return !installing && active?.state === "activated";
+  };
+  await until(() => page.evaluate(isInstalled), Boolean, "the new service worker is installed");
+}
+
+async function putInKeyValue(page: Page) {
+  const lab = new Lab(page);
+  await lab.go("Key/value");
+  await lab.send("C1", "put x 1");
+  await lab.fast();
+  await lab.replied("C1", "put x 1");
+}
+
+test("an open tab loads more of its own build after a deployment, which is deleted once no tab needs it", async () => {
+  const { site, open } = await hosted();
+  const old = await open("a/");
+  await touch(old);
+  site.build = 2;
+  const fresh = await open("a/");
+  await update(fresh);
+  await touch(fresh);
+  await putInKeyValue(old);
+
+  // This tab is outside the service worker's scope.
+  const outside = await old.context().newPage();
+  await outside.goto(new URL("../b/offline.json", old.url()).href);
+  await Promise.all([old.close(), fresh.close()]);
+  const builds = async () => new Set((await cached(outside)).flatMap((url) => /-a\d-/.exec(url) ?? []));
+  await expect.poll(builds).toEqual(new Set(["-a2-"]));
+});
+
+test("if a file is gone, the page says to reload, and the reload brings the run back", async () => {
+  const { site, open } = await hosted();
+  const page = await open("a/#kv");
+  await touch(page);
+  await putInKeyValue(page);
+  site.build = 2;
+  const lab = new Lab(page);
+  await lab.go("MapReduce");
+  await page.getByText("The site was probably updated: reload the page.").first().waitFor();
+  await page.reload();
+  await new JobPanel(page).run.waitFor();
+  await lab.go("Key/value");
+  await lab.replied("C1", "put x 1");
+});
+
+test("two copies on one origin both work offline", async () => {
+  const { open, switchOff } = await hosted();
+  for (const copy of ["a/", "b/"]) {
+    const page = await open(copy);
+    await touch(page);
+    await page.close();
+  }
+  switchOff();
+  for (const copy of ["a/", "b/"]) await Lab.at(await open(copy));
+});
+
+test("a copy takes its files out of the cache of a release, and leaves those of another copy", async () => {
+  const { site, open } = await hosted();
+  site.hasReleasedWorker = true;
+  const [a, b] = [await open("a/"), await open("b/")];
+  const ofB = (await cached(b, "splitbrain")).filter((url) => url.includes("/b/"));
+  Object.assign(site, { build: 2, hasReleasedWorker: false });
+  await update(a);
+  await expect.poll(() => cached(a, "splitbrain")).toEqual(ofB);
+  await putInKeyValue(a);
+  await update(b);
+  await expect.poll(() => b.evaluate(() => caches.has("splitbrain"))).toBe(false);
+});

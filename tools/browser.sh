@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Prints the path of an installed Chromium or Chrome, with --driver the path of its chromedriver, and with --firefox
-# that of Firefox. The environment variables CHROME, CHROMEDRIVER and FIREFOX have priority.
+# Prints the path of an installed Chromium or Chrome, with --driver the path of its chromedriver, with --firefox that of
+# Firefox, and with --webkit that of WebKitGTK's driver. The variables CHROME, CHROMEDRIVER, FIREFOX and WEBKIT have priority.
 # --headless prefers the build of Chromium without windows, in which a visit takes half the CPU time.
 set -euo pipefail
 
@@ -22,6 +22,9 @@ elif [ "${1:-}" = --headless ]; then
 elif [ "${1:-}" = --firefox ]; then
     first "${FIREFOX:-}" firefox-esr firefox "/Applications/Firefox.app/Contents/MacOS/firefox" && exit
     echo "  no Firefox found: install it, or set FIREFOX to its path" >&2
+elif [ "${1:-}" = --webkit ]; then
+    first "${WEBKIT:-}" WebKitWebDriver && exit
+    echo "  no WebKitWebDriver found: install the package webkit2gtk-driver (Debian, Ubuntu), or set WEBKIT to its path" >&2
 else
     first "${CHROME:-}" chromium chromium-browser google-chrome google-chrome-stable \
         "/Applications/Chromium.app/Contents/MacOS/Chromium" "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome" && exit

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs missing programs for parts of the build. It takes almost no time if nothing is missing.
 #
-#   tools/setup.sh rust wasm-target clang wasm-bindgen wasm-pack semver-checks node go browser firefox
+#   tools/setup.sh rust wasm-target clang wasm-bindgen wasm-pack semver-checks node go go-1.22.10 browser firefox webkit
 #
 # Tools that are built here go to a folder with their version in the user's cache. So a second clone finds them, and
 # programs of the user are not changed. Programs from a package manager, such as a browser, are installed with apt if it
@@ -136,8 +136,16 @@ headless_shell() {
 
 firefox() {
     tools/browser.sh --firefox >/dev/null 2>&1 && return
-    apt_install "Firefox, in which the element is tested too" firefox-esr
+    apt_install "Firefox, for the proofs" firefox-esr
     need_browser --firefox
+}
+
+# WebKitGTK has no mode without windows, so it gets a virtual screen.
+webkit() {
+    tools/browser.sh --webkit >/dev/null 2>&1 && has xvfb-run && return
+    apt_install "WebKitGTK and Xvfb, for the proofs" --no-install-recommends webkit2gtk-driver xvfb xauth dbus-x11
+    need_browser --webkit
+    has xvfb-run || missing "xvfb-run is missing, which gives WebKit a screen (Debian: xvfb)."
 }
 
 to_compile=
@@ -151,7 +159,8 @@ for part in "$@"; do
         go) go_lang ;;
         browser) browser; headless_shell ;;
         firefox) firefox ;;
-        *) give_up "setup.sh does not know '$part'; it knows rust, wasm-target, clang, wasm-bindgen, wasm-pack, semver-checks, node, go, browser and firefox." ;;
+        webkit) webkit ;;
+        *) give_up "setup.sh does not know '$part'. The top of the file lists what it knows." ;;
     esac
 done
 if [ -n "$problems" ]; then

@@ -7,7 +7,6 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import puppeteer from "puppeteer-core";
 import { packed } from "./support/packed.mjs";
 import { ELEMENT, open, page, read, STORY, served, whenOver, works } from "./support/reader.mjs";
 
@@ -161,21 +160,4 @@ test("a cluster costs next to nothing before it is near the window, and pauses w
   await cluster.getByRole("button", { name: "Pause" }).waitFor();
   assert.deepEqual(wrong, []);
   await tab.close();
-});
-
-test("Firefox shows the plain page too", async () => {
-  const browser = await puppeteer.launch({ browser: "firefox", executablePath: process.env.FIREFOX, headless: true });
-  whenOver(() => browser.close());
-  const tab = await browser.newPage();
-  const wrong = [];
-  tab.on("pageerror", (error) => wrong.push(String(error)));
-  await tab.goto(`${await served(place)}plain.html`);
-  // Only with `visible` does Puppeteer look again when a shadow root changes.
-  await (await tab.waitForSelector(">>> sb-narrator >>> button.primary", { visible: true })).click();
-  await tab.waitForSelector('>>> progress[title^="Beat 2 of"]', { visible: true });
-  await (await tab.waitForSelector("a", { visible: true })).click();
-  await tab.waitForSelector('>>> progress[title^="Beat 4 of"]', { visible: true });
-  await (await tab.waitForSelector("section > p > button", { visible: true })).click();
-  await tab.waitForSelector(">>> .server.down", { visible: true });
-  assert.deepEqual(wrong, []);
 });

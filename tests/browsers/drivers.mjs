@@ -1,0 +1,100 @@
+// Starts each browser with one tab, behind the same few functions.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
+import puppeteer from "puppeteer-core";
+
+/**
+ * @typedef {object} Driver
+ * @property {(address: string) => Promise<unknown>} goto
+ * @property {(script: Function, ...values: unknown[]) => Promise<any>} evaluate runs a function in the page
+ * @property {(x: number, y: number) => Promise<unknown>} click
+ * @property {(text: string) => Promise<unknown>} type presses a key for each character, and Enter for a line break
+ * @property {() => Promise<Uint8Array>} screenshot
+ * @property {() => Promise<unknown>} close
+ */
+
+const WINDOW = { width: 1440, height: 900 };
+/** The height of the toolbar of WebKitGTK's browser. */
+const TOOLBAR = 38;
+
+/** @type {Record<string, () => Promise<Driver>>} */
+export const BROWSERS = {
+  Chromium: () => withPuppeteer({ executablePath: pathIn("CHROME"), args: ["--no-sandbox", "--disable-gpu"] }),
+  Firefox: () => withPuppeteer({ browser: "firefox", executablePath: pathIn("FIREFOX") }),
+  WebKit: () => withWebDriver(pathIn("WEBKIT")),
+};
+
+/** @param {string} variable */
+function pathIn(variable) {
+  const path = process.env[variable];
+  if (!path) throw new Error(`${variable} is not set: tools/browser.sh prints its path, and make proofs sets it.`);
+  return path;
+}
+
+/**
+ * @param {import("puppeteer-core").LaunchOptions} options
+ * @returns {Promise<Driver>}
+ */
+async function withPuppeteer(options) {
+  const browser = await puppeteer.launch({ ...options, defaultViewport: WINDOW });
+  const tab = await browser.newPage();
+  return {
+    goto: (address) => tab.goto(address),
+    evaluate: (script, ...values) => tab.evaluate(script, ...values),
+    click: (x, y) => tab.mouse.click(x, y),
+    type: (text) => tab.keyboard.type(text),
+    screenshot: () => tab.screenshot(),
+    close: () => browser.close(),
+  };
+}
+
+/**
+ * Puppeteer cannot drive WebKitGTK, and Playwright drives only its own build. So this speaks the WebDriver protocol.
+ * @param {string} path
+ * @returns {Promise<Driver>}
+ */
+async function withWebDriver(path) {
+  const port = await freePort();
+  const driver = spawn(path, ["--host=127.0.0.1", `--port=${port}`], { stdio: "ignore" });
+  await once(driver, "spawn");
+  process.on("exit", () => driver.kill());
+  driver.unref();
+  let base = `http://127.0.0.1:${port}`;
+  const call = async (method, command, body) => {
+    const response = await fetch(base + command, { method, body: JSON.stringify(body) });
+    const { value } = await response.json();
+    if (!response.ok) throw new Error(`WebKit: ${command}: ${value.error}: ${value.message}`);
+    return value;
+  };
+  while (!(await call("GET", "/status").catch(() => null))) {
+    if (driver.exitCode !== null) throw new Error(`${path} ended with ${driver.exitCode}.`);
+    await sleep(100);
+  }
+  base += `/session/${(await call("POST", "/session", { capabilities: {} })).sessionId}`;
+  await call("POST", "/window/rect", { width: WINDOW.width, height: WINDOW.height + TOOLBAR });
+  const act = (type, actions) => call("POST", "/actions", { actions: [{ type, id: type, actions }] });
+  const press = (device, what) => ["Down", "Up"].map((way) => ({ type: device + way, ...what }));
+  return {
+    goto: (url) => call("POST", "/url", { url }),
+    evaluate: (script, ...args) => call("POST", "/execute/sync", { script: `return (${script})(...arguments)`, args }),
+    click: (x, y) => act("pointer", [{ type: "pointerMove", x, y }, ...press("pointer", { button: 0 })]),
+    type: (text) =>
+      act(
+        "key",
+        [...text.replaceAll("\n", "\uE007")].flatMap((value) => press("key", { value })),
+      ),
+    screenshot: async () => Buffer.from(await call("GET", "/screenshot"), "base64"),
+    close: () => call("DELETE", ""),
+  };
+}
+
+async function freePort() {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address();
+  await once(server.close(), "close");
+  return port;
+}

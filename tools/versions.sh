@@ -13,6 +13,8 @@ CLANG_VERSION=19
 # The same for Go, which builds the Raft that the tests run as a user's own.
 GO_OLDEST=1.21
 GO_VERSION=1.27.3
+# One of each minor version, for tests/go/versions.proof.mjs.
+GO_VERSIONS="1.21.13 1.22.10 1.23.9 1.24.11 1.25.5 1.26.6 $GO_VERSION"
 
 TOOLS=${XDG_CACHE_HOME:-$HOME/.cache}/splitbrain
 WASM_BINDGEN_HOME=$TOOLS/wasm-bindgen-cli-$WASM_BINDGEN_VERSION

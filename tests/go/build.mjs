@@ -2,20 +2,21 @@
 //
 //   node tests/go/build.mjs [name]...     those that `make test` and the page need, if none is named
 //
-// Only what is older than its sources is built. `go build -overlay` adds and replaces files for the compiler alone,
-// so no file is copied into the sources.
+// Only what is older than its sources, or was built by another version of Go, is built. `go build -overlay` adds and replaces files for
+// the compiler alone, so no file is copied into the sources.
 
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { serviceFile } from "../../web/go-host/go/compose.mjs";
-import { gobFiles } from "../../web/go-host/go/gob/overlay.mjs";
 import { programs, usual } from "./programs.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const source = join(root, "tests/go/src");
 const out = join(root, "target/go");
+const go = execFileSync(join(root, "tools/go.sh"), { encoding: "utf8" }).trim();
+const env = { ...process.env, GOOS: "js", GOARCH: "wasm", GOTOOLCHAIN: "local", GOFLAGS: "" };
 
 const ours = (file) => readFileSync(join(root, "web/go-host/go", file), "utf8");
 
@@ -45,19 +46,10 @@ function written(name, text) {
   return join(out, name);
 }
 
-/** Writes the files of the faster encoding/gob, and returns their paths by the paths that they replace. */
-function fastGob(go) {
-  const [version, goRoot] = execFileSync(go, ["env", "GOVERSION", "GOROOT"], { encoding: "utf8" }).split("\n");
-  const inGob = (file) => join(goRoot, "src/encoding/gob", file);
-  const added = { types: ours("gob/types.go"), entries: ours("gob/entries.go") };
-  const files = gobFiles(version, (file) => readFileSync(inGob(file), "utf8"), added);
-  return Object.fromEntries(Object.entries(files).map(([file, text]) => [inGob(file), written(`gob-${file}`, text)]));
-}
-
 /** Writes the overlay of a program: which files the compiler reads in place of those in src. Returns its path. */
-function overlayOf(name, go) {
+function overlayOf(name) {
   const program = programs[name];
-  const replace = program.hasFastGob ? fastGob(go) : {};
+  const replace = {};
   for (const [file, other] of Object.entries(program.files ?? {}))
     replace[join(source, file)] = other && join(source, other);
   if (program.find) replace[join(source, program.file)] = written(`${name}.go`, edited(program));
@@ -73,24 +65,27 @@ function overlayOf(name, go) {
 }
 
 function compile(name, wasm) {
-  mkdirSync(out, { recursive: true });
-  const go = execFileSync(join(root, "tools/go.sh"), { encoding: "utf8" }).trim();
   // The command that users type, but without the paths of this machine, and without vet: that of older Go ignores
   // overlays.
-  const options = ["-o", wasm, "-overlay", overlayOf(name, go), "-trimpath", "-vet=off"];
-  execFileSync(go, ["test", "-c", ...options, `./${programs[name].folder}`], {
-    cwd: source,
-    env: { ...process.env, GOOS: "js", GOARCH: "wasm", GOTOOLCHAIN: "local", GOFLAGS: "" },
-    stdio: "inherit",
-  });
+  const options = ["-o", wasm, "-overlay", overlayOf(name), "-trimpath", "-vet=off"];
+  execFileSync(go, ["test", "-c", ...options, `./${programs[name].folder}`], { cwd: source, env, stdio: "inherit" });
   console.log(`  target/go/${name}.wasm: ${statSync(wasm).size} bytes`);
+}
+
+/** Returns the path of a file that has Go's version, and is as old as the last change of that version. */
+function versionFile() {
+  const [path, version] = [join(out, "version"), execFileSync(go, ["env", "GOVERSION"], { env, encoding: "utf8" })];
+  mkdirSync(out, { recursive: true });
+  if (!existsSync(path) || readFileSync(path, "utf8") !== version) writeFileSync(path, version);
+  return path;
 }
 
 const changed = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 const sources = ["tests/go", "web/go-host/go"].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true }).map((file) => join(root, folder, file)),
 );
-const newest = Math.max(...[...sources, join(root, "tools/versions.sh")].map(changed));
+const isTest = (file) => /\.(test|proof)\.mjs$|[\\/](proofs|support)\b/.test(file.slice(root.length));
+const newest = Math.max(...[...sources.filter((file) => !isTest(file)), versionFile()].map(changed));
 
 /** Builds a program unless it is up to date, and returns the path of its file. */
 export function build(name) {

@@ -2,13 +2,13 @@
 // each build takes a second.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { test } from "node:test";
 import { scratch } from "../embedding/support/packed.mjs";
-import { COMMAND, commandIn, env, repository } from "./support/class.mjs";
+import { COMMAND, commandIn, env, go, repository } from "./support/class.mjs";
 
 const GO_MOD = "module 6.5840\n\ngo 1.15\n";
 const ABSENT = "example.com/absent";
@@ -58,6 +58,45 @@ test("a module that the lab needs comes with the command that fetches it", () =>
   assert.match(stderr, /in the folder src:\n {2}go mod download example\.com\/absent@v1\.2\.3\n$/);
 });
 
+/** Asserts that neither `test` nor `grade` blames the student ann of the class in `folder`, and that both give this reason. */
+function assertNoVerdict(folder, reason, environment) {
+  const command = commandIn(folder, environment);
+  const tested = command("test class/ann/src/raft");
+  assert.deepEqual([tested.status, tested.stdout], [2, ""]);
+  assert.match(tested.stderr, reason);
+  const { status, stdout } = command("grade class --lab raft --out grades --json");
+  assert.deepEqual([status, JSON.parse(stdout).submissions[0].points], [1, null]);
+  const feedback = readFileSync(join(folder, "grades/students/ann/feedback.txt"), "utf8");
+  assert.match(feedback, reason);
+  assert.doesNotMatch(feedback, /would fail too/);
+}
+
+test("an error in a file outside the repository is not the student's", () => {
+  const folder = withFiles({
+    "library/go.mod": `module ${ABSENT}\n`,
+    "library/library.go": "package absent\n\nvar x = typo\n",
+    "class/ann/src/go.mod": `${REQUIRES_ABSENT}replace ${ABSENT} => ../../../library\n`,
+    "class/ann/src/raft/raft.go": importing("raft", ABSENT),
+  });
+  assertNoVerdict(folder, /not tested, because a file outside the lab does not compile\.\n.*library\.go:3/);
+});
+
+test("a Go without its library is not the student's fault, although it reports the student's import", () => {
+  const folder = withFiles({
+    "go/src/README": "",
+    "class/ann/src/go.mod": GO_MOD,
+    "class/ann/src/raft/raft.go": importing("raft", "sync"),
+  });
+  const root = execFileSync(go, ["env", "GOROOT"], { encoding: "utf8" }).trim();
+  symlinkSync(join(root, "pkg"), join(folder, "go/pkg"));
+  assertNoVerdict(folder, /this Go cannot build its own library\. Install Go/, { ...env, GOROOT: join(folder, "go") });
+});
+
+test("an error in the file that we add is not the student's", () => {
+  const folder = withFiles({ "class/ann/src/go.mod": GO_MOD, "class/ann/src/raft/raft.go": "package raft\n" });
+  assertNoVerdict(folder, /compiles, but not together with the file that Splitbrain adds/);
+});
+
 test("neither a test file nor a module that our tests do not need blocks them", () => {
   const folder = scratch();
   repository(folder);
@@ -105,9 +144,9 @@ test("the course's test file is never left out", () => {
 for (const flag of ["--json", "--watch"])
   test(`an interruption of the build with ${flag} is told`, { skip: process.platform === "win32" }, async () => {
     // This Go interrupts the command in the middle of the build.
-    const go =
+    const script =
       '#!/bin/sh\n[ "$1" = version ] && echo go1.27\n[ "$1" = test ] && kill $PPID && exec sleep 600\nexit 0\n';
-    const cwd = withFiles({ ...LOCK, "bin/go": go });
+    const cwd = withFiles({ ...LOCK, "bin/go": script });
     const PATH = join(cwd, "bin") + delimiter + env.PATH;
     const running = spawn(process.execPath, [COMMAND, "test", "src/kvsrv1/lock", flag], { cwd, env: { ...env, PATH } });
     const closed = once(running, "close");
@@ -122,25 +161,3 @@ for (const flag of ["--json", "--watch"])
         interrupted: true,
       });
   });
-
-test("a lab is built with the faster gob", () => {
-  const lookup = `package lock
-
-import ("bytes"; "encoding/gob"; "runtime/debug"; "testing")
-
-type Entry struct{ Command Probe }
-type Probe int
-
-func (Probe) GobEncode() ([]byte, error) { return debug.Stack(), nil }
-
-func TestGob(t *testing.T) {
-	var stream bytes.Buffer
-	gob.NewEncoder(&stream).Encode([]Entry{{1}})
-	if !bytes.Contains(stream.Bytes(), []byte("gob.encodeElements")) { t.Fatal("this is Go's own gob") }
-}
-`;
-  const files = { ...LOCK, "src/go.mod": GO_MOD, "src/kvsrv1/lock/lock_test.go": lookup };
-  const { status, stdout } = commandIn(withFiles(files))("test src/kvsrv1/lock --own --seeds 1");
-  assert.equal(status, 0, stdout);
-  assert.match(stdout, /^ok +TestGob/m);
-});

@@ -17,7 +17,6 @@ import * as shard from "./shard-bugs.mjs";
  * @property {[string, string][]} [more] More such pairs.
  * @property {[string, string, string][]} [edits] A file of the package, a text in it, and what replaces that text everywhere.
  * @property {Record<string, string>} [files] Files that are replaced by others, or removed if the other is "".
- * @property {boolean} [hasFastGob] Whether it is built with the faster encoding/gob, as the command builds.
  * @property {string} [line] A text in the line of the edited file that a failure must name.
  */
 
@@ -64,8 +63,6 @@ export const programs = {
   },
   shardkv1: { folder: "shardkv1" },
   pace: { folder: "pace" },
-  gobs: { folder: "gobs" },
-  "gobs-fast": { folder: "gobs", hasFastGob: true },
   ...shard.bugs,
   ...service.bugs,
   ...service.habits,
@@ -80,8 +77,6 @@ export const usual = [
   "kvraft1",
   "pace",
   "busy-handler",
-  "gobs",
-  "gobs-fast",
   "no-sessions",
   "no-maybe",
   ...Object.keys(classes.versions),

@@ -11,12 +11,14 @@ import { fileURLToPath } from "node:url";
 export const ours = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 
 export const COMMAND = ours("web/pkg/cli/splitbrain.js");
-const go = execFileSync(ours("tools/go.sh"), { encoding: "utf8" }).trim();
+export const go = execFileSync(ours("tools/go.sh"), { encoding: "utf8" }).trim();
 export const env = { ...process.env, CI: "1", PATH: dirname(go) + delimiter + process.env.PATH };
 
 /** Returns a function that runs the command in `folder` to its end. Its argument has the words, with spaces between them. */
-export const commandIn = (folder) => (words) =>
-  spawnSync(process.execPath, [COMMAND, ...words.split(" ")], { cwd: folder, encoding: "utf8", env });
+export const commandIn =
+  (folder, environment = env) =>
+  (words) =>
+    spawnSync(process.execPath, [COMMAND, ...words.split(" ")], { cwd: folder, encoding: "utf8", env: environment });
 
 /** Starts the command in `folder`. `next` waits for a match in what it has printed since the last match, and `stop` is Ctrl+C. */
 export function started(folder, words) {

@@ -1,6 +1,7 @@
 // Runs the tests inside the programs of target/go, with the code that the page and the command use for `--own`.
 
 import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import init, { History } from "../../../web/pkg/labs.node.js";
@@ -17,9 +18,10 @@ const { Program, runGoTest, testsIn } = await import(
 /** The program that was used last. Only one is kept, because each takes much memory. */
 let latest = { name: null, program: null };
 
+/** `name` is a program's path without its ending, absolute or from target/go. */
 function read(name) {
   if (latest.name !== name) {
-    const bytes = readFileSync(new URL(`../../../target/go/${name}.wasm`, import.meta.url));
+    const bytes = readFileSync(resolve(import.meta.dirname, "../../../target/go", `${name}.wasm`));
     latest = { name, program: Program.read(new Uint8Array(bytes)) };
   }
   return latest.program;

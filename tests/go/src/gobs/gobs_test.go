@@ -33,7 +33,8 @@ type Numbers struct {
 	F      uint16
 	G      uint32
 	H      uint64
-	Done   chan bool
+	Done   chan bool `json:"-"`
+	Undo   *func()   `json:"-"`
 	Text   string
 	Data   []byte
 }
@@ -97,8 +98,8 @@ func logOf(commands ...interface{}) (log []Entry) {
 func values() []interface{} {
 	zero, seven := 0, 7
 	toSeven, toNil := &seven, (*int)(nil)
-	least := Numbers{true, -128, math.MinInt16, math.MinInt32, math.MinInt64, 1, 1, 1, 1, 1, nil, "é", []byte{0}}
-	most := Numbers{false, 127, math.MaxInt16, math.MaxInt32, math.MaxInt64, 1, 255, 65535, math.MaxUint32, math.MaxUint64, nil, "", nil}
+	least := Numbers{true, -128, math.MinInt16, math.MinInt32, math.MinInt64, 1, 1, 1, 1, 1, nil, nil, "é", []byte{0}}
+	most := Numbers{false, 127, math.MaxInt16, math.MaxInt32, math.MaxInt64, 1, 255, 65535, math.MaxUint32, math.MaxUint64, nil, nil, "", nil}
 	tree := Tree{&toSeven, &Tree{Count: &toNil}, []Tree{{}, {Numbers: most}}, []string{"", "a"}, [][]int{nil, {0, -1}}, least}
 	var texts []interface{}
 	for _, length := range []int{0, 1, 125, 126, 127, 128, 254, 255, 70000} {

@@ -1,14 +1,16 @@
 // Decides why a folder does not build: the student's code, a limit of WebAssembly, or this computer.
 
-import { basename } from "node:path";
+import { basename, dirname, join, resolve, sep } from "node:path";
 import { UsageError } from "../command.js";
+import { errorsOfGo, INSTALL } from "./go.js";
 import { adviceOnModules, lacksModule, withoutAdvice } from "./modules.js";
 import { compile, listPackages, type Recipe } from "./overlay.js";
+import { moduleOf } from "./repository.js";
 
 /**
  * - `code`: the student's code is wrong for certain.
  * - `limit`: the code builds for Linux, but not for WebAssembly.
- * - `setup`: the cause may be this computer, a missing module, the staff's files or our host file.
+ * - `setup`: the cause may be this computer, its Go, a missing module, the staff's files or our host file.
  */
 export type BuildErrorKind = "code" | "limit" | "setup";
 
@@ -24,8 +26,9 @@ export class BuildError extends UsageError {
   }
 }
 
-/** What Go says if this computer lacks something. */
-const LACKING = /requires go1?\b|signal: |no space left|permission denied|out of memory|cannot allocate/;
+/** What Go says if this computer lacks something. The compiler “could not import” a package whose file in Go's cache is damaged. */
+const LACKING =
+  /requires go1?\b|signal: |no space left|permission denied|out of memory|cannot allocate|could not import/;
 const LINUX = { GOOS: "linux", GOARCH: "amd64" };
 
 /** Returns the names of the files in Go's errors. An error begins with a location, as in `./raft.go:12:3: undefined: x`. */
@@ -46,7 +49,11 @@ export async function errorOf(errors: string, recipe: Recipe, signal: AbortSigna
     const advice = await adviceOnModules(recipe, signal);
     return new BuildError([...linesOf(withoutAdvice(errors)), ...advice], "setup", "missing module");
   }
+  // A Go that lacks its library reports that at the student's imports.
+  const ofGo = await errorsOfGo(recipe.folder, signal);
+  if (ofGo !== null) return notTested(`this Go cannot build its own library. ${INSTALL}`, linesOf(ofGo), "broken Go");
   if (LACKING.test(errors)) return new BuildError(lines);
+  if (isOutside(errors, recipe)) return notTested("a file outside the lab does not compile.", lines);
 
   const plain = { ...recipe, hostFiles: {}, withServers: false };
   const withCgo = await filesWithCgo(plain, signal);
@@ -67,11 +74,23 @@ export async function errorOf(errors: string, recipe: Recipe, signal: AbortSigna
 const limit = (why: string, lines: readonly string[]): BuildError =>
   new BuildError([`Splitbrain cannot run this lab: ${why}.`, ...lines], "limit", "not for WebAssembly");
 
+const notTested = (why: string, lines: readonly string[], cause?: string): BuildError =>
+  new BuildError([`The lab was not tested, because ${why}`, ...lines], "setup", cause);
+
+/** Returns true if an error is in a file outside the student's repository, such as one of Go's library or of a module. */
+function isOutside(errors: string, { folder, repository }: Recipe): boolean {
+  const top = repository ?? moduleOf(folder) ?? dirname(folder);
+  // An indented line only adds to the error above it.
+  const paths = [...errors.matchAll(/^(\S.*?\.(?:go|s|mod)):\d+/gm)].map(([, path = ""]) => resolve(folder, path));
+  return paths.some((path) => !path.startsWith(join(top, sep)));
+}
+
 /** Returns the error for code that builds on no platform. An error in one of the staff's files is not the student's for certain. */
-function compileError(errors: string, { replaced = {} }: Recipe): BuildError {
+function compileError(errors: string, recipe: Recipe): BuildError {
+  const { replaced = {} } = recipe;
   const ofStaff = Object.keys(replaced).flatMap((path) => (replaced[path] === "" ? [] : [basename(path)]));
-  const isInCode =
-    !LACKING.test(errors) && !lacksModule(errors) && filesIn(errors).some((name) => !ofStaff.includes(name));
+  const mayBeSetup = LACKING.test(errors) || lacksModule(errors) || isOutside(errors, recipe);
+  const isInCode = !mayBeSetup && filesIn(errors).some((name) => !ofStaff.includes(name));
   return isInCode ? new BuildError(linesOf(errors), "code", "does not compile") : new BuildError(linesOf(errors));
 }
 

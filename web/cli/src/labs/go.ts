@@ -18,7 +18,7 @@ const SETTINGS = {
 
 /** Go 1.21 is the first that can import functions from JavaScript. */
 const MIN_GO_MINOR = 21;
-const INSTALL = `Install Go 1.${MIN_GO_MINOR} or newer from go.dev/dl.`;
+export const INSTALL = `Install Go 1.${MIN_GO_MINOR} or newer from go.dev/dl.`;
 /** Output beyond this many characters is dropped. */
 const MAX_OUTPUT_CHARACTERS = 1_000_000;
 
@@ -60,6 +60,14 @@ export async function go(
     .finally(() => signal?.removeEventListener("abort", end));
   signal?.throwIfAborted();
   return { succeeded: exitCode === 0, output: output.trimEnd() };
+}
+
+/** Returns the errors with which Go fails to build a part of its own library that every test needs; null if it succeeds. */
+export async function errorsOfGo(folder: string, signal: AbortSignal): Promise<string | null> {
+  // Without modules, the lab's go.mod has no part in this.
+  const options = { folder, settings: { GO111MODULE: "off" }, signal };
+  const { succeeded, output } = await go(["build", "-p=1", "-trimpath", "testing"], options);
+  return succeeded ? null : output;
 }
 
 /** Returns the version of Go, such as `go1.22.3`. Throws `UsageError` if there is no Go, or if it is too old. */

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { reasonOf, UsageError } from "../command.js";
 import { go } from "./go.js";
-import { filesForGob } from "./gob.js";
+import { filesForGob, mayConcernGob } from "./gob.js";
 import { withoutLocalImports } from "./local-imports.js";
 import { goFilesIn, moduleOf, packageIn } from "./repository.js";
 import { filesForServers } from "./servers.js";
@@ -42,9 +42,21 @@ interface Prepared {
   readonly settings: Readonly<Record<string, string>>;
 }
 
-/** Compiles the folder with its tests. */
-export const compile = async (recipe: Recipe, signal: AbortSignal): Promise<Compiled> =>
-  withOverlay(recipe, recipe.platform ? [] : await filesForGob(recipe.folder, signal), async (prepared) => {
+/** Compiles the folder with its tests: with our faster gob, or with Go's own if ours does not fit this Go. */
+export async function compile(recipe: Recipe, signal: AbortSignal): Promise<Compiled> {
+  const gob = recipe.platform ? [] : await filesForGob(recipe.folder, signal);
+  const first = await compileWith(gob, recipe, signal);
+  return gob.length > 0 && first.errors !== null && mayConcernGob(first.errors)
+    ? compileWith([], recipe, signal)
+    : first;
+}
+
+const compileWith = (
+  stdlibFiles: readonly [string, string][],
+  recipe: Recipe,
+  signal: AbortSignal,
+): Promise<Compiled> =>
+  withOverlay(recipe, stdlibFiles, async (prepared) => {
     const { scratch, flags, settings } = prepared;
     const program = join(scratch, "program.wasm");
     // With one compiler at a time, errors come in a fixed order. The vet of an older Go ignores overlays.

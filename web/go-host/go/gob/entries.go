@@ -46,12 +46,19 @@ func layoutOf(t reflect.Type, known map[reflect.Type]*layout) *layout {
 		l.elem = layoutOf(t.Elem(), known)
 	case kind == reflect.Struct:
 		for i := 0; i < t.NumField(); i++ {
-			if f := t.Field(i); isSent(&f) {
+			if f := t.Field(i); f.IsExported() && isData(f.Type) {
 				l.fields = append(l.fields, field{f.Offset, layoutOf(f.Type, known)})
 			}
 		}
 	}
 	return l
+}
+
+// isData is false for channels, functions and pointers to them, which gob leaves out of a struct. Gob's own function for this has other
+// parameters in Go 1.22.
+func isData(t reflect.Type) bool {
+	kind := userType(t).base.Kind()
+	return kind != reflect.Chan && kind != reflect.Func
 }
 
 // element is the type of a slice's elements, with gob's own way to encode one.

@@ -1,7 +1,10 @@
 // Makes the files with which a lab is built in place of those of Go's encoding/gob. The edits let gob call the functions in types.go and
 // entries.go. They keep every line in its place, so stack traces stay right.
 
-/** The versions of Go whose gob our files are known to fit. They use its private names, so any other version keeps its own gob. */
+/**
+ * The versions of Go for which tests/go/versions.proof.mjs shows that our files write gob's bytes. They rely on its private names and on the
+ * layout of values in memory, so any other version keeps its own gob, even if they would compile.
+ */
 const VERSIONS = /^go1\.2[1-7](?!\d)/;
 
 /** For each of gob's files, the texts to replace. */

@@ -1,7 +1,7 @@
 // `virtual:files`: where the element finds the files that it fetches when they are first needed. The site has them beside its code, the npm
 // package shares the engine with those who use it alone, and the single file for notebooks holds them.
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Plugin } from "vite";
@@ -15,6 +15,8 @@ export type Target = "site" | "package" | "widget";
 const PACKAGE = join(import.meta.dirname, "../../web/pkg");
 const WORKER = join(import.meta.dirname, "../src/engine/worker/worker.ts");
 const PREBUNDLED = join(import.meta.dirname, "../src/engine/prebundled.ts");
+/** The example Raft in Go. A build on a computer without Go lacks it. */
+const GO_EXAMPLE = join(import.meta.dirname, "../../target/go/lost-vote.wasm");
 const ENGINES = ["splitbrain", "labs", "script"];
 
 const json = (make: () => unknown) => () => JSON.stringify(make());
@@ -47,7 +49,7 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLa
   "shim-mr": { file: "go/mr/splitbrain_test.go", make: copy("../../web/go-host/go/mapreduce_test.go"), isLarge: true },
   "shim-kvraft": { file: "go/kvraft/splitbrain_test.go", make: serviceShim("kvraft"), isLarge: true },
   "shim-kvsrv": { file: "go/kvsrv/splitbrain_test.go", make: serviceShim("kvsrv"), isLarge: true },
-  example: { file: "go/raft.wasm", make: copy("../../target/go/lost-vote.wasm"), isLarge: true },
+  example: { file: "go/raft.wasm", make: () => readFileSync(GO_EXAMPLE), isLarge: true },
 };
 
 const ID = "virtual:files";
@@ -70,8 +72,11 @@ export function files(target: Target): Plugin {
     load(source) {
       if (source !== `\0${ID}`) return;
       if (target === "widget") return inlined();
+      const isBuiltWithoutGo = target === "site" && !existsSync(GO_EXAMPLE);
       const made = Object.entries(MADE)
-        .filter(([, { isLarge }]) => !(isLarge && target === "package"))
+        .filter(
+          ([name, { isLarge }]) => !(isLarge && target === "package") && !(name === "example" && isBuiltWithoutGo),
+        )
         .map(([name, { file, make }]) =>
           isServing
             ? `"${name}": "/${file}"`
@@ -90,6 +95,7 @@ export function files(target: Target): Plugin {
       return `import worker from ${JSON.stringify(`${WORKER}?worker&url`)};
         ${engines.join("\n")}
         const files = { worker, ${ENGINES.join(", ")}, ${made.join(", ")} };
+        export const isBuiltWithoutGo = ${isBuiltWithoutGo};
         ${address}`;
     },
     /** Modules that are told where their engine is need no address of their own, for which a bundler would copy it. */
@@ -125,5 +131,6 @@ function inlined(): string {
       const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
       return URL.createObjectURL(await new Response(stream, { headers: { "content-type": type } }).blob());
     }
+    export const isBuiltWithoutGo = false;
     export const address = async (name) => packed[name] && (unpacked[name] ??= unpack(packed[name]));`;
 }

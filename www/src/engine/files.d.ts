@@ -17,4 +17,6 @@ declare module "virtual:files" {
     | "example";
   /** Returns the address of a file that is fetched when it is first needed, if this page has it. */
   export function address(name: Name): Promise<string | undefined>;
+  /** True if this site lacks the file `example`, because the computer that built it had no Go. */
+  export const isBuiltWithoutGo: boolean;
 }

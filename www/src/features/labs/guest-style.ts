@@ -58,6 +58,12 @@ export const guestStyle = css`
     display: grid;
     gap: 6px;
   }
+  .ways p {
+    margin: 0;
+  }
+  .ways code {
+    white-space: nowrap;
+  }
   .ways button {
     display: grid;
     justify-content: start;

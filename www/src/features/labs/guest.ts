@@ -1,6 +1,6 @@
 // The guest, a user's own lab in Go, in the place Go labs: open the program, run it as the servers, and test it.
 
-import { address } from "virtual:files";
+import { address, isBuiltWithoutGo } from "virtual:files";
 import { EXTRA_TEST } from "@splitbrain/go-host/extra-test.js";
 import type { Abilities } from "@splitbrain/go-host/guest-file.js";
 import { guestFile } from "@splitbrain/go-host/guest-file.js";
@@ -121,7 +121,9 @@ export class GuestView extends LitElement {
       <b>Try one of ours, which has a bug</b> <span class="fine">This Raft forgets something when it crashes</span></button>`;
     const builtIn = html`<button title="Runs all of them in virtual time" @click=${() => this.dispatchEvent(new Event("built-in"))}>
       <b>See our Raft take the course's tests</b> <span class="fine">Each test opens as a run that you can rewind</span></button>`;
-    const hasExample = this.exampleUrl && this.lab === RAFT_LAB;
+    const withoutGo = html`<p class="soft">This page was built without Go, so it lacks our example Raft with a bug. To get it, install
+      Go 1.21 or newer and run <code>make play</code> again.</p>`;
+    const isRaft = this.lab === RAFT_LAB;
     const choose = (lab: GoLab) => {
       this.lab = lab;
     };
@@ -132,7 +134,7 @@ export class GuestView extends LitElement {
         `Choose ${this.lab.program}`,
         html`<span class="soft">or drop it on this page</span>`,
       ),
-      otherWays: html`${hasExample ? example : nothing} ${builtIn}`,
+      otherWays: html`${isRaft && this.exampleUrl ? example : nothing} ${builtIn} ${isRaft && isBuiltWithoutGo ? withoutGo : nothing}`,
     });
   }
 

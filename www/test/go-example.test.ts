@@ -1,0 +1,27 @@
+// The site is built with the example Raft in Go if the computer has built that, and without it otherwise.
+
+import { expect, test, vi } from "vitest";
+import { files } from "../build/files.js";
+
+const disk = vi.hoisted(() => ({ hasExample: true }));
+
+vi.mock("node:fs", async (original) => {
+  const fs = await original<typeof import("node:fs")>();
+  const isExample = (path: unknown) => String(path).endsWith("lost-vote.wasm");
+  return {
+    ...fs,
+    existsSync: (path: string) => (isExample(path) ? disk.hasExample : fs.existsSync(path)),
+    readFileSync: (path: string, encoding?: "utf8") =>
+      isExample(path) && disk.hasExample ? "a program" : fs.readFileSync(path, encoding),
+  };
+});
+
+test.each([true, false])("the site has the example, or knows that it lacks it (built: %s)", (hasExample) => {
+  disk.hasExample = hasExample;
+  const emitted: string[] = [];
+  const emitFile = ({ fileName }: { fileName: string }) => emitted.push(fileName);
+  const load = files("site").load as (this: unknown, id: string) => string;
+  const code = load.call({ emitFile }, "\0virtual:files");
+  expect([emitted.includes("go/raft.wasm"), code.includes('"example":')]).toEqual([hasExample, hasExample]);
+  expect(code).toContain(`isBuiltWithoutGo = ${!hasExample};`);
+});

@@ -16,6 +16,7 @@ export const bugs = {
     what: "The vote is not saved, so a server that restarts can vote twice in a term (§5.2).",
     find: "e.Encode(rf.votedFor)",
     replace: "e.Encode(-1)",
+    says: /voted for .* and then for/,
   },
   "lost-log": {
     what: "The log is not saved, so a server that restarts has lost entries that it had acknowledged (§5.2).",

@@ -6,7 +6,7 @@
 // the compiler alone, so no file is copied into the sources.
 
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { serviceFile } from "../../web/go-host/go/compose.mjs";
@@ -40,11 +40,15 @@ const edited = ({ file, find, replace, more = [] }) =>
     readFileSync(join(source, file), "utf8"),
   );
 
-/** Writes a file into target/go, and returns its path. */
-function written(name, text) {
-  writeFileSync(join(out, name), text);
+/** Lets `make` write the file `name` of target/go, and returns its path. The file appears whole, since proofs build side by side. */
+function made(name, make) {
+  const temporary = join(out, `${name}.${process.pid}`);
+  make(temporary);
+  renameSync(temporary, join(out, name));
   return join(out, name);
 }
+
+const written = (name, text) => made(name, (path) => writeFileSync(path, text));
 
 /** Writes the overlay of a program: which files the compiler reads in place of those in src. Returns its path. */
 function overlayOf(name) {
@@ -64,11 +68,13 @@ function overlayOf(name) {
   return written(`${name}.json`, JSON.stringify({ Replace: replace }));
 }
 
-function compile(name, wasm) {
+function compile(name) {
   // The command that users type, but without the paths of this machine, and without vet: that of older Go ignores
   // overlays.
-  const options = ["-o", wasm, "-overlay", overlayOf(name), "-trimpath", "-vet=off"];
-  execFileSync(go, ["test", "-c", ...options, `./${programs[name].folder}`], { cwd: source, env, stdio: "inherit" });
+  const options = ["-overlay", overlayOf(name), "-trimpath", "-vet=off", `./${programs[name].folder}`];
+  const wasm = made(`${name}.wasm`, (path) =>
+    execFileSync(go, ["test", "-c", "-o", path, ...options], { cwd: source, env, stdio: "inherit" }),
+  );
   console.log(`  target/go/${name}.wasm: ${statSync(wasm).size} bytes`);
 }
 
@@ -76,8 +82,7 @@ function compile(name, wasm) {
 function versionFile() {
   const [path, version] = [join(out, "version"), execFileSync(go, ["env", "GOVERSION"], { env, encoding: "utf8" })];
   mkdirSync(out, { recursive: true });
-  if (!existsSync(path) || readFileSync(path, "utf8") !== version) writeFileSync(path, version);
-  return path;
+  return existsSync(path) && readFileSync(path, "utf8") === version ? path : written("version", version);
 }
 
 const changed = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
@@ -91,7 +96,7 @@ const newest = Math.max(...[...sources.filter((file) => !isTest(file)), versionF
 export function build(name) {
   if (!Object.hasOwn(programs, name)) throw new Error(`unknown: ${name}; known: ${Object.keys(programs).join(", ")}`);
   const wasm = join(out, `${name}.wasm`);
-  if (changed(wasm) < newest) compile(name, wasm);
+  if (changed(wasm) < newest) compile(name);
   return wasm;
 }
 

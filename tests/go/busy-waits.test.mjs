@@ -120,10 +120,8 @@ for (const name of ["long-loop", "long-polling-loop"])
     assert.ok(finding.why.includes(place), `${place} is not in: ${finding.why}`);
   });
 
-test("a MapReduce with busy waits passes, but a failure that a release saved for it replays", () => {
-  const program = read("mr-busy");
-  const { verdict, warnings } = runMapReduceTest(program, "wc", 1, YEAR);
+test("a MapReduce with busy waits passes", () => {
+  const { verdict, warnings } = runMapReduceTest(read("mr-busy"), "wc", 1, YEAR);
   assert.equal(verdict, "passed");
   assert.match(placesIn(warnings).join(), /^MakeCoordinator.func1 \(coordinator.go:\d+\),Worker \(worker.go:\d+\)$/);
-  assert.match(runMapReduceTest(program, "wc", 1, null).why, /was stopped .* loop that never waits/);
 });

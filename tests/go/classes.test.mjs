@@ -2,15 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgeTest, judgeUnderFaults, tests } from "splitbrain/extras";
-import { seat } from "./support/cluster.mjs";
-
-/** Returns the verdict, the class and the cause of the test with this Go function. */
-function judged(goName, year = 2026) {
-  const { name } = tests().find((one) => one.function === goName);
-  const { verdict, finding } = judgeTest(name, 1, "lab.wasm", year);
-  return finding ? `${verdict}, ${finding.class}: ${finding.cause}` : verdict;
-}
+import { judgeUnderFaults } from "splitbrain/extras";
+import { judged, seat } from "./support/cluster.mjs";
 
 test("a command that is delivered twice fails the course's test only where its tester looks for that", () => {
   seat("twice");
@@ -40,10 +33,4 @@ test("a program that the host stops has no verdict", () => {
 test("an append that takes effect twice fails the course's test, whose calls fail when a message is lost", () => {
   seat("no-sessions");
   assert.equal(judged("TestUnreliableOneKey3A"), "failed, course: linearizability");
-});
-
-test("the test of speed has the course's limit, and our delays do not count against it", () => {
-  seat("pausing");
-  assert.equal(judged("TestSpeed3A"), "passed");
-  assert.equal(judged("TestSpeed3B"), "failed, course: operations too slow");
 });

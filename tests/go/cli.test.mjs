@@ -1,5 +1,4 @@
-// The command `splitbrain` of the packed npm package, with our example Raft and a broken one. It needs target/go/raft.wasm and
-// target/go/any-leader.wasm.
+// The command `splitbrain` with built programs: our example Raft, and broken ones. It needs the programs of build.mjs.
 
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
@@ -7,14 +6,13 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath, pathToFileURL } from "node:url";
-import { build } from "esbuild";
-import { packed } from "../embedding/support/packed.mjs";
+import { setGuestProgram } from "splitbrain/extras";
+import { scratch } from "../embedding/support/packed.mjs";
+import { COMMAND, ours } from "./support/class.mjs";
+import { open, Program, seek } from "./support/cluster.mjs";
 
-const { folder, home } = packed();
-const { bin } = JSON.parse(readFileSync(join(home, "package.json"), "utf8"));
-const COMMAND = join(home, bin.splitbrain);
-const program = (name) => fileURLToPath(new URL(`../../target/go/${name}.wasm`, import.meta.url));
+const folder = scratch();
+const program = (name) => ours(`target/go/${name}.wasm`);
 
 const splitbrain = (...words) =>
   spawnSync(process.execPath, [COMMAND, ...words], { cwd: folder, encoding: "utf8", env: { ...process.env, CI: "1" } });
@@ -28,8 +26,8 @@ test("without words it says what there is", () => {
 
 test("it writes the Go file, but not over another one", () => {
   assert.equal(splitbrain("file").status, 0);
-  const ours = readFileSync(new URL("../../web/go-host/go/splitbrain_test.go", import.meta.url), "utf8");
-  assert.equal(readFileSync(join(folder, "splitbrain_test.go"), "utf8"), ours);
+  const original = readFileSync(ours("web/go-host/go/splitbrain_test.go"), "utf8");
+  assert.equal(readFileSync(join(folder, "splitbrain_test.go"), "utf8"), original);
   assert.equal(splitbrain("file").status, 2);
 });
 
@@ -42,7 +40,7 @@ test("a correct Raft passes", () => {
   assert.match(stderr, /^(\d of 6 runs.*\n)*$/);
 });
 
-test("a broken Raft fails, and its run opens at the failure", async () => {
+test("a broken Raft fails, and its run opens at the failure", () => {
   const words = ["--run", "more persistence|faults", "--seeds", "3-5", "--json", "--out", "found"];
   const { status, stdout } = splitbrain("test", program("any-leader"), ...words);
   assert.equal(status, 1);
@@ -54,20 +52,13 @@ test("a broken Raft fails, and its run opens at the failure", async () => {
   assert.ok(tests[1].failures.every((failure) => failure.class === "missed" && failure.cause !== ""));
   assert.equal(classes.course + classes.missed, tests.flatMap(({ failures }) => failures).length);
 
-  const { default: init, Playground, setGuestProgram } = await import(pathToFileURL(join(home, "labs.node.js")));
-  // The package has this only inside the command.
-  const host = join(folder, "program.mjs");
-  const source = fileURLToPath(new URL("../../web/go-host/src/runtime/program.ts", import.meta.url));
-  await build({ entryPoints: [source], bundle: true, format: "esm", outfile: host });
-  const { Program } = await import(pathToFileURL(host));
-  await init();
   setGuestProgram(hash, Program.read(readFileSync(program("any-leader"))));
   for (const { failures } of tests) {
     assert.ok(failures.length > 0);
     const text = readFileSync(join(folder, failures[0].file), "utf8");
     const { saved, fingerprint } = JSON.parse(text);
-    const run = Playground.fromScript(text, undefined, false);
-    while (!run.seek(saved.at, saved.step, 1000).done);
+    const run = open(text);
+    seek(run, saved);
     assert.equal(run.fingerprint(), fingerprint);
     assert.ok(run.checks().some(({ holds }) => !holds));
   }
@@ -103,7 +94,7 @@ test("a wrong use and a wrong file are refused with a sentence", () => {
     [["test", program("unsuitable")], /^Splitbrain cannot run this Raft: your Make .*\n$/],
     [["test"], /Which program/],
     [["test", "missing.wasm"], /cannot be read/],
-    [["test", join(home, "package.json")], /a text/],
+    [["test", ours("package.json")], /a text/],
   ]) {
     const { status, stdout, stderr } = splitbrain(...words);
     assert.deepEqual([status, stdout], [2, ""]);
@@ -111,20 +102,17 @@ test("a wrong use and a wrong file are refused with a sentence", () => {
   }
 });
 
-for (const [signal, code] of [
-  ["SIGINT", 130],
-  ["SIGTERM", 143],
-])
-  test(`it tells the first seed's result into a pipe, and ${signal} ends it with the summary so far, also twice`, async () => {
-    const words = ["test", program("raft"), "--suite", "3A", "--seeds", "100000", "--jobs", "1"];
-    // GNU timeout signals twice. Here the second signal comes right after the command has noticed the first.
-    const again = `process.once("${signal}", () => process.nextTick(() => process.kill(process.pid, "${signal}")))`;
-    const running = spawn(process.execPath, ["--import", `data:text/javascript,${again}`, COMMAND, ...words]);
-    let said = "";
-    running.stdout.on("data", (text) => {
-      said += text;
-      if (!running.killed && /Seed 1: all 3 tests passed\.\n.* about \d+ (h|min) left/.test(said)) running.kill(signal);
-    });
-    assert.deepEqual(await once(running, "close"), [code, null]);
-    assert.match(said, /\nInterrupted\. [1-9]\d* runs?, 0 failed\./);
+test("it tells the first seed's result into a pipe, and SIGTERM ends it with the summary so far, also twice", async () => {
+  const words = ["test", program("raft"), "--suite", "3A", "--seeds", "100000", "--jobs", "1"];
+  // GNU timeout signals twice. Here the second signal comes right after the command has noticed the first.
+  const again = 'process.once("SIGTERM", () => process.nextTick(() => process.kill(process.pid, "SIGTERM")))';
+  const running = spawn(process.execPath, ["--import", `data:text/javascript,${again}`, COMMAND, ...words]);
+  let said = "";
+  running.stdout.on("data", (text) => {
+    said += text;
+    if (!running.killed && /Seed 1: all 3 tests passed\.\n.* about \d+ (h|min) left/.test(said))
+      running.kill("SIGTERM");
   });
+  assert.deepEqual(await once(running, "close"), [143, null]);
+  assert.match(said, /\nInterrupted\. [1-9]\d* runs?, 0 failed\./);
+});

@@ -1,27 +1,25 @@
 // Our Raft in Go as the servers of the cluster. It needs the programs of build.mjs and, in CHROME, a Chromium.
+// proofs/raft-versions.mjs has every planted bug and every habit.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
 import { printed } from "splitbrain/extras";
 import { bugs, habits } from "./bugs.mjs";
 import { fingerprintsInChromium } from "./support/browser.mjs";
-import { failures, open, programs, seat, seek, trial } from "./support/cluster.mjs";
-
-/** In how many seeds each bug must be found. */
-const SEEDS = 40;
+import { assertNoAlarm, assertRaftBugFound, failures, open, seat, seek, trial } from "./support/cluster.mjs";
 
 const fingerprints = (seeds, seconds) => seeds.map((seed) => JSON.parse(trial(seed, seconds).script).fingerprint);
 
 test("a seed gives the same run again, and in a browser", async () => {
-  const seeds = [1, 2, 3, 4];
+  const seeds = [1, 2];
   seat("raft");
   const first = fingerprints(seeds, 8);
   assert.equal(new Set(first).size, seeds.length);
-  // With another program in between, nothing is left of the first runs.
+  // With another program in between, nothing is left of the first runs. This one has the form of 2026.
   seat("2026");
-  assert.notDeepEqual(fingerprints(seeds, 8), first);
+  const other = trial(1, 8);
+  assert.equal(other.broken, null);
+  assert.notEqual(JSON.parse(other.script).fingerprint, first[0]);
   seat("raft");
   assert.deepEqual(fingerprints(seeds, 8), first);
   assert.deepEqual(await fingerprintsInChromium(seeds, 8), first);
@@ -56,47 +54,23 @@ test("an act in the past starts another future, and the first one stays", () => 
   assert.equal(run.fingerprint(), fingerprint);
 });
 
-for (const name of ["raft", "2026"])
-  test(`${name} has no bug in a seed of each kind`, () => {
-    seat(name);
-    for (let seed = 1; seed <= 12; seed++) assert.equal(trial(seed, 20).broken, null, `seed ${seed}`);
-  });
+test("a correct Raft has no bug in a seed of each kind", () => {
+  seat("raft");
+  for (let seed = 1; seed <= 12; seed++) assert.equal(trial(seed, 20).broken, null, `seed ${seed}`);
+});
 
-for (const [name, { what, says = /./, line }] of Object.entries(bugs))
-  test(`found: ${what}`, () => {
-    seat(name);
-    for (let seed = 1; seed <= SEEDS; seed++) {
-      const { broken, script } = trial(seed, 20);
-      if (broken === null) continue;
-      const { saved, failure } = JSON.parse(script);
-      assert.match(broken.why, says);
-      assert.match(failure.why, says);
-      if (line) {
-        const source = readFileSync(join(programs, `${name}.go`), "utf8").split("\n");
-        const place = new RegExp(`raft\\.go:${source.findIndex((text) => text.includes(line)) + 1}\\b`);
-        assert.match(broken.why, place);
-        assert.match(failure.trace.join("\n"), place);
-      }
-      assert.equal(saved.step, broken.step, "the run opens at the step that broke it");
-      return;
-    }
-    assert.fail(`not in ${SEEDS} seeds`);
-  });
+for (const name of ["lost-vote", "old-term", "panic", "locked-delivery", "conflict-term"])
+  test(`found: ${bugs[name].what}`, () => assertRaftBugFound(name));
 
-for (const [name, { what }] of Object.entries(habits))
-  test(`no alarm: ${what}`, () => {
-    seat(name);
-    assert.deepEqual(failures(/initial election/, 3), []);
-    assert.equal(trial(3, 20).broken, null);
-  });
+for (const name of ["second", "snapshot-again"]) test(`no alarm: ${habits[name].what}`, () => assertNoAlarm(name));
 
 test("the size of a log is that of the saved state, also if the log cannot be seen", () => {
-  seat("own-names");
+  assertNoAlarm("own-names");
   assert.deepEqual(failures(/snapshots basic/, 1), []);
 });
 
 test("what a server prints is kept once, with its step, also over a crash", () => {
-  seat("2020");
+  assertNoAlarm("2020");
   const run = open(
     JSON.stringify({ splitbrain: 2, config: { workers: 0, program: { name: "raft.wasm", hash: "2020" } } }),
   );

@@ -119,11 +119,11 @@ export const bugs = {
   },
 };
 
-/** Writes the version `name`, which is "correct" or a bug, into target/go/2026. Returns the path of its folder src. */
-export function assemble(name) {
+/** Writes the version `name`, which is "correct" or a bug, into a folder. Returns the path of its folder src. */
+export function assemble(name, folder = join(here, "../../target/go/2026", name)) {
   const bug = bugs[name];
   if (name !== "correct" && !bug) throw new Error(`unknown: ${name}; known: correct, ${Object.keys(bugs).join(", ")}`);
-  const source = join(here, "../../target/go/2026", name, "src");
+  const source = join(folder, "src");
   rmSync(source, { recursive: true, force: true });
   mkdirSync(source, { recursive: true });
   for (const path of SHARED) cpSync(join(here, "src", path), join(source, path), { recursive: true });

@@ -1,4 +1,4 @@
-// The faster encoding/gob with which the command builds. versions.proof.mjs tries it with every version of Go.
+// The faster encoding/gob with which the command builds. versions.proof.mjs tries it with every version of Go, and on damaged streams.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -10,7 +10,7 @@ import { scratch } from "../embedding/support/packed.mjs";
 import { commandIn, env, go, repository } from "./support/class.mjs";
 import { assertFasterGob } from "./support/gob.mjs";
 
-test("a lab is built with the faster gob, which does what Go's own does", () => assertFasterGob(env));
+test("a lab is built with the faster gob, which does what Go's own does", () => assertFasterGob(env, ["TestStreams"]));
 
 test("if our additions do not compile, a lab is built with Go's own gob", () => {
   const folder = scratch();

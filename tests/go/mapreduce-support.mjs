@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { build } from "./build.mjs";
 import { bugs } from "./mapreduce-versions.mjs";
+import "./support/short-runs.mjs";
 
 const { outputFiles } = buildSync({
   stdin: {

@@ -30,16 +30,17 @@ test("an unknown test is refused with the names of the tests", () => {
   assert.throws(() => runMapReduceTest(program, "grep", 1, YEAR), /no test “grep”\. Its tests are wc, indexer, /);
 });
 
-for (const name of ["mr-in-place", "mr-fatal"])
-  test(`the bug of ${name} is found and named`, () => void assertFound(name));
+test("output that is written in place is found and named", () => void assertFound("mr-in-place"));
+
+const skipsEmpty = read("mr-skips-empty");
 
 test("a worker that skips its report for an empty task passes the course's script, with a warning", () => {
-  const { verdict, warnings } = runMapReduceTest(read("mr-skips-empty"), "early-exit", 1, 2025);
+  const { verdict, warnings } = runMapReduceTest(skipsEmpty, "early-exit", 1, 2025);
   assert.equal(verdict, "passed");
   assert.match(warnings.join(), /handed out repeatedly, and never reported/);
 });
 
 test("a failure that was saved without a year fails again, and the course's test gives its class", () => {
-  const result = runMapReduceTest(read("mr-skips-empty"), "map-parallelism", 1, null);
+  const result = runMapReduceTest(skipsEmpty, "map-parallelism", 1, null);
   assert.deepEqual([result.verdict, result.class, result.seconds], ["failed", "missed", 45]);
 });

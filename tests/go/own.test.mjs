@@ -1,4 +1,4 @@
-// The tests inside a Go program, run in virtual time. They need the programs pace, kvraft, no-sessions and no-maybe in target/go.
+// The tests inside a Go program, run in virtual time. They need the programs pace and kvraft in target/go.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -35,11 +35,6 @@ for (const [name, outcome, says] of [
     "failed",
     /timed out.*a loop never waits, in TestBadLoopWithoutCalls \(pace_test.go:\d+\)\.$/,
   ],
-  [
-    "TestBadLoopWithCalls",
-    "skipped",
-    /a loop never waits, in TestBadLoopWithCalls \(pace_test.go:\d+\)\. .*cannot tell/,
-  ],
   ["TestBadAppetite", "skipped", /needs more memory/],
 ])
   test(`${name} is ${outcome} with its reason`, () => {
@@ -52,13 +47,4 @@ test("clients that never pause pass, the same way each time", () => {
   const first = run("kvraft", "TestBusyClients4A");
   assert.equal(first.outcome, "passed");
   assert.deepEqual(run("kvraft", "TestBusyClients4A"), first);
-});
-
-test("a service's own test finds its bug", () => {
-  // The bug shows only if the reply to an Append is lost, which not every seed does.
-  assert.match(
-    [1, 2, 3].map((seed) => run("no-sessions", "TestFaults4B", seed).reason).join("\n"),
-    /Get\("[ab]"\) returned/,
-  );
-  assert.match(run("no-maybe", "TestFaults4C").reason, /returned ErrVersion/);
 });

@@ -70,18 +70,21 @@ export const programs = {
   ...classes.versions,
 };
 
-/** The names of the programs that `make test` and the page need. */
+/** The names of the programs that `make test` and the page need. The proofs build the others. */
 export const usual = [
-  ...rafts.map(([name]) => name),
-  "kvraft",
-  "kvraft1",
-  "pace",
-  "busy-handler",
-  "no-sessions",
-  "no-maybe",
-  ...Object.keys(classes.versions),
-  "mr",
-  "mr-in-place",
-  "mr-fatal",
-  "mr-skips-empty",
+  ...["raft", "2026", "2020", "unsuitable", "second", "snapshot-again", "own-names", "twice"],
+  ...[
+    "any-leader",
+    "lost-vote",
+    "lost-log",
+    "old-term",
+    "memory",
+    "panic",
+    "deadlock",
+    "locked-delivery",
+    "conflict-term",
+  ],
+  ...Object.keys(raft.loops),
+  ...["kvraft", "kvraft1", "busy-handler", "no-sessions", "no-maybe", "pace"],
+  ...["mr", "mr-busy", "mr-in-place", "mr-fatal", "mr-skips-empty"],
 ];

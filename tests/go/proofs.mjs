@@ -1,12 +1,15 @@
 // Runs the proofs in the folder `proofs`, which take longer than a test may. A proof that has passed is not run again until the engine or a
 // source changes, so this goes on where it was cut off.
 //
-//   CHROME=… node tests/go/proofs.mjs [regular expression for the claims]
+//   CHROME=… node tests/go/proofs.mjs [part]... [--shard i/n] [--match REGEXP]
+//
+// A part is a file of that folder, without its ending. A shard is every nth claim, for i from 1 to n. Parts and shards can run side by side.
 
 import { createHash } from "node:crypto";
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -15,10 +18,10 @@ const INPUTS = [
   "web/pkg/labs_bg.wasm",
   "tests/go",
   "web/go-host/go",
-  "web/go-host/src/diagnosis",
-  "web/go-host/src/runtime",
-  "web/go-host/src/mapreduce",
+  "web/go-host/src",
+  "web/shared/src",
   "web/cli/src",
+  "docs/grading",
 ];
 
 /** Returns the file at `path`, or all files below that folder, in a fixed order. */
@@ -39,24 +42,33 @@ function ledger() {
 
 const file = ledger();
 const hasPassed = (claim) => existsSync(file) && readFileSync(file, "utf8").split("\n").includes(claim);
-const wanted = new RegExp(process.argv[2] ?? "");
 
-for (const module of readdirSync(join(root, "tests/go/proofs")).sort()) {
-  const { default: proofs } = await import(`./proofs/${module}`);
-  for (const { claim, run } of proofs.filter(({ claim }) => wanted.test(claim))) {
-    if (hasPassed(claim)) {
-      console.log(`✓ ${claim} (earlier)`);
-      continue;
-    }
-    const before = process.cpuUsage();
-    try {
-      await run();
-      appendFileSync(file, `${claim}\n`);
-      const { user, system } = process.cpuUsage(before);
-      console.log(`✓ ${claim}: ${((user + system) / 1e6).toFixed(0)} s of CPU in this process`);
-    } catch (error) {
-      console.log(`✗ ${claim}\n${error.message}`);
-      process.exitCode = 1;
-    }
+const options = { shard: { type: "string", default: "1/1" }, match: { type: "string", default: "" } };
+const { values, positionals } = parseArgs({ options, allowPositionals: true });
+const known = readdirSync(join(root, "tests/go/proofs")).map((name) => name.replace(/\.mjs$/, ""));
+const [shard, shards] = values.shard.split("/").map(Number);
+
+const proofs = [];
+for (const part of positionals.length > 0 ? positionals : known.sort()) {
+  if (!known.includes(part)) throw new Error(`unknown: ${part}; known: ${known.join(", ")}`);
+  proofs.push(...(await import(`./proofs/${part}.mjs`)).default);
+}
+const chosen = proofs.filter(({ claim }, i) => i % shards === shard - 1 && new RegExp(values.match).test(claim));
+if (chosen.length === 0) throw new Error("--shard and --match leave no claim");
+
+for (const { claim, run } of chosen) {
+  if (hasPassed(claim)) {
+    console.log(`✓ ${claim} (earlier)`);
+    continue;
+  }
+  const before = process.cpuUsage();
+  try {
+    await run();
+    appendFileSync(file, `${claim}\n`);
+    const { user, system } = process.cpuUsage(before);
+    console.log(`✓ ${claim}: ${((user + system) / 1e6).toFixed(0)} s of CPU in this process`);
+  } catch (error) {
+    console.log(`✗ ${claim}\n${error.message}`);
+    process.exitCode = 1;
   }
 }

@@ -17,8 +17,6 @@ for (const [name, suites] of [
 
 test("a correct service survives the faults at the worst moments", () => assertSurvives("kvraft", [1]));
 
-test(`found: ${bugs["no-maybe"].what}`, () => void assertFound("no-maybe", bugs["no-maybe"], 10));
-
 test("an append that is done twice is found, and its saved run opens at the read that shows it", () => {
   const script = assertFound("no-sessions", bugs["no-sessions"], 10);
   const { saved, fingerprint } = JSON.parse(script);

@@ -16,7 +16,7 @@ const [tools, versions] = execFileSync("bash", ["-ec", script], { cwd: ours(""),
 
 const labs = scratch();
 repository(labs);
-const labsOf2026 = dirname(assemble("correct"));
+const labsOf2026 = dirname(assemble("correct", scratch()));
 
 for (const version of versions.split(" "))
   test(`Go ${version}`, async (t) => {
@@ -34,7 +34,9 @@ for (const version of versions.split(" "))
       return tests;
     };
 
-    await t.test("the faster gob is used, and does what Go's own does", () => assertFasterGob(withGo));
+    await t.test("the faster gob is used, and does what Go's own does", () =>
+      assertFasterGob(withGo, ["TestStreams", "TestDamagedStreams"]),
+    );
     await t.test("Raft passes", () => void passing(labs, "src/raft --run basic.agreement|basic.persistence"));
     await t.test("MapReduce passes", () => void passing(labs, "src/mr --run ^wc$"));
     await t.test("a lock of 2026 passes", () => void passing(labsOf2026, "src/kvsrv1/lock --run OneClientUnreliable"));

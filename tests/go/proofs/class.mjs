@@ -6,6 +6,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { scratch } from "../../embedding/support/packed.mjs";
 import { bugs, habits } from "../bugs.mjs";
+import { build } from "../build.mjs";
 import { COMMAND, commandIn, contentsOf, edit, env, ours, repository, submit } from "../support/class.mjs";
 
 const VERSIONS = ["raft", "2026", ...Object.keys(bugs), ...Object.keys(habits)];
@@ -20,6 +21,7 @@ function classOf(size) {
   writeFileSync(join(folder, "rubric.json"), JSON.stringify(RUBRIC));
   for (let i = 0; i < size; i++) {
     const version = VERSIONS[i % VERSIONS.length];
+    build(version);
     submit(join(folder, "submissions"), `${version}-${i}`, version);
   }
   return folder;

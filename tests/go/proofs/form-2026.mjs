@@ -13,4 +13,13 @@ export default [
     claim: `the bug ${name} of 2026 is found and explained`,
     run: () => assert.equal(assertFound(name, 2).failure.class, test === "worst" ? "missed" : "course"),
   })),
+  {
+    claim: "splitbrain check reads the history beside a failure of 2026",
+    run() {
+      const { failure, command } = assertFound("frozen-writes", 1);
+      const { status, stdout } = command(`check ${failure.file.replace(/txt$/, "history")}`);
+      assert.equal(status, 1);
+      assert.match(stdout, /not linearizable/i);
+    },
+  },
 ];

@@ -25,6 +25,11 @@ export default [
       run: () => assertPasses(read(name), 2),
     })),
   {
+    claim: "lab 1: a failure that a release saved for a busy wait replays",
+    run: () =>
+      assert.match(runMapReduceTest(read("mr-busy"), "wc", 1, null).why, /was stopped .* loop that never waits/),
+  },
+  {
     claim: "lab 1: the time limit is that of the year",
     run() {
       const verdictIn = (year) => runMapReduceTest(read("mr-pauses"), "wc", 1, year).verdict;

@@ -35,4 +35,15 @@ export default [
   passes("counted-clients", 1, 3),
   passes("restless-clerk", 1, 3),
   ...Object.entries(bugs).map(isFound),
+  isFound(["no-sessions", { test: "TestFaults4B", says: /Get\("[ab]"\) returned/ }]),
+  isFound(["no-maybe", { test: "TestFaults4C", says: /returned ErrVersion/ }]),
+  {
+    claim: "an endless loop that may be a computation is a limit, and its line is named",
+    run() {
+      build("pace");
+      const result = run("pace", "TestBadLoopWithCalls");
+      assert.deepEqual([result.outcome, result.class], ["skipped", "limit"]);
+      assert.match(result.reason, /a loop never waits, in TestBadLoopWithCalls \(pace_test.go:\d+\)\. .*cannot tell/);
+    },
+  },
 ];

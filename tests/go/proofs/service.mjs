@@ -1,9 +1,10 @@
 // What is claimed of the tests of a key/value service as the guest: they find each planted bug, and they pass a correct service.
 
+import assert from "node:assert/strict";
 import { serviceTests } from "splitbrain/extras";
 import * as hidden from "../hidden-bugs.mjs";
 import { bugs, habits } from "../service-bugs.mjs";
-import { assertFound, assertPasses, assertSurvives, range } from "../support/cluster.mjs";
+import { assertFound, assertPasses, assertSurvives, judged, range, seat } from "../support/cluster.mjs";
 
 /** Returns the proof that a correct service passes all of the course's tests, and the faults at the worst moments, with these seeds. */
 const passes = (name, from, to = from) => ({
@@ -20,6 +21,14 @@ export default [
     // A run of Raft alone takes a tenth of the time.
     run: () => assertFound(name, bug, bug.folder === "raft" ? 100 : 10),
   })),
+  {
+    claim: "service: the test of speed has the course's limit, and our delays do not count against it",
+    run() {
+      seat("pausing");
+      assert.equal(judged("TestSpeed3A"), "passed");
+      assert.equal(judged("TestSpeed3B"), "failed, course: operations too slow");
+    },
+  },
   ...range(1, 20).flatMap((seed) => [passes("kvraft", seed), passes("kvraft1", seed)]),
   ...[1, 51, 101, 151].map((from) => passes("kvsrv1", from, from + 49)),
   ...["kvraft-2026", ...Object.keys(habits)].map((name) => passes(name, 1)),

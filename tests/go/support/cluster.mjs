@@ -1,34 +1,39 @@
 // Runs a Go program as the servers of a cluster, in Node.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { build } from "esbuild";
+import { build as bundle } from "esbuild";
 import init, * as labs from "splitbrain/extras";
+import { scratch } from "../../embedding/support/packed.mjs";
+import { bugs } from "../bugs.mjs";
+import { build } from "../build.mjs";
+import "./short-runs.mjs";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 
 /** A folder with what runs Go programs, as one JavaScript file, `go.js`. */
-export const folder = mkdtempSync(join(tmpdir(), "go-"));
-await build({
+export const folder = scratch();
+await bundle({
   entryPoints: [join(root, "web/go-host/src/runtime/program.ts")],
   bundle: true,
   format: "esm",
   outfile: join(folder, "go.js"),
 });
-const { Program } = await import(pathToFileURL(join(folder, "go.js")));
+export const { Program } = await import(pathToFileURL(join(folder, "go.js")));
 await init();
 
 export const programs = join(root, "target/go");
 
-/** Seats a program of target/go. The runs from then on are its. Returns the program. */
+/** The program that was seated last. To read and compile it again would take a second. */
+let latest = { name: null, program: null };
+
+/** Builds a program of programs.mjs if it is stale, and seats it. The runs from then on are its. Returns the program. */
 export function seat(name) {
-  const program = Program.read(readFileSync(join(programs, `${name}.wasm`)));
-  labs.setGuestProgram(name, program);
-  return program;
+  if (latest.name !== name) latest = { name, program: Program.read(readFileSync(build(name))) };
+  labs.setGuestProgram(name, latest.program);
+  return latest.program;
 }
 
 /** A run under the faults of a seed. */
@@ -48,15 +53,9 @@ export const range = (from, to) => Array.from({ length: to - from + 1 }, (_, i) 
 /** Returns the course's tests of Raft. */
 export const RAFT_TESTS = () => labs.tests().filter(({ suite }) => /^2[A-D]$/.test(suite));
 
-/** Builds a program of programs.mjs if it is stale, and seats it. */
-function buildAndSeat(name) {
-  execFileSync(process.execPath, [join(root, "tests/go/build.mjs"), name]);
-  seat(name);
-}
-
 /** Asserts that a program fails none of the tests that `tests` returns once it is seated. A correct Raft may be unlucky. */
 export function assertPasses(name, tests, seeds) {
-  buildAndSeat(name);
+  seat(name);
   assert.notEqual(tests().length, 0);
   for (const test of tests())
     for (const seed of seeds) {
@@ -67,7 +66,7 @@ export function assertPasses(name, tests, seeds) {
 
 /** Asserts that nothing breaks in a program under the faults of these seeds. */
 export function assertSurvives(name, seeds) {
-  buildAndSeat(name);
+  seat(name);
   for (const seed of seeds) assert.equal(trial(seed, 20).broken?.why, undefined, `seed ${seed}`);
 }
 
@@ -76,7 +75,7 @@ export function assertSurvives(name, seeds) {
  * the edited file which contains `line`. Returns the saved run.
  */
 export function assertFound(name, { says, file, line }, seeds) {
-  buildAndSeat(name);
+  seat(name);
   for (const seed of range(1, seeds)) {
     const { broken, script } = trial(seed, 20);
     if (broken === null) continue;
@@ -89,6 +88,42 @@ export function assertFound(name, { says, file, line }, seeds) {
     return script;
   }
   assert.fail(`not in ${seeds} seeds`);
+}
+
+/** Asserts that the faults of 40 seeds find a bug of bugs.mjs, and that the saved run explains it and opens at its step. */
+export function assertRaftBugFound(name) {
+  const { says = /./, line } = bugs[name];
+  seat(name);
+  for (const seed of range(1, 40)) {
+    const { broken, script } = trial(seed, 20);
+    if (broken === null) continue;
+    const { saved, failure } = JSON.parse(script);
+    assert.match(broken.why, says);
+    assert.match(failure.why, says);
+    if (line) {
+      const source = readFileSync(join(programs, `${name}.go`), "utf8").split("\n");
+      const place = new RegExp(`raft\\.go:${source.findIndex((text) => text.includes(line)) + 1}\\b`);
+      assert.match(broken.why, place);
+      assert.match(failure.trace.join("\n"), place);
+    }
+    assert.equal(saved.step, broken.step, "the run opens at the step that broke it");
+    return;
+  }
+  assert.fail("not in 40 seeds");
+}
+
+/** Asserts that a correct Raft with a habit of bugs.mjs raises no alarm. It stays seated. */
+export function assertNoAlarm(name) {
+  seat(name);
+  assert.deepEqual(failures(/initial election/, 3), []);
+  assert.equal(trial(3, 20).broken, null);
+}
+
+/** Returns the verdict, the class and the cause of the test with this Go function. */
+export function judged(goName, year = 2026) {
+  const { name } = labs.tests().find((one) => one.function === goName);
+  const { verdict, finding } = labs.judgeTest(name, 1, "lab.wasm", year);
+  return finding ? `${verdict}, ${finding.class}: ${finding.cause}` : verdict;
 }
 
 /** Opens a run at its beginning. */

@@ -10,8 +10,9 @@ import { run } from "./own.mjs";
 /**
  * Asserts that the command builds with the faster gob, and that this writes the same bytes, reads the same values and gives the same errors.
  * @param {NodeJS.ProcessEnv} env has the Go to use on its PATH
+ * @param {string[]} tests those in src/gobs whose outputs are compared
  */
-export function assertFasterGob(env) {
+export function assertFasterGob(env, tests) {
   const folder = scratch();
   repository(folder);
   const words = "test src/gobs --own --run FasterGob --seeds 1 --jobs 1 --save-program fast.wasm";
@@ -22,7 +23,7 @@ export function assertFasterGob(env) {
     env: { ...env, GOOS: "js", GOARCH: "wasm", GOTOOLCHAIN: "local", GOFLAGS: "" },
   });
   const [own, fast] = ["own", "fast"].map((program) =>
-    ["TestStreams", "TestDamagedStreams"].flatMap((name) => {
+    tests.flatMap((name) => {
       const { outcome, output } = run(join(folder, program), name);
       assert.equal(outcome, "passed", output);
       return output.split("\n").filter((line) => !line.startsWith("--- PASS"));

@@ -5,6 +5,7 @@ import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import init, { History } from "../../../web/pkg/labs.node.js";
+import "./short-runs.mjs";
 
 await init();
 

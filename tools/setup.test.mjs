@@ -15,7 +15,7 @@ test("all missing tools are named at once, before anything is compiled", (contex
   const env = { PATH: bin, HOME: bin };
   const { status, stderr } = spawnSync(join(import.meta.dirname, "setup.sh"), parts, { env, encoding: "utf8" });
   assert.equal(status, 1);
-  for (const tool of [/Rust is missing/, /C compiler is missing/, /Node.js with npm is missing/, /Go is missing/])
+  for (const tool of [/Rust is missing/, /C compiler is missing/, /Node.js with npm is missing/, /Go .* is missing/])
     assert.match(stderr, tool);
   assert.doesNotMatch(stderr, /building|not found/);
   assert.deepEqual(readdirSync(bin).sort(), basics);

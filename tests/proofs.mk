@@ -1,20 +1,20 @@
 # `make proofs`: the checks that take longer than a test may. Like the stages of `make test`, one that has passed is not run again until
 # one of its files changes, so an interrupted run resumes.
 
-PROOF_STAGES := from-git planted-go many-seeds many-protocols many-cases go-versions native-go semver browsers clusters whole-page
+PROOF_STAGES := from-git planted-go-1 planted-go-2 many-seeds many-protocols many-cases go-versions native-go semver browsers clusters whole-page
 # These compare times with the real clock.
-ALONE += clusters whole-page
+ALONE += browsers clusters whole-page
 
 proofs: STAGES := $(PROOF_STAGES)
 proofs: ## what takes longer than a test may: more seeds, every Go, other browsers, real clusters, installing from git; STAGES runs only some
-	@tools/setup.sh $(BUILD_TOOLS) go browser firefox semver-checks
+	@tools/setup.sh $(BUILD_TOOLS) go browser firefox webkit semver-checks
 	@+$(call run_stages,$(STAGES))
 
 $(PROOF_STAGES:%=$(OUT)/%.ok): tools/stage.sh
 
 $(OUT)/many-seeds.ok: $(RUNNERS)
 	@$(tool) "thousands of seeds under random faults, with every check on" \
-		sh -ec '$(call sweep,cargo sweep,swarm:2000 locks:500 versions:200 shards:300 jobs:1000 endings:5000 batches:1000 late-looks:1000)'
+		sh -ec '$(call sweep,cargo sweep,swarm:2000 no-ops:500 locks:500 versions:200 shards:300 jobs:1000 endings:5000 batches:1000 late-looks:1000)'
 
 $(OUT)/many-cases.ok: $(RUNNERS) $(NPM) $(call files,tests/engine core/scenarios core/example-protocols)
 	@$(tests) "the tests of the engine, on more cases" env PROOFS=1 $(cargo_test) --test engine -- --nocapture
@@ -27,8 +27,16 @@ $(OUT)/many-protocols.ok: $(WASM) $(NODE) $(RUNNERS) $(call files,core/example-p
 $(OUT)/native-go.ok: $(call files,tests/go/src)
 	@$(tool) "our labs in Go pass their tests natively" env GOTOOLCHAIN=local "$$(tools/go.sh)" -C tests/go/src test ./...
 
-$(OUT)/planted-go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go)
-	@$(tool) "every planted bug in Go is found, and correct labs pass" $(in_chrome) node tests/go/proofs.mjs
+$(OUT)/planted-go-1.ok $(OUT)/planted-go-2.ok: $(OUT)/planted-go-%.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go)
+	@$(tool) "every planted bug in Go is found, and correct labs pass: half $*" $(in_chrome) node tests/go/proofs.mjs --shard $*/2
+
+$(OUT)/go-versions.ok: $(GO) $(WASM) $(CLI) $(call files,tests/go)
+	@$(tests) "the labs build and run with every Go from 1.21 on" $(node_test) tests/go/versions.proof.mjs
+
+$(OUT)/browsers.ok: $(PACKAGE) $(call files,tests/browsers tests/embedding/support)
+	@$(tests) "the three systems take the same steps in Chromium, Firefox and WebKit" \
+		env CHROME="$$(tools/browser.sh)" FIREFOX="$$(tools/browser.sh --firefox)" WEBKIT="$$(tools/browser.sh --webkit)" \
+		xvfb-run -a -s "-screen 0 1600x1100x24" $(node_test) --test-concurrency=1 tests/browsers/*.proof.mjs
 
 $(OUT)/semver.ok: $(CRATE) tools/semver.sh
 	@$(tool) "cargo-semver-checks finds no break since the latest release" tools/semver.sh 286b7fbf

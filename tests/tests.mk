@@ -1,7 +1,7 @@
 # `make check` and `make test`. A stage whose files have not changed since it passed is not run again; `make clean` forgets that.
 
 # Each part can run on a machine of its own. Long stages come first, so that the short ones fill the end.
-STAGES.native := engine rust-unit stories sweep prove doc-tests processes clippy crate fmt architecture
+STAGES.native := engine rust-unit stories sweep prove doc-tests processes clippy rustdoc fmt architecture
 STAGES.command := go promises cli installed logs web-unit data-flow script package types lint tools
 STAGES.page := browser embedding page-unit clippy-wasm protocols first-load page
 TEST_STAGES := $(STAGES.native) $(STAGES.command) $(STAGES.page)
@@ -122,10 +122,9 @@ $(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/cli tests/go/supp
 $(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/embedding/support)
 	@$(tests) "the labs in Go run as the nodes, and their bugs are found" $(in_chrome) $(node_test) tests/go/*.test.mjs
 
-$(OUT)/crate.ok: $(CRATE) core/README.md $(call files,core/examples core/LICENSE-*)
-	@$(tool) "the crate can be published as it is" sh -ec '\
-		CARGO_PROFILE_DEV_OPT_LEVEL=0 cargo package --package splitbrain --locked --allow-dirty; \
-		RUSTDOCFLAGS="--deny warnings" cargo doc --package splitbrain --no-deps --locked'
+$(OUT)/rustdoc.ok: $(CRATE) core/README.md
+	@$(tool) "the crate's documentation has no broken link" \
+		env RUSTDOCFLAGS="--cfg splitbrain_unstable --deny warnings" cargo doc --package splitbrain --no-deps --locked
 
 $(OUT)/package.ok: $(PACKAGE)
 	@$(tool) "the npm package can be published as it is" sh -ec '$(BIN)/publint run --strict web/pkg; $(BIN)/attw --pack web/pkg --profile esm-only'
@@ -137,14 +136,14 @@ $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,
 		tests/cli/inputs/register.js
 	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
-$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) CHANGELOG.md tools/semver.sh \
+$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) core/README.md CHANGELOG.md \
 		tests/page/support/frames.mjs
 	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" $(in_chrome) $(BIN)/vitest run --root tests/released
 
 $(OUT)/sweep.ok: $(RUNNERS)
 	@$(tool) "seeds of 20 simulated seconds under random faults, with every check on" \
 		sh -ec '$(build_programs); \
-		$(call sweep,$(CARGO_OUT)/debug/runner sweep,swarm:600 locks:150 versions:100 members:100 endings:100 transactions:200 shards:100 jobs:300)'
+		$(call sweep,$(CARGO_OUT)/debug/runner sweep,swarm:500 no-ops:100 locks:150 versions:100 members:100 endings:100 transactions:200 shards:100 jobs:300)'
 
 $(OUT)/prove.ok: $(RUNNERS)
 	@$(tool) "every rule that is switched off is noticed" sh -ec '$(build_programs); $(CARGO_OUT)/debug/runner sweep --prove'

@@ -39,7 +39,7 @@ const FACTS = {
   },
   "newest-first"(said, report) {
     assert.match(leaders(report()).join(), /^\S*s3 2,\S*s1 3$/);
-    assert.match(said, /newest/);
+    assert.match(said, /has its newest lines first/);
   },
   zeebe(said, report) {
     assert.match(report().servers.join(), /^[^,]*1$/);

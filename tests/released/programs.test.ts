@@ -96,10 +96,13 @@ keepsWorking(
   having("runs/shelf-paxos.json"),
 );
 
+// This also builds the example `check-history`, which a shell script below calls.
+test("without the switch, the Rust programs of all releases compile and run, and their saved runs replay", () => {
+  expect(run(["tests/released/outside/cargo.sh", "test", "--test", "promises"])).toMatch(/ok\. [1-9]\d* passed/);
+});
+
 keepsWorking("a shell script finds every command, flag and exit code", (release) => {
-  const { has, text, unpack } = release;
-  if (text("programs/commands.sh").includes("check-history"))
-    run(["tests/released/outside/cargo.sh", "build", "--bin", "check-history"]);
+  const { has, unpack } = release;
   const examples = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "outside/debug");
   const cwd = scratch();
   unpack("programs", cwd);

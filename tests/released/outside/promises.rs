@@ -1,7 +1,8 @@
 //! The two promises for a user of the crate, who builds without `--cfg splitbrain_unstable`. `cargo.sh` runs these tests.
 
 use serde_json::Value;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::{Config, Watch};
+use splitbrain::scenario::Scenario;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -62,4 +63,15 @@ fn the_saved_runs_of_releases_end_where_they_ended() {
     }
     assert!(replayed > 0, "every run was skipped");
     println!("{replayed} runs were replayed");
+}
+
+#[test]
+fn a_newer_setting_is_refused_with_the_remedy() {
+    let run = Timeline::<Watch>::open(Config::default()).unwrap().saved_run().to_json().unwrap();
+    let newer = run.replacen(r#""config":{"#, r#""config":{"noOp":true,"#, 1);
+    let of_run = SavedRun::<Watch>::from_json(&newer).err().unwrap().to_string();
+    let of_story = Scenario::parse("title Newer\nno-op on\nwait 1 s\n").err().unwrap().to_string();
+    for (error, setting) in [(of_run, "noOp"), (of_story, "no-op")] {
+        assert!(error.contains(setting) && error.contains("--cfg splitbrain_unstable"), "{error}");
+    }
 }

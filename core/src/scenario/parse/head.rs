@@ -149,7 +149,7 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
     // The key changes nothing in the run, and `Scenario` may not gain a field. The page reads the line from the story's text.
     Syntax::new(
         "follow whale",
-        "the page lights this key of the job on its way from input to output",
+        "the page highlights this key of the job on its way from input to output",
         |rest, _| {
             if rest.is_empty() { Err(LineError::Syntax) } else { Ok(()) }
         },

@@ -12,7 +12,7 @@ vi.mock("node:fs", async (original) => {
     ...fs,
     existsSync: (path: string) => (isExample(path) ? disk.hasExample : fs.existsSync(path)),
     readFileSync: (path: string, encoding?: "utf8") =>
-      isExample(path) && disk.hasExample ? "a program" : fs.readFileSync(path, encoding),
+      isExample(path) && disk.hasExample ? "a program" : fs.readFileSync(path, { encoding }),
   };
 });
 

@@ -77,7 +77,7 @@ fn known<'a, J>(
 
 /// Words that only the code has: `entries-persisted`, `commitIndex`.
 fn is_plain(said: &str) -> bool {
-    let own = ["two-phase", "re-issued", "half-way", "key-value", "word-count", "pre-vote"];
+    let own = ["two-phase", "re-issued", "half-way", "key-value", "word-count", "pre-vote", "no-op"];
     let is_name = |word: &str| {
         let word = word.trim_matches(|letter: char| !letter.is_alphanumeric());
         let letters = |part: &str| part.chars().all(|letter| letter.is_ascii_lowercase());

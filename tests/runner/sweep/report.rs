@@ -55,19 +55,22 @@ impl Report {
             "lost" => has_jobs && self.profile.local > 0,
             "backups" => has_jobs && self.profile.backups.0 > 0,
             "jobs" | "reissues" | "skipped" | "late" => has_jobs,
+            "snapshots" | "installs" if self.profile.snapshots == 0 => false,
             _ => self.profile.clients.1 > 0,
         };
         counts.filter(can_be).chain(faults).collect()
     }
 
-    /// Returns the kinds of fault that this profile can draw, and restarts, which follow from them.
+    /// Returns the kinds of fault that this profile can draw, and restarts if it has crashes.
     fn kinds(&self) -> impl Iterator<Item = Kind> {
         let has_mapreduce = self.profile.mapreduce > 0;
         let drawn = move |kind: Kind| {
             (has_mapreduce || !kind.needs_mapreduce())
                 && self.profile.kinds.iter().any(|&(one, on, _)| one == kind && on > 0)
         };
-        Kind::ALL.iter().copied().filter(move |&kind| drawn(kind) || kind == Kind::Restart)
+        let crashes = [Kind::CrashServer, Kind::CrashWorker, Kind::CrashTransaction, Kind::CrashReplica];
+        let restarts = crashes.into_iter().any(drawn);
+        Kind::ALL.iter().copied().filter(move |&kind| drawn(kind) || restarts && kind == Kind::Restart)
     }
 
     pub(super) fn text(&self, cpu: Duration) -> String {

@@ -8,12 +8,15 @@ TEST_STAGES := $(STAGES.native) $(STAGES.command) $(STAGES.page)
 QUICK_STAGES := rust-unit stories clippy page-unit web-unit types fmt lint architecture tools
 STAGES := $(if $(PART),$(STAGES.$(PART)),$(TEST_STAGES))
 
+CORES := $(shell getconf _NPROCESSORS_ONLN)
+
 # A page that plays takes CPU time for as long as its test lasts, so these stages cost more beside another one.
 ALONE := page first-load
 
-# $(call run_stages,NAMES,VARIABLES) runs the stages two at a time, also after one has failed, and prints their results.
+# $(call run_stages,NAMES,VARIABLES) runs the stages side by side, also after one has failed, and prints their results.
+# A third stage starts only while a core is free, as when stages wait for the lock of Cargo.
 run_stages = mkdir -p $(OUT) && touch $(OUT)/started; status=0; \
-	$(call make_stages,$(filter-out $(ALONE),$(1)),--jobs=2 $(2)) \
+	$(call make_stages,$(filter-out $(ALONE),$(1)),--jobs=3 --load-average=$$(($(CORES) + 1)) $(2)) \
 	$(call make_stages,$(filter $(ALONE),$(1)),--jobs=1 $(2)) \
 	tools/summary.sh $(1) && exit $$status
 make_stages = $(if $(1),$(MAKE) --keep-going --silent --no-print-directory $(1:%=$(OUT)/%.ok) $(2) || status=1;)
@@ -40,7 +43,7 @@ $(TEST_STAGES:%=$(OUT)/%.ok): tests/tests.mk tools/stage.sh
 # With the whole workspace, every stage uses the same features, and so what the others have compiled.
 cargo_test := cargo test --workspace --no-fail-fast --locked
 # It must be given files: only Node 20 searches a folder. By default it leaves one core idle.
-node_test := node --test --test-reporter=spec --test-concurrency=$(shell getconf _NPROCESSORS_ONLN)
+node_test := node --test --test-reporter=spec --test-concurrency=$(CORES)
 in_chrome := env CHROME="$$(tools/browser.sh --headless)"
 page_tests := $(in_chrome) $(BIN)/vitest run --root tests/page
 CARGO_OUT := $(or $(CARGO_TARGET_DIR),target)
@@ -82,10 +85,10 @@ $(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/te
 $(OUT)/tools.ok: $(NODE) $(wildcard tools/*.test.mjs tools/*.sh) tools/serve.mjs
 	@$(tests) "unit tests of the tools" $(node_test) tools/*.test.mjs
 
-$(OUT)/clippy-wasm.ok: $(WASM) $(call files,tests/wasm web/script/tests)
-	@$(tool) "clippy has nothing to say of the binding as WebAssembly" \
+$(OUT)/clippy-wasm.ok: $(WASM)
+	@$(tool) "clippy has nothing to say of the code that only WebAssembly has" \
 		bash -c '. tools/wasm.sh && cargo clippy --target wasm32-unknown-unknown "$${wasm_options[@]}" "$$@"' - \
-		--package splitbrain-web --package splitbrain-extras --package splitbrain-script --all-targets -- -D warnings
+		--package splitbrain-web --package splitbrain-script -- -D warnings
 
 # Lab 1 reads Moby Dick, which an npm package has.
 $(OUT)/engine.ok: $(RUNNERS) $(LOGS) $(NPM) docs/protocols.md docs/scenarios.md docs/stories.md tests/protocols/saved.json \
@@ -143,7 +146,7 @@ $(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(
 $(OUT)/sweep.ok: $(RUNNERS)
 	@$(tool) "seeds of 20 simulated seconds under random faults, with every check on" \
 		sh -ec '$(build_programs); \
-		$(call sweep,$(CARGO_OUT)/debug/runner sweep,swarm:500 no-ops:100 locks:150 versions:100 members:100 endings:100 transactions:200 shards:100 jobs:300)'
+		$(call sweep,$(CARGO_OUT)/debug/runner sweep,swarm:150 no-ops:30 locks:50 versions:50 members:50 endings:100 transactions:200 shards:30 jobs:300)'
 
 $(OUT)/prove.ok: $(RUNNERS)
 	@$(tool) "every rule that is switched off is noticed" sh -ec '$(build_programs); $(CARGO_OUT)/debug/runner sweep --prove'

@@ -1,10 +1,11 @@
 // Our key/value services in Go as the servers and the clients of the cluster. It needs the programs of build.mjs.
+// proofs/service.mjs has every test, the faults at the worst moments, and every planted bug.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serviceTests } from "splitbrain/extras";
 import { bugs } from "./service-bugs.mjs";
-import { assertFound, assertPasses, assertSurvives, open, seek } from "./support/cluster.mjs";
+import { assertFound, assertPasses, open, seek } from "./support/cluster.mjs";
 
 for (const [name, suites] of [
   ["kvraft", ["3A", "3B"]],
@@ -14,8 +15,6 @@ for (const [name, suites] of [
     assertPasses(name, () => serviceTests().filter((one) => /OnePartition|SnapshotRPC/.test(one.function)), [1]);
     assert.deepEqual([...new Set(serviceTests().map(({ suite }) => suite))], suites);
   });
-
-test("a correct service survives the faults at the worst moments", () => assertSurvives("kvraft", [1]));
 
 test("an append that is done twice is found, and its saved run opens at the read that shows it", () => {
   const script = assertFound("no-sessions", bugs["no-sessions"], 10);

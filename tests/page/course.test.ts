@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
-import { EVERY_SIZE, type Size, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, type Size, test } from "./support/visit.js";
 
 for (const size of ["laptop", "phone"] satisfies Size[]) {
   test(`a first visitor takes the course, and a wrong answer leads to the step that decided it (${size})`, async ({
@@ -86,7 +86,7 @@ for (const size of ["laptop", "phone"] satisfies Size[]) {
   });
 }
 
-for (const size of EVERY_SIZE)
+for (const size of PHONE_IN_PROOFS)
   test(`a question about what is already so is explained too, and its lesson ends in full view (${size})`, async ({
     arrive,
   }) => {

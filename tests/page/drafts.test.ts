@@ -6,7 +6,7 @@ import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { Lab, until } from "./support/lab.js";
 import { LogsView } from "./support/server-logs.js";
-import { test, type Visitor } from "./support/visit.js";
+import { cases, test, type Visitor } from "./support/visit.js";
 
 interface Editor {
   readonly name: string;
@@ -133,7 +133,7 @@ const fillStorage = (page: Page) =>
       }
   });
 
-for (const editor of [PROGRAM, INPUT, MODEL, HISTORY, PROTOCOL, STORY, PATTERN])
+for (const editor of cases([PROGRAM, PROTOCOL], [INPUT, MODEL, HISTORY, STORY, PATTERN]))
   test(`${editor.name} survives a reload and a second tab, and full storage is reported`, async ({ arrive }) => {
     const page = await arrive({ ...STILL, hash: editor.hash });
     const address = page.url();

@@ -1,4 +1,4 @@
-// Visits every place, view, lesson and challenge by its address, at three sizes. The addresses come from the page's own tables.
+// Visits every place, view, lesson and challenge by its address, at several sizes. The addresses come from the page's own tables.
 
 import type { Locator, Page } from "playwright-core";
 import { expect, inject } from "vitest";
@@ -9,7 +9,7 @@ import { barriers } from "./support/barriers.js";
 import { coveredNodes } from "./support/covered.js";
 import { Lab, type Listing, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
-import { SIZES, type Size, test } from "./support/visit.js";
+import { cases, test } from "./support/visit.js";
 
 /** What this test reads of the element `sb-page`. */
 interface Frame {
@@ -110,7 +110,7 @@ async function tour(page: Page, addresses: readonly string[]): Promise<string[]>
   return found;
 }
 
-const sizes = Object.keys(SIZES) as Size[];
+const sizes = cases(["laptop", "phone"], ["desk"]);
 for (const [turn, size] of sizes.entries()) {
   // `make test` opens a story or a protocol at one size only. The proofs use all three.
   const inTurn = (_: string, index: number) => inject("proofs") || index % sizes.length === turn;

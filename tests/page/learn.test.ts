@@ -2,7 +2,7 @@ import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { cases, EVERY_SIZE, test } from "./support/visit.js";
 
 const TUTORIALS = ["raft", "lost-entry", "mapreduce"];
 const STEERS = '[data-splitbrain], a[href^="#splitbrain:"]';
@@ -38,7 +38,7 @@ for (const name of TUTORIALS) {
   });
 }
 
-for (const name of [...TUTORIALS, "paxos"]) {
+for (const name of cases(["raft"], ["lost-entry", "mapreduce", "paxos"])) {
   test(`the tutorial “${name}” fits a phone, has no barriers in the dark either, and is read without scripts`, async ({
     arrive,
   }) => {

@@ -6,11 +6,11 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const program = (name: string) => join(import.meta.dirname, `../../target/go/${name}.wasm`);
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`a visitor lets a Raft with a bug run as the servers, and sees the step that breaks it (${size})`, async ({
     arrive,
   }) => {

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { test } from "./support/visit.js";
+import { cases, test } from "./support/visit.js";
 
 /** The smallest text that is read from the back row, at 1280 × 720. */
 const SMALLEST = 20;
@@ -58,10 +58,10 @@ async function throughout(lab: Lab, key: string, look: () => Promise<void>): Pro
   throw new Error(`The story does not end: ${said.join(" | ")}`);
 }
 
-for (const [title, key] of [
-  ["An entry that is not committed can be replaced", "ArrowRight"],
-  ["A job survives a crashed worker", "PageDown"],
-] as const) {
+for (const [title, key] of cases<[string, string]>(
+  [["An entry that is not committed can be replaced", "ArrowRight"]],
+  [["A job survives a crashed worker", "PageDown"]],
+)) {
   test(`“${title}” is presented by ${key} alone, with its questions, and every text is large`, async ({ arrive }) => {
     const page = await arrive({ size: "laptop" });
     const lab = await Lab.at(page);

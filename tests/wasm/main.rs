@@ -1,5 +1,5 @@
 //! Tests of the WebAssembly binding in a real browser, with one module for each subject.
-#![cfg(target_arch = "wasm32")]
+#![cfg(any(target_arch = "wasm32", clippy))]
 
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 

@@ -31,10 +31,15 @@ export const SIZES = {
   phone: { width: 390, height: 844 },
 } as const;
 export type Size = keyof typeof SIZES;
+/** Returns the cases of a test that repeats one mechanism: `make test` runs `always`, and the proofs add `inProofs`. */
+export const cases = <const T>(always: readonly T[], inProofs: readonly T[]): T[] => [
+  ...always,
+  ...(inject("proofs") ? inProofs : []),
+];
 /** The sizes for a test of something that has its own layout or controls on a phone. */
 export const EVERY_SIZE: ("desk" | "phone")[] = ["desk", "phone"];
 /** The sizes for a test of something that works the same on a phone: only `make proofs` repeats it there. */
-export const PHONE_IN_PROOFS: ("desk" | "phone")[] = inject("proofs") ? EVERY_SIZE : ["desk"];
+export const PHONE_IN_PROOFS = cases(["desk"], ["phone"]);
 
 export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
   size?: Size;

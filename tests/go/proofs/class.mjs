@@ -34,15 +34,17 @@ function sameBytes() {
   repository(at("submissions/correct-repository"));
   edit(repository(at("submissions/panic-repository")), bugs.panic);
   edit(repository(at("submissions/typo-repository")), { find: "e.Encode(rf.log)", replace: "e.Encode(rf.lag)" });
-  const succeed = (words) => {
+  // The version `memory` gets no verdict, so the whole class has exit code 1. A shard has 0 once it is done.
+  const run = (words) => {
     const { status, stdout, stderr } = commandIn(folder)(words);
-    assert.equal(status, 0, stdout + stderr);
+    assert.equal(status, words.includes("--shard") ? 0 : 1, stdout + stderr);
   };
-  const grade = (more) => succeed(`grade submissions --rubric rubric.json --seeds 1 ${more}`);
+  const grade = (more) => run(`grade submissions --rubric rubric.json --seeds 1 ${more}`);
 
   grade("--jobs 1 --out first");
   const table = readFileSync(at("first/class.csv"), "utf8");
   assert.equal(table.trimEnd().split("\n").length, 41);
+  assert.deepEqual(table.match(/^[\w-]+(?=,.*not judged)/gm), ["memory-28", "memory-7"]);
   for (const row of [
     "raft-0,40,60,100",
     "correct-repository,40,60,100",
@@ -54,7 +56,7 @@ function sameBytes() {
   grade("--jobs 2 --out second");
   assert.deepEqual(contentsOf(at("second")), contentsOf(at("first")));
   for (const i of [1, 2, 3]) grade(`--jobs 1 --shard ${i}/3 --out shard-${i}`);
-  succeed("merge shard-3 shard-1 shard-2 --out merged");
+  run("merge shard-3 shard-1 shard-2 --out merged");
   assert.deepEqual(contentsOf(at("merged")), contentsOf(at("first")));
 }
 

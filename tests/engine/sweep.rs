@@ -68,11 +68,12 @@ fn one_rule_can_be_proved_on_its_own() {
 
 #[test]
 fn what_never_happens_over_a_thousand_seeds_ends_badly() {
-    let output = sweep("--profile comebacks --count 1000 --seconds 1");
+    // One second is too short for a follower to need a snapshot.
+    let output = sweep("--profile batches --count 1000 --seconds 1");
     assert_eq!(output.status.code(), Some(1));
     let told = told(&output);
     assert!(
-        told.contains("never over 1,000 seeds: snapshots")
+        told.contains("never over 1,000 seeds: installs")
             && told.contains("violations                          0"),
         "{told}"
     );

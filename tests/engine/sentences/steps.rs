@@ -199,6 +199,14 @@ pub(crate) const STEPS: &[Judgement] = &[
                 && event.is().unwrap().log.members().unwrap().next.is_some()
         },
     ),
+    ("{node} has {majority}: it leads term {term}. It appends a no-op as entry {index}.", |event, gaps| {
+        let (was, is) = (event.was().unwrap(), event.is().unwrap());
+        let entry = &is.log.link(gaps.number(3)).unwrap().entry;
+        event.at(gaps)
+            && leads(is)
+            && was.log.last_index() + 1 == gaps.number(3)
+            && (entry.term.0, &entry.content) == (gaps.number(2), &raft::Content::NoOp)
+    }),
     ("{node} heard from no leader and leads term {term} alone.", |event, gaps| {
         event.at(gaps) && leads(event.is().unwrap())
     }),

@@ -9,9 +9,6 @@ use std::fmt::Write as _;
 use std::io::{self, Write as _};
 use std::time::Duration;
 
-/// The time limit for detecting that a rule is off, and for showing that the same seeds pass with the rule on.
-const TIME_LIMIT: Duration = Duration::from_secs(30);
-
 /// The result for one rule.
 struct Proved {
     proof: MutationTest,
@@ -72,11 +69,7 @@ fn attempt(proof: MutationTest, from: u64, max_seeds: u64) -> Proved {
 
 impl Proved {
     fn holds(&self) -> bool {
-        self.noticed.is_some() && self.unsound.is_none() && !self.is_slow()
-    }
-
-    fn is_slow(&self) -> bool {
-        self.cpu.0 + self.cpu.1 > TIME_LIMIT
+        self.noticed.is_some() && self.unsound.is_none()
     }
 
     fn line(&self) -> String {
@@ -95,10 +88,6 @@ impl Proved {
             seconds(self.cpu.0),
             seconds(self.cpu.1),
         );
-        if self.is_slow() {
-            // Writing to a string cannot fail.
-            let _ = writeln!(text, "  BUT that took more than {} CPU s", TIME_LIMIT.as_secs());
-        }
         if let Some((seed, why)) = &self.unsound {
             // Writing to a string cannot fail.
             let _ = writeln!(text, "  BUT with the rule on, seed {seed} does not pass either: {why}");

@@ -44,7 +44,7 @@ $(OUT)/semver.ok: $(CRATE) tools/semver.sh
 $(OUT)/clusters.ok: $(WASM) $(CLI) $(call files,tests/logs)
 	@$(tests) "the logs of real clusters of etcd, Vault and NATS" $(node_test) tests/logs/clusters.proof.mjs
 
-$(OUT)/whole-page.ok: $(DIST) $(CLI) $(call vitest_files,tests/page) $(call files,tests/jobs)
+$(OUT)/whole-page.ok: $(GO) $(DIST) $(CLI) $(call vitest_files,tests/page) $(call files,tests/jobs)
 	@$(tests) "the page at every size, with every frame" env PROOFS=1 $(page_tests) --disable-console-intercept
 
 # It installs the last commit, not the working tree.

@@ -13,10 +13,10 @@ CORES := $(shell getconf _NPROCESSORS_ONLN)
 # A page that plays takes CPU time for as long as its test lasts, so these stages cost more beside another one.
 ALONE := page first-load
 
-# $(call run_stages,NAMES,VARIABLES) runs the stages side by side, also after one has failed, and prints their results.
-# A third stage starts only while a core is free, as when stages wait for the lock of Cargo.
+# $(call run_stages,NAMES,VARIABLES) runs the stages two at a time, also after one has failed, and prints their results.
+# There is no limit on the load: make would look at it again only when a stage ends, and leave a core idle until then.
 run_stages = mkdir -p $(OUT) && touch $(OUT)/started; status=0; \
-	$(call make_stages,$(filter-out $(ALONE),$(1)),--jobs=3 --load-average=$$(($(CORES) + 1)) $(2)) \
+	$(call make_stages,$(filter-out $(ALONE),$(1)),--jobs=2 $(2)) \
 	$(call make_stages,$(filter $(ALONE),$(1)),--jobs=1 $(2)) \
 	tools/summary.sh $(1) && exit $$status
 make_stages = $(if $(1),$(MAKE) --keep-going --silent --no-print-directory $(1:%=$(OUT)/%.ok) $(2) || status=1;)
@@ -33,6 +33,7 @@ test: ## install what is missing (a browser included) and run everything; PART=p
 
 test-page: build ## one file of the page's tests: make test-page FILE=keys
 	@tools/setup.sh browser
+	@+$(build) $(GO)
 	@$(page_tests) $(FILE:%=%$(if $(findstring .,$(FILE)),,.test.ts))
 
 # `tests` fails if its command reports no test; `tool` has one result, the exit code.
@@ -75,7 +76,7 @@ $(OUT)/rust-unit.ok: $(ENGINE) $(call files,core/src core/mit/src core/logs/src 
 $(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/example-protocols) $(wildcard tests/engine/main.rs tests/engine/*stories.rs)
 	@$(tests) "stories" $(cargo_test) --test engine -- --quiet stories::
 
-$(OUT)/page-unit.ok: $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/vite.config.ts) docs/embedding.md \
+$(OUT)/page-unit.ok: $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/vite.config.ts) docs/embedding.md \
 		docs/playground.md docs/raft.md docs/key-value.md docs/mapreduce.md
 	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
 
@@ -151,7 +152,7 @@ $(OUT)/sweep.ok: $(RUNNERS)
 $(OUT)/prove.ok: $(RUNNERS)
 	@$(tool) "every rule that is switched off is noticed" sh -ec '$(build_programs); $(CARGO_OUT)/debug/runner sweep --prove'
 
-$(OUT)/page.ok: $(DIST) $(CLI) $(call vitest_files,tests/page) $(call files,tests/jobs) web/script/hostile.json www/test/scanner.ts
+$(OUT)/page.ok: $(GO) $(DIST) $(CLI) $(call vitest_files,tests/page) $(call files,tests/jobs) web/script/hostile.json www/test/scanner.ts
 	@$(tests) "the page in a real browser" $(page_tests)
 
 $(OUT)/first-load.ok: $(DIST) tools/first-load.mjs tools/serve.mjs

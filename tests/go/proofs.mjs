@@ -13,7 +13,7 @@ import { parseArgs } from "node:util";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-/** All that a proof depends on. */
+/** All that a proof depends on. Of the tests and proofs among these files, only its own counts. */
 const INPUTS = [
   "web/pkg/labs_bg.wasm",
   "tests/go",
@@ -32,16 +32,17 @@ const filesAt = (path) =>
         .flatMap((name) => filesAt(join(path, name)))
     : [path];
 
-/** Returns the file that lists the claims which have passed with the inputs as they are now. */
-function ledger() {
-  const hash = createHash("sha256");
-  for (const file of INPUTS.flatMap((input) => filesAt(join(root, input)))) hash.update(readFileSync(file));
+const isTest = (file) => /\.(test|proof)\.mjs$|[\\/]proofs[\\/][\w-]+\.mjs$/.test(file);
+const inputs = createHash("sha256");
+for (const file of INPUTS.flatMap((input) => filesAt(join(root, input))))
+  if (!isTest(file)) inputs.update(readFileSync(file));
+
+/** Returns the file that lists the claims of a part which have passed with its text and the inputs as they are now. */
+function ledgerOf(part) {
+  const hash = inputs.copy().update(readFileSync(join(root, `tests/go/proofs/${part}.mjs`)));
   mkdirSync(join(root, "target/proofs"), { recursive: true });
   return join(root, "target/proofs", `${hash.digest("hex").slice(0, 16)}.txt`);
 }
-
-const file = ledger();
-const hasPassed = (claim) => existsSync(file) && readFileSync(file, "utf8").split("\n").includes(claim);
 
 const options = { shard: { type: "string", default: "1/1" }, match: { type: "string", default: "" } };
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
@@ -51,20 +52,21 @@ const [shard, shards] = values.shard.split("/").map(Number);
 const proofs = [];
 for (const part of positionals.length > 0 ? positionals : known.sort()) {
   if (!known.includes(part)) throw new Error(`unknown: ${part}; known: ${known.join(", ")}`);
-  proofs.push(...(await import(`./proofs/${part}.mjs`)).default);
+  const ledger = ledgerOf(part);
+  for (const proof of (await import(`./proofs/${part}.mjs`)).default) proofs.push({ ...proof, ledger });
 }
 const chosen = proofs.filter(({ claim }, i) => i % shards === shard - 1 && new RegExp(values.match).test(claim));
 if (chosen.length === 0) throw new Error("--shard and --match leave no claim");
 
-for (const { claim, run } of chosen) {
-  if (hasPassed(claim)) {
+for (const { claim, run, ledger } of chosen) {
+  if (existsSync(ledger) && readFileSync(ledger, "utf8").split("\n").includes(claim)) {
     console.log(`✓ ${claim} (earlier)`);
     continue;
   }
   const before = process.cpuUsage();
   try {
     await run();
-    appendFileSync(file, `${claim}\n`);
+    appendFileSync(ledger, `${claim}\n`);
     const { user, system } = process.cpuUsage(before);
     console.log(`✓ ${claim}: ${((user + system) / 1e6).toFixed(0)} s of CPU in this process`);
   } catch (error) {

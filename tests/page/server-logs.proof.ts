@@ -74,7 +74,7 @@ test("2 MB of logs are on the screen within 2 s of the drop", async ({ arrive })
     await logs.says(logs.lines, "became");
   });
   await logs.show("Files");
-  await logs.button("Remove all").click();
+  await logs.button("Forget all files").click();
   await logs.button("Choose files").waitFor();
   const again = await timed(page, async () => {
     await logs.drop(...files);

@@ -88,6 +88,7 @@ pub(super) fn profile_for(rule: AnyRule) -> Option<&'static Profile> {
     match rule {
         AnyRule::Raft(Rule::ReadNeedsOwnRound) => Some(&profile::LATE_CONFIRMATIONS),
         AnyRule::Raft(Rule::LeaseLastsToNextLook) => Some(&profile::LATE_ANSWERS),
+        AnyRule::Raft(Rule::LeaseRefusesVotes) => Some(&profile::BRIDGES),
         AnyRule::Raft(Rule::MembersAfterSnapshot) => Some(&profile::OLD_MEMBERS),
         _ => None,
     }

@@ -9,7 +9,7 @@ declare module "vitest" {
   export interface ProvidedContext {
     address: string;
     browser: string;
-    /** Whether this is `make proofs`, which takes none of the shortcuts of `make test`. */
+    /** Whether this is `make proofs`, which draws every frame and adds cases. */
     proofs: boolean;
     /** Programs that mean no good, as web/script/hostile.json lists them. */
     hostile: readonly Hostile[];
@@ -76,7 +76,7 @@ export function visits(): Visits {
       // The service worker would copy the whole page into each new profile. The tests of use without a network allow it.
       serviceWorkers: "block",
       // The server would compress megabytes of WebAssembly anew for each visit.
-      extraHTTPHeaders: inject("proofs") ? {} : { "accept-encoding": "identity" },
+      extraHTTPHeaders: { "accept-encoding": "identity" },
       ...options,
     });
     context.setDefaultTimeout(45_000);

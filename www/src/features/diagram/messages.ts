@@ -188,7 +188,7 @@ function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event):
   ink.font = `11px ${FONT}`;
 }
 
-/** Draws the name of each message on its arrow, at the first of a few places where it covers no other name and no number. */
+/** Draws the name of each message on or above its arrow, at the first of a few places where it covers no other name and no number. */
 function drawNames(
   ink: Ink,
   { theme, scale, now }: Picture,
@@ -213,11 +213,15 @@ function drawNames(
     // The names of the lanes cover what is left of the time in view.
     const left = scale.down ? 0 : along(scale, scale.from);
     if (!scale.down && (event.way.sent > scale.to || to[0] < left)) continue;
-    const spot = NAME_PARTS.map((part) => ({
+    const spotAt = (part: number) => ({
       x: Math.max(left + halfWidth + 4, Math.min(from[0] + (to[0] - from[0]) * part, right - halfWidth - 6)),
       y: from[1] + (to[1] - from[1]) * part,
       halfWidth,
-    })).find(
+    });
+    const spots = NAME_PARTS.map(spotAt);
+    // On a phone, the numbers at the ends of an arrow can leave no room between them.
+    if (numbers.length > 0) spots.push({ ...spotAt(0.5), y: Math.max(9, Math.min(from[1], to[1]) - 18) });
+    const spot = spots.find(
       ({ x, y }) =>
         !isOnLane(y) &&
         taken.every((one) => Math.abs(one.y - y) > 17 || Math.abs(one.x - x) > one.halfWidth + halfWidth + 8),

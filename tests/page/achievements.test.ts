@@ -23,8 +23,7 @@ for (const size of PHONE_IN_PROOFS) {
 
     // The mark stays on the timeline.
     const end = await lab.now();
-    await lab.jumpTo("achievement");
-    await lab.back(size === "phone" ? "Previous event" : "Previous achievement");
+    await lab.back("Previous achievement");
     expect(await lab.now()).toBeLessThan(end);
     expect(await card.count()).toBe(0);
 

@@ -53,6 +53,9 @@ export const range = (from, to) => Array.from({ length: to - from + 1 }, (_, i) 
 /** Returns the course's tests of Raft. */
 export const RAFT_TESTS = () => labs.tests().filter(({ suite }) => /^2[A-D]$/.test(suite));
 
+/** The year whose conditions `labs.run` uses. */
+const DEFAULT_YEAR = 2023;
+
 /** Asserts that a program fails none of the tests that `tests` returns once it is seated. A correct Raft may be unlucky. */
 export function assertPasses(name, tests, seeds) {
   seat(name);
@@ -60,7 +63,10 @@ export function assertPasses(name, tests, seeds) {
   for (const test of tests())
     for (const seed of seeds) {
       const { verdict } = labs.run(test.name, seed, [], [], "raft.wasm").report;
-      assert.notEqual(verdict.kind, "failed", `${test.name}, seed ${seed}: ${verdict.failure?.why}`);
+      if (verdict.kind !== "failed") continue;
+      // A call fails later on our network than on the course's, so the course's conditions decide about a time limit.
+      const judgement = labs.judgeTest(test.name, seed, "raft.wasm", DEFAULT_YEAR);
+      assert.equal(judgement.verdict, "passed", `${test.name}, seed ${seed}: ${verdict.failure.why}`);
     }
 }
 

@@ -68,7 +68,11 @@ struct File {
 
 impl File {
     fn parse(file: &str, text: &str) -> File {
-        let inside = file.trim_start_matches("core/src/").trim_end_matches(".rs").trim_end_matches("/mod");
+        let inside = file
+            .split_once("src/")
+            .map_or(file, |(_, inside)| inside)
+            .trim_end_matches(".rs")
+            .trim_end_matches("/mod");
         let path: Segments = inside.split('/').filter(|name| *name != "lib").map(String::from).collect();
         File { name: file.into(), source: Source::parse(text, &path), path }
     }
@@ -133,6 +137,28 @@ fn a_module_imports_only_what_it_may() {
     let ruled = files.iter().filter(|file| ![SEVERAL_MODULES, COMPAT].contains(&module_of(&file.path)));
     let wrong: Vec<String> = ruled.flat_map(|file| file.forbidden_imports(&table)).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_module_of_the_log_reader_imports_only_those_that_are_declared_before_it() {
+    let source = |file: &str| text(&root().join("core/logs/src").join(file)).unwrap_or_default();
+    let position = |file: &str, module: Option<&String>| source(file).find(&format!("mod {};", module?));
+    let rank = |path: &[String]| {
+        Some((position("lib.rs", path.first())?, position(&format!("{}/mod.rs", path[0]), path.get(1))))
+    };
+    let mut compared = 0;
+    for (name, path) in files("core/logs/src") {
+        let file = File::parse(&name, &text(&path).expect("source code is text"));
+        for import in file.source.paths.iter().filter(|_| !file.path.is_empty()) {
+            assert!(
+                rank(import).is_some_and(|used| Some(used) <= rank(&file.path)),
+                "{name} imports {}",
+                import.join("::")
+            );
+            compared += 1;
+        }
+    }
+    assert!(compared > 100);
 }
 
 #[test]

@@ -1,8 +1,7 @@
 //! Reads the logs of Raft servers as facts, puts them in order and checks them.
 //!
-//! A file is decoded (`text`), and each line is freed of its time and its wrappings (`line`). The first example that fits the line says
-//! what it means ([`patterns`], `reading`). When all files are read, each line gets its server (`servers`), the lines are sorted into groups
-//! and tests (`parts`), and each part is put in order (`order`, `clocks`). `check` then looks for lines that contradict each other.
+//! There are four stages, and each uses only those before it. `reading` turns lines into facts by [`patterns`]. `identity` gives each line
+//! its server. `ordering` sorts the facts into groups and tests, and corrects the clocks. `reporting` checks them and finds the outages.
 //!
 //! ```
 //! let mut logs = splitbrain_logs::Logs::default();
@@ -13,46 +12,16 @@
 //! # Ok::<(), String>(())
 //! ```
 
-mod logs;
-pub mod fact;
-pub mod compact;
-pub mod report;
-pub mod patterns;
-mod meaning;
-mod text;
-mod export;
-mod damage;
-mod programs;
-mod line;
-mod stamp;
-mod json;
-mod slots;
-mod tokens;
-mod example;
-mod packed;
+mod model;
 mod reading;
-mod dialect;
-mod names;
-mod file;
-mod servers;
-mod components;
-mod parts;
-mod chronology;
-mod stream;
-mod order;
-mod messages;
-mod clocks;
-mod check;
-mod alerts;
-mod describe;
-mod narrator;
-mod incident;
-mod moments;
-mod sentences;
-mod guess;
-mod prose;
-pub mod play;
+mod identity;
+mod ordering;
+mod reporting;
+mod logs;
 
-pub use fact::{Fact, Kind, Location, Message, Part, Role};
 pub use logs::Logs;
-pub use meaning::meanings;
+pub use model::fact::{Fact, Kind, Location, Message, Part, Role};
+pub use model::{compact, fact, report};
+pub use reading::meaning::meanings;
+pub use reading::patterns;
+pub use reporting::play;

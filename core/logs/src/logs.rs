@@ -1,25 +1,27 @@
 //! The files that a person has given, and all that is asked about them.
 
-use crate::check::check_parts;
-use crate::chronology::Disorders;
-use crate::export::Layout;
-use crate::export::fields::Values;
-use crate::fact::{Location, Part};
-use crate::file::File;
-use crate::guess::{guess, relevance};
-use crate::incident::incident;
-use crate::line::Line;
-use crate::meaning::{Field, Meaning};
-use crate::names::Names;
-use crate::parts::{Sorted, parts};
-use crate::patterns::{FORMATS, Pattern, Patterns};
-use crate::programs::Programs;
-use crate::prose::count;
-use crate::reading::{AllPatterns, Match};
-use crate::report::{Alert, FileSummary, Identity, PartSummary, Report, Sentence, Verdict};
-use crate::sentences::{Tally, pattern_line};
-use crate::text::Text;
-use crate::tokens::Tokens;
+use crate::model::disorder::Disorders;
+use crate::model::fact::{Location, Part};
+use crate::model::prose::count;
+use crate::model::report::{Alert, FileSummary, Identity, PartSummary, Report, Sentence, Verdict};
+use crate::ordering::parts::{Sorted, parts};
+use crate::reading::export::Layout;
+use crate::reading::fields::Values;
+use crate::reading::file::File;
+use crate::reading::guess::guess;
+use crate::reading::line::Line;
+use crate::reading::meaning::{Field, Meaning};
+use crate::reading::names::Names;
+use crate::reading::patterns::{FORMATS, Pattern, Patterns};
+use crate::reading::programs::Programs;
+use crate::reading::reader::{AllPatterns, Match};
+use crate::reading::sentences::{Tally, pattern_line};
+use crate::reading::slots::relevance;
+use crate::reading::text::Text;
+use crate::reading::tokens::Tokens;
+use crate::reporting::alerts::alerts;
+use crate::reporting::check::check_parts;
+use crate::reporting::incident::incident;
 use std::cell::OnceCell;
 use std::cmp::Reverse;
 
@@ -80,7 +82,7 @@ impl Logs {
         Ok(())
     }
 
-    /// Replaces the user's patterns, whose language [`crate::patterns`] describes. Reading begins anew.
+    /// Replaces the user's patterns, whose language [`crate::reading::patterns`] describes. Reading begins anew.
     ///
     /// # Errors
     /// If a pattern is invalid. Nothing changes then.
@@ -294,10 +296,14 @@ impl Logs {
         self.files.iter_mut().for_each(|file| file.choose_format(&clusters));
         let mut remarks: Vec<String> = self.files.iter().flat_map(|file| self.remarks_on(file)).collect();
         remarks.extend(self.remarks_on_patterns());
-        let Sorted { parts, identities, alerts, guessed } = parts(&self.files, &mut self.names, &mut remarks);
+        let sorted = parts(&self.files, &mut self.names, &mut remarks);
+        let alerts = alerts(&sorted, &self.files, &self.names);
+        let Sorted { parts, identities, guessed, .. } = sorted;
         // The checks reuse this memory. If a file is added later, all are read again.
         self.files.iter_mut().for_each(|file| file.reading.raw_facts = Default::default());
-        remarks.extend(Disorders::remarks(&parts, &self.files));
+        remarks.extend(Disorders::remarks(parts.iter().rev().map(|part| &part.disorders), |file| {
+            &self.files[file as usize].name
+        }));
         remarks.extend(Programs::remark(&clusters, &self.names));
         let inferred = parts.iter().flat_map(|part| &part.facts).filter(|fact| fact.inferred).count();
         if inferred > 0 {

@@ -1,0 +1,153 @@
+//! Corrects the clocks of files, so that no message arrives before it was sent.
+//!
+//! Each message that both ends logged limits how far two clocks can be apart. A clock that drifts within its file is not corrected.
+
+use super::messages::FactIndex;
+use super::timed::Timed;
+use crate::model::prose::{count, duration, list};
+use crate::reading::file::File;
+use crate::reading::stamp::SECOND;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// For a pair of clocks, how much the second must be moved forward against the first at least.
+type Limits = BTreeMap<(u32, u32), i64>;
+
+/// Returns each stream's clock. Servers in one file share a clock, and so do the files of one server. A clock has the number of its first file.
+pub(crate) fn groups(streams: &[&mut [Timed]]) -> Vec<u32> {
+    let files = |stream: &[Timed]| {
+        stream
+            .chunk_by(|a, b| a.fact.place.file == b.fact.place.file)
+            .map(|run| run[0].fact.place.file)
+            .collect::<BTreeSet<_>>()
+    };
+    joined(&streams.iter().map(|stream| files(stream)).collect::<Vec<_>>())
+}
+
+/// Returns for each set the least number in the sets that overlap it, directly or through others.
+fn joined(sets: &[BTreeSet<u32>]) -> Vec<u32> {
+    let mut parents: BTreeMap<u32, u32> = BTreeMap::new();
+    let root = |parents: &BTreeMap<u32, u32>, one: u32| {
+        std::iter::successors(Some(one), |one| parents.get(one).copied()).last().unwrap_or(one)
+    };
+    for set in sets {
+        let mut roots: BTreeSet<u32> = set.iter().map(|&one| root(&parents, one)).collect();
+        let least = roots.pop_first().unwrap_or(0);
+        parents.extend(roots.into_iter().map(|other| (other, least)));
+    }
+    sets.iter().map(|set| root(&parents, set.first().copied().unwrap_or(0))).collect()
+}
+
+/// Moves the streams' times by the smallest shifts that the ties demand, and says what was done.
+pub(crate) fn correct(
+    streams: &mut [&mut [Timed]],
+    groups: &[u32],
+    ties: &[(FactIndex, FactIndex)],
+    files: &[File],
+) -> String {
+    // etcd 3.4 gives only the lines of its Raft library whole seconds. Beside finer stamps, they would seem up to a second early.
+    for timed in streams.iter_mut().flat_map(|stream| stream.iter_mut()) {
+        if files[timed.fact.place.file as usize].reading.has_fine_roles == Some(false) {
+            timed.time -= timed.time.rem_euclid(SECOND);
+        }
+    }
+    let clocks: BTreeSet<u32> = groups.iter().copied().collect();
+    if clocks.len() < 2 {
+        return "All lines are assumed to share one clock.".into();
+    }
+    let mut limits = Limits::new();
+    for (cause, effect) in ties {
+        let late = cause.of(streams).time - effect.of(streams).time;
+        limits
+            .entry((groups[cause.stream], groups[effect.stream]))
+            .and_modify(|most| *most = late.max(*most))
+            .or_insert(late);
+    }
+    let votes = format!(
+        "{} that both ends logged",
+        count(ties.len(), "vote or other message")
+            .replace("vote or other messages", "votes and other messages")
+    );
+    if ties.is_empty() {
+        return "No vote or other message is logged at both ends, so the clocks cannot be compared. The order between files is that of their clocks, \
+            which may differ. No verdict depends on it."
+            .into();
+    }
+    let total =
+        |shifts: &BTreeMap<u32, i64>| shifts.values().map(|shift| i128::from(shift.abs())).sum::<i128>();
+    let Some(shifts) =
+        [1, -1].into_iter().filter_map(|way| shifts(&limits, clocks.len(), way)).min_by_key(total)
+    else {
+        return format!(
+            "No shift of the clocks fits the {votes}: a clock drifts or was set. The order between files is that of their clocks, and may be wrong."
+        );
+    };
+    for (stream, group) in streams.iter_mut().zip(groups) {
+        let shift = shifts.get(group).copied().unwrap_or(0);
+        stream.iter_mut().for_each(|timed| timed.time += shift);
+    }
+    let name = |clock: &u32| files[*clock as usize].name.as_str();
+    let moves = shifts.iter().map(|(clock, &shift)| {
+        format!(
+            "{} was moved {} {}",
+            name(clock),
+            duration(shift.unsigned_abs()),
+            if shift > 0 { "later" } else { "earlier" }
+        )
+    });
+    let mut told = if shifts.is_empty() {
+        format!("The clocks agree with the {votes}, and were left as they are.")
+    } else {
+        format!("The clocks differ: {}, which is the least that the {votes} demand.", list(moves))
+    };
+    let loose = loose(&clocks, &limits);
+    if !loose.is_empty() {
+        told += &format!(
+            " Too few messages tie {} to the others in both directions, so its order against them may be wrong.",
+            list(loose.iter().map(name))
+        );
+    }
+    told
+}
+
+/// Returns the least shifts that keep all limits and only move clocks forward (`way` 1) or only back (-1). `None` if there are none.
+fn shifts(limits: &Limits, clocks: usize, way: i64) -> Option<BTreeMap<u32, i64>> {
+    let mut shifts = BTreeMap::new();
+    for _ in 0..=clocks {
+        let mut is_settled = true;
+        for (&(sender, receiver), &least) in limits {
+            let shift = |clock| shifts.get(&clock).copied().unwrap_or(0_i64);
+            let lacking = least.checked_add(shift(sender))?.checked_sub(shift(receiver))?;
+            if lacking > 0 {
+                let moved = if way > 0 { receiver } else { sender };
+                shifts.insert(moved, shift(moved).checked_add(way * lacking)?);
+                is_settled = false;
+            }
+        }
+        if is_settled {
+            return Some(shifts);
+        }
+    }
+    None
+}
+
+/// Returns the clocks outside the largest set in which messages go both ways between neighbours.
+fn loose(clocks: &BTreeSet<u32>, limits: &Limits) -> Vec<u32> {
+    let pairs =
+        limits.keys().filter(|(a, b)| limits.contains_key(&(*b, *a))).map(|&(a, b)| BTreeSet::from([a, b]));
+    let roots = joined(&clocks.iter().map(|&clock| BTreeSet::from([clock])).chain(pairs).collect::<Vec<_>>());
+    let roots = &roots[..clocks.len()];
+    let largest = roots.iter().rev().max_by_key(|root| roots.iter().filter(|other| other == root).count());
+    clocks.iter().zip(roots).filter(|(_, root)| Some(*root) != largest).map(|(clock, _)| *clock).collect()
+}
+
+/// Says how lines without a common clock were put in order.
+pub(crate) fn without(files: usize, ties: usize) -> String {
+    if files < 2 {
+        return "The lines have no timestamps. They are shown in their order, at equal distances.".into();
+    }
+    format!(
+        "The files have no common clock. Their lines are merged by their terms and by {} that both ends logged. \
+         Any other order between files is a guess, and no verdict depends on it.",
+        count(ties, "message")
+    )
+}

@@ -1,0 +1,138 @@
+//! Finds the two ends of a message in the lines of two servers.
+
+use super::timed::Timed;
+use crate::model::fact::{Fact, Kind, Message};
+use std::collections::{BTreeMap, VecDeque};
+
+/// Of several equal messages, those sent more than so many microseconds before one arrives are taken to be lost.
+const MAX_MESSAGE_DELAY: u64 = 50_000;
+
+/// A fact's place among the streams of a part.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct FactIndex {
+    pub(crate) stream: usize,
+    pub(crate) index: usize,
+}
+
+impl FactIndex {
+    pub(crate) fn of<'a>(self, streams: &'a [&mut [Timed]]) -> &'a Timed {
+        &streams[self.stream][self.index]
+    }
+}
+
+/// What both ends tell of a message.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Flight {
+    from: u32,
+    /// `None` for the request of a candidate to all others.
+    to: Option<u32>,
+    message: Message,
+    term: Option<u64>,
+    index: Option<u64>,
+}
+
+impl Flight {
+    fn new(from: u32, to: Option<u32>, message: Message, fact: &Fact) -> Flight {
+        let index = fact.index.get().filter(|_| !matches!(message, Message::Vote | Message::VoteReply));
+        Flight { from, to, message, term: term(fact), index }
+    }
+
+    fn sent_by(fact: &Fact) -> Option<Flight> {
+        match fact.kind {
+            Kind::Sends | Kind::Votes | Kind::Refuses => {
+                Some(Flight::new(fact.server, Some(fact.other?), fact.message?, fact))
+            }
+            Kind::Stands => fact.term.map(|_| Flight::new(fact.server, None, Message::Vote, fact)),
+            _ => None,
+        }
+    }
+
+    /// A vote also tells that its request has arrived.
+    fn received_by(fact: &Fact) -> Option<Flight> {
+        let message = match fact.kind {
+            Kind::Receives | Kind::Counts => fact.message?,
+            Kind::Votes | Kind::Refuses => Message::Vote,
+            _ => return None,
+        };
+        Some(Flight::new(fact.other.filter(|&other| other != fact.server)?, Some(fact.server), message, fact))
+    }
+
+    fn to_all(self) -> Flight {
+        Flight { to: None, ..self }
+    }
+}
+
+fn term(fact: &Fact) -> Option<u64> {
+    fact.message_term.get().or(fact.term)
+}
+
+/// Returns pairs of facts of which the first must have happened before the second.
+pub(crate) fn ties(streams: &[&mut [Timed]]) -> Vec<(FactIndex, FactIndex)> {
+    let spots = streams
+        .iter()
+        .enumerate()
+        .flat_map(|(stream, facts)| (0..facts.len()).map(move |index| FactIndex { stream, index }));
+    let term = |spot: &FactIndex| term(&spot.of(streams).fact);
+    let mut spots: Vec<_> =
+        spots.filter(|spot| term(spot).is_some() && !spot.of(streams).fact.inferred).collect();
+    spots.sort_by_key(term);
+    spots.chunk_by(|a, b| term(a) == term(b)).flat_map(|spots| ties_in_term(streams, spots)).collect()
+}
+
+fn ties_in_term(streams: &[&mut [Timed]], spots: &[FactIndex]) -> Vec<(FactIndex, FactIndex)> {
+    let all = || spots.iter().map(|&spot| (spot, &spot.of(streams).fact));
+    let (mut sent, mut wins) = (BTreeMap::new(), BTreeMap::new());
+    for (spot, fact) in all() {
+        // Heartbeats are all alike: if the line of the first is lost, a later one would be taken for it.
+        let is_distinct = |flight: &Flight| {
+            flight.term.is_some() && (flight.message <= Message::VoteReply || flight.index > Some(0))
+        };
+        if let Some(flight) = Flight::sent_by(fact).filter(is_distinct) {
+            sent.entry(flight).or_insert(spot);
+        }
+        if let (Kind::Leads, Some(term)) = (fact.kind, fact.term) {
+            wins.entry((fact.server, term)).or_insert(spot);
+        }
+    }
+    let cause = |fact: &Fact| match Flight::received_by(fact) {
+        Some(flight) => sent.get(&flight).or_else(|| sent.get(&flight.to_all())),
+        None => wins.get(&(fact.other.filter(|_| fact.kind == Kind::Follows)?, fact.term?)),
+    };
+    all().filter_map(|(spot, fact)| Some((*cause(fact)?, spot))).collect()
+}
+
+/// Gives each fact that receives a message the earlier fact that sent it.
+pub(crate) fn link(facts: &mut [Fact]) {
+    let mut flying: BTreeMap<Flight, VecDeque<u32>> = BTreeMap::new();
+    // Both ends of a message have one term. Going term by term keeps few messages in flight.
+    let is_end = |fact: &Fact| fact.message.is_some() || fact.kind == Kind::Stands;
+    let mut ends: Vec<usize> = (0..facts.len()).filter(|&index| is_end(&facts[index])).collect();
+    ends.sort_by_key(|&index| term(&facts[index]));
+    let mut last_term = None;
+    for index in ends {
+        let fact = facts[index];
+        if std::mem::replace(&mut last_term, term(&fact)) != last_term {
+            flying.clear();
+        }
+        if let Some(flight) = Flight::received_by(&fact) {
+            facts[index].cause = match flying.get_mut(&flight) {
+                Some(queue) => {
+                    while queue.len() > 1 && facts[queue[0] as usize].at + MAX_MESSAGE_DELAY < fact.at {
+                        queue.pop_front();
+                    }
+                    queue.pop_front()
+                }
+                // If no line tells of the request itself, the line in which the candidate stands is taken for it, once for each voter.
+                None => {
+                    flying.get(&flight.to_all()).and_then(|queue| queue.back().copied()).inspect(|&stands| {
+                        facts[stands as usize].message = Some(Message::Vote);
+                        flying.insert(flight, VecDeque::new());
+                    })
+                }
+            };
+        }
+        if let Some(flight) = Flight::sent_by(&fact) {
+            flying.entry(flight).or_default().push_back(index as u32);
+        }
+    }
+}

@@ -1,0 +1,257 @@
+//! Sorts what the files say into parts, one for each group and each test.
+
+use super::order::Streams;
+use super::timed::Timed;
+use crate::identity::components::components;
+use crate::identity::servers::{Cluster, Servers};
+use crate::model::fact::{Fact, Kind, Part, Role};
+use crate::model::prose::count;
+use crate::model::report::Identity;
+use crate::reading::file::File;
+use crate::reading::names::{Name, Names, is_number};
+use crate::reading::patterns::{Dialect, FORMATS};
+use crate::reading::raw_fact::RawFact;
+use crate::reading::reader::Run;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What sets a part apart.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    /// The file, if it has all servers of its tests. Two such files are two runs.
+    file: Option<usize>,
+    run: u32,
+    cluster: Option<Cluster>,
+    group: Option<Name>,
+}
+
+/// The facts of one part, by their writers and their files, as indexes.
+type Written = BTreeMap<Name, BTreeMap<usize, Vec<u32>>>;
+
+/// The parts, and what is said about the servers of all.
+pub(crate) struct Sorted {
+    pub(crate) parts: Vec<Part>,
+    pub(crate) identities: Vec<Identity>,
+    pub(crate) servers: Servers,
+    /// The cluster of each part.
+    pub(crate) clusters: Vec<Option<Cluster>>,
+    /// The reason why it is not known who wrote some lines. No property holds then.
+    pub(crate) guessed: Option<String>,
+}
+
+/// Returns the parts, and adds remarks on what was left out.
+pub(crate) fn parts(files: &[File], names: &mut Names, remarks: &mut Vec<String>) -> Sorted {
+    let servers = Servers::of(files, names);
+    let mut guessed = servers.doubt(names);
+    let mut sorted: BTreeMap<Key, Written> = BTreeMap::new();
+    for (index, file) in files.iter().enumerate() {
+        let left_out = sort_file(index, file, &servers, &mut sorted);
+        for (lines, what) in [(left_out.nameless, "server"), (left_out.groupless, "group")] {
+            remarks.extend((lines > 0).then(|| {
+                format!(
+                    "Left out of {}: {} without a {what}, in a file whose other lines name theirs.",
+                    file.name,
+                    count(lines, "line")
+                )
+            }));
+        }
+        guessed = guessed.or(left_out.decisive.map(|line| {
+            format!(
+                "{} has the lines of several servers, and the win or vote in line {line} names no writer",
+                file.name
+            )
+        }));
+    }
+    let writers: BTreeSet<Name> = sorted.values().flat_map(BTreeMap::keys).copied().collect();
+    let mut identities: Vec<Identity> =
+        writers.iter().map(|&server| servers.identity(server, names)).collect();
+    identities.sort_by_cached_key(|identity| natural(&identity.server));
+    let clusters: Vec<Option<Cluster>> = sorted.keys().map(|key| key.cluster).collect();
+    let shares_terms = files.iter().map(File::is_by_openraft).collect();
+    let builder = PartBuilder {
+        files,
+        names,
+        servers: &servers,
+        writers,
+        shares_terms,
+        components: components(files, &servers),
+    };
+    let parts: Vec<Part> = sorted.into_iter().map(|(key, written)| builder.part(key, written)).collect();
+    Sorted { parts, identities, servers, clusters, guessed }
+}
+
+/// The lines of a file that belong to no part.
+#[derive(Default)]
+struct LeftOut {
+    nameless: usize,
+    groupless: usize,
+    /// The first line without a server that could change a verdict.
+    decisive: Option<u32>,
+}
+
+fn sort_file(index: usize, file: &File, servers: &Servers, sorted: &mut BTreeMap<Key, Written>) -> LeftOut {
+    let writer = |raw: &RawFact| servers.writer((index, raw.host), raw.who, raw.time);
+    let mut writers = file.raw_facts().filter_map(|raw| writer(&raw));
+    let is_whole = file.is_test() && writers.next().is_some_and(|first| writers.any(|other| other != first));
+    let has_groups = file.raw_facts().any(|raw| raw.group.is_some());
+    let mut left_out = LeftOut::default();
+    for number in file.fact_indexes() {
+        let raw = &file.raw_fact(number);
+        match writer(raw) {
+            None => {
+                left_out.nameless += usize::from(raw.fact.kind != Kind::Stops);
+                if matches!(raw.fact.kind, Kind::Leads | Kind::Votes | Kind::Counts) {
+                    left_out.decisive.get_or_insert(raw.fact.place.line);
+                }
+            }
+            Some(_) if has_groups && raw.group.is_none() => left_out.groupless += 1,
+            Some(who) => {
+                let cluster = servers.cluster(who, raw.time);
+                let key = Key { file: is_whole.then_some(index), run: raw.run, cluster, group: raw.group };
+                sorted.entry(key).or_default().entry(who).or_default().entry(index).or_default().push(number);
+            }
+        }
+    }
+    left_out
+}
+
+struct PartBuilder<'a> {
+    files: &'a [File],
+    names: &'a Names,
+    servers: &'a Servers,
+    /// The servers that write in any part.
+    writers: BTreeSet<Name>,
+    /// For each file, true if it is by a program that may elect several leaders in a term.
+    shares_terms: Vec<bool>,
+    components: BTreeMap<Name, u32>,
+}
+
+impl PartBuilder<'_> {
+    fn part(&self, key: Key, written: Written) -> Part {
+        let (mut all, mut is_exact, mut firsts) = (BTreeSet::new(), true, BTreeMap::new());
+        for (&who, indexes) in &written {
+            for raw in self.raw_facts(indexes) {
+                is_exact &= raw.source.is_some_and(|format| FORMATS[format].is_exact);
+                firsts.entry(raw.fact.place.file).or_insert(raw.time);
+                if raw.fact.kind.is_circumstance() {
+                    continue;
+                }
+                let others = [raw.fact.other, raw.fact.voted.get()].into_iter().flatten();
+                all.extend(others.map(|name| self.servers.meant(who, name, raw.time)));
+            }
+        }
+        all.retain(|name| !(is_exact && self.servers.loose.contains(name)));
+        all.extend(written.keys());
+        let mut shown: Vec<_> =
+            all.into_iter().map(|name| (self.servers.shown(name, self.names), name)).collect();
+        shown.sort_by_cached_key(|(text, _)| natural(text));
+        let indexes: BTreeMap<Name, u32> = shown.iter().map(|(_, name)| *name).zip(0..).collect();
+        let used: BTreeSet<usize> = firsts.keys().map(|&file| file as usize).collect();
+        let runs = || used.iter().map(|&file| self.run(file, key.run));
+        let mut part = Part {
+            name: self.name(key, runs().map(|run| run.name.as_str()).next().unwrap_or_default()),
+            follows_a_test: runs().any(|run| run.follows_a_test),
+            election_timeout: used
+                .iter()
+                .find_map(|&file| Dialect::of(self.files[file].format).election_timeout()),
+            is_parallel: runs().any(|run| run.is_parallel),
+            is_test: used.iter().any(|&file| self.files[file].is_test()),
+            is_exact,
+            elsewhere: self.writers_elsewhere(&indexes, &written),
+            guessed: written.keys().find_map(|who| self.servers.guessed.get(who)).cloned(),
+            shares_terms: used.iter().any(|&file| self.shares_terms[file]),
+            unnamed: shown.iter().map(|(_, name)| self.servers.unnamed.contains(name)).collect(),
+            components: shown.iter().map(|(_, name)| self.components[name]).collect(),
+            servers: shown.into_iter().map(|(text, _)| text).collect(),
+            ..Part::default()
+        };
+        let mut strangers = Vec::new();
+        let total = written.values().flat_map(BTreeMap::values).map(Vec::len).sum();
+        let mut streams = Streams::new(&mut part, self.files, &firsts, total);
+        for (who, own) in written {
+            let format = self.raw_facts(&own).find_map(|raw| raw.source);
+            streams
+                .add(self.raw_facts(&own).map(|raw| self.timed(&raw, who, &indexes, &mut strangers)), format);
+        }
+        streams.arrange();
+        part.strangers = strangers.into_iter().map(|name| self.servers.shown(name, self.names)).collect();
+        part
+    }
+
+    fn raw_facts(&self, indexes: &BTreeMap<usize, Vec<u32>>) -> impl Iterator<Item = RawFact> {
+        indexes.iter().flat_map(move |(&file, indexes)| {
+            indexes.iter().map(move |&index| self.files[file].raw_fact(index))
+        })
+    }
+
+    fn timed(
+        &self,
+        raw: &RawFact,
+        who: Name,
+        indexes: &BTreeMap<Name, u32>,
+        strangers: &mut Vec<Name>,
+    ) -> Timed {
+        let index = |name: Name| indexes.get(&self.servers.meant(who, name, raw.time)).copied();
+        let mut fact = Fact {
+            server: indexes[&who],
+            other: raw.fact.other.and_then(index),
+            voted: raw.fact.voted.get().and_then(index).into(),
+            ..raw.fact
+        };
+        if let Some(name) = raw.fact.other.filter(|_| fact.other.is_none() && fact.kind.is_circumstance()) {
+            let name = self.servers.meant(who, name, raw.time);
+            if strangers.len() <= u8::MAX.into() && !strangers.contains(&name) {
+                strangers.push(name);
+            }
+            fact.stranger = strangers.iter().position(|&known| known == name).map(|index| index as u8);
+        }
+        if fact.kind == Kind::Follows && fact.other == Some(fact.server) {
+            // The leader reports itself as its leader.
+            (fact.kind, fact.role, fact.other) = (Kind::State, Some(Role::Leader), None);
+        }
+        Timed { fact, time: raw.time, print: raw.print }
+    }
+
+    fn writers_elsewhere(&self, indexes: &BTreeMap<Name, u32>, written: &Written) -> Vec<u32> {
+        let silent = indexes.iter().filter(|(name, _)| !written.contains_key(name));
+        silent.filter(|(name, _)| self.writers.contains(name)).map(|(_, &index)| index).collect()
+    }
+
+    fn run(&self, file: usize, run: u32) -> &Run {
+        let reading = &self.files[file].reading;
+        reading.runs.get(run as usize).unwrap_or(&reading.run)
+    }
+
+    fn name(&self, key: Key, run: &str) -> String {
+        let group = key.group.map(|group| self.names.text(group));
+        let pieces = [
+            key.file.filter(|_| self.files.len() > 1).map(|file| self.files[file].name.clone()),
+            if run.is_empty() {
+                (key.run > 0).then(|| format!("run {}", key.run + 1))
+            } else {
+                Some(run.into())
+            },
+            key.cluster.map(|cluster| match cluster {
+                Cluster::Id(id) => format!("cluster {}", self.names.text(id)),
+                Cluster::OfTwin(server) => format!("cluster of {}", self.servers.shown(server, self.names)),
+            }),
+            group.map(|group| if is_number(group) { format!("group {group}") } else { group.into() }),
+        ];
+        let name = pieces.into_iter().flatten().collect::<Vec<_>>().join(", ");
+        if name.is_empty() { "the log".into() } else { name }
+    }
+}
+
+impl Part {
+    /// Returns the servers that have lines of their own.
+    pub(crate) fn writer_names(&self) -> Vec<String> {
+        let mut writes = vec![false; self.servers.len()];
+        self.facts.iter().for_each(|fact| writes[fact.server as usize] = true);
+        self.servers.iter().zip(writes).filter(|(_, writes)| *writes).map(|(name, _)| name.clone()).collect()
+    }
+}
+
+/// Returns a key by which `S2` comes before `S10`.
+fn natural(name: &str) -> (String, usize, String) {
+    let letters = name.trim_end_matches(|c: char| c.is_ascii_digit());
+    (letters.into(), name.len(), name.into())
+}

@@ -1,0 +1,312 @@
+//! Reads one file line by line, and collects what its lines say. Servers, groups and times are still as the lines write them.
+
+use super::context::Context;
+use super::example::Marks;
+use super::fields::HostSource;
+use super::line::Line;
+use super::matched_line::MatchedLine;
+use super::meaning::{Field, Meaning};
+use super::names::Names;
+use super::packed::PackedFacts;
+use super::patterns::{Dialect, FORMATS, Pattern, Patterns};
+use super::raw_fact::{Naming, RawFact, Source};
+use super::stamp::{Calendar, DAY, SECOND, Stamp};
+use super::text::checksum;
+use super::tokens::Tokens;
+use crate::model::fact::{Fact, Kind, Location};
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+/// A pattern that fits a message, with its marks.
+type Fit<'a> = (Source, &'a Pattern, Marks);
+
+pub(crate) struct AllPatterns {
+    pub(crate) user: Patterns,
+    pub(crate) formats: &'static [Patterns; FORMATS.len()],
+}
+
+/// A stretch of a file in which servers keep their state: one test.
+#[derive(Default)]
+pub(crate) struct Run {
+    pub(crate) name: String,
+    pub(crate) follows_a_test: bool,
+    /// True if `go test` has said that a test goes on beside others.
+    pub(crate) is_parallel: bool,
+    has_facts: bool,
+}
+
+/// How a line of the user's pattern file fits a file.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Match {
+    /// An earlier pattern took every line that it fits.
+    Shadowed,
+    Used,
+}
+
+/// What has been read of one file.
+#[derive(Default)]
+pub(crate) struct Reading {
+    pub(crate) lines: u32,
+    pub(crate) raw_facts: PackedFacts,
+    /// Each naming with the time of its first line.
+    pub(crate) namings: BTreeMap<Naming, i64>,
+    /// Where the export has the lines' hosts.
+    pub(crate) host_source: Option<HostSource>,
+    /// The numbers of the lines that fit an example, and were left out for a denial.
+    pub(crate) denied: Vec<(Source, u32)>,
+    /// The lines of the user's pattern file that fit some line of the file, by their numbers.
+    pub(crate) matches: BTreeMap<u32, Match>,
+    /// The runs before `run`.
+    pub(crate) runs: Vec<Run>,
+    pub(crate) run: Run,
+    /// The calendar of the facts' times. `None` if they have none.
+    pub(crate) calendar: Option<Calendar>,
+    /// How far the time zone of the first fact is ahead of UTC, in microseconds.
+    pub(crate) ahead: i64,
+    /// True if a line begins or ends a test.
+    pub(crate) has_tests: bool,
+    /// The last stamp, with the days added that have passed at midnights.
+    stamp: Option<Stamp>,
+    passed: i64,
+    /// True if the last fact is a shutdown without a stamp, as Vault prints it. The line before it can be hours old, so it takes the next stamp.
+    awaits_stamp: bool,
+    /// Whether lines about roles have fractions of a second. `None` without such lines.
+    pub(crate) has_fine_roles: Option<bool>,
+    context: Context,
+}
+
+impl Default for AllPatterns {
+    fn default() -> AllPatterns {
+        static BUILT_IN: LazyLock<[Patterns; FORMATS.len()]> =
+            LazyLock::new(|| FORMATS.each_ref().map(Patterns::built_in));
+        AllPatterns { user: Patterns::default(), formats: &BUILT_IN }
+    }
+}
+
+impl AllPatterns {
+    fn all(&self) -> impl Iterator<Item = (Source, &Patterns)> {
+        [(None, &self.user)]
+            .into_iter()
+            .chain(self.formats.iter().enumerate().map(|(index, format)| (Some(index), format)))
+    }
+
+    /// Returns the first pattern that fits a message, with all marks. Sets `denied` to the first before it that would fit but for a denial.
+    pub(crate) fn find<'a>(
+        &'a self,
+        text: &str,
+        tokens: &Tokens,
+        denied: &mut Option<Fit<'a>>,
+    ) -> Option<Fit<'a>> {
+        self.all().find_map(|(source, patterns)| {
+            let complete = |pattern, mut marks| {
+                self.user.complete(&mut marks, text, tokens);
+                if source.is_some() {
+                    patterns.complete(&mut marks, text, tokens);
+                }
+                (source, pattern, marks)
+            };
+            let (pattern, marks) = patterns.find(text, tokens, |pattern, marks| {
+                denied.get_or_insert_with(|| complete(pattern, marks));
+            })?;
+            Some(complete(pattern, marks))
+        })
+    }
+}
+
+impl Reading {
+    pub(crate) fn read(
+        &mut self,
+        place: Location,
+        line: &Line,
+        tokens: &Tokens,
+        patterns: &AllPatterns,
+        names: &mut Names,
+    ) {
+        line.stamp.into_iter().for_each(|stamp| self.tick(stamp));
+        let joined = self.context.joined(line, &patterns.user);
+        let (line, tokens) = joined.as_ref().map_or((line, tokens), |(line, tokens)| (line, tokens));
+        self.read_names(line, tokens, patterns, names);
+        let mut denied = None;
+        let mut found = patterns.find(&line.text, tokens, &mut denied);
+        if let Some(intact) = line.intact {
+            found.take_if(|(.., marks)| !marks.keep_intact(intact));
+            denied.take_if(|(.., marks)| !marks.keep_intact(intact));
+        }
+        let chosen =
+            found.as_ref().filter(|(source, ..)| source.is_none()).map(|(_, pattern, _)| pattern.line);
+        self.record_matches(&line.text, tokens, &patterns.user, chosen);
+        if let Some(fit) = denied.filter(|_| !found.as_ref().is_some_and(explains_a_denial)) {
+            self.read_denied(place, line, fit, names);
+        }
+        let Some((source, pattern, marks)) = found else { return self.read_tester(&line.text) };
+        if pattern.meaning == Meaning::Test {
+            self.has_tests = true;
+            return self.begin(&line.text);
+        }
+        if self.context.is_repetition(Dialect::of(source), line) {
+            return;
+        }
+        let matched = MatchedLine { text: &line.text, marks };
+        let Some(fact) = matched.fact(pattern, names) else { return };
+        self.keep(Fact { place, is_cut: line.intact.is_some(), ..fact }, source, line, &matched, names);
+    }
+
+    /// Records which lines of the user's pattern file fit a message. `chosen` is the number of the line that gives the message its meaning.
+    fn record_matches(&mut self, text: &str, tokens: &Tokens, patterns: &Patterns, chosen: Option<u32>) {
+        for pattern in patterns.lines() {
+            if self.matches.get(&pattern.line) != Some(&Match::Used)
+                && pattern.example.find(text, tokens, 0).is_some()
+            {
+                let competes = !matches!(pattern.meaning, Meaning::Names | Meaning::Also);
+                let is_shadowed = competes && chosen.is_some_and(|chosen| chosen < pattern.line);
+                self.matches.insert(pattern.line, if is_shadowed { Match::Shadowed } else { Match::Used });
+            }
+        }
+    }
+
+    /// Counts a line that is left out for a denial. A win is kept as a fact that tells nothing, since the denial may be about something else.
+    fn read_denied(
+        &mut self,
+        place: Location,
+        line: &Line,
+        (source, pattern, marks): Fit,
+        names: &mut Names,
+    ) {
+        self.denied.push((source, place.line));
+        let matched = MatchedLine { text: &line.text, marks };
+        if let (Meaning::Leads, message_term @ Some(_)) = (pattern.meaning, matched.number(Field::Term)) {
+            self.keep(
+                Fact { place, is_denied: true, message_term: message_term.into(), ..Fact::default() },
+                source,
+                line,
+                &matched,
+                names,
+            );
+        }
+    }
+
+    fn keep(&mut self, fact: Fact, source: Source, line: &Line, matched: &MatchedLine, names: &mut Names) {
+        if self.calendar.is_none() {
+            self.calendar = self.stamp.map(|stamp| stamp.calendar);
+            self.ahead = self.stamp.map_or(0, |stamp| stamp.ahead);
+            if let Some(first) = self.stamp {
+                self.raw_facts.set_times(first.time);
+            }
+        }
+        self.run.has_facts = true;
+        self.awaits_stamp = fact.kind == Kind::Stops && line.stamp.is_none();
+        self.has_fine_roles = self.has_fine_roles.max(fact.role.and(line.stamp).map(|stamp| stamp.is_fine));
+        self.host_source = self.host_source.or((!line.host.is_empty()).then_some(line.host_source));
+        self.raw_facts.push(RawFact {
+            fact,
+            who: matched.who(names),
+            host: (!line.host.is_empty()).then(|| names.of(&line.host)),
+            group: Dialect::of(source)
+                .group(&line.text, matched.marks.place(Field::Group))
+                .map(|group| names.of(&group)),
+            time: self.time(),
+            run: self.runs.len() as u32,
+            source,
+            print: checksum(&line.text),
+        });
+    }
+
+    fn time(&self) -> i64 {
+        self.stamp.map_or(0, |stamp| stamp.time)
+    }
+
+    /// Moves the file's clock to a line's stamp. Stamps of another calendar than the facts' are by another part of the program.
+    fn tick(&mut self, mut stamp: Stamp) {
+        if self.calendar.is_some_and(|calendar| calendar != stamp.calendar) {
+            return;
+        }
+        let period = match stamp.calendar {
+            Calendar::Day => DAY,
+            Calendar::Year => 366 * DAY,
+            _ => 0,
+        };
+        let back = self
+            .stamp
+            .filter(|last| last.calendar == stamp.calendar)
+            .map_or(0, |last| last.time - stamp.time - self.passed);
+        if back > period / 2 {
+            self.passed += period;
+        } else if -back > period - period / 24 && self.passed > 0 {
+            // A line from just before midnight was written just after it.
+            self.passed -= period;
+        }
+        if stamp.calendar == Calendar::Elapsed && back > SECOND / 2 && self.run.has_facts {
+            // The program was started again, so no server of its earlier run is left.
+            self.runs.push(std::mem::take(&mut self.run));
+        }
+        stamp.time += if period > 0 { self.passed } else { 0 };
+        // etcd 3.4 writes whole seconds for Raft, between other lines that have microseconds.
+        if !stamp.is_fine && (0..SECOND).contains(&back) {
+            stamp.time += back;
+        }
+        self.stamp = Some(stamp);
+        if std::mem::take(&mut self.awaits_stamp) {
+            self.raw_facts.set_last_time(stamp.time);
+        }
+    }
+
+    /// Notices the lines with which `go test` and the course's tester begin and end a test.
+    fn read_tester(&mut self, text: &str) {
+        let begins = ["Test (", "Test: ", "=== RUN"].iter().any(|start| text.starts_with(start));
+        let ends = ["... Passed", "--- PASS", "--- FAIL"].iter().any(|start| text.starts_with(start));
+        self.has_tests |= begins || ends;
+        self.run.is_parallel |= text.starts_with("=== CONT");
+        if begins {
+            self.begin(text.trim_start_matches("=== RUN"));
+        } else if ends {
+            let name =
+                if self.run.name.is_empty() { "a test" } else { self.run.name.trim_start_matches("after ") };
+            self.begin(&format!("after {name}"));
+            self.run.follows_a_test = true;
+        } else if matches!(text, "PASS" | "FAIL") && self.has_tests {
+            self.begin("");
+            self.run.follows_a_test = false;
+        }
+    }
+
+    fn begin(&mut self, name: &str) {
+        if self.run.has_facts {
+            self.runs.push(std::mem::take(&mut self.run));
+            self.run.follows_a_test = true;
+        }
+        self.run.name = name.trim_matches([' ', '.']).chars().take(80).collect();
+    }
+
+    fn read_names(&mut self, line: &Line, tokens: &Tokens, patterns: &AllPatterns, names: &mut Names) {
+        for (source, set) in patterns.all() {
+            for pattern in set.namings.iter().map(|&index| &set.patterns[index]) {
+                // One line can list all members.
+                let mut from = 0;
+                while let Some((mut marks, end)) = pattern.example.find(&line.text, tokens, from)
+                    && line.intact.is_none_or(|intact| marks.keep_intact(intact))
+                {
+                    let matched = MatchedLine { text: &line.text, marks };
+                    let (who, host) =
+                        (matched.who(names), (!line.host.is_empty()).then(|| names.of(&line.host)));
+                    // If the marked `who` is no server, such as `-1`, the names are ignored: they would be given to the writer.
+                    let fields = [Field::Name, Field::Alias, Field::Cluster]
+                        .into_iter()
+                        .filter(|_| who.is_some() || matched.value(Field::Who).is_none());
+                    let values = fields.filter_map(|field| Some((field, names.of(matched.value(field)?))));
+                    let time = self.time();
+                    for (field, value) in values {
+                        self.namings
+                            .entry(Naming { source, pattern: pattern.line, who, host, field, value })
+                            .or_insert(time);
+                    }
+                    from = end;
+                }
+            }
+        }
+    }
+}
+
+/// Returns true if the pattern says what a line with a denial means. One that only tells a state does not, nor does a format that passes over it.
+fn explains_a_denial((source, pattern, _): &Fit) -> bool {
+    pattern.meaning != Meaning::Is && (pattern.meaning != Meaning::Ignore || source.is_none())
+}

@@ -1,0 +1,399 @@
+//! Finds in the lines around an outage why it began, and why it lasted.
+
+use super::gaps::{Gap, MAX_DETECTION};
+use super::reasons::Reason;
+use super::stretch::names_a_loss;
+use super::timeline::{Timeline, leader_in};
+use super::{SECOND, places};
+use crate::model::fact::{Fact, Kind, Message, Part};
+use crate::model::prose::{list, times};
+use crate::model::report::Basis::{self, Inferred, Logged};
+use crate::model::report::Cause;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// So many of the old leader's next facts are searched for its restart.
+const MAX_LOOK_AHEAD: usize = 16;
+
+pub(super) struct Explanation {
+    pub(super) reason: Reason,
+    basis: Basis,
+    sentence: String,
+    facts: Vec<u32>,
+}
+
+impl Explanation {
+    pub(super) fn into_cause(self, part: &Part) -> Cause {
+        let entry = self.reason.entry();
+        Cause {
+            id: entry.id.into(),
+            title: entry.title.into(),
+            sentence: self.sentence,
+            basis: self.basis,
+            places: places(part, &self.facts),
+            lesson: entry.lesson.into(),
+            advice: entry.advice.into(),
+        }
+    }
+}
+
+/// The lines around one outage.
+pub(super) struct Evidence<'a> {
+    timeline: &'a Timeline<'a>,
+    part: &'a Part,
+    gap: &'a Gap,
+    pub(super) history: Vec<u32>,
+}
+
+impl<'a> Evidence<'a> {
+    pub(super) fn of(timeline: &'a Timeline, gap: &'a Gap) -> Evidence<'a> {
+        Evidence { timeline, part: timeline.part, gap, history: gap.history(timeline) }
+    }
+
+    /// Returns why the outage began. What the old leader says of itself outranks what its followers noticed.
+    pub(super) fn cause(&self) -> Explanation {
+        self.lost_quorum()
+            .or_else(|| self.shutdown())
+            .or_else(|| self.transfer())
+            .or_else(|| self.recovery().filter(|recovery| recovery.facts[0] <= self.gap.from))
+            .or_else(|| self.crash())
+            .or_else(|| self.start())
+            .or_else(|| self.slow_leader())
+            .or_else(|| self.unreachable_leader())
+            .or_else(|| self.higher_term())
+            // An excerpt can begin in the middle of a loop, where a time-out only starts the next round.
+            .or_else(|| {
+                self.failed_rounds().filter(|_| self.lost_leader().is_none() && self.gap.exit.is_none())
+            })
+            .or_else(|| self.missed_heartbeats())
+            .unwrap_or_else(|| Explanation {
+                reason: Reason::Unknown,
+                basis: Inferred,
+                sentence: match self.gap.exit.filter(|&exit| exit == self.gap.from) {
+                    Some(exit) => format!(
+                        "{} stepped down as leader, and no understood line says why.",
+                        self.writer(exit)
+                    ),
+                    None => "No understood line gives the cause.".into(),
+                },
+                facts: vec![self.gap.from],
+            })
+    }
+
+    /// Returns what else was logged that can start or prolong an outage, the most telling first.
+    pub(super) fn factors(&self, cause: Reason) -> Vec<Explanation> {
+        let all = [
+            self.recovery(),
+            self.logged(Reason::WrongCluster, &[Kind::WrongCluster], "logged a cluster id mismatch"),
+            self.transfer(),
+            self.failed_rounds(),
+            self.logged(Reason::Shutdown, &[Kind::Stopping, Kind::Stops], "logged a shutdown"),
+            self.logged(Reason::SlowDisk, &[Kind::SlowDisk], "warned of a slow disk"),
+            self.unreachable_peers(),
+            self.logged(
+                Reason::Overload,
+                &[Kind::Overloaded],
+                "warned of late heartbeats or slow processing",
+            ),
+        ];
+        all.into_iter().flatten().filter(|factor| factor.reason != cause).collect()
+    }
+
+    fn lost_quorum(&self) -> Option<Explanation> {
+        let line = self.at_onset(SECOND).find(|&index| {
+            let fact = self.part.fact(index);
+            fact.kind == Kind::LosesQuorum && (self.is_by_leader(fact) || self.gap.server.is_some())
+        })?;
+        let sentence = format!("{} stepped down as leader for lack of a quorum.", self.writer(line));
+        Some(Explanation { reason: Reason::LostQuorum, basis: Logged, sentence, facts: vec![line] })
+    }
+
+    fn shutdown(&self) -> Option<Explanation> {
+        let line = self.at_onset(MAX_DETECTION).chain(self.gap.exit).find(|&index| {
+            let fact = self.part.fact(index);
+            matches!(fact.kind, Kind::Stopping | Kind::Stops)
+                && self.is_by_leader(fact)
+                && self.part.between(self.gap.from, index) <= SECOND / 10
+        })?;
+        let sentence = format!("The leader {} was shut down.", self.writer(line));
+        Some(Explanation { reason: Reason::Shutdown, basis: Logged, sentence, facts: vec![line] })
+    }
+
+    fn transfer(&self) -> Option<Explanation> {
+        // A leader waits for its target to catch up, but the target campaigns at once.
+        let by_leader =
+            self.at_onset(MAX_DETECTION).filter(|&index| self.is_by_leader(self.part.fact(index)));
+        let lines = by_leader.filter(|_| self.gap.exit.is_some()).chain(self.at_onset(SECOND));
+        let facts: Vec<u32> = lines.filter(|&index| self.part.fact(index).kind == Kind::Transfers).collect();
+        let sentence = self.part.describe(*facts.first()? as usize);
+        Some(Explanation { reason: Reason::Transfer, basis: Logged, sentence, facts })
+    }
+
+    fn recovery(&self) -> Option<Explanation> {
+        let facts = self.recent(&[Kind::Recovers, Kind::Restores]);
+        let sentence = self.part.describe(*facts.first()? as usize);
+        Some(Explanation { reason: Reason::Recovery, basis: Logged, sentence, facts })
+    }
+
+    fn crash(&self) -> Option<Explanation> {
+        let later = self.leaders_next_facts();
+        let start = *later.iter().find(|&&index| !self.part.fact(index).kind.is_warning())?;
+        if !matches!(self.part.fact(start).kind, Kind::Starts | Kind::Recovers)
+            || self.part.between(later[0], start) > SECOND
+            || self.gap.exit.is_some_and(|exit| exit < start)
+            || self.leader_returns()
+        {
+            return None;
+        }
+        let sentence = format!(
+            "The leader {} fell silent and later started again, so it may have crashed or been killed.",
+            self.writer(start)
+        );
+        Some(Explanation {
+            reason: Reason::Restart,
+            basis: Inferred,
+            sentence,
+            facts: vec![self.gap.from, start],
+        })
+    }
+
+    fn start(&self) -> Option<Explanation> {
+        let start = self.gap.start?;
+        let facts = if self.gap.server.is_some() { vec![start] } else { self.recent(&[Kind::Starts]) };
+        // Bootstrapping writes term 1, so the first election is for term 2 at most.
+        let is_new = match self.part.fact(start).term {
+            Some(term) => term <= 1,
+            None => self.during().find_map(|index| self.part.fact(index).term).is_some_and(|term| term <= 2),
+        };
+        let (reason, how) = if is_new && self.gap.leader.is_none() {
+            (Reason::FirstStart, ", with the term of a new cluster")
+        } else {
+            (Reason::Restart, "")
+        };
+        let sentence = format!("{} had just started{how}.", self.writers(&facts));
+        Some(Explanation { reason, basis: Inferred, sentence, facts })
+    }
+
+    fn slow_leader(&self) -> Option<Explanation> {
+        // A slow write is logged when it ends, which can be after the election.
+        let next = self.leaders_next_facts().first().copied();
+        let next = next.filter(|&next| self.part.between(self.gap.from, next) <= MAX_DETECTION);
+        let lines = self.at_onset(MAX_DETECTION / 3).chain(next).filter(|&index| {
+            self.part.fact(index).kind == Kind::SlowDisk && self.is_by_leader(self.part.fact(index))
+        });
+        let facts: Vec<u32> = lines.collect();
+        let sentence = format!(
+            "The leader {} warned of a slow disk at that time, which may have delayed its heartbeats.",
+            self.writer(*facts.first()?)
+        );
+        Some(Explanation { reason: Reason::SlowDisk, basis: Inferred, sentence, facts })
+    }
+
+    fn unreachable_leader(&self) -> Option<Explanation> {
+        let leader = self.lost_leader()?;
+        let mut facts = self.recent(&[Kind::Unreachable]);
+        facts
+            .retain(|&index| index <= self.gap.from && self.part.peer(self.part.fact(index)) == Some(leader));
+        let sentence = format!(
+            "{} could not reach the leader {leader}, which may have been down or cut off.",
+            self.writers(&facts)
+        );
+        (!facts.is_empty()).then_some(Explanation {
+            reason: Reason::UnreachablePeer,
+            basis: Inferred,
+            sentence,
+            facts,
+        })
+    }
+
+    fn higher_term(&self) -> Option<Explanation> {
+        let first = self.part.fact(self.gap.from);
+        let line = self.at_onset(SECOND / 10).take_while(|&index| index <= self.gap.from).find(|&index| {
+            let fact = self.part.fact(index);
+            fact.server == first.server && fact.kind == Kind::Receives && fact.message_term.get() > fact.term
+        })?;
+        let fact = self.part.fact(line);
+        // A peer's first campaign comes from missed heartbeats. With stamps in whole seconds, a paused leader seems to answer it at once.
+        let has_timed_out =
+            |earlier: &Fact| earlier.kind == Kind::TimesOut && Some(earlier.server) == fact.other;
+        if fact.message_term.get() == fact.term.map(|term| term + 1)
+            && self.at_onset(2 * SECOND).any(|index| index < line && has_timed_out(self.part.fact(index)))
+        {
+            return None;
+        }
+        let what = match first.kind {
+            _ if self.gap.exit == Some(self.gap.from) => "stepped down as leader",
+            Kind::NoLeader => "left its leader",
+            _ => return None,
+        };
+        let (peer, term) = (self.part.peer(fact).unwrap_or("a peer"), fact.message_term.get()?);
+        let sentence = format!("{} {what} when {peer} sent it the higher term {term}.", self.writer(line));
+        Some(Explanation {
+            reason: Reason::HigherTerm,
+            basis: Logged,
+            sentence,
+            facts: vec![line, self.gap.from],
+        })
+    }
+
+    fn missed_heartbeats(&self) -> Option<Explanation> {
+        let reason = Reason::MissedHeartbeats;
+        let has_resigned = self.gap.exit.is_some_and(|exit| exit <= self.gap.from);
+        let leader = self.lost_leader().map(|leader| format!("the leader {leader}"));
+        let mut facts: Vec<u32> = self.at_onset(2 * SECOND).collect();
+        facts.retain(|&index| {
+            self.part.fact(index).kind == Kind::TimesOut && (!has_resigned || index < self.gap.from)
+        });
+        if !facts.is_empty() {
+            let leader = leader.as_deref().unwrap_or("a leader");
+            let sentence = format!("{} heard no heartbeat from {leader} in time.", self.writers(&facts));
+            return Some(Explanation { reason, basis: Logged, sentence, facts });
+        }
+        let campaign =
+            self.at_onset(0).find(|&index| matches!(self.part.fact(index).kind, Kind::Stands | Kind::Probes));
+        // A leader that steps down at once was alive and in reach, as in a transfer that is not logged.
+        let is_prompt = self.leaders_next_facts().first().is_some_and(|&next| {
+            self.part.fact(next).kind == Kind::Follows && self.part.between(self.gap.from, next) < SECOND / 20
+        });
+        let campaign =
+            campaign.filter(|&line| !has_resigned && !is_prompt && !self.timeline.is_sudden(line))?;
+        let sentence = format!(
+            "{} began to campaign, so it probably heard no heartbeat from {}.",
+            self.writer(campaign),
+            leader?
+        );
+        Some(Explanation { reason, basis: Inferred, sentence, facts: vec![campaign] })
+    }
+
+    /// Finds the server that campaigned in vain most often. A round has failed if a line says so, or if the next one follows.
+    fn failed_rounds(&self) -> Option<Explanation> {
+        let (mut running, mut failed) = (BTreeMap::new(), BTreeMap::<_, Vec<u32>>::new());
+        for index in self.during() {
+            let fact = self.part.fact(index);
+            if !matches!(fact.kind, Kind::Stands | Kind::Probes | Kind::ProbeFails) {
+                continue;
+            }
+            let before = running.insert(fact.server, index).map(|before| (before, self.part.fact(before)));
+            let (reason, line) =
+                match (before.map(|(line, before)| (line, before.kind, before.term)), fact.kind) {
+                    (_, Kind::ProbeFails) => (Reason::FailedPreVotes, index),
+                    (Some((line, Kind::Probes, _)), Kind::Probes) => (Reason::FailedPreVotes, line),
+                    (Some((_, Kind::Stands, term @ Some(_))), Kind::Stands) if term == fact.term => continue,
+                    (Some((line, Kind::Stands, _)), _) => (Reason::FailedElections, line),
+                    _ => continue,
+                };
+            failed.entry((fact.server, reason)).or_default().push(line);
+        }
+        let ((server, reason), mut facts) = failed.into_iter().rev().max_by_key(|(_, facts)| facts.len())?;
+
+        // The last round counts too, unless the server wins, but its result may come after the last line.
+        let kind = if reason == Reason::FailedPreVotes { Kind::Probes } else { Kind::Stands };
+        let has_won = self.gap.is_closed && leader_in(self.part.fact(self.gap.until)) == Some(server);
+        let last = Some(running[&server]).filter(|&last| self.part.fact(last).kind == kind && !has_won);
+        facts.extend(last);
+        let result = if last.is_some() && !self.gap.is_closed {
+            " with no sign of success"
+        } else {
+            " without success"
+        };
+        let mut peers = BTreeSet::new();
+        let requests = self.during().map(|index| self.part.fact(index)).filter(|fact| {
+            fact.server == server && fact.kind == Kind::Sends && fact.message == Some(Message::PreVote)
+        });
+        peers.extend(requests.filter_map(|fact| self.part.peer(fact)));
+        let what = if kind == Kind::Probes { "asked for pre-votes" } else { "stood for election" };
+        let asked = if kind == Kind::Probes && !peers.is_empty() {
+            format!("; the lines show requests to {}", list(peers))
+        } else {
+            String::new()
+        };
+        let sentence = format!("{} {what} {}{result}{asked}.", self.part.server(server), times(facts.len()));
+        let is_logged = facts.iter().all(|&index| self.part.fact(index).kind == Kind::ProbeFails);
+        Some(Explanation { reason, basis: if is_logged { Logged } else { Inferred }, sentence, facts })
+    }
+
+    fn unreachable_peers(&self) -> Option<Explanation> {
+        let mut facts = self.recent(&[Kind::Unreachable]);
+        let server =
+            self.part.fact(*facts.iter().find(|&&index| index >= self.gap.from).or(facts.last())?).server;
+        facts.retain(|&index| self.part.fact(index).server == server);
+        let mut peers = BTreeSet::new();
+        peers.extend(facts.iter().filter_map(|&index| self.part.peer(self.part.fact(index))));
+        let peers = if peers.is_empty() { "a peer".into() } else { list(peers) };
+        let sentence = format!("{} could not reach {peers}.", self.part.server(server));
+        Some(Explanation { reason: Reason::UnreachablePeer, basis: Logged, sentence, facts })
+    }
+
+    fn logged(&self, reason: Reason, kinds: &[Kind], what: &str) -> Option<Explanation> {
+        let facts = Some(self.recent(kinds)).filter(|facts| !facts.is_empty())?;
+        Some(Explanation {
+            reason,
+            basis: Logged,
+            sentence: format!("{} {what}.", self.writers(&facts)),
+            facts,
+        })
+    }
+
+    /// Returns the name of the leader that was lost. A single server may have had another than the last known one, unless it names it.
+    fn lost_leader(&self) -> Option<&str> {
+        let named =
+            self.at_onset(0).map(|index| self.part.fact(index)).find(|fact| names_a_loss(self.part, fact));
+        let followed = |leader: &u32| {
+            self.gap.server.is_none_or(|server| {
+                let before = self.timeline.own(server, 0..self.gap.from).iter().rev().take(MAX_LOOK_AHEAD);
+                let mut roles = before.map(|&index| self.part.fact(index)).filter(|fact| fact.role.is_some());
+                server != *leader && roles.next().and_then(leader_in) == Some(*leader)
+            })
+        };
+        named.and_then(|fact| self.part.peer(fact)).or(self
+            .gap
+            .leader
+            .filter(followed)
+            .map(|leader| self.part.server(leader)))
+    }
+
+    /// Returns true if only one server missed the leader, and may have heard from it again.
+    fn leader_returns(&self) -> bool {
+        self.gap.server.is_some_and(|server| Some(server) != self.gap.leader)
+    }
+
+    fn leaders_next_facts(&self) -> &[u32] {
+        let later =
+            self.gap.leader.map_or(&[][..], |leader| self.timeline.own(leader, self.gap.from..u32::MAX));
+        &later[..later.len().min(MAX_LOOK_AHEAD)]
+    }
+
+    /// Returns the facts from so long before the outage's first line until just after it.
+    fn at_onset(&self, before: u64) -> impl Iterator<Item = u32> {
+        let early = self
+            .history
+            .iter()
+            .copied()
+            .skip_while(move |&index| self.part.between(index, self.gap.from) > before);
+        early.take_while(|&index| self.part.between(self.gap.from, index) <= SECOND / 10)
+    }
+
+    fn during(&self) -> impl Iterator<Item = u32> {
+        self.history.iter().copied().filter(|index| (self.gap.from..=self.gap.until).contains(index))
+    }
+
+    /// Returns the facts of some kinds in the outage and shortly before it.
+    fn recent(&self, kinds: &[Kind]) -> Vec<u32> {
+        let of_kind =
+            self.history.iter().copied().filter(|&index| kinds.contains(&self.part.fact(index).kind));
+        of_kind.filter(|&index| self.part.between(index, self.gap.from) <= MAX_DETECTION).collect()
+    }
+
+    fn is_by_leader(&self, fact: &Fact) -> bool {
+        Some(fact.server) == self.gap.leader
+    }
+
+    fn writer(&self, fact: u32) -> &str {
+        self.part.server(self.part.fact(fact).server)
+    }
+
+    fn writers(&self, facts: &[u32]) -> String {
+        let mut servers = BTreeSet::new();
+        servers.extend(facts.iter().map(|&index| self.part.fact(index).server));
+        list(servers.into_iter().map(|server| self.part.server(server)))
+    }
+}

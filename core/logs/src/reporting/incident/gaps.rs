@@ -1,0 +1,270 @@
+//! Finds the periods without a leader, and decides whether the lines show one of the cluster or only of a server.
+
+use super::SECOND;
+use super::stretch::{End, MAX_SILENCE, Search, Stretch};
+use super::timeline::Timeline;
+use crate::model::fact::{Kind, Message, Part};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The followers of a failed leader notice it within so much time, and a warning that is older did not cause an election.
+pub(super) const MAX_DETECTION: u64 = 15 * SECOND;
+
+/// How long before an outage its warnings are collected.
+const WARNING_TIME: u64 = 60 * SECOND;
+
+/// A period without a leader. Its times are indexes of facts.
+pub(super) struct Gap {
+    /// The server that knew no leader, or `None` for the whole cluster.
+    pub(super) server: Option<u32>,
+    pub(super) witnesses: Vec<u32>,
+    /// The first fact that can belong to its history.
+    pub(super) since: u32,
+    pub(super) from: u32,
+    pub(super) onset: Onset,
+    /// The fact that ends it, or else the last one that shows it.
+    pub(super) until: u32,
+    pub(super) is_closed: bool,
+    /// The leader before it, and that leader's first line as something else.
+    pub(super) leader: Option<u32>,
+    pub(super) exit: Option<u32>,
+    /// The start of a server with which it begins.
+    pub(super) start: Option<u32>,
+    /// True if it rests on the number of servers, or on a silence.
+    pub(super) is_inferred: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Onset {
+    Logged,
+    /// The leader failed without a line, after this sign of life.
+    After(u32),
+    Unknown,
+}
+
+impl Gap {
+    pub(super) fn length(&self, part: &Part) -> u64 {
+        part.between(self.from, self.until)
+    }
+
+    /// Returns the facts before and in the period that can explain it.
+    pub(super) fn history(&self, timeline: &Timeline) -> Vec<u32> {
+        let facts = &timeline.part.facts;
+        let mut end = self.until + 1;
+        if !self.is_closed {
+            // The errors of the last campaign follow its first line.
+            let limit = facts[self.until as usize].at + MAX_DETECTION;
+            let later = facts[end as usize..].iter().take(64);
+            end += later
+                .take_while(|fact| fact.at <= limit && fact.role.is_none() && fact.kind != Kind::TimesOut)
+                .count() as u32;
+        }
+        match self.server {
+            Some(server) => timeline.own(server, self.since..end).to_vec(),
+            None => (self.since..end).collect(),
+        }
+    }
+}
+
+/// Returns the periods in the order of their beginnings.
+pub(super) fn find(timeline: &Timeline) -> Vec<Gap> {
+    let mut gaps = Vec::new();
+    for reign in 0..=timeline.reigns.len() {
+        let stretch = Stretch::before(timeline, reign);
+        let whole = of_cluster(timeline, &stretch);
+        let mut ends = BTreeMap::new();
+        for search in &stretch.searches {
+            let is_covered = whole.as_ref().is_some_and(|whole| {
+                search.first >= whole.from || (timeline.part.between(search.first, whole.from) <= 2 * SECOND)
+            });
+            let mut gap = of_server(timeline, &stretch, search);
+            gap.since = gap.since.max(ends.insert(search.server, gap.until + 1).unwrap_or(0)).min(gap.from);
+            if !is_covered && !is_catching_up(timeline, &stretch, search, &gap) {
+                gaps.push(gap);
+            }
+        }
+        gaps.extend(whole);
+    }
+    gaps.sort_by_key(|gap| gap.from);
+    gaps
+}
+
+/// Returns true if a server only needs a moment to learn of a leader that another log shows.
+fn is_catching_up(timeline: &Timeline, stretch: &Stretch, search: &Search, gap: &Gap) -> bool {
+    let part = timeline.part;
+    let has_known_none = || {
+        let before = timeline.own(search.server, stretch.facts.start..search.first);
+        search.rounds == 0
+            || search.start.is_some()
+            || (before.len() < 3 && part.between(stretch.facts.start, search.first) < SECOND)
+    };
+    let is_led = stretch.leader.is_some_and(|leader| leader != search.server && timeline.has_log(leader));
+    is_led
+        && search.rounds < 2
+        && gap.length(part) < SECOND
+        && gap.until < stretch.facts.end
+        && has_known_none()
+}
+
+fn of_server(timeline: &Timeline, stretch: &Stretch, search: &Search) -> Gap {
+    let part = timeline.part;
+    let end = match search.end {
+        End::Found(found) => Some(found),
+        // A server that has settled may have followed the old leader again.
+        End::Open => stretch
+            .next
+            .map(|next| next.first)
+            .filter(|&next| search.settled.is_none_or(|settled| part.between(settled, next) <= SECOND)),
+        End::Interrupted | End::Lapsed => None,
+    };
+    let from = search.first;
+    // A leader that is gone explains a search only while it is news.
+    let reach = if stretch.leader == Some(search.server) { 0 } else { MAX_DETECTION };
+    let is_recent = |exit: u32| part.between(exit, from) <= reach;
+    // A follower of hashicorp/raft does not log that it found a leader after its start. Its time-out would name that leader.
+    let is_fresh = |&start: &u32| {
+        let is_sure = part.fact(start).term.is_some()
+            || part.fact(from).kind == Kind::TimesOut
+            || part.fact(from).term.is_some_and(|term| term <= 2);
+        part.between(start, from) <= if is_sure { MAX_DETECTION } else { SECOND }
+    };
+    Gap {
+        server: Some(search.server),
+        witnesses: vec![search.server],
+        since: timeline.back(from, WARNING_TIME).max(stretch.facts.start),
+        from,
+        onset: if stretch.exit == Some(from) || part.fact(from).kind == Kind::LosesQuorum {
+            Onset::Logged
+        } else {
+            Onset::Unknown
+        },
+        until: end.unwrap_or(search.last),
+        is_closed: end.is_some(),
+        leader: stretch.leader.filter(|_| stretch.exit.is_none_or(is_recent)),
+        exit: stretch.exit.filter(|&exit| exit <= from && is_recent(exit)),
+        start: search.start.filter(is_fresh),
+        is_inferred: part.guessed.is_some() || part.has_cut_lines,
+    }
+}
+
+/// Returns the period at the end of a stretch, if the lines show that the old leader was gone and leave no room for another.
+fn of_cluster(timeline: &Timeline, stretch: &Stretch) -> Option<Gap> {
+    let part = timeline.part;
+    let latest = stretch.searches.iter().map(|search| search.last).max();
+    let until = stretch.next.map(|next| next.first).or(latest)?;
+    let is_lasting = |search: &&Search| match search.end {
+        End::Open => stretch.next.is_some() || part.between(search.last, until) <= MAX_SILENCE,
+        End::Interrupted => stretch.last_sign < Some(search.last),
+        End::Lapsed | End::Found(_) => false,
+    };
+    let searches: Vec<&Search> = stretch.searches.iter().filter(is_lasting).collect();
+    let (from, onset) = beginning(timeline, stretch, &searches).filter(|(from, _)| *from <= until)?;
+    let absent = stretch.views.iter().filter(|(_, view)| {
+        view.absence.is_some_and(|absence| match part.fact(absence).kind {
+            Kind::Stops => absence <= until,
+            _ => absence >= from && stretch.next.is_some(),
+        })
+    });
+    let mut witnesses: BTreeSet<u32> = absent.map(|(&server, _)| server).collect();
+    witnesses.extend(searches.iter().map(|search| search.server));
+    let win = stretch.next.filter(|next| next.win.is_some());
+    witnesses.extend(win.map(|win| win.leader));
+
+    let terms = stretch.term.zip(win.and_then(|win| win.term));
+    let is_next_term = terms.is_some_and(|(old, new)| old.checked_add(1) == Some(new));
+    let has_all_logs = win.is_some()
+        && timeline.complete_from.is_some_and(|complete| complete <= from)
+        && !may_lack_a_reign(timeline, stretch, from, until);
+    let is_watched = searches.first().is_some_and(|first| part.between(from, first.first) <= MAX_DETECTION);
+    let has_majority = witnesses.len() >= timeline.majority() && is_watched;
+    let has_leaders_log = stretch.leader.is_some_and(|leader| timeline.has_log(leader));
+    let is_shown = (is_next_term && has_leaders_log)
+        || ((has_all_logs || has_majority) && !stretch.has_hidden_leader && !part.has_cut_lines);
+    // A second leader of a term does not end the reign of the first.
+    let is_rival = terms.is_some_and(|(old, new)| old == new) && stretch.exit.is_none();
+    if !is_shown || is_rival || part.guessed.is_some() {
+        return None;
+    }
+    witnesses.extend(stretch.leader.filter(|_| stretch.exit.is_some()));
+    Some(Gap {
+        server: None,
+        witnesses: witnesses.into_iter().collect(),
+        since: timeline.back(from, WARNING_TIME).max(stretch.facts.start),
+        from,
+        onset,
+        until,
+        is_closed: stretch.next.is_some(),
+        leader: stretch.leader,
+        exit: stretch.exit,
+        start: Some(from).filter(|&from| part.fact(from).kind == Kind::Starts),
+        is_inferred: !(is_next_term && onset == Onset::Logged),
+    })
+}
+
+/// Returns true if a log ends before the next win, and its server may have led after its last line.
+fn may_lack_a_reign(timeline: &Timeline, stretch: &Stretch, from: u32, until: u32) -> bool {
+    let part = timeline.part;
+    let has_room = match stretch.term.zip(stretch.next.and_then(|next| next.term)) {
+        // Each term has a candidate. If none is logged, lines are missing.
+        Some((old, new)) => {
+            let facts = stretch.facts.clone().map(|index| part.fact(index));
+            let terms = facts.filter(|fact| fact.kind == Kind::Stands).filter_map(|fact| fact.term);
+            let contested: BTreeSet<u64> = terms.filter(|&term| old < term && term < new).collect();
+            contested.len() as u64 + 1 < new.saturating_sub(old)
+        }
+        None => {
+            stretch.leader.is_some() && !timeline.names_leaders && part.between(from, until) > MAX_DETECTION
+        }
+    };
+    has_room && timeline.writers.iter().any(|&server| timeline.own(server, until..u32::MAX).is_empty())
+}
+
+/// Returns the first fact that shows the cluster without a working leader.
+fn beginning(timeline: &Timeline, stretch: &Stretch, searches: &[&Search]) -> Option<(u32, Onset)> {
+    let part = timeline.part;
+    let mut servers = BTreeSet::new();
+    let deserted =
+        searches.iter().filter(|search| servers.insert(search.server)).nth(timeline.majority() - 1);
+    let deserted = deserted.map(|search| search.first);
+    let Some(leader) = stretch.leader else {
+        let first = searches.first().map(|search| search.first).or(stretch.next.map(|next| next.first))?;
+        let starts = stretch.views.values().filter_map(|view| view.start);
+        let starts: Vec<u32> = starts.filter(|&start| part.between(start, first) <= MAX_SILENCE).collect();
+        if starts.len() >= timeline.majority() {
+            return Some((starts.into_iter().fold(first, u32::min), Onset::Unknown));
+        }
+        // One server may have been cut off for long, while the others had a leader.
+        let confirmed = deserted.or(stretch.next.map(|next| next.first))?;
+        let near = searches.iter().find(|search| part.between(search.first, confirmed) <= MAX_DETECTION);
+        return near.map(|search| (search.first, Onset::Unknown));
+    };
+    let resigned =
+        stretch.exit.filter(|&exit| !matches!(part.fact(exit).kind, Kind::Starts | Kind::Recovers));
+    // A leader that hears of the election only from its successor's heartbeat was lost before it stepped down.
+    let is_late = |exit: u32| {
+        let before = timeline.own(leader, stretch.facts.start..exit).last().map(|&index| part.fact(index));
+        before.is_some_and(|fact| fact.kind == Kind::Receives && fact.message == Some(Message::Append))
+    };
+    let resigned =
+        resigned.filter(|&exit| !is_late(exit) || searches.iter().all(|search| search.first >= exit));
+    if let Some(exit) =
+        resigned.filter(|&exit| deserted.is_none_or(|deserted| part.between(deserted, exit) < SECOND))
+    {
+        return Some((exit, Onset::Logged));
+    }
+    // A follower that misses the leader long before the others do was cut off.
+    let running = searches.iter().filter(|search| search.start.is_none() && search.server != leader);
+    let confirmed = running.take(timeline.majority()).last().map_or(0, |search| search.first);
+    let noticed = searches.iter().map(|search| search.first).find(|&first| {
+        part.between(first, confirmed) <= MAX_DETECTION
+            && stretch.last_sign.is_none_or(|sign| part.between(first, sign) < SECOND)
+    });
+    let noticed =
+        [noticed, deserted, stretch.exit, stretch.next.map(|next| next.first)].into_iter().flatten().min()?;
+    let own = timeline.own(leader, stretch.facts.start..noticed).last().copied();
+    let sign = stretch.last_sign.filter(|&sign| sign < noticed).or(own);
+    // The connections of a killed process break at once, an election time-out before the first campaign.
+    let silence = timeline.back(noticed, MAX_DETECTION).max(sign.unwrap_or(stretch.facts.start))..noticed;
+    let mut broken = silence.filter(|&index| part.fact(index).kind == Kind::Unreachable);
+    let from = broken.find(|&index| part.fact(index).other == Some(leader)).unwrap_or(noticed);
+    Some((from, sign.map_or(Onset::Unknown, Onset::After)))
+}

@@ -1,0 +1,136 @@
+//! Tells when a part had no leader, and why.
+//!
+//! The leaders (`timeline`) cut the facts into stretches. In each, some servers search for a leader (`stretch`). That is an outage of the
+//! cluster only if the lines leave no room for a leader elsewhere (`gaps`). The lines around it give its cause (`causes`). Each fact is
+//! visited a fixed number of times, and the size of the report is bounded.
+
+mod timeline;
+mod stretch;
+mod gaps;
+mod reasons;
+mod causes;
+mod length;
+mod warnings;
+mod summary;
+
+use super::moments::Clock;
+use crate::model::fact::{Location, Part};
+use crate::model::report::{Incident, LeaderChange, Outage, Scope};
+use causes::Evidence;
+use gaps::{Gap, Onset};
+use reasons::Reason;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use timeline::{Reign, Timeline};
+
+const SECOND: u64 = crate::reading::stamp::SECOND as u64;
+const MAX_OUTAGES: usize = 50;
+const MAX_LEADERS: usize = 100;
+const MAX_PLACES: usize = 4;
+
+/// Returns the report on `part`, which is one of `parts`.
+pub(crate) fn incident(part: &Part, parts: &[Part]) -> Incident {
+    if part.facts.is_empty() {
+        return Incident::default();
+    }
+    let analysis = Analysis::of(part);
+    let Analysis { timeline, clock, gaps, ranking, .. } = &analysis;
+    let last = gaps.len().checked_sub(1);
+    let longest = ranking.iter().copied().filter(|&gap| Some(gap) != last);
+    let shown: BTreeSet<usize> = last.into_iter().chain(longest).take(MAX_OUTAGES).collect();
+    let mut is_told = vec![false; part.facts.len()];
+    shown.iter().flat_map(|&gap| gaps[gap].history(timeline)).for_each(|fact| is_told[fact as usize] = true);
+    let omitted = timeline.reigns.len().saturating_sub(MAX_LEADERS);
+    let (early, late) = timeline.reigns.split_at(timeline.reigns.len().min(MAX_LEADERS / 2));
+    let incident = Incident {
+        summary: Vec::new(),
+        period: clock.period(),
+        leaders: early.iter().chain(&late[omitted..]).map(|reign| analysis.leader_change(reign)).collect(),
+        leaders_omitted: omitted as u32,
+        outages: shown.iter().map(|&gap| analysis.outage(&gaps[gap])).collect(),
+        outages_omitted: (gaps.len() - shown.len()) as u32,
+        warnings: warnings::grouped(
+            part,
+            clock,
+            (0..part.facts.len() as u32).filter(|&fact| !is_told[fact as usize]),
+        ),
+        missing: analysis.missing(),
+    };
+    Incident { summary: analysis.summary(&incident, parts), ..incident }
+}
+
+struct Analysis<'a> {
+    part: &'a Part,
+    timeline: Timeline<'a>,
+    clock: Clock<'a>,
+    election_timeout: Option<u64>,
+    gaps: Vec<Gap>,
+    /// The cause of each gap.
+    reasons: Vec<Reason>,
+    /// The indexes of the gaps, the longest first. Routine ones come last.
+    ranking: Vec<usize>,
+}
+
+impl Analysis<'_> {
+    fn of(part: &Part) -> Analysis<'_> {
+        let timeline = Timeline::of(part);
+        let gaps = gaps::find(&timeline);
+        let reasons: Vec<Reason> =
+            gaps.iter().map(|gap| Evidence::of(&timeline, gap).cause().reason).collect();
+        let mut ranking: Vec<usize> = (0..gaps.len()).collect();
+        let (clock, election_timeout) = (Clock::of(part), length::election_timeout(part));
+        let analysis =
+            Analysis { part, timeline, clock, election_timeout, gaps, reasons, ranking: Vec::new() };
+        ranking.sort_by_cached_key(|&gap| (analysis.is_routine(gap), Reverse(analysis.weight(gap))));
+        Analysis { ranking, ..analysis }
+    }
+
+    /// Returns true for the first election of a new cluster.
+    fn is_routine(&self, gap: usize) -> bool {
+        self.reasons[gap] == Reason::FirstStart && self.gaps[gap].is_closed
+    }
+
+    fn leader_change(&self, reign: &Reign) -> LeaderChange {
+        let line = reign.win.unwrap_or(reign.first);
+        let (server, fact) = (self.part.server(reign.leader), self.part.fact(line));
+        let probably = if fact.inferred { ", probably" } else { "" };
+        let term = reign.term.map(|term| format!("{probably} in term {term}")).unwrap_or_default();
+        let sentence = match reign.win {
+            Some(_) => format!("{server} became leader{term}."),
+            None if fact.server == reign.leader => format!("{server} was the leader{term}."),
+            None => format!("{server} was the leader{term}, according to {}.", self.part.server(fact.server)),
+        };
+        LeaderChange { server: server.into(), term: reign.term, time: self.clock.moment(line), sentence }
+    }
+
+    fn outage(&self, gap: &Gap) -> Outage {
+        let evidence = Evidence::of(&self.timeline, gap);
+        let cause = evidence.cause();
+        let length = self.length(gap, cause.reason);
+        Outage {
+            sentence: self.sentence(gap, length.as_ref()),
+            scope: if gap.server.is_some() { Scope::Servers } else { Scope::Cluster },
+            servers: gap.witnesses.iter().map(|&server| self.part.server(server).into()).collect(),
+            from: self.clock.moment(gap.from),
+            earliest: if let Onset::After(sign) = gap.onset { Some(self.clock.moment(sign)) } else { None },
+            to: gap.is_closed.then(|| self.clock.moment(gap.until)),
+            until: self.clock.moment(gap.until),
+            rank: self.ranking.iter().take_while(|&&other| !std::ptr::eq(&self.gaps[other], gap)).count()
+                as u32,
+            length,
+            factors: evidence
+                .factors(cause.reason)
+                .into_iter()
+                .map(|factor| factor.into_cause(self.part))
+                .collect(),
+            cause: cause.into_cause(self.part),
+            warnings: warnings::grouped(self.part, &self.clock, evidence.history.into_iter()),
+        }
+    }
+}
+
+/// Returns the lines of the first few facts, and that of the last.
+fn places(part: &Part, facts: &[u32]) -> Vec<Location> {
+    let shown: BTreeSet<&u32> = facts.iter().take(MAX_PLACES - 1).chain(facts.last()).collect();
+    shown.into_iter().map(|&fact| part.fact(fact).place).collect()
+}

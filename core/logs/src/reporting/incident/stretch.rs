@@ -1,0 +1,249 @@
+//! What each server saw from one leader's first line to the next leader's.
+
+use super::SECOND;
+use super::timeline::{Reign, Timeline, leader_in};
+use crate::model::fact::{Fact, Kind, Message, Part, Role};
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// A server without a leader campaigns once in each election time-out, which is at most 20 s by default (TiKV).
+/// After a longer silence it may have had a leader: many programs do not log that they found one.
+pub(super) const MAX_SILENCE: u64 = 30 * SECOND;
+
+/// The same limit for a server that logs no campaigns, as in NATS.
+const MAX_SILENCE_WITHOUT_CAMPAIGNS: u64 = 600 * SECOND;
+
+/// A time in which one server knew no leader.
+#[derive(Clone, Copy)]
+pub(super) struct Search {
+    pub(super) server: u32,
+    /// The first and the last fact that show it.
+    pub(super) first: u32,
+    pub(super) last: u32,
+    pub(super) end: End,
+    /// The server's start, if it has known no leader since.
+    pub(super) start: Option<u32>,
+    /// How often it asked for votes or pre-votes.
+    pub(super) rounds: u32,
+    /// Its line about becoming a follower since `last`, if it would not log that it found a leader.
+    pub(super) settled: Option<u32>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum End {
+    /// It lasts to the end of the stretch.
+    Open,
+    /// The server stops or restarts.
+    Interrupted,
+    /// The server may have found a leader without a line about it.
+    Lapsed,
+    /// This fact of the server names a leader.
+    Found(u32),
+}
+
+pub(super) struct Stretch<'a> {
+    part: &'a Part,
+    pub(super) facts: Range<u32>,
+    pub(super) leader: Option<u32>,
+    pub(super) term: Option<u64>,
+    pub(super) next: Option<Reign>,
+    /// The last fact that shows the leader alive, before `exit`.
+    pub(super) last_sign: Option<u32>,
+    /// The leader's first line as something else: it steps down, stops or starts again.
+    pub(super) exit: Option<u32>,
+    /// In the order of their beginnings.
+    pub(super) searches: Vec<Search>,
+    pub(super) views: BTreeMap<u32, View>,
+    /// True if a server loses a leader that no line has shown to win.
+    pub(super) has_hidden_leader: bool,
+    names_leaders: bool,
+    /// True if it begins with the leader's own line about its win.
+    is_won: bool,
+}
+
+/// What one server has logged so far.
+#[derive(Clone, Copy, Default)]
+pub(super) struct View {
+    /// Its open search, as an index into the stretch's.
+    search: Option<usize>,
+    /// Its last line that named a leader.
+    found: Option<u32>,
+    /// Its last start, stop or vote since then.
+    pub(super) absence: Option<u32>,
+    pub(super) start: Option<u32>,
+}
+
+impl<'a> Stretch<'a> {
+    /// Reads the facts that lead up to the reign with this index, or to the end of the logs.
+    pub(super) fn before(timeline: &Timeline<'a>, reign: usize) -> Stretch<'a> {
+        let part = timeline.part;
+        let old = reign.checked_sub(1).map(|old| timeline.reigns[old]);
+        let next = timeline.reigns.get(reign).copied();
+        let facts = old.map_or(0, |old| old.first)..next.map_or(part.facts.len() as u32, |next| next.first);
+        let lost = || facts.clone().find_map(|index| lost_leader(part.fact(index)));
+        let mut stretch = Stretch {
+            part,
+            facts: facts.clone(),
+            leader: old.map(|old| old.leader).or_else(lost),
+            term: old.and_then(|old| old.term),
+            next,
+            last_sign: None,
+            exit: None,
+            searches: Vec::new(),
+            views: BTreeMap::new(),
+            has_hidden_leader: false,
+            names_leaders: timeline.names_leaders,
+            is_won: old.is_some_and(|old| old.win.is_some()),
+        };
+        let won = old.and_then(|old| old.win).unwrap_or(0);
+        for index in facts {
+            if index >= won || Some(part.fact(index).server) != stretch.leader {
+                stretch.watch_leader(index);
+                stretch.watch_writer(index);
+            }
+        }
+        if let Some(next) = next {
+            stretch.searches.iter_mut().for_each(|search| search.lapse(part, next.first));
+        }
+        stretch
+    }
+
+    fn watch_leader(&mut self, index: u32) {
+        let fact = self.part.fact(index);
+        if self.exit.is_some() {
+            self.has_hidden_leader |= names_a_loss(self.part, fact) && fact.other != self.leader;
+        } else if Some(fact.server) == self.leader {
+            let is_exit = match fact.kind {
+                Kind::LosesQuorum | Kind::Stops | Kind::Recovers | Kind::TimesOut => true,
+                // A program that logs terms logs its roles too, and this line may be about an old request.
+                Kind::NoLeader => fact.other == self.leader || (self.term.is_none() && !self.is_echo(index)),
+                _ => {
+                    fact.role.is_some_and(|role| role != Role::Leader)
+                        || (fact.is_current && self.term.is_some() && fact.term > self.term)
+                }
+            };
+            *(if is_exit { &mut self.exit } else { &mut self.last_sign }) = Some(index);
+        } else if self.leader.is_some() && heard_leader(fact) == self.leader {
+            self.last_sign = Some(index);
+        }
+    }
+
+    fn watch_writer(&mut self, index: u32) {
+        let (part, fact) = (self.part, self.part.fact(index));
+        let is_sign = self.shows_no_leader(index);
+        let view = self.views.entry(fact.server).or_default();
+        let has_leader = heard_leader(fact).is_some();
+        if let Some(search) = view.search.map(|search| &mut self.searches[search]) {
+            search.lapse(part, index);
+            search.end = match fact.kind {
+                _ if search.end != End::Open => search.end,
+                _ if has_leader => End::Found(index),
+                Kind::Starts | Kind::Stops => End::Interrupted,
+                // To lose a leader again, the server must have had one.
+                Kind::LosesQuorum | Kind::TimesOut | Kind::NoLeader
+                    if (fact.kind == Kind::LosesQuorum || names_a_loss(part, fact))
+                        && part.between(search.first, index) > SECOND =>
+                {
+                    End::Lapsed
+                }
+                Kind::Stands | Kind::Probes if search.may_have_followed(part, index) => End::Lapsed,
+                _ => End::Open,
+            };
+            view.search.take_if(|_| search.end != End::Open);
+        }
+        match fact.kind {
+            _ if has_leader => *view = View { found: Some(index), ..View::default() },
+            Kind::Starts => (view.start, view.absence) = (Some(index), Some(index)),
+            Kind::Stops | Kind::Votes => view.absence = Some(index),
+            _ if names_a_loss(part, fact) => view.start = None,
+            _ => {}
+        }
+        if is_sign {
+            let start = view.start.filter(|&start| part.between(start, index) <= MAX_SILENCE);
+            let open = *view.search.get_or_insert_with(|| {
+                let server = fact.server;
+                self.searches.push(Search {
+                    server,
+                    first: index,
+                    last: index,
+                    end: End::Open,
+                    start,
+                    rounds: 0,
+                    settled: None,
+                });
+                self.searches.len() - 1
+            });
+            (self.searches[open].last, self.searches[open].settled) = (index, None);
+            self.searches[open].rounds += u32::from(matches!(fact.kind, Kind::Stands | Kind::Probes));
+        }
+        if let Some(open) = view.search.filter(|_| fact.kind == Kind::Follows && !self.names_leaders) {
+            self.searches[open].settled = Some(index);
+        }
+    }
+
+    fn shows_no_leader(&self, index: u32) -> bool {
+        let fact = self.part.fact(index);
+        match fact.kind {
+            Kind::Starts | Kind::Stops | Kind::Recovers => false,
+            _ if self.exit == Some(index) => heard_leader(fact).is_none(),
+            _ if self.exit.is_none() && Some(fact.server) == self.leader => false,
+            // A paused leader wakes up after it was replaced.
+            Kind::LosesQuorum if self.is_won && Some(fact.server) != self.leader => false,
+            Kind::NoLeader => !self.is_echo(index),
+            Kind::Stands | Kind::Probes | Kind::ProbeFails | Kind::TimesOut | Kind::LosesQuorum => true,
+            Kind::Sends => matches!(fact.message, Some(Message::Vote | Message::PreVote)),
+            _ => false,
+        }
+    }
+
+    /// Returns true for a complaint just after the server found a leader: a request that had waited for one has failed.
+    fn is_echo(&self, index: u32) -> bool {
+        let fact = self.part.fact(index);
+        let found = self.views.get(&fact.server).and_then(|view| view.found);
+        self.part.has_clock
+            && !names_a_loss(self.part, fact)
+            && found.is_some_and(|found| self.part.between(found, index) < SECOND / 4)
+    }
+}
+
+impl Search {
+    /// Returns true if the server rested as a follower before this campaign, and the term may have had a leader.
+    fn may_have_followed(&self, part: &Part, campaign: u32) -> bool {
+        let (last, term) = (part.fact(self.last), part.fact(campaign).term);
+        let is_retry = matches!(last.kind, Kind::ProbeFails | Kind::LosesQuorum)
+            || (last.kind == Kind::Probes && last.term == term);
+        !is_retry && self.settled.is_some_and(|settled| part.between(settled, campaign) > SECOND)
+    }
+
+    fn lapse(&mut self, part: &Part, now: u32) {
+        let is_quiet = self.rounds == 0
+            && self.settled.is_none()
+            && matches!(part.fact(self.last).kind, Kind::NoLeader | Kind::Follows)
+            && !matches!(part.fact(now).kind, Kind::Stands | Kind::Probes | Kind::TimesOut | Kind::NoLeader);
+        let limit = if is_quiet { MAX_SILENCE_WITHOUT_CAMPAIGNS } else { MAX_SILENCE };
+        if self.end == End::Open && part.between(self.last, now) > limit {
+            self.end = End::Lapsed;
+        }
+    }
+}
+
+/// Returns true if the writer names the leader that it has lost.
+pub(super) fn names_a_loss(part: &Part, fact: &Fact) -> bool {
+    matches!(fact.kind, Kind::NoLeader | Kind::TimesOut) && part.peer(fact).is_some()
+}
+
+fn lost_leader(fact: &Fact) -> Option<u32> {
+    match fact.kind {
+        Kind::LosesQuorum => Some(fact.server),
+        Kind::NoLeader | Kind::TimesOut => fact.other,
+        _ => None,
+    }
+}
+
+/// Returns the leader that the writer names, or whose entries it gets.
+fn heard_leader(fact: &Fact) -> Option<u32> {
+    let is_heartbeat = fact.kind == Kind::Receives
+        && fact.message == Some(Message::Append)
+        && fact.message_term.get() >= fact.term;
+    leader_in(fact).or(fact.other.filter(|_| is_heartbeat))
+}

@@ -1,0 +1,328 @@
+//! The first paragraph of the report, and what the logs lack.
+
+use super::gaps::Onset;
+use super::reasons::Reason;
+use super::{Analysis, places, warnings};
+use crate::model::fact::{Kind, Part, Role};
+use crate::model::prose::{count, list, times};
+use crate::model::report::Basis::{self, Inferred, Logged};
+use crate::model::report::{Cause, Incident, Statement};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// The paragraph names so many leaders, causes or warnings.
+const MAX_NAMED: usize = 3;
+
+impl Analysis<'_> {
+    pub(super) fn summary(&self, incident: &Incident, parts: &[Part]) -> Vec<Statement> {
+        let mut summary: Vec<Statement> = self.tally().into_iter().collect();
+        match self.ranking.first() {
+            Some(&worst) => summary.extend(self.chief_outages(worst)),
+            None => summary.extend(self.without_outages(incident)),
+        }
+        self.shorten(&mut summary);
+        summary.extend(self.leaders());
+        summary.extend(self.last_leaders_end());
+        summary.extend(self.other_parts(parts));
+        summary.push(self.coverage(incident, parts.len() > 1));
+        summary.extend(self.doubt());
+        summary.extend(self.chief_lack().map(|sentence| self.statement(Inferred, &[], sentence)));
+        summary
+    }
+
+    pub(super) fn missing(&self) -> Vec<String> {
+        let mut missing: Vec<String> = self.chief_lack().into_iter().collect();
+        if !self.part.has_clock {
+            missing.push("Lines with time stamps would give times and lengths.".into());
+        }
+        if let Some(gap) = self
+            .gaps
+            .first()
+            .filter(|gap| gap.onset == Onset::Unknown && gap.start.is_none() && gap.leader.is_none())
+        {
+            missing.push(format!(
+                "The lines before {} may show how the leader was lost.",
+                self.clock.text(gap.from)
+            ));
+        }
+        if let Some(gap) = self.gaps.last().filter(|gap| !gap.is_closed) {
+            missing.push(format!(
+                "The lines after {} may show when a leader was found.",
+                self.clock.text(gap.until)
+            ));
+        }
+        if self.gaps.iter().any(|gap| matches!(gap.onset, Onset::After(_))) {
+            missing.push(
+                "A killed or paused leader logs nothing. Its machine's system log may have the exact time."
+                    .into(),
+            );
+        }
+        if self.timeline.complete_from.is_none()
+            && self.gaps.iter().any(|gap| gap.server.is_none() && gap.is_inferred)
+        {
+            missing.push(format!(
+                "The cluster is taken to have {} servers. If it has more, one of those may have led.",
+                self.timeline.size()
+            ));
+        }
+        missing
+    }
+
+    /// Writes "It" for the only writer, where the sentence before has that subject too.
+    fn shorten(&self, summary: &mut [Statement]) {
+        let &[only] = &self.timeline.writers[..] else { return };
+        let (name, mut is_subject) = (format!("{} ", self.part.server(only)), false);
+        for Statement { sentence, .. } in summary {
+            let begins = sentence.starts_with(&name);
+            if begins && is_subject {
+                sentence.replace_range(..name.len(), "It ");
+            }
+            is_subject = begins || sentence.contains(&format!(": {name}"));
+        }
+    }
+
+    fn coverage(&self, incident: &Incident, is_one_of_several: bool) -> Statement {
+        let writers = list(self.timeline.writers.iter().map(|&server| self.part.server(server)));
+        let part = if is_one_of_several { format!(" in {}", self.part.name) } else { String::new() };
+        let time = match &incident.period {
+            Some(period) => format!("are from {}", period.text),
+            None if self.timeline.writers.len() > 1 => "have no common clock".into(),
+            None => "have no time stamps that could be read".into(),
+        };
+        let ends = [0, self.part.facts.len() as u32 - 1];
+        self.statement(Logged, &ends, format!("The understood lines of {writers}{part} {time}."))
+    }
+
+    fn tally(&self) -> Option<Statement> {
+        if self.gaps.len() < 2 {
+            return None;
+        }
+        let whole = self.gaps.iter().filter(|gap| gap.server.is_none()).count();
+        let periods = match (whole, self.gaps.len() - whole, &self.timeline.writers[..]) {
+            (_, 0, _) => format!("The cluster had no leader {}", times(whole)),
+            (_, _, &[only]) => {
+                format!("{} knew no leader {}", self.part.server(only), times(self.gaps.len()))
+            }
+            (0, single, _) => format!("A server knew no leader {}", times(single)),
+            (_, single, _) => format!(
+                "The cluster had no leader {}, and a single server knew none {}",
+                times(whole),
+                times(single)
+            ),
+        };
+        let mut counts = BTreeMap::new();
+        self.reasons.iter().for_each(|&reason| *counts.entry(reason).or_insert(0) += 1);
+        let mut counts: Vec<_> = counts.into_iter().collect();
+        counts.sort_by_key(|&(_, count)| Reverse(count));
+        let named = if counts.len() > MAX_NAMED + 1 { MAX_NAMED } else { counts.len() };
+        let rest: usize = counts[named..].iter().map(|(_, count)| count).sum();
+        let causes =
+            counts[..named].iter().map(|(reason, count)| format!("{} ({count})", reason.entry().title));
+        let causes = list(causes.chain((rest > 0).then(|| format!("other causes ({rest})"))));
+        let facts: Vec<u32> = self.gaps.iter().map(|gap| gap.from).collect();
+        let sentence = match counts[..] {
+            [(Reason::Unknown, _)] => format!("{periods}."),
+            [(reason, _)] => format!("{periods}, each time with the same cause: {}.", reason.entry().title),
+            _ => format!("{periods}. The causes: {causes}."),
+        };
+        Some(self.statement(Inferred, &facts, sentence))
+    }
+
+    /// Tells the longest outage, and the last one if it has no end.
+    fn chief_outages(&self, worst: usize) -> Vec<Statement> {
+        let last = self.gaps.len() - 1;
+        let is_longest = (0..=last).all(|gap| self.weight(gap) <= self.weight(worst));
+        let label = match last {
+            0 => "",
+            _ if !self.part.has_clock || self.weight(worst) == 0 => "One of them: ",
+            _ if is_longest => "The longest: ",
+            _ => "The longest after the first start: ",
+        };
+        let mut told = self.told(worst, label, 2);
+        let is_final = self.timeline.reigns.last().is_none_or(|reign| reign.first < self.gaps[last].from);
+        if last != worst && !self.gaps[last].is_closed && is_final {
+            let sentences = if self.reasons[last] == Reason::Unknown { 1 } else { 2 };
+            told.extend(self.told(last, "The last: ", 0).into_iter().take(sentences));
+        }
+        told
+    }
+
+    fn told(&self, gap: usize, label: &str, factors: usize) -> Vec<Statement> {
+        let gap = &self.gaps[gap];
+        let outage = self.outage(gap);
+        let sentence = match outage.sentence.strip_prefix("The cluster") {
+            Some(rest) if !label.is_empty() => format!("{label}the cluster{rest}"),
+            _ => format!("{label}{}", outage.sentence),
+        };
+        let period =
+            self.statement(if gap.is_inferred { Inferred } else { Logged }, &[gap.from, gap.until], sentence);
+        let mut causes: Vec<Cause> = outage.factors.into_iter().take(factors).collect();
+        let mut cause = outage.cause;
+        if cause.id == Reason::Unknown.entry().id && gap.exit != Some(gap.from) && !causes.is_empty() {
+            cause.sentence =
+                "That was at about the same time, but no understood line states the cause.".into();
+            causes.push(cause);
+        } else {
+            causes.insert(0, cause);
+        }
+        let causes = causes.into_iter().map(|Cause { sentence, basis, places, .. }| Statement {
+            sentence,
+            basis,
+            places,
+        });
+        [period].into_iter().chain(causes).collect()
+    }
+
+    fn without_outages(&self, incident: &Incident) -> Vec<Statement> {
+        let sentence = match self.timeline.reigns.len() {
+            0 => "The understood lines do not show whether there was a leader.",
+            1 => "The understood lines show no period without a leader.",
+            _ => {
+                "The understood lines show that the leader changed, but not why, or how long there was none."
+            }
+        };
+        let mut told = Vec::new();
+        let actions = [Kind::Recovers, Kind::Restores, Kind::Transfers, Kind::Refuses, Kind::Stops];
+        let last = |kind| self.part.facts.iter().rposition(|fact| fact.kind == kind);
+        if let Some(action) = actions.into_iter().find_map(last).filter(|_| self.last_leaders_end().is_none())
+        {
+            let sentence = format!("At {}, {}", self.clock.text(action as u32), self.part.describe(action));
+            told.push(self.statement(Logged, &[action as u32], sentence));
+        }
+        told.extend(self.higher_term().filter(|_| self.timeline.reigns.is_empty()));
+        told.extend(incident.warnings.iter().take(MAX_NAMED).map(|warning| Statement {
+            sentence: warning.sentence.clone(),
+            basis: Logged,
+            places: warning.places.clone(),
+        }));
+        let chief = warnings::KINDS.into_iter().find(|&(kind, _)| last(kind).is_some());
+        told.extend(chief.map(|(_, reason)| self.statement(Inferred, &[], reason.entry().advice.into())));
+        let place = if self.timeline.reigns.is_empty() { told.len() } else { 0 };
+        told.insert(place, self.statement(Logged, &[], sentence.into()));
+        told
+    }
+
+    /// Tells the last message that ended its receiver's term.
+    fn higher_term(&self) -> Option<Statement> {
+        (0..self.part.facts.len() as u32).rev().find_map(|index| {
+            let fact = self.part.fact(index);
+            let (old, new, peer) = (fact.term?, fact.message_term.get()?, self.part.peer(fact)?);
+            let next = *self.timeline.own(fact.server, index + 1..u32::MAX).first()?;
+            (fact.kind == Kind::Receives
+                && fact.is_current
+                && old < new
+                && self.part.fact(next).term == Some(new))
+            .then(|| {
+                let (time, server) = (self.clock.text(index), self.part.server(fact.server));
+                let sentence =
+                    format!("At {time}, {server} left term {old} when {peer} sent it the higher term {new}.");
+                self.statement(Logged, &[index, next], sentence)
+            })
+        })
+    }
+
+    fn leaders(&self) -> Option<Statement> {
+        let reigns = &self.timeline.reigns;
+        let last = self.leader_change(reigns.last()?);
+        let sentence = match reigns.len() {
+            1 => format!("At {}, {}", last.time.text, last.sentence),
+            all => format!(
+                "The lines show {}. Last, at {}, {}",
+                count(all - 1, "leader change"),
+                last.time.text,
+                last.sentence
+            ),
+        };
+        let facts: Vec<u32> = reigns.iter().map(|reign| reign.win.unwrap_or(reign.first)).collect();
+        Some(self.statement(Logged, &facts, sentence))
+    }
+
+    /// Says that the last leader is gone, if no outage does.
+    fn last_leaders_end(&self) -> Option<Statement> {
+        let reign = self.timeline.reigns.last()?;
+        let mut own = self.timeline.own(reign.leader, reign.win.unwrap_or(reign.first)..u32::MAX).iter();
+        let end = *own.find(|&&index| {
+            self.part.fact(index).kind == Kind::Stops || self.part.fact(index).role == Some(Role::Follower)
+        })?;
+        let sentence = format!(
+            "At {}, {} No understood line shows a later leader.",
+            self.clock.text(end),
+            self.part.describe(end as usize)
+        );
+        self.gaps.iter().all(|gap| gap.until < end).then(|| self.statement(Logged, &[end], sentence))
+    }
+
+    fn other_parts(&self, parts: &[Part]) -> Vec<Statement> {
+        let others = parts.iter().filter(|part| !std::ptr::eq(*part, self.part) && !part.is_test);
+        let worst_of = |part| {
+            let other = Analysis::of(part);
+            Some((other.worst_weight()?, part))
+        };
+        let affected: Vec<(u64, &Part)> = others.filter_map(worst_of).collect();
+        let Some(&(weight, part)) = affected.iter().rev().max_by_key(|(weight, _)| *weight) else {
+            return Vec::new();
+        };
+        let sentence = format!(
+            "The logs have {} groups or clusters, and a server knew no leader in {} of them.",
+            parts.len(),
+            affected.len() + usize::from(self.worst_weight().is_some())
+        );
+        let other = Analysis::of(part);
+        let worst = other.ranking[0];
+        let mut told = vec![other.statement(Inferred, &[other.gaps[worst].from], sentence)];
+        if self.worst_weight() < Some(weight) {
+            told.extend(other.told(worst, &format!("The worst is {}: ", part.name), 0));
+        }
+        told
+    }
+
+    fn worst_weight(&self) -> Option<u64> {
+        self.ranking.first().filter(|&&gap| !self.is_routine(gap)).map(|&gap| self.weight(gap))
+    }
+
+    fn doubt(&self) -> Option<Statement> {
+        let step =
+            self.part.facts.iter().position(|fact| fact.seam && fact.is_overtaken).map(|step| step as u32);
+        let sentence = match step {
+            _ if self.part.has_cut_lines => {
+                "Some lines were cut, so a leader or a cause may be missing here."
+            }
+            Some(_) if !self.gaps.is_empty() => "A clock went back, so times and lengths may be wrong.",
+            _ => return None,
+        };
+        Some(self.statement(Inferred, step.as_slice(), sentence.into()))
+    }
+
+    fn chief_lack(&self) -> Option<String> {
+        let absent = (0..self.part.servers.len() as u32).filter(|&server| !self.timeline.has_log(server));
+        let absent = absent.filter(|server| !self.part.elsewhere.contains(server));
+        let logs = match absent.map(|server| self.part.server(server)).collect::<Vec<_>>()[..] {
+            _ if self.timeline.complete_from.is_some() => None,
+            _ if self.part.servers.len() < self.timeline.size() => {
+                Some("the logs of any other servers".into())
+            }
+            [] => None,
+            [one] => Some(format!("the log of {one}")),
+            ref several => Some(format!("the logs of {}", list(several.iter().copied()))),
+        };
+        let worst = self.ranking.first().map(|&worst| &self.gaps[worst]);
+        let sentence = match (worst, logs) {
+            (None, _) if self.timeline.reigns.is_empty() => {
+                "To see who led, add the lines of all servers that contain “leader”, “candidate” or “term”, at the level INFO.".into()
+            }
+            (Some(gap), Some(logs)) if gap.server.is_some() => format!(
+                "The rest of the cluster may have had a leader: to tell, add {logs}{}.",
+                if self.part.has_clock { format!(" from a minute before {}", self.clock.text(gap.from)) } else { String::new() }
+            ),
+            (Some(gap), None) if gap.server.is_some() => {
+                "The other servers' understood lines do not show that they lacked a leader for that time.".into()
+            }
+            (_, logs) => format!("To see more, add {}.", logs?), };
+        let doubt = " Lines that name no writer are taken to be by one server.";
+        Some(sentence + if self.part.guessed.is_some() { doubt } else { "" })
+    }
+
+    fn statement(&self, basis: Basis, facts: &[u32], sentence: String) -> Statement {
+        Statement { sentence, basis, places: places(self.part, facts) }
+    }
+}

@@ -1,0 +1,159 @@
+//! Who wrote which facts, and who led when.
+
+use super::SECOND;
+use crate::model::fact::{Fact, Kind, Part, Role};
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// A follower's line about a new leader can precede the leader's own line by so much, since clocks differ.
+const MAX_SKEW: u64 = 2 * SECOND;
+
+/// An excerpt may name no peer, but a cluster that is meant to survive a failure has so many servers.
+const MIN_CLUSTER_SIZE: usize = 3;
+
+/// One leader in one term.
+#[derive(Clone, Copy)]
+pub(super) struct Reign {
+    pub(super) leader: u32,
+    pub(super) term: Option<u64>,
+    /// The first fact that shows it.
+    pub(super) first: u32,
+    /// The leader's own line about its win. Without it, the reign may have begun long before `first`.
+    pub(super) win: Option<u32>,
+}
+
+pub(super) struct Timeline<'a> {
+    pub(super) part: &'a Part,
+    pub(super) reigns: Vec<Reign>,
+    /// The servers that have lines of their own.
+    pub(super) writers: Vec<u32>,
+    /// For each server, the indexes of its facts.
+    written: Vec<Vec<u32>>,
+    /// The fact from which on every server's log is there.
+    pub(super) complete_from: Option<u32>,
+    /// True if a follower logs each leader that it finds, as in etcd and NATS.
+    pub(super) names_leaders: bool,
+    /// True if the lines have the time-outs or pre-votes that come before an election.
+    shows_timers: bool,
+}
+
+impl<'a> Timeline<'a> {
+    pub(super) fn of(part: &'a Part) -> Timeline<'a> {
+        let mut written = vec![Vec::new(); part.servers.len()];
+        part.facts.iter().zip(0..).for_each(|(fact, index)| written[fact.server as usize].push(index));
+        let writers =
+            (0..).zip(&written).filter(|(_, own)| !own.is_empty()).map(|(server, _)| server).collect();
+        // hashicorp/raft names a leader only when a server changes its role.
+        let names_leaders = written.iter().any(|own| {
+            let roles = || own.iter().map(|&index| part.fact(index)).filter(|fact| fact.role.is_some());
+            roles().zip(roles().skip(1)).any(|(last, fact)| {
+                last.kind == Kind::Follows && fact.kind == Kind::Follows && fact.other.is_some()
+            })
+        });
+        let shows_timers = part.facts.iter().any(|fact| matches!(fact.kind, Kind::TimesOut | Kind::Probes));
+        let mut timeline = Timeline {
+            part,
+            reigns: Vec::new(),
+            writers,
+            written,
+            complete_from: None,
+            names_leaders,
+            shows_timers,
+        };
+        if timeline.writers.len() == timeline.size() {
+            timeline.complete_from = timeline.written.iter().map(|own| own[0]).max();
+        }
+        timeline.reigns = timeline.find_reigns();
+        timeline
+    }
+
+    /// Returns the number of servers that the cluster is taken to have.
+    pub(super) fn size(&self) -> usize {
+        self.part.servers.len().max(MIN_CLUSTER_SIZE)
+    }
+
+    pub(super) fn majority(&self) -> usize {
+        self.size() / 2 + 1
+    }
+
+    pub(super) fn has_log(&self, server: u32) -> bool {
+        !self.written[server as usize].is_empty()
+    }
+
+    /// Returns the facts in a range that one server wrote.
+    pub(super) fn own(&self, server: u32, range: Range<u32>) -> &[u32] {
+        let own = &self.written[server as usize];
+        let own = &own[own.partition_point(|&index| index < range.start)..];
+        &own[..own.partition_point(|&index| index < range.end)]
+    }
+
+    /// Returns the first fact that is at most `time` older than the given one.
+    pub(super) fn back(&self, fact: u32, time: u64) -> u32 {
+        let at = self.part.fact(fact).at.saturating_sub(time);
+        self.part.facts.partition_point(|fact| fact.at < at) as u32
+    }
+
+    /// Returns the same writer's fact before this one, without warnings.
+    fn previous(&self, fact: u32) -> Option<u32> {
+        let own = self.own(self.part.fact(fact).server, 0..fact);
+        own.iter().copied().rfind(|&index| !self.part.fact(index).kind.is_warning())
+    }
+
+    /// Returns true for an election without the usual time-out or pre-vote, as after a transfer that only the old leader logs.
+    pub(super) fn is_sudden(&self, fact: u32) -> bool {
+        let is_timer = |index| matches!(self.part.fact(index).kind, Kind::TimesOut | Kind::Probes);
+        self.shows_timers
+            && self.part.fact(fact).kind == Kind::Stands
+            && self.previous(fact).is_some_and(|before| !is_timer(before))
+    }
+
+    fn find_reigns(&self) -> Vec<Reign> {
+        let (mut reigns, mut seen) = (Vec::<Reign>::new(), BTreeSet::new());
+        let mut roles = vec![None; self.written.len()];
+        let mut step_downs = vec![None; self.written.len()];
+        for (fact, index) in self.part.facts.iter().zip(0..) {
+            let role_before = roles[fact.server as usize];
+            roles[fact.server as usize] = fact.role.or(role_before);
+            if role_before == Some(Role::Leader) && fact.role == Some(Role::Follower) {
+                step_downs[fact.server as usize] = Some(index);
+            }
+            let Some(leader) = leader_in(fact) else { continue };
+            let (term, win) = (fact.term, (fact.kind == Kind::Leads).then_some(index));
+            let is_repeated = term.is_some_and(|term| !seen.insert((leader, term)));
+            let Some(last) = reigns.last_mut() else {
+                reigns.push(Reign { leader, term, first: index, win });
+                continue;
+            };
+            let is_back = leader != fact.server
+                && step_downs[leader as usize]
+                    .is_some_and(|down| last.first < down && self.part.between(down, index) > MAX_SKEW);
+            let is_same = last.leader == leader
+                && match (last.term, term) {
+                    _ if win.and(last.win).is_some() && role_before != Some(Role::Leader) => false,
+                    (Some(old), Some(new)) => old == new,
+                    _ if is_back => false,
+                    _ => win.is_none() || self.part.between(last.first, index) <= MAX_SKEW,
+                };
+            let is_stale = match term {
+                Some(_) => is_repeated || term < last.term,
+                None if leader == fact.server => role_before == Some(Role::Leader),
+                // A follower's news can be old. If the leader's own log covers this time, it tells of the win.
+                None => roles[leader as usize].is_some() && !self.own(leader, index..u32::MAX).is_empty(),
+            };
+            if is_same {
+                (last.term, last.win) = (last.term.or(term), last.win.or(win));
+            } else if win.is_some() || !is_stale {
+                reigns.push(Reign { leader, term, first: index, win });
+            }
+        }
+        reigns
+    }
+}
+
+/// Returns the server that leads according to a fact.
+pub(super) fn leader_in(fact: &Fact) -> Option<u32> {
+    match fact.role {
+        Some(Role::Leader) if !fact.kind.is_circumstance() && fact.kind != Kind::Stops => Some(fact.server),
+        _ => fact.other.filter(|_| fact.kind == Kind::Follows),
+    }
+}

@@ -1,0 +1,8 @@
+//! What is concluded from the ordered facts: verdicts, alerts, the incident report and the story.
+
+pub(crate) mod check;
+pub(crate) mod alerts;
+mod moments;
+mod narrator;
+pub(crate) mod incident;
+pub mod play;

@@ -1,0 +1,103 @@
+//! The times of facts and the distances between them, as a report shows them.
+
+use crate::model::fact::Part;
+use crate::model::prose::duration;
+use crate::model::report::{Moment, Period};
+use crate::reading::stamp::{DAY, SECOND};
+
+/// Writes the times of one part, no more exactly than its stamps tell them.
+pub(crate) struct Clock<'a> {
+    part: &'a Part,
+    has_fractions: bool,
+    has_several_days: bool,
+}
+
+impl<'a> Clock<'a> {
+    pub(crate) fn of(part: &'a Part) -> Clock<'a> {
+        let origin = part.origin.unwrap_or(0);
+        let end = origin.saturating_add_unsigned(part.facts.last().map_or(0, |fact| fact.at));
+        Clock {
+            part,
+            has_fractions: origin % SECOND != 0 || part.facts.iter().any(|fact| fact.at % SECOND as u64 != 0),
+            has_several_days: origin.div_euclid(DAY) != end.div_euclid(DAY),
+        }
+    }
+
+    /// Returns a fact's time, or its line if there are no time stamps.
+    pub(crate) fn text(&self, fact: u32) -> String {
+        self.written(fact, self.has_several_days)
+    }
+
+    pub(crate) fn moment(&self, index: u32) -> Moment {
+        let fact = self.part.fact(index);
+        Moment { text: self.text(index), at: fact.at, fact: index, place: fact.place }
+    }
+
+    /// Returns `from … to …`, or `at …` if both facts have one time.
+    pub(crate) fn span(&self, from: u32, to: u32) -> String {
+        let (from, to) = (self.text(from), self.text(to));
+        if from == to { format!("at {from}") } else { format!("from {from} to {to}") }
+    }
+
+    pub(crate) fn length(&self, time: u64) -> String {
+        match (time, self.has_fractions) {
+            (0, false) => "less than 1 s".into(),
+            (..1000, _) => "less than 1 ms".into(),
+            _ => duration(time),
+        }
+    }
+
+    pub(crate) fn period(&self) -> Option<Period> {
+        let last = self.part.facts.len().checked_sub(1).filter(|_| self.part.has_clock)? as u32;
+        let text = match self.part.between(0, last) {
+            ..1000 => self.written(0, true),
+            length => format!("{} to {} ({})", self.written(0, true), self.text(last), duration(length)),
+        };
+        Some(Period { from: self.moment(0), to: self.moment(last), text })
+    }
+
+    fn written(&self, fact: u32, with_date: bool) -> String {
+        let fact = self.part.fact(fact);
+        if !self.part.has_clock {
+            return format!("line {}", fact.place.line);
+        }
+        let Some(origin) = self.part.origin else {
+            return format!("+{}.{:03} s", fact.at / 1_000_000, fact.at / 1000 % 1000);
+        };
+        let time = origin.saturating_add_unsigned(fact.at);
+        let (days, seconds) = (time.div_euclid(DAY), time.rem_euclid(DAY) / SECOND);
+        let (year, month, day) = date(days);
+        // These years stand for a missing date and a missing year: see `Part::origin`.
+        let date = match date(origin.div_euclid(DAY)).0 {
+            _ if !with_date => String::new(),
+            ..=1970 if self.has_several_days => format!("day {} ", days - origin.div_euclid(DAY) + 1),
+            ..=1970 => String::new(),
+            2000 => format!("{} {day} ", &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * month - 3..3 * month]),
+            _ => format!("{year}-{month:02}-{day:02} "),
+        };
+        let fraction = if self.has_fractions {
+            format!(".{:03}", time.rem_euclid(SECOND) / 1000)
+        } else {
+            String::new()
+        };
+        format!("{date}{:02}:{:02}:{:02}{fraction}", seconds / 3600, seconds / 60 % 60, seconds % 60)
+    }
+}
+
+/// Returns the year, month and day that lie so many days after 1970-01-01.
+fn date(days: i64) -> (i64, usize, i64) {
+    const DAYS_IN_400_YEARS: i64 = 146_097;
+    let leap_day = |year: i64| i64::from(year % 4 == 0 && (year % 100 != 0 || year % 400 == 0));
+    let mut year = 1970 + 400 * days.div_euclid(DAYS_IN_400_YEARS);
+    let mut left = days.rem_euclid(DAYS_IN_400_YEARS);
+    while left >= 365 + leap_day(year) {
+        left -= 365 + leap_day(year);
+        year += 1;
+    }
+    let (lengths, mut month) = ([31, 28 + leap_day(year), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31], 0);
+    while left >= lengths[month] {
+        left -= lengths[month];
+        month += 1;
+    }
+    (year, month + 1, left + 1)
+}

@@ -1,0 +1,50 @@
+//! The moments at which servers went down and came up again.
+//!
+//! A server that is killed writes no line about it. So its crash is placed after the last fact before its restart.
+
+use super::election::Server;
+use crate::model::fact::{Fact, Kind};
+
+/// A server that starts tells its saved state this many microseconds before the line that says that it starts, at most.
+const START_UP: u64 = 1_000_000;
+
+/// A server goes down or comes up.
+#[derive(Clone, Copy)]
+pub(super) struct Change {
+    /// The index of the fact after which this happens.
+    pub(super) after: usize,
+    pub(super) server: Server,
+    pub(super) is_up: bool,
+}
+
+/// Returns all crashes and restarts in order. A start before which a server has written nothing is no restart.
+pub(super) fn changes(facts: &[Fact], size: usize) -> Vec<Change> {
+    let mut changes = Vec::new();
+    // For each server, the indexes of its facts since it started.
+    let mut lives = vec![Vec::new(); size];
+    for (index, fact) in facts.iter().enumerate() {
+        // A server warns while it shuts down, and is recovered before it starts. Neither shows that it takes part in elections.
+        if fact.kind.is_circumstance() {
+            continue;
+        }
+        let server = fact.server as Server;
+        match fact.kind {
+            Kind::Stops => changes.push(Change { after: index, server, is_up: false }),
+            Kind::Starts => {
+                let is_start_up = |earlier: &Fact| {
+                    matches!(earlier.kind, Kind::Follows | Kind::State)
+                        && earlier.other.is_none()
+                        && earlier.at + START_UP >= fact.at
+                };
+                if let Some(after) = lives[server].drain(..).rfind(|&earlier| !is_start_up(&facts[earlier])) {
+                    changes.push(Change { after, server, is_up: false });
+                    changes.push(Change { after: index, server, is_up: true });
+                }
+            }
+            _ => {}
+        }
+        lives[server].push(index);
+    }
+    changes.sort_by_key(|change| change.after);
+    changes
+}

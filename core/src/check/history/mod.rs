@@ -35,6 +35,8 @@ mod tests;
 mod record_tests;
 #[cfg(test)]
 mod file_tests;
+#[cfg(test)]
+mod tie_tests;
 
 pub use crate::compat::check::history::*;
 pub use file::{File, Options};

@@ -182,13 +182,14 @@ fn order_by_time(keys: Vec<Vec<Stamped>>, operations: &mut [(Operation, usize)])
     for mut events in keys {
         events.sort_unstable_by_key(|event| (event.time, event.number));
         for same_time in events.chunk_by(|a, b| a.time == b.time) {
-            // The order of one client's own events is known. Among several clients, calls come first, so that nothing is invented.
-            let is_one_client = same_time.iter().all(|event| event.process == same_time[0].process);
-            all.extend(same_time.iter().map(|&event| (event.is_answer && !is_one_client, event)));
+            let is_shared = same_time.iter().any(|event| event.process != same_time[0].process);
+            // Events of several clients get one number, so they overlap. The checker keeps the order of each client.
+            all.extend(same_time.iter().map(|&event| (if is_shared { 0 } else { event.number }, event)));
         }
     }
-    all.sort_unstable_by_key(|&(is_late, event)| (event.time, is_late, event.number));
-    for ((_, event), number) in all.into_iter().zip(1..) {
+    all.sort_unstable_by_key(|&(rank, event)| (event.time, rank));
+    let ties = all.chunk_by(|(a, one), (b, other)| (a, one.time) == (b, other.time)).zip(1..);
+    for (event, number) in ties.flat_map(|(tie, number)| tie.iter().map(move |(_, event)| (event, number))) {
         let (operation, _) = &mut operations[event.operation];
         match &mut operation.returned {
             Some((at, _)) if event.is_answer => *at = number,

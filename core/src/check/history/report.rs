@@ -118,7 +118,8 @@ impl File {
         }
         let longest = failure.partial.first().map_or(&[][..], |order| order);
         let (explained, total) = (longest.len(), part.operations.len());
-        text += &format!("explained before it: {explained} of {total} operations, the last of them\n");
+        let list = if explained > 0 { ", the last of them" } else { "" };
+        text += &format!("explained before it: {explained} of {total} operations{list}\n");
         for &index in longest.iter().skip(explained.saturating_sub(5)) {
             text += &format!("  {}\n", self.describe_operation(index));
         }

@@ -4,6 +4,7 @@ use super::collection::Collection;
 use super::model::{Cell, Lock, Model, Object};
 use super::operation::{Operation, Value};
 use super::own::{Own, Specification};
+use super::program_order::{self, Verified};
 use super::search::{Advance, Failure, Found, Search};
 use super::versions::Versions;
 use super::{direct, etcd, traceable};
@@ -124,10 +125,16 @@ impl<'a> Checker<'a> {
     ) -> Checker<'a> {
         let parts = group_by_key(history);
         // Creates the check of one key: the fast one if there is one, otherwise a search.
-        let check = |part: &Part| {
+        let check = |part: &Part| -> Check<'a> {
             let indexes =
                 in_order_of_calls(history, &part.operations, &|operation| initial.only_looked(operation));
-            fast_check(&indexes).unwrap_or_else(|| Box::new(Search::new(history, indexes, initial.clone())))
+            let initial = initial.clone();
+            let search = |indexes| -> Check<'a> { Box::new(Search::new(history, indexes, initial)) };
+            let Some(check) = fast_check(&indexes) else { return search(indexes) };
+            let verify = move |order: &[u32]| {
+                (!program_order::is_kept(history, &indexes, order)).then(|| search(indexes))
+            };
+            Box::new(Verified { check, verify: Some(Box::new(verify)) })
         };
         Checker {
             history,
@@ -260,7 +267,11 @@ fn in_order_of_calls(
         operation.returned.is_some() || !is_read(operation)
     };
     let mut indexes: Vec<u32> = of_key.iter().copied().filter(is_informative).collect();
-    indexes.sort_by_key(|&index| (history[index as usize].called, index));
+    // Of a client's calls at one time, those that took no time came first.
+    program_order::sort_by(&mut indexes, &|index| {
+        let operation = &history[index as usize];
+        (operation.called, operation.returned_at() > operation.called)
+    });
     indexes
 }
 

@@ -6,6 +6,7 @@
 use super::memo::Memo;
 use super::model::Object;
 use super::operation::Operation;
+use super::program_order::predecessors;
 use super::questions::Questions;
 use crate::base::fingerprint::Fingerprint;
 use alloc::vec;
@@ -32,6 +33,8 @@ pub(super) struct Search<'a, S> {
     ops: Vec<&'a Operation>,
     /// The place of each in the history.
     indexes: Vec<u32>,
+    /// See [`predecessors`].
+    predecessors: Vec<Option<u32>>,
     /// A doubly linked ring of the operations that are not executed yet, in the order of their calls. The index `ops.len()` is
     /// the head of the ring.
     next: Vec<u32>,
@@ -117,6 +120,7 @@ impl<'a, S: Object> Search<'a, S> {
         Search {
             next: (0..=len).map(|position| (position + 1) % (len + 1)).collect(),
             previous: (0..=len).map(|position| (position + len) % (len + 1)).collect(),
+            predecessors: predecessors(history, &indexes),
             trail: Vec::new(),
             executed_bits: vec![0; ops.len().div_ceil(64)],
             hash: 0,
@@ -301,12 +305,14 @@ impl<S: Object> Search<'_, S> {
             self.candidates.push(op);
             op = self.next[op as usize];
         }
-        // The loop may have added operations that were called after the first answer. They are removed here.
+        // The loop may have added operations that were called after the first answer, or after an answer to their own client.
         let ops = &self.ops;
         let mut kept = first_candidate;
         for index in first_candidate..self.candidates.len() {
             let op = self.candidates[index];
-            if ops[op as usize].called <= earliest_answer {
+            let before = self.predecessors.get(op as usize).copied().flatten();
+            let is_next = before.is_none_or(|op| self.executed_bits[op as usize / 64] >> (op % 64) & 1 == 1);
+            if is_next && ops[op as usize].called <= earliest_answer {
                 self.candidates[kept] = op;
                 kept += 1;
             }

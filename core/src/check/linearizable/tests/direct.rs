@@ -19,7 +19,7 @@ struct Shape {
 
 const SMALL: Shape = Shape { operations: 8, clients: 3, unanswered: 6, wrong: 3 };
 
-/// Draws a history with many equal times.
+/// Draws a history with many equal times. Each operation has a process of its own, so only the times order them.
 fn drawn<S: Object>(mut object: S, model: Model, shape: Shape, seed: u64) -> Vec<Operation> {
     let mut below = dice(seed);
     let named = |n: u64| value(&format!("{}", (n * 7_919 + seed) % 10_007));
@@ -45,7 +45,7 @@ fn drawn<S: Object>(mut object: S, model: Model, shape: Shape, seed: u64) -> Vec
         free[process as usize] = called + length;
         let within = if below(shape.wrong) == 0 { 20 } else { length as u32 + 1 };
         let effect = called + below(within);
-        history.push((effect, operation(process, call, (called, called + length), Reply::Done)));
+        history.push((effect, operation(n.into(), call, (called, called + length), Reply::Done)));
     }
     history.sort_by_key(|(effect, _)| *effect);
     for (_, operation) in &mut history {

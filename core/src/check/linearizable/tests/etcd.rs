@@ -93,5 +93,11 @@ fn drawn(seed: u64) -> Vec<Operation> {
 
 #[test]
 fn what_answers_tell_about_revisions_changes_no_verdict() {
-    brute_force::agrees(&Store::default(), Model::Etcd, 0..2_000, drawn);
+    brute_force::agrees(&Store::default(), Model::Etcd, 0..2_000, |seed| {
+        drawn(seed)
+            .into_iter()
+            .zip(0..)
+            .map(|(operation, process)| Operation { process, ..operation })
+            .collect()
+    });
 }

@@ -1,0 +1,86 @@
+//! The order of one client's operations where their times do not show it: one is answered at the time at which the next is called.
+//!
+//! Operations of two clients overlap in that case. No numbering of the events can express both, so the search takes this order as a
+//! constraint of its own. The checks without a search know only times, so their linearizations are verified.
+
+use super::operation::Operation;
+use super::search::{Advance, Found};
+use alloc::boxed::Box;
+use alloc::vec::Vec;
+
+/// Returns for each of `indexes`, which are sorted by call, the position in `indexes` of the operation that precedes it in this way.
+/// The list is empty if there is no such operation.
+pub(super) fn predecessors(history: &[Operation], indexes: &[u32]) -> Vec<Option<u32>> {
+    let operation = |position: u32| &history[indexes[position as usize] as usize];
+    let mut by_client: Vec<u32> = (0..indexes.len() as u32).collect();
+    sort_by(&mut by_client, &|position| (operation(position).process, false));
+    let mut found = Vec::new();
+    for own in by_client.chunk_by(|&a, &b| operation(a).process == operation(b).process) {
+        let pairs = own.iter().scan(None, |last_answered, &position| {
+            let before = *last_answered;
+            *last_answered = operation(position).reply().map(|_| position).or(before);
+            Some(before.zip(Some(position)))
+        });
+        // A client with several open calls need not have waited for any answer.
+        if pairs.clone().flatten().any(|(a, b)| operation(a).returned_at() > operation(b).called) {
+            continue;
+        }
+        for (a, b) in pairs.flatten().filter(|&(a, b)| operation(a).returned_at() == operation(b).called) {
+            // Of two calls at one time, one without an answer may have been the first.
+            let is_listed_first = indexes[a as usize] < indexes[b as usize];
+            if is_listed_first || operation(b).returned.is_some() || operation(a).called < operation(b).called
+            {
+                found.resize(indexes.len(), None);
+                found[b as usize] = Some(a);
+            }
+        }
+    }
+    found
+}
+
+/// A stable sort. Each type of key or closure would add 2 KB to the page's first load.
+pub(super) fn sort_by(numbers: &mut [u32], key: &dyn Fn(u32) -> (u64, bool)) {
+    numbers.sort_by_key(|&number| key(number));
+}
+
+/// A check that knows only times, and gives way to a search if its linearization breaks the order of a client.
+pub(super) struct Verified<'a> {
+    pub(super) check: Box<dyn Advance + 'a>,
+    /// Returns the search, if a linearization needs one.
+    pub(super) verify: Option<Verify<'a>>,
+}
+
+type Verify<'a> = Box<dyn FnOnce(&[u32]) -> Option<Box<dyn Advance + 'a>> + 'a>;
+
+/// Returns true if `order`, a linearization of the operations at `indexes`, has each after its predecessor.
+pub(super) fn is_kept(history: &[Operation], indexes: &[u32], order: &[u32]) -> bool {
+    let predecessors = predecessors(history, indexes);
+    if predecessors.is_empty() {
+        return true;
+    }
+    let mut ranks: Vec<u32> = (0..order.len() as u32).collect();
+    sort_by(&mut ranks, &|rank| (order[rank as usize].into(), false));
+    let rank = |index| {
+        ranks.binary_search_by_key(&index, |&rank| order[rank as usize]).map_or(u32::MAX, |at| ranks[at])
+    };
+    let mut pairs = predecessors.iter().zip(indexes);
+    pairs.all(|(before, &index)| before.is_none_or(|before| rank(indexes[before as usize]) < rank(index)))
+}
+
+impl Advance for Verified<'_> {
+    fn advance(&mut self, budget: &mut u64, max_bytes: usize) -> Found {
+        let found = self.check.advance(budget, max_bytes);
+        let Found::Order(order) = &found else { return found };
+        let Some(search) = self.verify.take().and_then(|verify| verify(order)) else { return found };
+        self.check = search;
+        Found::NotYet
+    }
+
+    fn bytes(&self) -> usize {
+        self.check.bytes()
+    }
+
+    fn forget(&mut self) {
+        self.check.forget();
+    }
+}

@@ -3,17 +3,17 @@
 use super::config::Config;
 use super::member::{self, Content, File, Member, View};
 use crate::base::rng::Ratio;
-use crate::base::time::Span;
+use crate::base::time::{Span, Time};
 use crate::check::Verdicts;
 use crate::check::protocol::ProtocolChecker;
-use crate::node::{Effect, Kind, Message as _, NodeId};
+use crate::node::{Effect, Kind, Message as _, Node as _, NodeId};
 use crate::protocols::scripted::client::{self, MAX_REQUESTS};
 use crate::protocols::scripted::interpreter::Event;
 use crate::protocols::scripted::node::{self, Output};
 use crate::protocols::scripted::{
     Assumptions, Message, Program, Protocol, ProtocolError, Runtime, is_used, message,
 };
-use crate::sim::{Action, Cause, Fate, Gate, Quality, Status, Step, World, WorldEvent};
+use crate::sim::{Action, Cause, Fate, Fault, Gate, Quality, Status, Step, World, WorldEvent};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -166,7 +166,7 @@ pub(super) fn check(
     // Every action counts as a fault.
     let is_act = matches!(step.cause, Cause::Action(_));
     if is_act {
-        claims.saw_fault(step.at);
+        claims.saw_fault(end_of_delays(world, latency));
     }
     // An action can change a node that is down, by emptying its disk.
     let is_start = matches!(step.cause, Cause::Start { .. });
@@ -195,6 +195,18 @@ pub(super) fn check(
             false => claims.saw_fault(step.at),
         }
     }
+}
+
+/// Returns when the last delayed message arrives, or the timer that the last step has postponed runs out; the present if there is neither.
+fn end_of_delays(world: &World<Member>, latency: Span) -> Time {
+    let is_late = |at: &Time| *at > world.now() + latency;
+    let end =
+        world.flights().filter_map(|flight| flight.arrives_at).filter(is_late).fold(world.now(), Time::max);
+    let Cause::Action(Action::Fault(Fault::Postpone { node, timer, .. })) = &world.last_step().cause else {
+        return end;
+    };
+    let postponed = world.timers(*node).find(|(which, _)| Member::timer_name(*which) == *timer);
+    postponed.map_or(end, |(_, armed)| end.max(armed.due))
 }
 
 /// Returns true if no fault lasts: every node and disk works, and every link delivers its messages within `latency`. Where nodes do

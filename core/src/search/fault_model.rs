@@ -51,6 +51,7 @@ fault_kinds! {
     LateTimer "late-timers" "late timers" Timers Timers;
     Drift "drift" "clock drift" Timers Drift;
     Offset "offset" "clock offset" Timers Offset;
+    PartialSend "partial-sends" "crashes between two sends" Crashes Crashes;
 }
 
 /// The number of injected faults of each kind.
@@ -127,9 +128,12 @@ impl FaultModel {
 
     /// Returns the kinds of fault, each with the reason why a search of these categories leaves it out, if it does.
     pub fn kinds(&self, categories: &[FaultCategory]) -> Vec<(FaultKind, Option<Exclusion>)> {
-        // A pause makes timers late, so they are a fault of their own only where there are no pauses.
-        let is_distinct =
-            |kind: &&FaultKind| **kind != FaultKind::LateTimer || !self.in_force.allows_pauses();
+        // Where they are allowed, a pause makes timers late, and loss cuts a broadcast short.
+        let is_distinct = |kind: &&FaultKind| match kind {
+            FaultKind::LateTimer => !self.in_force.allows_pauses(),
+            FaultKind::PartialSend => !self.in_force.allows_loss(),
+            _ => true,
+        };
         FaultKind::ALL
             .iter()
             .filter(is_distinct)
@@ -147,7 +151,7 @@ impl FaultModel {
         let assumed = &self.in_force;
         let has_no_offset = assumed.max_offset().is_some_and(|bound| bound.0 == 0);
         let is_assumed_away = match kind {
-            FaultKind::Crash => assumed.max_crashes() == Some(0),
+            FaultKind::Crash | FaultKind::PartialSend => assumed.max_crashes() == Some(0),
             FaultKind::Restart => assumed.max_crashes() == Some(0) || !assumed.allows_restarts(),
             FaultKind::Delay => false,
             FaultKind::Drift => assumed.max_drift_ppm() == Some(0) || has_no_offset,

@@ -11,6 +11,7 @@ mod searches;
 mod fault_models;
 mod within_assumptions;
 mod causes;
+mod textbook;
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Watch};

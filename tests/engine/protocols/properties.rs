@@ -140,3 +140,14 @@ fn loss(per_mille: u32) -> Fault {
         reordering: None,
     }
 }
+
+#[test]
+fn a_violation_lists_the_values_of_all_nodes_and_fields() {
+    let code = "const s = memory({ a: 0, b: 0, c: 0, d: 0, balance: 0 });
+        start(() => { s.balance = me === 'N7' ? -4321 : nodes.indexOf(me); });";
+    for read in ["s.balance", "s.a + s.b + s.c + s.d + s.balance"] {
+        let code = format!("{code} always('no debt', () => everywhere(() => {read} >= 0).every(Boolean));");
+        let broken = Run(Timeline::open(cluster(&code, 7)).unwrap()).wait(1).broken();
+        assert!(broken[0].contains("5 at N6, -4321 at N7"), "{broken:?}");
+    }
+}

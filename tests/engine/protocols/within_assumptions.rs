@@ -53,6 +53,8 @@ fn broken_statements(saved: SavedRun<Watch>) -> BTreeSet<&'static str> {
     let (mut broken, mut sent_at, mut newest) = (BTreeSet::new(), BTreeMap::new(), BTreeMap::new());
     // The last moment at which a pause or a partition may have held messages up.
     let (mut held_until, mut was_held) = (Time::ZERO, false);
+    // The messages of each node's last step. If it crashes in that step, the last of them may never leave.
+    let mut last_sent = BTreeMap::<_, Vec<_>>::new();
     while run.now().step < end.step && run.step(end.at) {
         let (world, step) = (run.world(), run.world().last_step());
         let mut flag = |id, is_broken: bool| broken.extend(is_broken.then_some(id));
@@ -80,11 +82,22 @@ fn broken_statements(saved: SavedRun<Watch>) -> BTreeSet<&'static str> {
             }
             Cause::Missed { why, .. } => flag("loss", *why != Missed::Down),
             Cause::Action(Action::Fault(fault)) => {
-                flag("loss", matches!(fault, Fault::Flight { fate: FlightAction::Drop, .. }));
+                if let Fault::Flight { flight, fate: FlightAction::Drop } = fault {
+                    let mut crashed =
+                        last_sent.iter_mut().filter(|(node, _)| world.status(**node) == Status::Down);
+                    flag("loss", !crashed.any(|(_, sent)| sent.pop_if(|last| last == flight).is_some()));
+                }
                 flag("restarts", matches!(fault, Fault::Restart { .. }));
                 flag("timers", matches!(fault, Fault::Fire { .. } | Fault::Postpone { .. }));
             }
             _ => {}
+        }
+        if let Some(node) = step.node().filter(|&node| world.status(node) == Status::Up) {
+            let sent = step.deeds.iter().filter_map(|event| match event {
+                WorldEvent::Departed { flight, .. } => Some(*flight),
+                _ => None,
+            });
+            last_sent.insert(node, sent.collect());
         }
         for event in &step.deeds {
             match event {

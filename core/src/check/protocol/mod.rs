@@ -70,7 +70,7 @@ pub struct ProtocolChecker {
     predicate_error: Option<Rc<ProtocolError>>,
     /// The properties that could not be decided, each with the reason.
     undecided: Vec<(u8, Rc<ProtocolError>)>,
-    /// The time of the last fault or request; none if the `eventually` properties have been checked since.
+    /// The end of the last fault or request; none if the `eventually` properties have been checked since.
     disturbed: Option<Time>,
     /// The first error with which a node has crashed.
     failure: Option<Rc<ProtocolError>>,
@@ -157,7 +157,7 @@ impl ProtocolChecker {
     /// Returns true if it is time to check the `eventually` properties: the client plans no more requests, and `RECOVERY_TIME` has passed
     /// since the last fault or request. The caller must also check that no fault lasts.
     pub fn is_due(&self, now: Time) -> bool {
-        self.client.planned == 0 && self.disturbed.is_some_and(|since| now.since(since) >= RECOVERY_TIME)
+        self.client.planned == 0 && self.disturbed.is_some_and(|since| now >= since + RECOVERY_TIME)
     }
 
     /// Records a node's new state and which fields have changed, so that the properties that read them are checked again.
@@ -199,9 +199,9 @@ impl ProtocolChecker {
         self.messages += count;
     }
 
-    /// Records a fault or another act on the cluster, which restarts the wait for the `eventually` properties.
-    pub fn saw_fault(&mut self, now: Time) {
-        self.disturbed = Some(now);
+    /// Records a fault or another act on the cluster, which ends at `end`. The wait for the `eventually` properties begins then.
+    pub fn saw_fault(&mut self, end: Time) {
+        self.disturbed = self.disturbed.max(Some(end));
     }
 
     /// Records and reports that a node has crashed by an error of its own.

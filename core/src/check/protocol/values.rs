@@ -8,7 +8,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The most fields, and the most requests, that a description lists.
+/// The most requests that a description lists.
 const LISTED: usize = 4;
 
 /// The length at which a value is cut off, in bytes.
@@ -18,7 +18,7 @@ impl ProtocolChecker {
     /// Returns a text such as `learner.chosen is "red" at N1 and N2, "blue" at N3`; none if there is nothing to tell.
     pub(super) fn describe(&self, reads: Reads) -> Option<String> {
         let fields = self.program.outline().fields.iter().enumerate();
-        let fields = fields.filter(|(field, _)| reads.fields >> field & 1 == 1).take(LISTED);
+        let fields = fields.filter(|(field, _)| reads.fields >> field & 1 == 1);
         let mut parts: Vec<String> = fields
             .map(|(field, about)| {
                 let values: Vec<Data> = self.states.iter().map(|state| state.0[field].clone()).collect();
@@ -41,7 +41,7 @@ impl ProtocolChecker {
                 None => groups.push((value, [name].into())),
             }
         }
-        let parts = groups.iter().take(LISTED + 1).map(|(value, nodes)| match groups.len() {
+        let parts = groups.iter().map(|(value, nodes)| match groups.len() {
             1 => format!("{} everywhere", value.short(VALUE)),
             _ => format!("{} at {}", value.short_among(values, VALUE), listed(nodes)),
         });

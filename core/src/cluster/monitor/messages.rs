@@ -7,9 +7,11 @@ use crate::base::tree::Tree;
 use crate::cluster::member::Message;
 use crate::node::NodeId;
 use crate::protocols::scripted::{AssumptionId, Assumptions};
-use crate::sim::{Action, Cause, Fate, Fault, FlightAction, FlightId, Found, Missed, WorldEvent};
+use crate::sim::{Action, Cause, Fate, Fault, FlightAction, FlightId, Found, Missed, Status, WorldEvent};
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
+use core::ops::Range;
 
 /// A message that has departed.
 #[derive(Clone, Debug)]
@@ -43,6 +45,8 @@ pub(super) struct Messages {
     in_flight: Tree<FlightId, Sent>,
     order: Option<Tree<Position, ()>>,
     deadlines: Option<Deadlines>,
+    /// The ids of the messages that each node has sent in its last step.
+    last_sent: Vec<Range<u64>>,
 }
 
 impl Messages {
@@ -51,6 +55,7 @@ impl Messages {
             in_flight: Tree::new(),
             order: (!assumed.allows_reordering()).then(Tree::new),
             deadlines: assumed.max_delay().map(|bound| Deadlines::new(bound, nodes)),
+            last_sent: alloc::vec![0..0; nodes],
         }
     }
 
@@ -79,13 +84,19 @@ impl Messages {
                 original = Some(flight);
                 if let (FlightAction::Drop, Some(Found::Message { from, to, body })) = (fate, &step.found) {
                     self.forget(flight);
-                    report_loss(seen, flight, body, (*from, *to), "was dropped");
+                    // A node that crashes in the middle of a step never sends the step's last messages. The network has lost nothing.
+                    let sent = &mut self.last_sent[from.index()];
+                    if seen.world.status(*from) != Status::Down || sent.next_back() != Some(flight.0) {
+                        report_loss(seen, flight, body, (*from, *to), "was dropped");
+                    }
                 }
             }
             _ => {}
         }
+        let mut departed = 0..0;
         for deed in &step.deeds {
             let &WorldEvent::Departed { flight, from, to, ref body, fate } = deed else { continue };
+            departed = if departed.is_empty() { flight.0 } else { departed.start }..flight.0 + 1;
             let sent = || Sent { id: flight, from, to, body: body.clone(), original: flight, at: step.at };
             match fate {
                 Fate::Lost => report_loss(seen, flight, body, (from, to), "was lost"),
@@ -99,6 +110,11 @@ impl Messages {
                 }
             }
             original = Some(flight);
+        }
+        if let Some(node) =
+            step.node().filter(|&node| !seen.is_action() && seen.world.status(node) != Status::Down)
+        {
+            self.last_sent[node.index()] = departed;
         }
     }
 

@@ -29,8 +29,9 @@ pub(super) fn told(case: Case<'_>) -> Vec<Told<'_>> {
     let (mut told, mut repairs) = (Vec::new(), Vec::new());
     for (index, injected) in faults.iter().enumerate() {
         let step = injected.step.number;
-        // An early timer is told with what its handler did.
-        let is_noise = matches!(injected.fault(), Some(Fault::Reseed { .. } | Fault::Fire { .. }));
+        // An early timer is told with what its handler did, and a further delay of a message with the first.
+        let is_noise = matches!(injected.fault(), Some(Fault::Reseed { .. } | Fault::Fire { .. }))
+            || delays(&faults[..index], injected).next().is_some();
         if (is_noise || repairs.contains(&step)) && case.last != Some(step) {
             continue;
         }
@@ -107,6 +108,16 @@ fn untold_losses(case: Case<'_>, slice: &Slice, &Told { injected, end }: &Told<'
         case.name(from),
         case.name(first.to)
     ))
+}
+
+/// If `injected` delays a message, returns all delays of that message among `faults`.
+fn delays(faults: &[Injected], injected: &Injected) -> impl Iterator<Item = Span> {
+    let delay = |one: &Injected| match one.fault() {
+        Some(&Fault::Flight { flight, fate: FlightAction::Delay(by) }) => Some((flight, by)),
+        _ => None,
+    };
+    let delayed = delay(injected).map(|(flight, _)| flight);
+    faults.iter().filter_map(delay).filter(move |(flight, _)| Some(*flight) == delayed).map(|(_, by)| by)
 }
 
 fn closes_links(fault: &Fault) -> bool {
@@ -195,8 +206,23 @@ fn describe(case: Case<'_>, injected: &Injected, lasts: Option<Span>) -> Option<
             else {
                 return None;
             };
+            let is_crash = |one: &Injected| {
+                one.step.at == injected.step.at && one.fault() == Some(&Fault::Crash { node: *from })
+            };
+            if fate == FlightAction::Drop && case.trace.faults.iter().any(is_crash) {
+                return Some(format!(
+                    "{} to {} was lost in {}'s crash",
+                    message(body),
+                    name(*to),
+                    name(*from)
+                ));
+            }
             let amount = match fate {
-                FlightAction::Delay(by) | FlightAction::Hurry(by) => format!(" by {by}"),
+                FlightAction::Delay(_) => format!(
+                    " by {}",
+                    delays(&case.trace.faults, injected).fold(Span::ZERO, |sum, by| sum + by)
+                ),
+                FlightAction::Hurry(by) => format!(" by {by}"),
                 FlightAction::Deliver => " at once".into(),
                 _ => time,
             };

@@ -105,8 +105,8 @@ pub(super) struct Adversary {
     pub(super) faults_left: u32,
     /// The faults that end earlier ones, each with its time.
     pub(super) repairs: Vec<(Time, Fault)>,
-    /// It crashes no node while this many are down.
-    max_down: usize,
+    /// It draws no crash while this many nodes are down.
+    pub(super) max_down: usize,
     /// The deadline of each copy of a message, by the step that made it.
     copies: BTreeMap<u64, Time>,
 }
@@ -266,7 +266,10 @@ impl Adversary {
     /// Crashes as many of these nodes as may be down.
     fn crash<N: Node>(&self, world: &World<N>, nodes: &[NodeId]) -> Option<Injection> {
         let down = self.targets.iter().filter(|&&node| world.status(node) == Status::Down).count();
-        let nodes = &nodes[..nodes.len().min(self.max_down.saturating_sub(down))];
+        self.crash_all(&nodes[..nodes.len().min(self.max_down.saturating_sub(down))])
+    }
+
+    pub(super) fn crash_all(&self, nodes: &[NodeId]) -> Option<Injection> {
         let restarted = nodes.iter().filter(|_| self.model.in_force.allows_restarts());
         (!nodes.is_empty()).then(|| Injection {
             kind: FaultKind::Crash,

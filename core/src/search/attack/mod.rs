@@ -8,6 +8,7 @@
 
 mod adversary;
 mod clocks;
+mod crash_chain;
 
 use super::fault_model::{FaultCounts, FaultKind, FaultModel};
 use super::random::FaultCategory;
@@ -21,6 +22,7 @@ use crate::sim::{Cause, Fault, FlightAction, Found, Gate, Status, World};
 use adversary::{Adversary, Injection, Tactic, quality_fault};
 use alloc::string::String;
 use alloc::vec::Vec;
+use crash_chain::CrashChain;
 
 /// A run is given up after this many steps, so that a protocol that floods its network cannot hold up a search.
 const MAX_STEPS: u64 = 100_000;
@@ -99,6 +101,10 @@ impl<S: Searchable> Attack<S> {
         let (end, patience) = (self.world.now() + lasts, S::patience(&self.config));
         let targets = self.world.ids().filter(|&node| self.subject.may_fail(node)).collect();
         let mut adversary = Adversary::new(seed, self.model.clone(), categories, targets, patience);
+        let mut chain = CrashChain::draw(seed, &self.model, categories, &adversary.targets);
+        if chain.is_some() {
+            adversary.max_down = 0;
+        }
         self.skew_clocks(&mut adversary);
         // Of 1,000 steps that change or save a node's state, this many are followed by a fault; of other steps a tenth as many.
         let faults_per_mille = adversary.rng.pick(&[15, 40, 100, 250]).unwrap_or(0);
@@ -110,6 +116,9 @@ impl<S: Searchable> Attack<S> {
         while !self.is_over() {
             let next_repair = adversary.repairs.iter().map(|&(at, _)| at).min().unwrap_or(end);
             if self.step(next_repair.min(next_fault).min(next_request).min(end)) {
+                if let Some(chain) = &mut chain {
+                    self.continue_chain(chain, &mut adversary);
+                }
                 let step = self.world.last_step();
                 // `change` is set if the node's visible state changed, and `Durable` means that one of its writes was completed.
                 let changes_state = step.change.is_some() || matches!(step.cause, Cause::Durable { .. });
@@ -178,9 +187,26 @@ impl<S: Searchable> Attack<S> {
         }
     }
 
+    /// Predicates are checked only once all nodes have started, so an earlier fault could not be taken back.
+    fn is_too_early(&self) -> bool {
+        self.world.now() == Time::ZERO && self.model.stated.predicates().next().is_some()
+    }
+
+    fn continue_chain(&mut self, chain: &mut CrashChain, adversary: &mut Adversary) {
+        if !self.is_too_early()
+            && let Some((victim, unsent)) = chain.next(&self.world, &adversary.targets)
+            && self.carry_out(adversary, adversary.crash_all(&[victim]))
+            && !unsent.is_empty()
+        {
+            self.injected.record(FaultKind::PartialSend);
+            for flight in unsent.into_iter().rev() {
+                self.act(Fault::Flight { flight, fate: FlightAction::Drop }.into());
+            }
+        }
+    }
+
     fn inject_random(&mut self, adversary: &mut Adversary, actor: Option<NodeId>) {
-        // Predicates are checked only once all nodes have started, so an earlier fault could not be taken back.
-        if self.world.now() == Time::ZERO && self.model.stated.predicates().next().is_some() {
+        if self.is_too_early() {
             return;
         }
         let injection = adversary.draw(&self.world, actor);

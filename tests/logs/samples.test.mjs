@@ -36,11 +36,12 @@ for (const name of SAMPLES)
 
 /**
  * Changes that break a property: the sample, the line, its old and new text, and the property with the outcome that it then has.
- * The outcome is unknown where an emptied disk or a restart could explain the change. The line must be named all the same.
+ * The outcome is unknown where an emptied disk or a restart could explain the change, or where it rests on a vote that a
+ * candidate counted. The line must be named all the same.
  */
 const CHANGES = [
   ["etcd-zap", "s3.log:75", "leader at term 3", "leader at term 4", "election-safety broken"],
-  ["etcd-zap", "s2.log:69", "for 71a84c8821a8935d", "for f4a457008d1441f2", "single-vote broken"],
+  ["etcd-zap", "s2.log:69", "for 71a84c8821a8935d", "for f4a457008d1441f2", "single-vote unknown"],
   ["etcd-zap", "s1.log:80", "term: 2, commit", "term: 1, commit", "only-forward broken"],
   ["etcd-plain", "s2.log:152", "leader at term 4", "leader at term 3", "election-safety broken"],
   ["etcd-plain", "s3.log:87", "at term 4", "at term 3", "single-vote broken"],
@@ -49,8 +50,8 @@ const CHANGES = [
   ["tikv", "store2.log:*became leader at term 7", 'term 7"] [term=7]', 'term 6"] [term=6]', "election-safety broken"],
   ["tikv", "store1.log:*became follower at term 7", 'term 7"] [term=7]', 'term 4"] [term=4]', "only-forward unknown"],
   ["nomad", "s3.log:125", "term=4", "term=3", "election-safety broken"],
-  ["nomad", "s3.log:124", "term=4", "term=2", "single-vote broken"],
-  ["consul", "s2.log:88", "term=4", "term=3", "single-vote broken"],
+  ["nomad", "s3.log:124", "term=4", "term=2", "single-vote unknown"],
+  ["consul", "s2.log:88", "term=4", "term=3", "single-vote unknown"],
   ["consul", "s1.log:124", "term=6", "term=4", "only-forward unknown"],
   ["zeebe", "brokers.log:*term=72, candidate=2", "term=72", "term=71", "single-vote unknown"],
   ["zeebe", "brokers.log:*InitializeEntry{term=73", "term=73", "term=72", "election-safety broken"],

@@ -1,9 +1,11 @@
 //! The files that a person has given, and all that is asked about them.
 
 use crate::model::disorder::Disorders;
-use crate::model::fact::{Location, Part};
+use crate::model::fact::{Kind, Location, Part};
 use crate::model::prose::count;
-use crate::model::report::{Alert, FileSummary, Identity, PartSummary, Report, Sentence, Verdict};
+use crate::model::report::{
+    Alert, Basis, FileSummary, Identity, Incident, PartSummary, Report, Sentence, Statement, Verdict,
+};
 use crate::ordering::parts::{Sorted, parts};
 use crate::reading::export::Layout;
 use crate::reading::fields::Values;
@@ -21,6 +23,7 @@ use crate::reading::text::Text;
 use crate::reading::tokens::Tokens;
 use crate::reporting::alerts::alerts;
 use crate::reporting::check::check_parts;
+use crate::reporting::errors::ErrorList;
 use crate::reporting::incident::incident;
 use std::cell::OnceCell;
 use std::cmp::Reverse;
@@ -48,6 +51,7 @@ struct Findings {
     parts: Vec<Part>,
     identities: Vec<Identity>,
     alerts: Vec<Alert>,
+    errors: ErrorList,
     broken: Vec<bool>,
     verdicts: Vec<Verdict>,
     remarks: Vec<String>,
@@ -82,7 +86,7 @@ impl Logs {
         Ok(())
     }
 
-    /// Replaces the user's patterns, whose language [`crate::reading::patterns`] describes. Reading begins anew.
+    /// Replaces the user's patterns, whose language `docs/logs.md` describes. Reading begins anew.
     ///
     /// # Errors
     /// If a pattern is invalid. Nothing changes then.
@@ -191,7 +195,7 @@ impl Logs {
         let findings = self.findings.as_ref();
         Report {
             alerts: findings.map(|findings| findings.alerts.clone()).unwrap_or_default(),
-            incident: incident(self.part(), self.parts()),
+            incident: findings.map(|findings| self.incident(findings)).unwrap_or_default(),
             identities: findings.map(|findings| findings.identities.clone()).unwrap_or_default(),
             files: self.files.iter().zip(facts).map(file).collect(),
             servers: self.part().servers.clone(),
@@ -206,6 +210,27 @@ impl Logs {
             verdicts: findings.map(|findings| findings.verdicts.clone()).unwrap_or_default(),
             story: self.part().story(),
         }
+    }
+
+    /// A pattern for `leads` with a typo makes a healthy cluster look leaderless, so that is said first.
+    fn incident(&self, findings: &Findings) -> Incident {
+        let mut incident = incident(self.part(), &findings.parts, &findings.errors);
+        if let Some((pattern, problem)) =
+            self.unused_patterns().find(|(pattern, _)| pattern.meaning == Meaning::Leads)
+        {
+            let has_wins =
+                findings.parts.iter().flat_map(|part| &part.facts).any(|fact| fact.kind == Kind::Leads);
+            // The page keeps the user's patterns, also for the logs of another program.
+            if self.files.iter().any(|file| file.has_user_facts) || (!has_wins && !self.part().is_exact) {
+                let sentence = format!(
+                    "Your pattern for `leads` in line {} {problem}. Leaders may be missing below, and outages may not be real.",
+                    pattern.line
+                );
+                incident.summary.insert(0, Statement { sentence, basis: Basis::Logged, places: Vec::new() });
+                incident.headline = Some("A pattern for “leads” is never used.".into());
+            }
+        }
+        incident
     }
 
     /// Returns up to `count` lines of a file, beginning with the line `from`. Lines count from 1.
@@ -295,9 +320,12 @@ impl Logs {
         let clusters = self.programs.clusters(&mut self.names);
         self.files.iter_mut().for_each(|file| file.choose_format(&clusters));
         let mut remarks: Vec<String> = self.files.iter().flat_map(|file| self.remarks_on(file)).collect();
-        remarks.extend(self.remarks_on_patterns());
+        remarks.extend(self.unused_patterns().map(|(Pattern { line, meaning, .. }, problem)| {
+            format!("Line {line} of the log patterns {problem}, so its `{}` is never used.", meaning.name())
+        }));
         let sorted = parts(&self.files, &mut self.names, &mut remarks);
         let alerts = alerts(&sorted, &self.files, &self.names);
+        let errors = ErrorList::of(&self.files, &sorted.servers, &mut self.names);
         let Sorted { parts, identities, guessed, .. } = sorted;
         // The checks reuse this memory. If a file is added later, all are read again.
         self.files.iter_mut().for_each(|file| file.reading.raw_facts = Default::default());
@@ -311,6 +339,13 @@ impl Logs {
                 "The term of {} is taken from an earlier line of the same server. \
                 Such a term is never evidence of a violation.",
                 count(inferred, "line")
+            ));
+        }
+        let false_leaders = parts.iter().map(|part| part.false_leaders).sum();
+        if false_leaders > 0 {
+            remarks.push(format!(
+                "The leader that is named in {} is ignored: its own log shows that it did not lead that term, or it had only sent a reply.",
+                count(false_leaders, "line")
             ));
         }
         if parts.iter().any(|part| part.follows_a_test) {
@@ -332,11 +367,11 @@ impl Logs {
             .filter(|_| !alerts.is_empty())
             .min_by_key(|&part| Reverse(parts[part].servers.len()));
         self.chosen = broken.iter().position(|&broken| broken).or(largest).unwrap_or(0);
-        self.findings = Some(Findings { parts, identities, alerts, broken, verdicts, remarks });
+        self.findings = Some(Findings { parts, identities, alerts, errors, broken, verdicts, remarks });
     }
 
-    /// Returns a remark for each line of the user's pattern file that had no effect. A typo in it could hide a violation.
-    fn remarks_on_patterns(&self) -> impl Iterator<Item = String> {
+    /// Returns each line of the user's pattern file that had no effect, with the reason. A typo in it could hide a violation.
+    fn unused_patterns(&self) -> impl Iterator<Item = (&Pattern, &'static str)> {
         let unused = self.patterns.user.lines().filter_map(|pattern| {
             let best = self.files.iter().filter_map(|file| file.reading.matches.get(&pattern.line)).max();
             let problem = match best {
@@ -344,11 +379,7 @@ impl Logs {
                 Some(Match::Shadowed) => "matches only lines of the logs that an earlier pattern matches too",
                 None => "matches no line of the logs",
             };
-            Some(format!(
-                "Line {} of the log patterns {problem}, so its `{}` is never used.",
-                pattern.line,
-                pattern.meaning.name()
-            ))
+            Some((pattern, problem))
         });
         unused.filter(|_| !self.files.is_empty())
     }

@@ -1,4 +1,4 @@
-// Takes three real servers on 127.0.0.1 through five faults.
+// Takes three real servers on 127.0.0.1 through five faults, or into an outage that does not end.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -56,7 +56,35 @@ export const FAULTS = {
  * Returns the logs by their file names, and what the servers' status told from the moment when the cluster was first healthy.
  * @param {System} system
  */
-export async function runWithFaults(system, folder) {
+export const runWithFaults = (system, folder) =>
+  withCluster(system, folder, async ({ servers, reigns, leads, start, steadyLeader }) => {
+    const first = await steadyLeader();
+    const setUp = reigns.length - 1;
+    await system.fill?.(first);
+    for (const [name, fault] of Object.entries(FAULTS)) {
+      const leader = await steadyLeader();
+      const reign = Object.assign(reigns.at(-1), { fault: name });
+      const successor = () => until(`a leader after the ${name}`, () => reigns.at(-1) !== reign);
+      await fault({ leader, followers: servers.filter((one) => one !== leader), leads, successor, start, system });
+    }
+    await steadyLeader();
+    const starts = Object.fromEntries(servers.map(({ name, starts }) => [name, starts]));
+    return { electionTimeout: system.electionTimeout, starts, ...truthOf(reigns.slice(setUp)) };
+  });
+
+/** Kills all servers but the leader, or all but a follower. Returns the logs from a few election time-outs later. */
+export const runWithOneSurvivor = (system, folder, survivor) =>
+  withCluster(system, folder, async ({ servers, steadyLeader }) => {
+    const leader = await steadyLeader();
+    const spared = servers.find((server) => (server === leader) === (survivor === "leader"));
+    const killed = servers.filter((server) => server !== spared);
+    await Promise.all(killed.map((server) => end(server, "SIGKILL")));
+    await sleep(4 * system.electionTimeout[1]);
+    return { killed: killed.map(({ name }) => name) };
+  });
+
+/** Starts a cluster for `act`. Returns the logs as `files`, and the result of `act` as `truth`. */
+async function withCluster(system, folder, act) {
   const servers = await describeServers(folder);
   const { reigns, leads, stop } = watch(system, servers);
   const start = async (some) => {
@@ -75,19 +103,8 @@ export async function runWithFaults(system, folder) {
     });
   try {
     await start(servers);
-    const first = await steadyLeader();
-    const setUp = reigns.length - 1;
-    await system.fill?.(first);
-    for (const [name, fault] of Object.entries(FAULTS)) {
-      const leader = await steadyLeader();
-      const reign = Object.assign(reigns.at(-1), { fault: name });
-      const successor = () => until(`a leader after the ${name}`, () => reigns.at(-1) !== reign);
-      await fault({ leader, followers: servers.filter((one) => one !== leader), leads, successor, start, system });
-    }
-    await steadyLeader();
+    const truth = await act({ servers, reigns, leads, start, steadyLeader });
     const logs = servers.map(({ name, log }) => [`${name}.log`, readFileSync(log, "utf8").replaceAll(folder, "/data")]);
-    const starts = Object.fromEntries(servers.map(({ name, starts }) => [name, starts]));
-    const truth = { electionTimeout: system.electionTimeout, starts, ...truthOf(reigns.slice(setUp)) };
     return { files: Object.fromEntries(logs), truth };
   } finally {
     await stop();

@@ -1,6 +1,6 @@
 //! A fact in a plain sentence.
 
-use super::fact::{Fact, Kind, Message, Part, Role};
+use super::fact::{Detail, Fact, Kind, Message, Part, Role};
 
 impl Part {
     /// Returns the name of a server.
@@ -31,6 +31,20 @@ impl Part {
         let term =
             if matches!(fact.kind, Kind::Probes | Kind::ProbeFails) { String::new() } else { in_term(fact) };
         format!("{} {}{term}.", self.server(fact.server), fact.action(other))
+    }
+
+    /// Returns the most frequent of the errors that some lines about unreachable peers name.
+    pub(crate) fn connection_error(&self, facts: &[u32]) -> Option<&'static str> {
+        let errors = [
+            (Detail::TimedOut, "timed out"),
+            (Detail::NoRoute, "no route to host"),
+            (Detail::Refused, "connection refused"),
+            (Detail::Dns, "DNS lookup failed"),
+            (Detail::Certificate, "certificate error"),
+        ];
+        let lines = |detail| facts.iter().filter(|&&index| self.fact(index).detail == Some(detail)).count();
+        let counted = errors.into_iter().map(|(detail, words)| (lines(detail), words));
+        counted.filter(|&(lines, _)| lines > 0).max_by_key(|&(lines, _)| lines).map(|(_, words)| words)
     }
 }
 
@@ -68,6 +82,7 @@ impl Fact {
                 format!("began a leadership transfer to {target}")
             }),
             Kind::Stopping => "was shutting down".into(),
+            Kind::Leaves => "left the cluster".into(),
             Kind::ProbeFails => "got too few pre-votes".into(),
             Kind::Recovers => "was recovered with a forced membership".into(),
             Kind::Restores => "was restored from a backup".into(),

@@ -60,11 +60,34 @@ pub enum Kind {
     WrongCluster,
     /// The server is asked to stop, and still writes lines.
     Stopping,
+    /// The server leaves the cluster.
+    Leaves,
+}
+
+/// What a line says beyond its [`Kind`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Detail {
+    /// A peer refuses the connection.
+    Refused,
+    /// A peer's name cannot be resolved.
+    Dns,
+    /// A certificate is rejected.
+    Certificate,
+    /// There is no route to a peer.
+    NoRoute,
+    /// A peer does not answer in time.
+    TimedOut,
+    /// The server starts no election, because it is not a voter.
+    NotVoter,
+    /// The leader learns that `other` has a higher term.
+    HigherTerm,
+    /// The leader's name comes from outside Raft, as by Consul's gossip, and can be late.
+    Announced,
 }
 
 impl Kind {
     /// The names of all kinds, in the order of their numbers.
-    pub const NAMES: [&str; 26] = [
+    pub const NAMES: [&str; 27] = [
         "starts",
         "stops",
         "follows",
@@ -91,6 +114,7 @@ impl Kind {
         "restores",
         "wrong-cluster",
         "stopping",
+        "leaves",
     ];
 
     /// Returns true for a line that reports trouble, and tells no change of role.
@@ -164,6 +188,8 @@ pub struct Fact {
     pub server: u32,
     /// What happened.
     pub kind: Kind,
+    /// What else the line says.
+    pub detail: Option<Detail>,
     /// The server's term. For [`Kind::Counts`] it is the term of the vote.
     pub term: Option<u64>,
     /// True if the line has no term, and `term` is the last one that this server named. Such a term is never evidence of a violation.
@@ -225,6 +251,10 @@ pub struct Part {
     /// True if lines are cut off that may have told of terms, votes or leaders.
     pub has_cut_lines: bool,
     pub(crate) disorders: Disorders,
+    /// The number of lines that name a leader which did not lead.
+    pub(crate) false_leaders: usize,
+    /// For each server, the microseconds for which its log goes on after its last fact.
+    pub(crate) tails: Vec<u64>,
     /// True if the same file has an earlier test, whose servers may still write.
     pub follows_a_test: bool,
     /// True if several tests may have run at once.

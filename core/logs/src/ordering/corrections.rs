@@ -2,7 +2,7 @@
 
 use super::stream::Stream;
 use super::timed::Timed;
-use crate::model::fact::{Fact, Kind, Message, Role};
+use crate::model::fact::{Detail, Fact, Kind, Message, Role};
 use crate::reading::patterns::Dialect;
 use crate::reading::stamp::SECOND;
 
@@ -16,6 +16,7 @@ pub(crate) fn correct(stream: &mut Stream, format: Option<usize>) {
         (last.fact.kind, next.fact.kind) == (Kind::Transfers, Kind::TimesOut)
             && next.time - last.time <= SECOND
     });
+    drop_redundant_announcements(stream);
     match dialect {
         Dialect::Plain => {}
         Dialect::Etcd => find_rounds(stream),
@@ -44,6 +45,22 @@ pub(crate) fn correct(stream: &mut Stream, format: Option<usize>) {
     // NuRaft and KRaft write several lines for one failed pre-vote.
     stream.dedup_by(|next, last| {
         [last.fact.kind, next.fact.kind] == [Kind::ProbeFails; 2] && next.time - last.time <= SECOND / 10
+    });
+}
+
+/// An announcement changes no role, so it counts only at a follower that has not just named its leader in Raft's own words.
+fn drop_redundant_announcements(stream: &mut Stream) {
+    let (mut role, mut named) = (Role::Follower, None::<i64>);
+    stream.retain(|&Timed { fact, time, .. }| {
+        if fact.detail == Some(Detail::Announced) {
+            return fact.other.is_some()
+                && role == Role::Follower
+                && named.is_none_or(|then| time - then > 5 * SECOND);
+        }
+        if let (Some(new), None) = (fact.role, fact.message) {
+            (role, named) = (new, fact.other.and(Some(time)));
+        }
+        true
     });
 }
 

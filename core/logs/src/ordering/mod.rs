@@ -6,5 +6,6 @@ mod stream;
 mod corrections;
 mod messages;
 mod clocks;
+mod hearsay;
 mod order;
 pub(crate) mod parts;

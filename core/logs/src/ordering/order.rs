@@ -3,6 +3,7 @@
 use super::chronology::permute;
 use super::clocks;
 use super::corrections;
+use super::hearsay;
 use super::messages::{self, FactIndex};
 use super::stream::{self, Stream};
 use super::timed::Timed;
@@ -78,6 +79,7 @@ impl<'a> Streams<'a> {
         // The standard library collects this in place.
         part.facts = facts.into_iter().map(|timed| timed.fact).collect();
         part.facts.shrink_to_fit();
+        hearsay::drop_false_leaders(part);
         messages::link(&mut part.facts);
     }
 

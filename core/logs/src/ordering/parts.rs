@@ -156,6 +156,7 @@ impl PartBuilder<'_> {
             is_parallel: runs().any(|run| run.is_parallel),
             is_test: used.iter().any(|&file| self.files[file].is_test()),
             is_exact,
+            tails: shown.iter().map(|(_, name)| written.get(name).map_or(0, |own| self.tail(own))).collect(),
             elsewhere: self.writers_elsewhere(&indexes, &written),
             guessed: written.keys().find_map(|who| self.servers.guessed.get(who)).cloned(),
             shares_terms: used.iter().any(|&file| self.shares_terms[file]),
@@ -181,6 +182,14 @@ impl PartBuilder<'_> {
         indexes.iter().flat_map(move |(&file, indexes)| {
             indexes.iter().map(move |&index| self.files[file].raw_fact(index))
         })
+    }
+
+    /// Returns for how long a server's file or container goes on after its last fact.
+    fn tail(&self, own: &BTreeMap<usize, Vec<u32>>) -> u64 {
+        let Some(last) = self.raw_facts(own).max_by_key(|raw| raw.time) else { return 0 };
+        let host = last.host.map_or("", |host| self.names.text(host));
+        let end = self.files[last.fact.place.file as usize].reading.ends.get(host);
+        end.map_or(0, |end| (end - last.time).max(0) as u64)
     }
 
     fn timed(

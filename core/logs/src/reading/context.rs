@@ -82,6 +82,11 @@ impl Context {
 }
 
 impl Dialect {
+    /// Returns false for the errors of Consul that begin like `Node name: 'a'` in its banner. Patterns ignore the punctuation.
+    pub(crate) fn can_name(self, text: &str) -> bool {
+        self != Dialect::Hashicorp || !text.to_ascii_lowercase().contains("node name ")
+    }
+
     /// Returns one name for a group that the program writes in several ways. `place` is that of the pattern's mark.
     pub(crate) fn group(self, text: &str, place: Option<Range<usize>>) -> Option<Cow<'_, str>> {
         let marked = place.clone().map(|place| &text[place]);

@@ -1,4 +1,4 @@
-//! An example line with marked parts, and how a message is matched against it. [`super::patterns`] describes the language.
+//! An example line with marked parts, and how a message is matched against it.
 //!
 //! Matching never goes back: each phrase is tried once at each word of the message.
 

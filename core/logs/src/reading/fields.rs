@@ -1,6 +1,7 @@
 //! The named values of a record: which is its message, which its time, and which labels name its writer.
 
 use super::json::{self, Ending};
+use super::level::Level;
 use super::stamp::{self, Stamp};
 
 /// Where an export names the writer of a line.
@@ -18,6 +19,11 @@ pub(crate) enum Key {
     Time,
     /// A time that only exports have.
     StoreTime,
+    /// A time that stays in the text, where stored patterns expect it.
+    OtherTime,
+    /// The fraction of Log4j's `instant.epochSecond`.
+    Nanoseconds,
+    Level,
     Message,
     /// Loki's name for the whole line. In a program's own JSON it is a place in the source.
     Line,
@@ -67,6 +73,7 @@ pub(crate) struct Fields {
     /// The other values, each as ` path=value`.
     pub(crate) others: String,
     pub(crate) stamp: Option<Stamp>,
+    pub(super) level: Option<Level>,
     labels: [String; LABELS],
     pub(crate) source: HostSource,
     pub(crate) is_from_store: bool,
@@ -85,8 +92,10 @@ impl Key {
             "ts" | "time" | "timestamp" | "@timestamp" | "h_ts" | "t" | "@t" | "at" | "when" | "datetime"
             | "asctime" => Key::Time,
             "msg" | "message" | "@message" | "log" | "MESSAGE" | "fields.message" => Key::Message,
-            "level" | "@level" | "lvl" | "severity" | "caller" | "@caller" | "stream" | "stacktrace"
-            | "thread_id" => Key::Idle,
+            "date_time" | "timeMillis" | "instant.epochSecond" => Key::OtherTime,
+            "instant.nanoOfSecond" => Key::Nanoseconds,
+            "level" | "@level" | "lvl" | "severity" => Key::Level,
+            "caller" | "@caller" | "stream" | "stacktrace" | "thread_id" => Key::Idle,
             "__REALTIME_TIMESTAMP" | "tsNs" | "Time" | "_source.@timestamp" => Key::StoreTime,
             "line" | "Line" | "textPayload" | "_source.message" | "_source.log" => Key::Line,
             "labels" => Key::Labels,
@@ -122,7 +131,7 @@ impl Label {
         Some(match name.strip_suffix("_name").or(name.strip_suffix("Name")).unwrap_or(name) {
             "pod" => Label::Pod,
             "@logStream" | "logStream" | "log_stream" => Label::Stream,
-            "instance" | "instance_id" => Label::Instance,
+            "instance" | "instance_id" | "service_instance_id" => Label::Instance,
             "host" | "hostname" | "_HOSTNAME" => Label::Host,
             "node" | "nodename" | "server" => Label::Node,
             "namespace" => Label::Namespace,
@@ -154,7 +163,7 @@ impl Fields {
         self.message.clear();
         self.others.clear();
         self.labels.iter_mut().for_each(String::clear);
-        (self.stamp, self.source, self.message_offset) = (None, HostSource::Label, 0);
+        (self.stamp, self.level, self.source, self.message_offset) = (None, None, HostSource::Label, 0);
         [
             self.is_from_store,
             self.is_from_journal,
@@ -191,6 +200,15 @@ impl Fields {
         let as_time = || stamp::of_number(value).or_else(|| Some(stamp::find(value)?.0));
         match key {
             Key::Idle => return,
+            Key::Level => return self.level = Level::named(value),
+            Key::OtherTime => self.stamp = self.stamp.or_else(as_time),
+            Key::Nanoseconds => {
+                if let (Some(stamp @ Stamp { is_fine: false, .. }), Ok(nanoseconds)) =
+                    (&mut self.stamp, value.parse::<u32>())
+                {
+                    (stamp.time, stamp.is_fine) = (stamp.time + i64::from(nanoseconds / 1000), true);
+                }
+            }
             Key::StoreTime | Key::Line | Key::Label(_) | Key::Labels if self.is_verbatim => {}
             // `t` may as well be a term.
             Key::Time if path == "t" && value.len() <= 5 && !value.contains('.') => {}
@@ -244,7 +262,10 @@ impl Fields {
 
     fn set(&mut self, label: Label, value: &str) {
         // `node="Node at … [Candidate]"` is a field of the message, which a store has parsed.
-        if self.label(label).is_empty() && !value.contains(['[', '{']) && value != "null" {
+        if self.label(label).is_empty()
+            && !value.contains(['[', '{'])
+            && !matches!(value, "null" | "stdout" | "stderr")
+        {
             self.is_from_store |= label == Label::Stream;
             let name = match label {
                 Label::File => value.rsplit_once(".log").map_or(value, |(stem, _)| stem),
@@ -270,8 +291,11 @@ impl Fields {
             usable.map(|&label| self.label(label)).find(|value| !value.is_empty())
         };
         let program = first(&PROGRAMS, true);
-        let host = first(&[Label::Pod, Label::Stream], false)
+        // A pod keeps its name when it moves to another machine.
+        let host = first(&[Label::Pod], false)
+            .or_else(|| first(&[Label::Stream], true))
             .or_else(|| first(&MACHINES, true))
+            .or_else(|| first(&[Label::Stream], false))
             .or_else(|| first(&[Label::File], true).filter(|_| program.is_none()))
             .or_else(|| first(&MACHINES, false));
         match host {

@@ -2,7 +2,8 @@
 
 use super::fields::{Fields, HostSource, Values, Varying};
 use super::json::value_end;
-use super::prefix::{self, Prefix};
+use super::level::Level;
+use super::prefix::{self, Prefix, Tool};
 use super::stamp::{self, Calendar, Stamp};
 use super::terminal::before_ellipsis;
 
@@ -22,6 +23,8 @@ pub(crate) struct Line {
     pub(crate) stamp: Option<Stamp>,
     /// The stamp of the outermost wrapping.
     pub(crate) outer_stamp: Option<Stamp>,
+    /// The level, unless it is a part of `text`.
+    pub(super) level: Option<Level>,
     /// The message. That of a line of JSON is followed by the other values, each as `path=value`.
     pub(crate) text: String,
     /// If the line is cut off, the number of bytes of `text` that can be trusted.
@@ -56,7 +59,7 @@ impl Line {
     /// Returns a line's text with the columns, labels and prefixes of its export, which users' patterns may mark.
     pub(crate) fn verbatim(raw: &str) -> String {
         let mut line = Line { is_verbatim: true, ..Line::default() };
-        line.read_text(raw, 0, false);
+        line.read_text(raw, None, false);
         line.text
     }
 
@@ -65,17 +68,19 @@ impl Line {
         self.host.clear();
         self.program.clear();
         self.text.clear();
+        self.level = None;
         (self.stamp, self.outer_stamp, self.intact, self.stamps, self.varying) =
             (None, None, None, 0, varying);
         [self.is_from_store, self.is_exported, self.is_ragged] = [false; 3];
     }
 
-    /// Reads a line of a file whose lines begin with so many `names`.
-    pub(crate) fn read_text(&mut self, raw: &str, names: usize, is_cut: bool) {
+    /// Reads a line of a file that `tool` has written.
+    pub(crate) fn read_text(&mut self, raw: &str, tool: Option<Tool>, is_cut: bool) {
         let raw = raw.trim_start_matches(['\0', '\u{feff}']).trim_ascii();
-        let prefix = if names > 0 { prefix::names(raw, names) } else { prefix::container(raw) };
+        let prefix = tool.map_or_else(|| prefix::container(raw), |tool| tool.prefix(raw));
         let rest = prefix.map_or(raw, |prefix| self.take(&prefix));
-        (self.is_exported, self.is_ragged) = (names > 0, is_cut);
+        (self.is_exported, self.is_ragged) = (tool.is_some(), is_cut);
+        self.is_from_store = tool == Some(Tool::AwsText);
         // The end of an object whose beginning is lost can begin in the middle of an id.
         if rest.ends_with("\"}") && !rest.contains('{') {
             return self.intact = Some(0);
@@ -121,8 +126,13 @@ impl Line {
         let before = before.trim_end_matches(['[', '"']);
         after = after.strip_prefix([']', '"']).unwrap_or(after);
         let is_weekday = matches!(before, "Mon " | "Tue " | "Wed " | "Thu " | "Fri " | "Sat " | "Sun ");
-        if let Some(prefix) = is_weekday.then(|| after_zone_name(after)).and_then(prefix::journal) {
-            after = self.take(&prefix);
+        if let [letter @ b'A'..=b'Z', b'0'..=b'9', ..] = text.as_bytes()[place.start..] {
+            self.level = Some(Level::of_letter(letter));
+        }
+        let is_journal = is_weekday || (!self.is_verbatim && is_translated_date(before, stamp));
+        if is_journal && prefix::journal(after_zone_name(after)).is_some() {
+            self.is_exported |= !is_weekday;
+            after = self.after_writer(after_zone_name(after), stamp);
         } else if before.is_empty() {
             after = self.after_writer(after, stamp);
         } else {
@@ -187,6 +197,7 @@ impl Line {
         self.unwrap(&fields.message, wrappings);
         // A message with a stamp of its own is a whole line, and the other values are a collector's.
         let is_wrapper = self.stamps > stamps && !self.is_verbatim;
+        self.level = self.level.or(fields.level.filter(|_| !is_wrapper));
         if is_wrapper || fields.is_export() {
             self.take_labels(fields);
         }
@@ -232,8 +243,20 @@ impl Line {
     }
 }
 
-/// Skips the ` CET` of `journalctl -o short-full`.
+/// Returns true for what `journalctl` writes before a stamp in another language: a month and a day, or a weekday.
+fn is_translated_date(before: &str, stamp: Stamp) -> bool {
+    let Some((name, day)) = before.split_once(' ') else { return false };
+    let fits = match stamp.calendar {
+        Calendar::Day => day.trim().parse::<u8>().is_ok_and(|day| day <= 31),
+        _ => day.is_empty() && !name.contains(|c: char| c.is_ascii_digit()),
+    };
+    fits && name.chars().count() <= 8 && Level::named(name).is_none()
+}
+
+/// Skips the ` CET` or ` -03` of `journalctl -o short-full`.
 fn after_zone_name(text: &str) -> &str {
-    let rest = text.strip_prefix(' ').map(|name| name.trim_start_matches(|c: char| c.is_ascii_uppercase()));
-    rest.filter(|rest| rest.starts_with(' ')).unwrap_or(text)
+    let rest = text
+        .strip_prefix(' ')
+        .map(|name| name.trim_start_matches(|c| matches!(c, 'A'..='Z' | '0'..='9' | '+' | '-')));
+    rest.filter(|rest| rest.starts_with(' ') && prefix::journal(rest).is_some()).unwrap_or(text)
 }

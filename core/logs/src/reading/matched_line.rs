@@ -1,11 +1,20 @@
 //! Turns the marks of a pattern into a fact.
 
 use super::example::Marks;
-use super::meaning::Field;
+use super::meaning::{Field, Meaning};
 use super::names::{Name, Names};
 use super::patterns::{Pattern, message_named};
 use super::text::checksum;
-use crate::model::fact::{Fact, Kind, Message, Role};
+use crate::model::fact::{Detail, Fact, Kind, Message, Role};
+
+/// The words of Go, Java and the C library. DNS is first, because a name server can refuse a connection or time out too.
+const CONNECTION_ERRORS: [(Detail, &[&str]); 5] = [
+    (Detail::Dns, &[": lookup ", "no such host", "unknownhost", "name resolution", "host not found"]),
+    (Detail::Certificate, &["x509", "certificate"]),
+    (Detail::Refused, &["connection refused", "actively refused"]),
+    (Detail::NoRoute, &["no route to host", "network is unreachable"]),
+    (Detail::TimedOut, &[" timeout", "timed out", "deadline exceeded"]),
+];
 
 /// Returns true for an address as Go, C and Rust print it (`0xc000123450`), or as Java does (`Put@1b6d3586`).
 fn is_pointer(entry: &str) -> bool {
@@ -29,6 +38,7 @@ impl MatchedLine<'_> {
                 self.server(Field::To, names)
             }
             Kind::Follows | Kind::TimesOut | Kind::NoLeader => self.server(Field::Leader, names),
+            _ if pattern.meaning == Meaning::HigherTerm => self.server(Field::From, names),
             _ => None,
         };
         if other.is_none() && matches!(kind, Kind::Votes | Kind::Counts | Kind::Sends | Kind::Receives) {
@@ -56,6 +66,7 @@ impl MatchedLine<'_> {
         };
         Some(Fact {
             kind,
+            detail: self.detail(pattern.meaning),
             term,
             is_current,
             role: self.role(kind).filter(|_| term == own),
@@ -73,6 +84,21 @@ impl MatchedLine<'_> {
             is_pointer: self.value(Field::Entry).is_some_and(is_pointer),
             ..Fact::default()
         })
+    }
+
+    fn detail(&self, meaning: Meaning) -> Option<Detail> {
+        match meaning {
+            Meaning::NotVoter => Some(Detail::NotVoter),
+            Meaning::HigherTerm => Some(Detail::HigherTerm),
+            Meaning::Announces => Some(Detail::Announced),
+            Meaning::Unreachable => {
+                let text = self.text.to_ascii_lowercase();
+                let found =
+                    CONNECTION_ERRORS.iter().find(|(_, all)| all.iter().any(|words| text.contains(words)));
+                found.map(|&(detail, _)| detail)
+            }
+            _ => None,
+        }
     }
 
     fn role(&self, kind: Kind) -> Option<Role> {

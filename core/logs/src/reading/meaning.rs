@@ -82,6 +82,10 @@ named! { Meaning:
     Recovers "recovers" "a server is forced to form a new cluster";
     Restores "restores" "a server is restored from a backup";
     WrongCluster "wrong-cluster" "a server and a peer have different cluster ids";
+    Leaves "leaves" "a server leaves the cluster";
+    NotVoter "not-voter" "a server starts no election, because it is not a voter";
+    HigherTerm "higher-term" "a leader learns of a peer's higher term";
+    Announces "announces" "a server or a client is told who leads";
     Test "test" "a new test begins";
     Ignore "ignore" "nothing that matters";
     Names "names" "gives a server's name";
@@ -101,12 +105,13 @@ impl Meaning {
             Meaning::Leads => Kind::Leads,
             Meaning::Stands => Kind::Stands,
             Meaning::Votes => Kind::Votes,
-            Meaning::Follows => Kind::Follows,
+            Meaning::Follows | Meaning::Announces => Kind::Follows,
             Meaning::Counts => Kind::Counts,
             Meaning::Asks | Meaning::Sends => Kind::Sends,
             Meaning::Refuses => Kind::Refuses,
             Meaning::Probes => Kind::Probes,
-            Meaning::Is => Kind::State,
+            Meaning::Is | Meaning::HigherTerm => Kind::State,
+            Meaning::Leaves => Kind::Leaves,
             Meaning::Starts => Kind::Starts,
             Meaning::Stops => Kind::Stops,
             Meaning::Committed => Kind::Commits,
@@ -114,7 +119,7 @@ impl Meaning {
             Meaning::Receives => Kind::Receives,
             Meaning::LosesQuorum => Kind::LosesQuorum,
             Meaning::TimesOut => Kind::TimesOut,
-            Meaning::NoLeader => Kind::NoLeader,
+            Meaning::NoLeader | Meaning::NotVoter => Kind::NoLeader,
             Meaning::SlowDisk => Kind::SlowDisk,
             Meaning::Overloaded => Kind::Overloaded,
             Meaning::Unreachable => Kind::Unreachable,
@@ -150,7 +155,9 @@ impl Meaning {
             | Meaning::Transfers
             | Meaning::WrongCluster => &[Who, To, Term, Group],
             Meaning::Starts | Meaning::Committed => &[Who, Commit, Term, Group],
-            Meaning::Stops => &[Who, Group],
+            Meaning::Stops | Meaning::Leaves | Meaning::NotVoter => &[Who, Group],
+            Meaning::HigherTerm => &[Who, From, Group],
+            Meaning::Announces => &[Who, Leader, Group],
             Meaning::Applied => &[Who, Index, Entry, Group],
             Meaning::Test | Meaning::Ignore | Meaning::Names | Meaning::Also => &[],
         }
@@ -162,6 +169,7 @@ impl Meaning {
             Meaning::Votes => Some(Field::For),
             Meaning::Counts | Meaning::Receives => Some(Field::From),
             Meaning::Asks | Meaning::Sends => Some(Field::To),
+            Meaning::Announces => Some(Field::Leader),
             Meaning::Committed => Some(Field::Commit),
             Meaning::Applied => Some(Field::Index),
             _ => None,

@@ -3,6 +3,7 @@
 pub(crate) mod text;
 mod json;
 pub(crate) mod stamp;
+mod level;
 pub(crate) mod names;
 pub(crate) mod slots;
 pub(crate) mod tokens;
@@ -17,6 +18,7 @@ pub(crate) mod export;
 mod context;
 pub(crate) mod guess;
 pub(crate) mod sentences;
+pub(crate) mod errors;
 pub(crate) mod raw_fact;
 mod packed;
 mod matched_line;

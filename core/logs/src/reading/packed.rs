@@ -1,7 +1,7 @@
 //! A file's raw facts, at about a fifth of their size. Most fields of a fact are empty, and the others are small numbers.
 
 use super::raw_fact::{RawFact, Source};
-use crate::model::fact::{Fact, Kind, Location, Message, Role};
+use crate::model::fact::{Detail, Fact, Kind, Location, Message, Role};
 
 #[derive(Default)]
 pub(crate) struct PackedFacts {
@@ -24,6 +24,7 @@ struct Head {
     /// A bit for each number that is there, and then one for each flag.
     bits: u16,
     kind: Kind,
+    detail: Option<Detail>,
     role: Option<Role>,
     message: Option<Message>,
     source: Option<u8>,
@@ -65,7 +66,7 @@ impl PackedFacts {
             }
             self.numbers.push(number as u8);
         }
-        let Fact { place: Location { file, line }, kind, role, message, .. } = *fact;
+        let Fact { place: Location { file, line }, kind, detail, role, message, .. } = *fact;
         let source = raw.source.map(|format| format as u8);
         self.heads.push(Head {
             time: raw.time,
@@ -74,6 +75,7 @@ impl PackedFacts {
             start,
             bits,
             kind,
+            detail,
             role,
             message,
             source,
@@ -87,7 +89,8 @@ impl PackedFacts {
 
     #[inline]
     pub(crate) fn get(&self, index: u32) -> RawFact {
-        let Head { time, line, print, start, bits, kind, role, message, source } = self.heads[index as usize];
+        let Head { time, line, print, start, bits, kind, detail, role, message, source } =
+            self.heads[index as usize];
         let (mut numbers, mut at, mut left) = ([0; NUMBERS], start as usize, bits % (1 << NUMBERS));
         while left != 0 {
             let (mut number, mut shift) = (0, 0);
@@ -120,6 +123,7 @@ impl PackedFacts {
                 is_pointer: has(NUMBERS + 3),
                 place: Location { file: self.file, line },
                 kind,
+                detail,
                 role,
                 message,
                 ..Fact::default()

@@ -1,54 +1,6 @@
 //! Log patterns: the language that describes a log format. The built-in formats in the folder `formats` use it too.
 //!
-//! A pattern file has one example on each line: a meaning, a colon, and a line of the log in which the parts that count are marked.
-//!
-//! ```text
-//! # A comment.
-//! stands: S{who=1} asks for votes in T{term=2}
-//! votes: S{who=2} gives its vote to S{for=1} in T{term=2}
-//! leads: election won && term={term=2}
-//! also: shard={group=7}
-//! ```
-//!
-//! # Which lines fit an example
-//!
-//! - A line fits if it has the example's words in their order, anywhere in it. Capitals, blanks and punctuation do not matter,
-//!   except `<`, `>` and `!`. So `term=2` also fits `"term": 2`. The line's time and host are taken off before.
-//! - A number stands for any number, a hexadecimal id for any such id, and a marked word or address for any name.
-//! - `…` stands for any text. `&&` joins phrases that may come in any order.
-//! - A line of JSON is read as its message, followed by `path=value` for each other value: `event.state.term=2`.
-//! - The first example that matches decides, and the user's patterns come before the built-in formats. A line with a word such as *not*, *false*,
-//!   *rejected* or *pre* does not match `leads`, `stands`, `votes` or `counts`, unless the example has that word too. Nor is a line
-//!   with `granted=0` a vote. The report counts such lines.
-//!
-//! # Meanings
-//!
-//! | Meaning | The server … | Marks (`*` is required) |
-//! | --- | --- | --- |
-//! | `leads`, `stands`, `probes` | becomes leader, stands for election, asks for pre-votes | `term` |
-//! | `follows` | becomes a follower | `term`, `leader` |
-//! | `votes`, `refuses` | gives or refuses its vote | `for`*, `term` |
-//! | `counts` | counts a vote that it got | `from`*, `term` |
-//! | `asks` | asks a server for its vote | `to`*, `term` |
-//! | `is` | tells its current state | `term`, `role`, `voted`, `commit` |
-//! | `starts`, `stops` | starts or restarts, stops | `term`, `commit` |
-//! | `committed` | has committed up to an index | `commit`*, `term` |
-//! | `applied` | applies an entry | `index`*, `entry` |
-//! | `sends`, `receives` | sends or receives a message | `to`* or `from`*, `term`, `message`, `message-term`, `index` |
-//! | `loses-quorum`, `probe-fails` | gives up leading for lack of a quorum, gets too few pre-votes | `term` |
-//! | `times-out`, `no-leader` | misses its leader's heartbeats, knows no leader | `term`, `leader` |
-//! | `slow-disk`, `overloaded` | warns of a slow write, of its own late heartbeats | |
-//! | `unreachable`, `wrong-cluster` | cannot reach a peer, has another cluster id than a peer | `to` |
-//! | `transfers` | hands over or takes over the leadership | `to`, `term` |
-//! | `recovers`, `restores` | is forced to form a new cluster, is restored from a backup | |
-//! | `names` | has another name | `name` (to show), `alias` (another id of `who`), `cluster` |
-//! | `test` | (a new test begins) | |
-//! | `ignore` | (the line means nothing) | |
-//! | `also` | (adds its marks to every line that fits another example) | any |
-//!
-//! Every example can mark `who`, the server that writes, and `group`, its region, shard or partition. Without `who` the line is by the
-//! only server that its file or container names, or else by a server that has the file's name. `any` marks a name that does not matter.
-//! `only` marks a number that may not differ: `granted {only=1}`. A vote for `-1`, `none`, `nil` or `null` is no vote.
+//! `docs/logs.md` describes the language.
 
 use super::example::{Example, Marks};
 use super::meaning::{Field, Meaning};

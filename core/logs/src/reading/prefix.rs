@@ -1,4 +1,4 @@
-//! The names that tools write before a line: docker compose, kubectl, stern, journald, logcli and `aws logs tail`.
+//! The names that tools write before a line: Docker, kubectl, stern, journald, logcli and `aws logs`.
 
 use super::slots::run_end;
 use super::stamp::{self, Calendar};
@@ -12,6 +12,67 @@ pub(crate) struct Prefix<'a> {
     pub(crate) rest: &'a str,
 }
 
+/// A tool whose prefix can be told from a program's own words only in a whole file.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tool {
+    /// It writes so many names.
+    Stern(usize),
+    /// Compose with any names, or Swarm.
+    Docker,
+    /// `aws logs filter-log-events --output text`.
+    AwsText,
+}
+
+impl Tool {
+    /// Only a line that goes on like a whole log line shows that a prefix is not its own words.
+    pub(super) fn of(text: &Text) -> Option<Tool> {
+        let lines =
+            || sample(text.line_count()).map(|index| text.line(index + 1)).filter(|line| !line.is_empty());
+        // stern announces each container as `+ pod › container`.
+        let announced = lines()
+            .find_map(|line| Some(line.strip_prefix("+ ")?.split_once(" › ")?.0.split(' ').count() + 1));
+        announced.filter(|&count| count <= 3).map(Tool::Stern).or_else(|| {
+            [Tool::AwsText, Tool::Docker, Tool::Stern(3), Tool::Stern(2), Tool::Stern(1)].into_iter().find(
+                |tool| {
+                    let prefixes = || lines().filter_map(|line| tool.prefix(line));
+                    let whole = prefixes().filter(|prefix| begins_a_line(prefix.rest)).count();
+                    whole > 0 && 2 * prefixes().count() > lines().count() && 5 * whole >= prefixes().count()
+                },
+            )
+        })
+    }
+
+    pub(super) fn prefix(self, line: &str) -> Option<Prefix<'_>> {
+        match self {
+            Tool::Stern(count) => names(line, count),
+            Tool::Docker => {
+                let (host, rest) = name(line)?;
+                // Swarm writes `service.slot.task@node`. A restart changes the task, and a global service has no slots.
+                let (host, program) = match host.split_once('@') {
+                    None => (host, ""),
+                    Some((task, node)) => {
+                        let replica = task.rsplit_once('.')?.0;
+                        let (service, slot) = replica.rsplit_once('.')?;
+                        if slot.parse::<u32>().is_ok_and(|slot| slot > 0) {
+                            (replica, "")
+                        } else {
+                            (node, service)
+                        }
+                    }
+                };
+                Some(Prefix { host, program, rest: rest.strip_prefix('|')?.trim_ascii_start() })
+            }
+            Tool::AwsText => {
+                // The columns are the id, the time of ingestion, the log stream, the message and its time.
+                let mut columns = line.strip_prefix("EVENTS\t")?.splitn(4, '\t').skip(2);
+                let (host, rest) = (columns.next()?, columns.next()?);
+                let message = rest.rsplit_once('\t').filter(|(_, time)| time.parse::<u64>().is_ok());
+                Some(Prefix { host, program: "", rest: message.map_or(rest, |(message, _)| message) })
+            }
+        }
+    }
+}
+
 /// Splits off `etcd-1  | ` of docker compose, or `[pod/etcd-1/etcd] ` of kubectl.
 pub(crate) fn container(line: &str) -> Option<Prefix<'_>> {
     if let Some(rest) = line.strip_prefix("[pod/") {
@@ -20,21 +81,21 @@ pub(crate) fn container(line: &str) -> Option<Prefix<'_>> {
         return Some(Prefix { host, program, rest });
     }
     // `S1 | became leader` and `INFO | …` are a program's own columns. A container has a longer name, in small letters.
-    let (host, rest) = name(line).filter(|(name, _)| name.len() > 3)?;
+    let (host, rest) = name(line).filter(|(name, _)| name.len() > 3 && !name.contains('@'))?;
     Some(Prefix { host, program: "", rest: rest.strip_prefix("| ")? })
 }
 
 fn name(text: &str) -> Option<(&str, &str)> {
     text.bytes().next().filter(u8::is_ascii_lowercase)?;
     let end = run_end(text.as_bytes(), 0, |byte| {
-        byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.')
+        byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'@')
     });
     let (name, rest) = text.split_at(end);
     (rest.starts_with(' ') && !LEVELS.contains(&name)).then(|| (name, rest.trim_ascii_start()))
 }
 
 /// Splits off stern's `pod`, `pod container` or `namespace pod container`.
-pub(crate) fn names(line: &str, count: usize) -> Option<Prefix<'_>> {
+fn names(line: &str, count: usize) -> Option<Prefix<'_>> {
     let (mut names, mut rest) = ([""; 3], line);
     for slot in &mut names[..count] {
         (*slot, rest) = name(rest)?;
@@ -42,22 +103,6 @@ pub(crate) fn names(line: &str, count: usize) -> Option<Prefix<'_>> {
     let (host, program) = if count == 3 { (names[1], names[0]) } else { (names[0], names[1]) };
     let is_pod = host.len() + program.len() > 3 && host.contains(|c: char| c == '-' || c.is_ascii_digit());
     is_pod.then_some(Prefix { host, program, rest })
-}
-
-/// Returns how many names begin the lines of a file. Only a line that goes on like a whole log line shows that they are not its own words.
-pub(super) fn name_count(text: &Text) -> Option<usize> {
-    let lines =
-        || sample(text.line_count()).map(|index| text.line(index + 1)).filter(|line| !line.is_empty());
-    // stern announces each container as `+ pod › container`.
-    let announced =
-        lines().find_map(|line| Some(line.strip_prefix("+ ")?.split_once(" › ")?.0.split(' ').count() + 1));
-    announced.filter(|&count| count <= 3).or_else(|| {
-        (1..=3).rev().find(|&count| {
-            let prefixes = || lines().filter_map(|line| names(line, count));
-            let whole = prefixes().filter(|prefix| begins_a_line(prefix.rest)).count();
-            whole > 0 && 2 * prefixes().count() > lines().count() && 5 * whole >= prefixes().count()
-        })
-    })
 }
 
 fn begins_a_line(text: &str) -> bool {

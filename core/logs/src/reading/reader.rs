@@ -1,6 +1,7 @@
 //! Reads one file line by line, and collects what its lines say. Servers, groups and times are still as the lines write them.
 
 use super::context::Context;
+use super::errors::Errors;
 use super::example::Marks;
 use super::fields::HostSource;
 use super::line::Line;
@@ -56,6 +57,9 @@ pub(crate) struct Reading {
     pub(crate) denied: Vec<(Source, u32)>,
     /// The lines of the user's pattern file that fit some line of the file, by their numbers.
     pub(crate) matches: BTreeMap<u32, Match>,
+    pub(crate) errors: Errors,
+    /// The time of each host's latest line.
+    pub(crate) ends: BTreeMap<String, i64>,
     /// The runs before `run`.
     pub(crate) runs: Vec<Run>,
     pub(crate) run: Run,
@@ -123,6 +127,7 @@ impl Reading {
         names: &mut Names,
     ) {
         line.stamp.into_iter().for_each(|stamp| self.tick(stamp));
+        self.extend_log_of(&line.host);
         let joined = self.context.joined(line, &patterns.user);
         let (line, tokens) = joined.as_ref().map_or((line, tokens), |(line, tokens)| (line, tokens));
         self.read_names(line, tokens, patterns, names);
@@ -138,7 +143,10 @@ impl Reading {
         if let Some(fit) = denied.filter(|_| !found.as_ref().is_some_and(explains_a_denial)) {
             self.read_denied(place, line, fit, names);
         }
-        let Some((source, pattern, marks)) = found else { return self.read_tester(&line.text) };
+        let Some((source, pattern, marks)) = found else {
+            self.errors.add(place, line, self.stamp);
+            return self.read_tester(&line.text);
+        };
         if pattern.meaning == Meaning::Test {
             self.has_tests = true;
             return self.begin(&line.text);
@@ -194,6 +202,7 @@ impl Reading {
             }
         }
         self.run.has_facts = true;
+        self.errors.follow(&line.host, fact.kind);
         self.awaits_stamp = fact.kind == Kind::Stops && line.stamp.is_none();
         self.has_fine_roles = self.has_fine_roles.max(fact.role.and(line.stamp).map(|stamp| stamp.is_fine));
         self.host_source = self.host_source.or((!line.host.is_empty()).then_some(line.host_source));
@@ -209,6 +218,15 @@ impl Reading {
             source,
             print: checksum(&line.text),
         });
+    }
+
+    fn extend_log_of(&mut self, host: &str) {
+        let time = self.time();
+        match self.ends.get_mut(host) {
+            // Before the first fact, stamps can be of another calendar.
+            Some(end) if self.calendar.is_some() => *end = time.max(*end),
+            _ => drop(self.ends.insert(host.into(), time)),
+        }
     }
 
     fn time(&self) -> i64 {
@@ -284,6 +302,7 @@ impl Reading {
                 let mut from = 0;
                 while let Some((mut marks, end)) = pattern.example.find(&line.text, tokens, from)
                     && line.intact.is_none_or(|intact| marks.keep_intact(intact))
+                    && Dialect::of(source).can_name(&line.text)
                 {
                     let matched = MatchedLine { text: &line.text, marks };
                     let (who, host) =

@@ -14,6 +14,9 @@ const TAB: usize = 8;
 /// The width is judged by so many lines.
 const MAX_SAMPLE: u32 = 2000;
 
+/// If fewer lines are broken, a line without a stamp may follow the longest one by chance.
+const MAX_LINES_PER_BREAK: usize = 12;
+
 /// A file counts as truncated only if this many of its longest lines end differently. Lines of one message often have equal lengths.
 const MIN_DISTINCT_ENDINGS: usize = 4;
 
@@ -134,7 +137,8 @@ impl Wrap {
             (splits_number || is_open) && Opening::of(pair[1]).is_none()
         };
         // In a short excerpt, it is enough that every line without a stamp follows a full one.
-        let explains_all = lines.windows(2).all(|pair| wrap.is_full(pair[0]) || !wrap.is_piece(pair[1]));
+        let explains_all = lines.len() <= MAX_LINES_PER_BREAK * breaks().count()
+            && lines.windows(2).all(|pair| wrap.is_full(pair[0]) || !wrap.is_piece(pair[1]));
         let endings: BTreeSet<_> = breaks().map(|pair| pair[1]).collect();
         let exact = || breaks().filter(|pair| measure(pair[0]) == width);
         let is_common = 6 * breaks().count() >= full().filter(|pair| measure(pair[0]) == width).count();

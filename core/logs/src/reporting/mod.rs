@@ -3,6 +3,7 @@
 pub(crate) mod check;
 pub(crate) mod alerts;
 mod moments;
+pub(crate) mod errors;
 mod narrator;
 pub(crate) mod incident;
 pub mod play;

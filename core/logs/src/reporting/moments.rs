@@ -65,22 +65,45 @@ impl<'a> Clock<'a> {
             return format!("+{}.{:03} s", fact.at / 1_000_000, fact.at / 1000 % 1000);
         };
         let time = origin.saturating_add_unsigned(fact.at);
-        let (days, seconds) = (time.div_euclid(DAY), time.rem_euclid(DAY) / SECOND);
-        let (year, month, day) = date(days);
-        // These years stand for a missing date and a missing year: see `Part::origin`.
-        let date = match date(origin.div_euclid(DAY)).0 {
+        let date = match date_of(time) {
             _ if !with_date => String::new(),
-            ..=1970 if self.has_several_days => format!("day {} ", days - origin.div_euclid(DAY) + 1),
-            ..=1970 => String::new(),
-            2000 => format!("{} {day} ", &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * month - 3..3 * month]),
-            _ => format!("{year}-{month:02}-{day:02} "),
+            date if date.is_empty() && self.has_several_days => {
+                format!("day {} ", time.div_euclid(DAY) - origin.div_euclid(DAY) + 1)
+            }
+            date => date,
         };
         let fraction = if self.has_fractions {
             format!(".{:03}", time.rem_euclid(SECOND) / 1000)
         } else {
             String::new()
         };
-        format!("{date}{:02}:{:02}:{:02}{fraction}", seconds / 3600, seconds / 60 % 60, seconds % 60)
+        format!("{date}{}{fraction}", time_of_day(time))
+    }
+}
+
+/// Returns `from … to …` or `at …` for two times of a calendar, to the second.
+pub(super) fn period_of(from: i64, to: i64) -> String {
+    let first = date_of(from) + &time_of_day(from);
+    if from.div_euclid(SECOND) == to.div_euclid(SECOND) {
+        return format!("at {first}");
+    }
+    let date = Some(date_of(to)).filter(|date| *date != date_of(from)).unwrap_or_default();
+    format!("from {first} to {date}{}", time_of_day(to))
+}
+
+fn time_of_day(time: i64) -> String {
+    let seconds = time.rem_euclid(DAY) / SECOND;
+    format!("{:02}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60)
+}
+
+/// Returns the date and a blank. Early years stand for a missing date and a missing year: see `Part::origin`.
+fn date_of(time: i64) -> String {
+    match date(time.div_euclid(DAY)) {
+        (..=1970, ..) => String::new(),
+        (2000 | 2001, month, day) => {
+            format!("{} {day} ", &"JanFebMarAprMayJunJulAugSepOctNovDec"[3 * month - 3..3 * month])
+        }
+        (year, month, day) => format!("{year}-{month:02}-{day:02} "),
     }
 }
 

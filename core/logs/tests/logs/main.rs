@@ -11,6 +11,11 @@ mod properties;
 mod traps;
 mod doubts;
 mod incidents;
+mod ongoing;
+mod hearsay;
+mod errors;
+mod hashicorp;
+mod layouts;
 mod excerpts;
 mod narration;
 mod identities;
@@ -31,6 +36,23 @@ fn read_with(patterns: &str, files: &[(&str, &str)]) -> Logs {
 
 fn read(text: &str) -> Logs {
     read_with("", &[("server.log", text)])
+}
+
+/// Returns a file of `tests/logs/cases`.
+fn case(name: &str) -> String {
+    std::fs::read_to_string(format!("{}/../../tests/logs/cases/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+/// Reads the logs of the servers `srv1`, `srv2` and so on.
+fn read_servers(texts: &[String]) -> Logs {
+    let names: Vec<String> = (1..=texts.len()).map(|number| format!("srv{number}.log")).collect();
+    read_with("", &names.iter().zip(texts).map(|(name, text)| (&**name, &**text)).collect::<Vec<_>>())
+}
+
+/// Returns each leader with its term, if that is known.
+fn leaders(logs: &Logs) -> Vec<String> {
+    let leaders = logs.report().incident.leaders.into_iter();
+    leaders.map(|one| one.term.map_or(one.server.clone(), |term| format!("{} {term}", one.server))).collect()
 }
 
 /// Returns the facts of the chosen part in words.

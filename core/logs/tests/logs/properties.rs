@@ -69,7 +69,8 @@ fn a_term_has_one_leader() {
             "1 raft.node: ccc3 elected leader aaa1 at term 4",
             "2 bbb2 became leader at term 4"
         ]))),
-        "B---"
+        "?---",
+        "the first leader's own lines are missing"
     );
 }
 
@@ -101,7 +102,7 @@ fn a_server_votes_once_in_a_term() {
         "1 aaa1 received MsgVoteResp from ccc3 at term 4",
         "2 bbb2 received MsgVoteResp from ccc3 at term 4",
     ];
-    assert_eq!(outcomes(&read(&etcd(&counted))), "-B--");
+    assert_eq!(outcomes(&read(&etcd(&counted))), "-?--", "the voter's own lines are missing");
 }
 
 #[test]

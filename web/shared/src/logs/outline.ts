@@ -91,6 +91,13 @@ export function outlineOf(report: LogsReport, options: OutlineOptions): Outline 
       title: incident.outages.length > 0 ? "Other warnings" : "Warnings",
       items: some(incident.warnings.map(warningItem), "warnings", options),
     },
+    {
+      title: "Errors that no pattern matches",
+      items: [
+        ...incident.errors.map(({ sentence, place }) => ({ text: sentence, cited: [place] })),
+        ...omitted(incident.errors_omitted, "more line"),
+      ],
+    },
     { title: "What would tell more", items: incident.missing.map(plain) },
     {
       title: "Servers",

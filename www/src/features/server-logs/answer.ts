@@ -57,7 +57,8 @@ function answerOf(report: LogsReport): { headline: unknown; detail?: unknown } {
     };
   const [alert] = report.alerts;
   if (alert) return { headline: html`<span class="hold" aria-hidden="true">▲ </span>${firstSentence(alert.sentence)}` };
-  const { outages, outages_omitted } = report.incident;
+  const { headline, outages, outages_omitted } = report.incident;
+  if (headline) return { headline };
   const outage = chiefOutage(report.incident);
   if (!outage || hasFindings(report)) return { headline: safetySentence(report) };
   const { id, title, basis } = outage.cause;

@@ -12,7 +12,7 @@ const WHATS = ["line", "start", "crash", "receive"] as const;
 const ROLES = [null, "follower", "candidate", "leader"] as const;
 const WARNINGS = ["loses-quorum", "times-out", "no-leader", "slow-disk", "overloaded", "unreachable", "wrong-cluster"];
 /** The kinds of fact whose name stands at their place. */
-const NAMED = new Set(["starts", "stops", "transfers", "recovers", "restores"]);
+const NAMED = new Set(["starts", "stops", "transfers", "recovers", "restores", "leaves"]);
 /** Fewer facts than this are prepared at once. */
 const MANY_FACTS = 50_000;
 
@@ -26,7 +26,7 @@ export class Drawn {
       if (facts.at.length > MANY_FACTS) await new Promise((done) => setTimeout(done));
       return step();
     };
-    const axis = await soon(() => new Squeezed(facts));
+    const axis = await soon(() => new Squeezed(facts, repeatedWarnings(facts)));
     const events = await soon(() => eventsOf(facts, axis.places));
     const marks = await soon(() => marksOf(facts, axis.places, report));
     const outages = await soon(() => outagesOf(facts, axis.places));
@@ -96,6 +96,19 @@ export class Drawn {
 }
 
 const kindOf = (facts: LogFacts, fact: number) => facts.kinds[facts.kind[fact] as number];
+
+/** Returns a test for a warning that its server has already logged since the last fact that is no warning. */
+function repeatedWarnings({ kinds, kind, server }: LogFacts): (fact: number) => boolean {
+  const isWarning = kinds.map((name) => WARNINGS.includes(name));
+  const seen = new Set<number>();
+  return (fact) => {
+    const key = (server[fact] as number) * kinds.length + (kind[fact] as number);
+    const isRepeat = seen.has(key);
+    if (isWarning[kind[fact] as number]) seen.add(key);
+    else if (seen.size > 0) seen.clear();
+    return isRepeat;
+  };
+}
 
 function warningsOf(facts: LogFacts, { servers }: LogsReport): number[][] {
   const isWarning = facts.kinds.map((kind) => WARNINGS.includes(kind));

@@ -259,7 +259,13 @@ export class LogsPicture extends ReadingElement {
       this.#showAround(axis.places[violation.fact] ?? 0, Math.min(...places));
     } else if (this.#pixelsPerStep < PIXELS.least) {
       const place = axis.places[reading.chosen?.fact ?? -1] ?? marks.findLast(({ kind }) => kind === "leader")?.at ?? 0;
+      const outage = report.incident.outages.find(({ from }) => from.fact === reading.chosen?.fact);
+      const span = 1.25 * ((axis.places[outage?.until.fact ?? -1] ?? place) - place);
       this.#showAround(place);
+      if (place + span > this.timeWindow.to) {
+        const to = Math.min(this.#limits.longest, Math.max(span, this.timeWindow.to - this.timeWindow.from));
+        this.timeWindow = panned({ from: 0, to }, this.#limits, place - to / 10);
+      }
       // The lines go there too, once this update is over.
       void this.updateComplete.then(() => reading.chosen ?? reading.chooseFact(this.drawn.events.firstAt(place)));
     }

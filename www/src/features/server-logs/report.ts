@@ -24,7 +24,8 @@ const BASES = { logged: "The lines say this", inferred: "The lines suggest this,
 
 export function drawReport(drawn: Drawn, links: FindingLinks) {
   const { report } = drawn;
-  const { summary, leaders, leaders_omitted, outages, outages_omitted, warnings, missing } = report.incident;
+  const { summary, leaders, leaders_omitted, outages, outages_omitted, warnings, errors, errors_omitted, missing } =
+    report.incident;
   const gravest = chiefOutage(report.incident);
   const verdicts = drawVerdicts(drawn, links);
   return html`${report.alerts.map(drawAlert)} ${hasFindings(report) ? verdicts : nothing}
@@ -36,6 +37,11 @@ export function drawReport(drawn: Drawn, links: FindingLinks) {
       outages_omitted,
     )}
     ${section(outages.length > 0 ? "Other warnings" : "Warnings", folded(warnings.map(drawWarning)))}
+    ${section(
+      "Errors that no pattern matches",
+      errors.map(({ sentence, place }) => html`<p>${sentence} ${lineLink(place)}</p>`),
+      errors_omitted,
+    )}
     ${section("What would tell more", missing.map(paragraph))}
     ${section("Servers", folded(report.identities.map(({ sentence, guessed }) => html`<p class=${guessed ? "hold" : ""}>${withCode(sentence)}</p>`)))}
     ${drawRemarks(report)} ${hasFindings(report) ? nothing : verdicts}

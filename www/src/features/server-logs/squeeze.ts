@@ -11,6 +11,9 @@ export const STEP = 1_000;
 const MAX_DISTANCE = 3 * STEP;
 /** The distance between two facts with a squeezed gap between them. The gap takes all of it but a `STEP`. */
 const SQUEEZED = 4 * STEP;
+/** The distance between the places of a fact and a repeated warning after it. */
+const REPEAT = STEP / 20;
+const MAX_REPEAT_PAUSE = 1e6;
 /** A pause is idle if it is this many times as long as the usual one, and longer than `BUSY` microseconds. */
 const IDLE_FACTOR = 8;
 const BUSY = 20_000;
@@ -32,15 +35,23 @@ export class Squeezed implements Axis {
   /** The facts that follow a squeezed gap. */
   readonly #afterGaps: number[] = [];
 
-  constructor(readonly times: Times) {
+  /** `isRepeat` is asked about each fact after the first, in order. */
+  constructor(
+    readonly times: Times,
+    isRepeat = (_fact: number): boolean => false,
+  ) {
     const { at, hasClock } = times;
     const idle = Math.max(BUSY, IDLE_FACTOR * typicalPause(at));
     this.places = new Float64Array(at.length);
     let place = 0;
     for (let fact = 1; fact < at.length; fact++) {
       const pause = hasClock ? (at[fact] as number) - (at[fact - 1] as number) : 0;
-      if (pause > idle) this.#afterGaps.push(fact);
-      place += pause > idle ? SQUEEZED : STEP + Math.round(((MAX_DISTANCE - STEP) * pause) / idle);
+      if (isRepeat(fact) && pause <= Math.max(idle, MAX_REPEAT_PAUSE)) place += REPEAT;
+      else if (pause <= idle) place += STEP + Math.round(((MAX_DISTANCE - STEP) * pause) / idle);
+      else {
+        this.#afterGaps.push(fact);
+        place += SQUEEZED;
+      }
       this.places[fact] = place;
     }
   }

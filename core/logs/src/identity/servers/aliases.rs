@@ -46,6 +46,18 @@ impl Servers {
         self.loose.extend(self.twins.values().map(|twin| twin.id).filter(|id| !self.unnamed.contains(id)));
     }
 
+    /// Matches the names by which leaders are announced with the servers. A new leader logs its own announcement.
+    pub(super) fn find_announced(&mut self, surveys: &Surveys) {
+        let outlets = self.own_outlets(surveys).into_iter();
+        let own =
+            one_to_one(outlets.filter_map(|(server, survey)| Some((server, only(&survey.announced_as)?))));
+        for (&server, &name) in own.iter().chain(&self.titles) {
+            if surveys.values().any(|survey| survey.announced.contains(&name)) {
+                self.aliases.entry(name).or_insert(server);
+            }
+        }
+    }
+
     /// Adds pairs of an id and its server, except those that contradict each other or earlier ones.
     fn add_ids(&mut self, mut pairs: BTreeSet<(Name, Name)>) {
         pairs.retain(|&(id, server)| !self.aliases.contains_key(&id) && !self.has_id(server));

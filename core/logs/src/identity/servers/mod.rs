@@ -91,6 +91,7 @@ impl Servers {
         servers.find_writers(&surveys, &members, names);
         servers.find_aliases(&surveys, &members, names);
         servers.find_titles(files, &surveys, names);
+        servers.find_announced(&surveys);
         servers.find_clusters(files);
         servers.find_sources(files, &surveys);
         servers
@@ -134,7 +135,7 @@ impl Servers {
         turns.flat_map(|turns| turns.windows(2)).map(|pair| (pair[0].who, pair[1].from))
     }
 
-    fn only_writer(&self, outlet: Outlet) -> Option<Name> {
+    pub(crate) fn only_writer(&self, outlet: Outlet) -> Option<Name> {
         match self.writers.get(&outlet)? {
             Writer::One(server) => Some(*server),
             Writer::InTurn(_) => None,

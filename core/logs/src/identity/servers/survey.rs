@@ -1,7 +1,7 @@
 //! What each file or container shows about the servers that write into it. The facts are passed over once.
 
 use super::Outlet;
-use crate::model::fact::{Kind, Location};
+use crate::model::fact::{Detail, Kind, Location, Role};
 use crate::reading::file::File;
 use crate::reading::meaning::Field;
 use crate::reading::names::{Name, Names};
@@ -27,6 +27,10 @@ pub(super) struct Survey {
     pub(super) whos: BTreeSet<Name>,
     /// The servers that lines name besides their writer.
     pub(super) others: BTreeSet<Name>,
+    /// The names of the leaders that were announced, and of those that were announced while the writer led.
+    pub(super) announced: BTreeSet<Name>,
+    pub(super) announced_as: BTreeSet<Name>,
+    role: Option<Role>,
     /// The ids, and the names for people, that the writer states as its own.
     pub(super) ids: BTreeSet<Name>,
     pub(super) titles: BTreeSet<Name>,
@@ -109,6 +113,14 @@ impl Survey {
     fn add(&mut self, raw: &RawFact, who: Option<Name>) {
         let (kind, time) = (raw.fact.kind, raw.time);
         self.whos.extend(who);
+        if raw.fact.detail == Some(Detail::Announced) {
+            self.announced.extend(raw.fact.other);
+            // Only the first is its own: a deposed leader can hear of its successor before it steps down.
+            return self
+                .announced_as
+                .extend(raw.fact.other.filter(|_| self.role.take() == Some(Role::Leader)));
+        }
+        self.role = raw.fact.role.or(self.role);
         self.others.extend(raw.fact.other.filter(|_| !kind.is_circumstance()));
         if kind.is_warning() || kind == Kind::Stops {
             return;

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use self::{Basis as LogBasis, Cause as LogCause, LeaderChange as LogLeaderChange, Length as LogLength};
 use self::{Moment as LogMoment, Outage as LogOutage, Period as LogPeriod, Scope as LogScope};
-use self::{Statement as LogStatement, Warning as LogWarning};
+use self::{Statement as LogStatement, UnmatchedError as LogUnmatchedError, Warning as LogWarning};
 use super::crossing;
 use crate::model::fact::Location as LogPlace;
 
@@ -13,6 +13,8 @@ crossing! {
     /// When a part had no leader, and why.
     #[derive(Default)]
     pub struct Incident {
+        /// A short form of the first sentence, if it matters more than any outage that has ended.
+        pub headline: Option<String>,
         /// The sentences of the first paragraph.
         pub summary: Vec<LogStatement>,
         /// From the first to the last understood line. `None` without time stamps.
@@ -29,6 +31,21 @@ crossing! {
         pub warnings: Vec<LogWarning>,
         /// Sentences that name the lines or logs that would tell more.
         pub missing: Vec<String>,
+        /// The errors of all files that no pattern matches: the fatal ones, and then the most frequent.
+        pub errors: Vec<LogUnmatchedError>,
+        /// The number of lines with such errors that `errors` leaves out.
+        pub errors_omitted: u32,
+    }
+
+    "LogUnmatchedError"
+    /// Lines at the level ERROR or above that differ only in numbers and ids.
+    pub struct UnmatchedError {
+        /// Who logged it, how often and when, with one quotation.
+        pub sentence: String,
+        /// The number of lines.
+        pub count: u32,
+        /// The quoted line.
+        pub place: LogPlace,
     }
 
     "LogBasis"

@@ -11,7 +11,8 @@ use self::{Guess as LogGuess, Outcome as LogOutcome, PartSummary as LogPart};
 use self::{Piece as LogPiece, Verdict as LogVerdict};
 use super::fact::Location as LogPlace;
 pub use incident::{
-    Basis, Cause, Incident, LeaderChange, Length, Moment, Outage, Period, Scope, Statement, Warning,
+    Basis, Cause, Incident, LeaderChange, Length, Moment, Outage, Period, Scope, Statement, UnmatchedError,
+    Warning,
 };
 
 /// Declares types that cross to the page, each with its name in TypeScript.

@@ -6,7 +6,7 @@ mod survey;
 
 use super::fields::{Values, Varying};
 use super::line::Line;
-use super::prefix;
+use super::prefix::Tool;
 use super::terminal;
 use super::text::Text;
 use crate::model::prose::count;
@@ -35,8 +35,7 @@ pub(crate) struct Layout {
 enum Shape {
     #[default]
     Lines,
-    /// Each line begins with so many names, as stern writes them.
-    Prefixed(usize),
+    Prefixed(Tool),
     Table(Table),
     Document,
 }
@@ -78,7 +77,7 @@ impl Layout {
                 None => layout.cut_width = terminal::cut_width(text),
             }
             layout.widest = terminal::widest(text);
-            layout.shape = prefix::name_count(text).map_or(Shape::Lines, Shape::Prefixed);
+            layout.shape = Tool::of(text).map_or(Shape::Lines, Shape::Prefixed);
         }
         layout.record_count = match layout.shape {
             Shape::Lines | Shape::Prefixed(_) => text.line_count(),
@@ -108,8 +107,8 @@ impl Layout {
         line.clear(self.varying);
         let Some(record) = self.records.get(index as usize) else {
             let whole = terminal::before_cut(raw, self.cut_width, self.widest);
-            let names = if let Shape::Prefixed(names) = self.shape { names } else { 0 };
-            line.read_text(whole.unwrap_or(raw), names, whole.is_some());
+            let tool = if let Shape::Prefixed(tool) = self.shape { Some(tool) } else { None };
+            line.read_text(whole.unwrap_or(raw), tool, whole.is_some());
             return index + 1;
         };
         let mut offset = 0;
@@ -120,7 +119,7 @@ impl Layout {
                 offset = document::read(raw, slice(text.all(), &record.labels), fields)
             });
         } else {
-            line.read_text(raw, 0, false);
+            line.read_text(raw, None, false);
         }
         text.line_at(record.bytes.start + offset as u32)
     }

@@ -33,6 +33,7 @@ pub(super) enum Doubt {
     Cut,
     Recovered,
     Merged,
+    Hearsay,
 }
 
 impl Doubt {
@@ -120,6 +121,10 @@ impl Doubt {
             Doubt::Merged => (
                 "lines of several servers were taken for those of one",
                 "Give one file for each server, or export the lines with a column, label or prefix that names their server.",
+            ),
+            Doubt::Hearsay => (
+                "a server is wrong about another, whose own lines do not confirm it",
+                "Add the log of the server that the line names, with its votes and wins.",
             ),
             Doubt::LateVote => (
                 "the line with the counted vote has the candidate's term, and the vote was of an earlier one",

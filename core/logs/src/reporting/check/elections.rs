@@ -74,10 +74,13 @@ pub(super) fn leaders(part: &Part, doubt: Option<Doubt>) -> Check {
         let Some((server, term)) = leader_in(fact) else { continue };
         led.extend((!fact.is_denied).then_some(term));
         let evidence = Evidence { fact: index, server };
-        let Some(earlier) = known.add((0, term), evidence, !fact.inferred && !fact.is_denied) else {
+        let is_firm = !fact.inferred && !fact.is_denied && fact.server == server;
+        let Some(earlier) = known.add((0, term), evidence, is_firm) else {
             continue;
         };
-        check.add(part, (0, term), record.doubt_of(earlier, evidence), [earlier.fact, index], || {
+        let is_hearsay = [earlier, evidence].iter().any(|one| part.facts[one.fact].server != one.server);
+        let doubt = record.doubt_of(earlier, evidence).or(is_hearsay.then_some(Doubt::Hearsay));
+        check.add(part, (0, term), doubt, [earlier.fact, index], || {
             let sentence = format!(
                 "Term {term} has two leaders, {} and {}",
                 part.server(earlier.server),
@@ -107,7 +110,8 @@ pub(super) fn votes(part: &Part, doubt: Option<Doubt>) -> Check {
         for (voter, server) in votes_in(fact) {
             given.extend((voter != server).then_some((voter, term)));
             let evidence = Evidence { fact: index, server };
-            let is_firm = !fact.inferred && (part.is_exact || fact.kind != Kind::Counts);
+            let is_firm =
+                !fact.inferred && fact.server == voter && (part.is_exact || fact.kind != Kind::Counts);
             let Some(earlier) = known.add((voter, term), evidence, is_firm) else { continue };
             let doubt = record
                 .doubt_of(earlier, evidence)
@@ -225,12 +229,14 @@ impl<'a> Record<'a> {
         if !self.part.is_exact {
             return [first, second].iter().any(|fact| fact.kind == Kind::Counts).then_some(Doubt::LateVote);
         }
+        if first.server != voter || second.server != voter {
+            return Some(Doubt::Hearsay);
+        }
         // These programs write that they vote before they save the vote. The line of a restart may be lost.
         let was_heard = earlier.server != voter && self.counted.contains(&(voter, term, earlier.server));
-        let is_own = first.server == voter && second.server == voter;
         let may_have_restarted = self.has_restarted(voter, earlier, later)
             || (self.part.has_clock && second.at - first.at >= MIN_RESTART_TIME);
-        (is_own && may_have_restarted && !was_heard && !leads(first)).then_some(Doubt::Unsaved)
+        (may_have_restarted && !was_heard && !leads(first)).then_some(Doubt::Unsaved)
     }
 
     fn has_restarted(&self, server: u32, earlier: Evidence, later: Evidence) -> bool {

@@ -5,7 +5,7 @@ use super::reasons::Reason;
 use super::stretch::names_a_loss;
 use super::timeline::{Timeline, leader_in};
 use super::{SECOND, places};
-use crate::model::fact::{Fact, Kind, Message, Part};
+use crate::model::fact::{Detail, Fact, Kind, Message, Part};
 use crate::model::prose::{list, times};
 use crate::model::report::Basis::{self, Inferred, Logged};
 use crate::model::report::Cause;
@@ -52,9 +52,12 @@ impl<'a> Evidence<'a> {
     /// Returns why the outage began. What the old leader says of itself outranks what its followers noticed.
     pub(super) fn cause(&self) -> Explanation {
         self.lost_quorum()
-            .or_else(|| self.shutdown())
+            .or_else(|| self.departure(Reason::LeaderLeft, &[Kind::Leaves], "left the cluster"))
+            .or_else(|| self.departure(Reason::Shutdown, &[Kind::Stopping, Kind::Stops], "was shut down"))
             .or_else(|| self.transfer())
             .or_else(|| self.recovery().filter(|recovery| recovery.facts[0] <= self.gap.from))
+            .or_else(|| self.no_majority())
+            .or_else(|| self.not_voter().filter(|_| self.gap.server.is_some()))
             .or_else(|| self.crash())
             .or_else(|| self.start())
             .or_else(|| self.slow_leader())
@@ -82,7 +85,9 @@ impl<'a> Evidence<'a> {
     /// Returns what else was logged that can start or prolong an outage, the most telling first.
     pub(super) fn factors(&self, cause: Reason) -> Vec<Explanation> {
         let all = [
+            self.no_majority(),
             self.recovery(),
+            self.not_voter(),
             self.logged(Reason::WrongCluster, &[Kind::WrongCluster], "logged a cluster id mismatch"),
             self.transfer(),
             self.failed_rounds(),
@@ -107,15 +112,28 @@ impl<'a> Evidence<'a> {
         Some(Explanation { reason: Reason::LostQuorum, basis: Logged, sentence, facts: vec![line] })
     }
 
-    fn shutdown(&self) -> Option<Explanation> {
+    fn departure(&self, reason: Reason, kinds: &[Kind], what: &str) -> Option<Explanation> {
         let line = self.at_onset(MAX_DETECTION).chain(self.gap.exit).find(|&index| {
             let fact = self.part.fact(index);
-            matches!(fact.kind, Kind::Stopping | Kind::Stops)
+            kinds.contains(&fact.kind)
                 && self.is_by_leader(fact)
                 && self.part.between(self.gap.from, index) <= SECOND / 10
         })?;
-        let sentence = format!("The leader {} was shut down.", self.writer(line));
-        Some(Explanation { reason: Reason::Shutdown, basis: Logged, sentence, facts: vec![line] })
+        let sentence = format!("The leader {} {what}.", self.writer(line));
+        Some(Explanation { reason, basis: Logged, sentence, facts: vec![line] })
+    }
+
+    fn no_majority(&self) -> Option<Explanation> {
+        let down = self.gap.down.as_ref()?;
+        let sentence = format!("{}.", down.describe(self.timeline));
+        Some(Explanation { reason: Reason::NoMajority, basis: Inferred, sentence, facts: down.facts.clone() })
+    }
+
+    fn not_voter(&self) -> Option<Explanation> {
+        let line = self.during().find(|&index| self.part.fact(index).detail == Some(Detail::NotVoter))?;
+        let sentence =
+            format!("{} is not a voter in its configuration, so it started no election.", self.writer(line));
+        Some(Explanation { reason: Reason::NotVoter, basis: Logged, sentence, facts: vec![line] })
     }
 
     fn transfer(&self) -> Option<Explanation> {
@@ -207,9 +225,11 @@ impl<'a> Evidence<'a> {
 
     fn higher_term(&self) -> Option<Explanation> {
         let first = self.part.fact(self.gap.from);
-        let line = self.at_onset(SECOND / 10).take_while(|&index| index <= self.gap.from).find(|&index| {
+        let line = self.at_onset(SECOND / 10).find(|&index| {
             let fact = self.part.fact(index);
-            fact.server == first.server && fact.kind == Kind::Receives && fact.message_term.get() > fact.term
+            let is_received =
+                index <= self.gap.from && fact.kind == Kind::Receives && fact.message_term.get() > fact.term;
+            fact.server == first.server && (is_received || fact.detail == Some(Detail::HigherTerm))
         })?;
         let fact = self.part.fact(line);
         // A peer's first campaign comes from missed heartbeats. With stamps in whole seconds, a paused leader seems to answer it at once.
@@ -225,8 +245,10 @@ impl<'a> Evidence<'a> {
             Kind::NoLeader => "left its leader",
             _ => return None,
         };
-        let (peer, term) = (self.part.peer(fact).unwrap_or("a peer"), fact.message_term.get()?);
-        let sentence = format!("{} {what} when {peer} sent it the higher term {term}.", self.writer(line));
+        let peer = self.part.peer(fact).unwrap_or("a peer");
+        let term =
+            fact.message_term.get().map_or("a higher term".into(), |term| format!("the higher term {term}"));
+        let sentence = format!("{} {what} when {peer} sent it {term}.", self.writer(line));
         Some(Explanation {
             reason: Reason::HigherTerm,
             basis: Logged,
@@ -319,7 +341,8 @@ impl<'a> Evidence<'a> {
         let mut peers = BTreeSet::new();
         peers.extend(facts.iter().filter_map(|&index| self.part.peer(self.part.fact(index))));
         let peers = if peers.is_empty() { "a peer".into() } else { list(peers) };
-        let sentence = format!("{} could not reach {peers}.", self.part.server(server));
+        let error = self.part.connection_error(&facts).map(|error| format!(" ({error})")).unwrap_or_default();
+        let sentence = format!("{} could not reach {peers}{error}.", self.part.server(server));
         Some(Explanation { reason: Reason::UnreachablePeer, basis: Logged, sentence, facts })
     }
 

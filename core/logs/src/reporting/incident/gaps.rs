@@ -1,6 +1,7 @@
 //! Finds the periods without a leader, and decides whether the lines show one of the cluster or only of a server.
 
 use super::SECOND;
+use super::down::Down;
 use super::stretch::{End, MAX_SILENCE, Search, Stretch};
 use super::timeline::Timeline;
 use crate::model::fact::{Kind, Message, Part};
@@ -11,6 +12,9 @@ pub(super) const MAX_DETECTION: u64 = 15 * SECOND;
 
 /// How long before an outage its warnings are collected.
 const WARNING_TIME: u64 = 60 * SECOND;
+
+/// If the logs end sooner after the loss of a leader, they may have been cut in an ordinary election.
+const MIN_ONGOING: u64 = 2 * SECOND;
 
 /// A period without a leader. Its times are indexes of facts.
 pub(super) struct Gap {
@@ -24,6 +28,10 @@ pub(super) struct Gap {
     /// The fact that ends it, or else the last one that shows it.
     pub(super) until: u32,
     pub(super) is_closed: bool,
+    /// True if a server still searches for a leader when its log ends.
+    pub(super) is_ongoing: bool,
+    /// The servers that are down at the end of the logs, if no quorum is left.
+    pub(super) down: Option<Down>,
     /// The leader before it, and that leader's first line as something else.
     pub(super) leader: Option<u32>,
     pub(super) exit: Option<u32>,
@@ -139,11 +147,23 @@ fn of_server(timeline: &Timeline, stretch: &Stretch, search: &Search) -> Gap {
         },
         until: end.unwrap_or(search.last),
         is_closed: end.is_some(),
+        is_ongoing: goes_on(timeline, stretch, search) && part.between(from, search.last) >= MIN_ONGOING,
+        down: None,
         leader: stretch.leader.filter(|_| stretch.exit.is_none_or(is_recent)),
         exit: stretch.exit.filter(|&exit| exit <= from && is_recent(exit)),
         start: search.start.filter(is_fresh),
         is_inferred: part.guessed.is_some() || part.has_cut_lines,
     }
+}
+
+fn goes_on(timeline: &Timeline, stretch: &Stretch, search: &Search) -> bool {
+    let part = timeline.part;
+    stretch.next.is_none()
+        && search.end == End::Open
+        && part.has_clock
+        && !part.is_test
+        && timeline.end_of_log(search.server) <= Some(part.fact(search.last).at + MAX_SILENCE)
+        && part.between(search.last, part.facts.len() as u32 - 1) <= MAX_SILENCE
 }
 
 /// Returns the period at the end of a stretch, if the lines show that the old leader was gone and leave no room for another.
@@ -166,6 +186,11 @@ fn of_cluster(timeline: &Timeline, stretch: &Stretch) -> Option<Gap> {
     });
     let mut witnesses: BTreeSet<u32> = absent.map(|(&server, _)| server).collect();
     witnesses.extend(searches.iter().map(|search| search.server));
+    let ongoing = || searches.iter().filter(|search| goes_on(timeline, stretch, search));
+    let running: Vec<u32> = ongoing().map(|search| search.server).collect();
+    let down = ongoing().next().map(|search| Down::of(timeline, search.first, &running));
+    witnesses.extend(down.iter().flat_map(|down| &down.servers));
+    let down = down.filter(|down| down.prevents_quorum(timeline));
     let win = stretch.next.filter(|next| next.win.is_some());
     witnesses.extend(win.map(|win| win.leader));
 
@@ -175,7 +200,7 @@ fn of_cluster(timeline: &Timeline, stretch: &Stretch) -> Option<Gap> {
         && timeline.complete_from.is_some_and(|complete| complete <= from)
         && !may_lack_a_reign(timeline, stretch, from, until);
     let is_watched = searches.first().is_some_and(|first| part.between(from, first.first) <= MAX_DETECTION);
-    let has_majority = witnesses.len() >= timeline.majority() && is_watched;
+    let has_majority = witnesses.len() >= timeline.majority() && (is_watched || down.is_some());
     let has_leaders_log = stretch.leader.is_some_and(|leader| timeline.has_log(leader));
     let is_shown = (is_next_term && has_leaders_log)
         || ((has_all_logs || has_majority) && !stretch.has_hidden_leader && !part.has_cut_lines);
@@ -193,6 +218,8 @@ fn of_cluster(timeline: &Timeline, stretch: &Stretch) -> Option<Gap> {
         onset,
         until,
         is_closed: stretch.next.is_some(),
+        is_ongoing: down.is_some() || (!running.is_empty() && part.between(from, until) >= MIN_ONGOING),
+        down,
         leader: stretch.leader,
         exit: stretch.exit,
         start: Some(from).filter(|&from| part.fact(from).kind == Kind::Starts),

@@ -87,7 +87,7 @@ impl Analysis<'_> {
 
     /// Returns true if the outage's first line is by a follower whose election timer has run out.
     fn is_noticed_late(&self, gap: &Gap, reason: Reason) -> bool {
-        let is_handed_over = reason == Reason::Transfer || reason == Reason::Shutdown;
+        let is_handed_over = matches!(reason, Reason::Transfer | Reason::Shutdown | Reason::LeaderLeft);
         // A leader that steps down as its successor wins was alive, so the election may have been asked for.
         // If it never logs a step-down, as for a stream of NATS, a lone win can be a transfer too.
         let later = gap.leader.map_or(&[][..], |leader| self.timeline.own(leader, gap.from..u32::MAX));

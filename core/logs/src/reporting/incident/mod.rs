@@ -6,6 +6,7 @@
 
 mod timeline;
 mod stretch;
+mod down;
 mod gaps;
 mod reasons;
 mod causes;
@@ -13,6 +14,7 @@ mod length;
 mod warnings;
 mod summary;
 
+use super::errors::ErrorList;
 use super::moments::Clock;
 use crate::model::fact::{Location, Part};
 use crate::model::report::{Incident, LeaderChange, Outage, Scope};
@@ -29,7 +31,7 @@ const MAX_LEADERS: usize = 100;
 const MAX_PLACES: usize = 4;
 
 /// Returns the report on `part`, which is one of `parts`.
-pub(crate) fn incident(part: &Part, parts: &[Part]) -> Incident {
+pub(crate) fn incident(part: &Part, parts: &[Part], errors: &ErrorList) -> Incident {
     if part.facts.is_empty() {
         return Incident::default();
     }
@@ -43,6 +45,7 @@ pub(crate) fn incident(part: &Part, parts: &[Part]) -> Incident {
     let omitted = timeline.reigns.len().saturating_sub(MAX_LEADERS);
     let (early, late) = timeline.reigns.split_at(timeline.reigns.len().min(MAX_LEADERS / 2));
     let incident = Incident {
+        headline: analysis.headline().map(|headline| headline + "."),
         summary: Vec::new(),
         period: clock.period(),
         leaders: early.iter().chain(&late[omitted..]).map(|reign| analysis.leader_change(reign)).collect(),
@@ -55,8 +58,10 @@ pub(crate) fn incident(part: &Part, parts: &[Part]) -> Incident {
             (0..part.facts.len() as u32).filter(|&fact| !is_told[fact as usize]),
         ),
         missing: analysis.missing(),
+        errors: errors.listed.clone(),
+        errors_omitted: errors.omitted_lines,
     };
-    Incident { summary: analysis.summary(&incident, parts), ..incident }
+    Incident { summary: analysis.summary(&incident, parts, errors.chief.clone()), ..incident }
 }
 
 struct Analysis<'a> {
@@ -67,7 +72,7 @@ struct Analysis<'a> {
     gaps: Vec<Gap>,
     /// The cause of each gap.
     reasons: Vec<Reason>,
-    /// The indexes of the gaps, the longest first. Routine ones come last.
+    /// The indexes of the gaps: the ongoing ones, and then the longest. Routine ones come last.
     ranking: Vec<usize>,
 }
 
@@ -81,7 +86,14 @@ impl Analysis<'_> {
         let (clock, election_timeout) = (Clock::of(part), length::election_timeout(part));
         let analysis =
             Analysis { part, timeline, clock, election_timeout, gaps, reasons, ranking: Vec::new() };
-        ranking.sort_by_cached_key(|&gap| (analysis.is_routine(gap), Reverse(analysis.weight(gap))));
+        ranking.sort_by_cached_key(|&gap| {
+            let Gap { is_ongoing, server, .. } = analysis.gaps[gap];
+            (
+                Reverse(is_ongoing.then_some(server.is_none())),
+                analysis.is_routine(gap),
+                Reverse(analysis.weight(gap)),
+            )
+        });
         Analysis { ranking, ..analysis }
     }
 

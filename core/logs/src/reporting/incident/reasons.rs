@@ -24,6 +24,12 @@ reasons! {
         "Check what stopped the server: a deployment, a liveness probe or an operator. Transfer the leadership first, and stop one server at a time.";
     Transfer "transfer" "leadership transfer" "raft/transfer"
         "A transfer is deliberate. If you did not expect it, check which operator, upgrade or balancer asked for it.";
+    LeaderLeft "leader-left" "the leader left the cluster" "raft/members-leader-removed"
+        "Check who removed the server or told it to leave. Transfer the leadership before you remove a leader.";
+    NotVoter "not-voter" "not a voter" "raft/members-disruptive"
+        "Check that the server's id and address are among the voters in the cluster's configuration. If not, it must join again.";
+    NoMajority "no-majority" "too many servers down" "raft/no-majority"
+        "Check why these servers ended, and start them with their data. Force a new cluster only if that data is lost for good.";
     Restart "restart" "restart" "raft/election"
         "Check why the process ended: its exit code, a panic at the end of its log, the kernel's OOM killer, or a reboot.";
     FirstStart "first-start" "first start" "raft/election"

@@ -14,13 +14,26 @@ use std::collections::BTreeMap;
 const MAX_NAMED: usize = 3;
 
 impl Analysis<'_> {
-    pub(super) fn summary(&self, incident: &Incident, parts: &[Part]) -> Vec<Statement> {
+    pub(super) fn summary(
+        &self,
+        incident: &Incident,
+        parts: &[Part],
+        error: Option<Statement>,
+    ) -> Vec<Statement> {
         let mut summary: Vec<Statement> = self.tally().into_iter().collect();
         match self.ranking.first() {
+            Some(&open) if self.gaps[open].is_ongoing => {
+                summary.splice(..0, self.ongoing_outage(open));
+                let longest = self.ranking.iter().copied().find(|&gap| !self.gaps[gap].is_ongoing);
+                let longer =
+                    longest.filter(|&gap| !self.is_routine(gap) && self.weight(gap) > self.weight(open));
+                summary.extend(longer.into_iter().flat_map(|gap| self.told(gap, "The longest: ", 0)));
+            }
             Some(&worst) => summary.extend(self.chief_outages(worst)),
             None => summary.extend(self.without_outages(incident)),
         }
         self.shorten(&mut summary);
+        summary.extend(error);
         summary.extend(self.leaders());
         summary.extend(self.last_leaders_end());
         summary.extend(self.other_parts(parts));
@@ -128,6 +141,37 @@ impl Analysis<'_> {
         Some(self.statement(Inferred, &facts, sentence))
     }
 
+    /// Says that the cluster has no leader when the logs end, without a full stop.
+    pub(super) fn headline(&self) -> Option<String> {
+        let gap =
+            Some(&self.gaps[*self.ranking.first()?]).filter(|gap| gap.is_ongoing && gap.server.is_none())?;
+        Some(format!(
+            "The cluster probably has no leader, and has had none since {}",
+            self.clock.text(gap.from)
+        ))
+    }
+
+    fn ongoing_outage(&self, open: usize) -> Vec<Statement> {
+        let (gap, mut told) = (&self.gaps[open], self.told(open, "", 2));
+        let Some(headline) = self.headline() else { return told };
+        told[0] = match (&gap.down, self.reasons[open]) {
+            (Some(down), _) => {
+                let why = down.describe(&self.timeline) + ".";
+                told.retain(|statement| statement.sentence != why);
+                self.statement(
+                    Inferred,
+                    &[&[gap.from], &down.facts[..]].concat(),
+                    format!("{headline}: {why}"),
+                )
+            }
+            (None, reason) => {
+                let sentence = format!("{headline} (cause: {}).", reason.entry().title);
+                self.statement(Inferred, &[gap.from, gap.until], sentence)
+            }
+        };
+        told
+    }
+
     /// Tells the longest outage, and the last one if it has no end.
     fn chief_outages(&self, worst: usize) -> Vec<Statement> {
         let last = self.gaps.len() - 1;
@@ -182,7 +226,8 @@ impl Analysis<'_> {
             }
         };
         let mut told = Vec::new();
-        let actions = [Kind::Recovers, Kind::Restores, Kind::Transfers, Kind::Refuses, Kind::Stops];
+        let actions =
+            [Kind::Recovers, Kind::Restores, Kind::Leaves, Kind::Transfers, Kind::Refuses, Kind::Stops];
         let last = |kind| self.part.facts.iter().rposition(|fact| fact.kind == kind);
         if let Some(action) = actions.into_iter().find_map(last).filter(|_| self.last_leaders_end().is_none())
         {

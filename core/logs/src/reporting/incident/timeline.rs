@@ -47,7 +47,10 @@ impl<'a> Timeline<'a> {
         let names_leaders = written.iter().any(|own| {
             let roles = || own.iter().map(|&index| part.fact(index)).filter(|fact| fact.role.is_some());
             roles().zip(roles().skip(1)).any(|(last, fact)| {
-                last.kind == Kind::Follows && fact.kind == Kind::Follows && fact.other.is_some()
+                last.kind == Kind::Follows
+                    && fact.kind == Kind::Follows
+                    && fact.other.is_some()
+                    && fact.detail.is_none()
             })
         });
         let shows_timers = part.facts.iter().any(|fact| matches!(fact.kind, Kind::TimesOut | Kind::Probes));
@@ -78,6 +81,11 @@ impl<'a> Timeline<'a> {
 
     pub(super) fn has_log(&self, server: u32) -> bool {
         !self.written[server as usize].is_empty()
+    }
+
+    /// Returns the time of a server's last line, understood or not.
+    pub(super) fn end_of_log(&self, server: u32) -> Option<u64> {
+        Some(self.part.fact(*self.written[server as usize].last()?).at + self.part.tails[server as usize])
     }
 
     /// Returns the facts in a range that one server wrote.

@@ -43,10 +43,11 @@ pub(super) fn grouped(part: &Part, clock: &Clock, facts: impl Iterator<Item = u3
         let mut writers = BTreeSet::new();
         writers.extend(facts.iter().map(|&index| part.server(part.fact(index).server)));
         let action = first.action(part.peer(first).filter(|_| !is_merged));
+        let error = part.connection_error(facts).map(|error| format!(": {error}")).unwrap_or_default();
         Warning {
             id: Kind::NAMES[first.kind as usize].into(),
             server: part.server(first.server).into(),
-            sentence: format!("{} {action} ({}).", list(writers), count(facts.len(), "line")),
+            sentence: format!("{} {action}{error} ({}).", list(writers), count(facts.len(), "line")),
             count: facts.len() as u32,
             from: clock.moment(facts[0]),
             to: clock.moment(facts[facts.len() - 1]),

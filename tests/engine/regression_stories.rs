@@ -119,3 +119,15 @@ fn a_misspelt_line_is_an_error_also_after_try() {
         assert_fails(&format!("title A\n{line}"), TELL, why);
     }
 }
+
+#[test]
+fn our_raft_does_not_have_the_bugs_that_were_reported_of_others() {
+    for story in [
+        include_str!("reported/bridge.txt"),
+        include_str!("reported/conflicting-snapshot.txt"),
+        include_str!("reported/interrupted-hand-over.txt"),
+        include_str!("reported/two-cut-changes.txt"),
+    ] {
+        assert_eq!(Scenario::parse(story).unwrap().run().err(), None, "{story}");
+    }
+}

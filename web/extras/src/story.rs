@@ -247,9 +247,11 @@ pub fn story(
         questions: telling.questions.into_iter().map(question_for_page).collect(),
         take: takeaway,
         corrected: telling.corrected.map(|line| {
-            format!("Line {line} of this story waits for a new answer. Before version 1.0.0 it took the earlier one.")
+            format!("Line {line} of this story waits for a new answer. An earlier answer does not count.")
         }),
-        goal: goal.map(|(asked, played)| goal_for_page(StoryEnd { at: at.0, step }, asked, &played)).transpose()?,
+        goal: goal
+            .map(|(asked, played)| goal_for_page(StoryEnd { at: at.0, step }, asked, &played))
+            .transpose()?,
     })
 }
 

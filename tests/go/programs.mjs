@@ -6,6 +6,7 @@ import * as hidden from "./hidden-bugs.mjs";
 import * as mapreduce from "./mapreduce-versions.mjs";
 import * as service from "./service-bugs.mjs";
 import * as shard from "./shard-bugs.mjs";
+import * as unfinished from "./unfinished.mjs";
 
 /**
  * @typedef {object} Version A package of src, perhaps with changes. Paths start at src.
@@ -68,6 +69,7 @@ export const programs = {
   ...service.habits,
   ...hidden.bugs,
   ...classes.versions,
+  ...unfinished.versions,
 };
 
 /** The names of the programs that `make test` and the page need. The proofs build the others. */

@@ -177,13 +177,25 @@ test("the file of a failed job runs its test again, and shows what happened", as
     .getByText(/^The coordinator called log\.Fatal at [\d.]+ s in coordinator\.go:\d+/)
     .first()
     .waitFor();
-  await failure.getByText("This is a real bug that the course's tests miss.").waitFor();
-  await failure.getByText("What happened, in order").click();
-  await failure.locator("pre").getByText(/mr-/).waitFor();
-  await failure.getByRole("searchbox").fill("w2 RENAME");
-  await failure.getByText(/^\d+ of [\d,]+ lines$/).waitFor();
-  for (const line of (await failure.locator("pre").innerText()).split("\n")) expect(line).toMatch(/W2.*rename/i);
+  await failure.getByText("This is a real bug, found by a check or a fault that we added.").waitFor();
+  const run = page.getByRole("group", { name: "The failed run" });
+  await run.getByRole("row", { name: /^W1 map / }).waitFor();
+  expect(await page.getByRole("group", { name: "Cluster", exact: true }).count()).toBe(0);
+  await run.locator("pre").getByText(/mr-/).waitFor();
+  await run.getByRole("searchbox").fill("w2 RENAME");
+  await run.getByText(/^\d+ of [\d,]+ lines$/).waitFor();
+  for (const line of (await run.locator("pre").innerText()).split("\n")) expect(line).toMatch(/W2.*rename/i);
   expect(await barriers(page)).toEqual([]);
+  await page.getByRole("button", { name: "Close it" }).click();
+  await page.getByRole("group", { name: "Cluster", exact: true }).waitFor();
+});
+
+test("a failed test of the user's own takes the place of the cluster", async ({ arrive }) => {
+  const { page } = await Lab.paused(await arrive({ hash: "#your-raft" }));
+  await openWithOneSeed(page, "panic");
+  await page.getByRole("button", { name: "Run the tests in your folder" }).click();
+  await page.getByRole("group", { name: "The failed run" }).locator("pre").getByText(/panic/).waitFor();
+  expect(await page.getByRole("group", { name: "Cluster", exact: true }).count()).toBe(0);
 });
 
 /** Opens a program in the place Go labs, and chooses one seed. */

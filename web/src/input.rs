@@ -70,7 +70,7 @@ export interface Config {
      * `Snapshot` is called between two commands, as in MIT's tests, and a goroutine that waits in a loop lets the others run.
      * With `service` the program is a whole key/value service, and the clients run its `Clerk`.
      */
-    seating?: { datesApart?: boolean; snapshotsBetween?: boolean; parksBusyWaits?: boolean; service?: boolean };
+    seating?: { datesApart?: boolean; snapshotsBetween?: boolean; parksBusyWaits?: boolean; delaysGoroutines?: boolean; service?: boolean };
     /** How long a MapReduce task may be in progress before another worker gets it. */
     taskTimeout?: Micros;
     /** How long a task must be in progress before an idle worker makes a backup attempt at it; null for none. */

@@ -92,6 +92,12 @@ pub(super) struct Unmet {
 }
 
 impl Cause {
+    /// Returns true if a correct program never fails in this way, however its goroutines are scheduled.
+    pub(super) fn is_of_safety(self) -> bool {
+        use Cause::{LostCommand, NotLinearizable, Property, WrongCommand, WrongSnapshot};
+        matches!(self, Property(_) | WrongCommand | LostCommand | WrongSnapshot | NotLinearizable)
+    }
+
     /// Returns this cause as the failure of a condition that MIT's test has.
     pub(super) fn because(self, why: String) -> Unmet {
         Unmet { cause: self, is_added: false, why }

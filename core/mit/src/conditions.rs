@@ -3,7 +3,10 @@
 use super::cause::{Cause, Stop, Unmet};
 use super::harness::{Harness, Lab, Try};
 use super::report::Failure;
+use alloc::format;
 use alloc::string::String;
+use splitbrain::cluster::evidence::guest;
+use splitbrain::cluster::member::client::op;
 
 impl<L: Lab> Harness<L> {
     /// Makes the test fail unless a condition of MIT's test holds.
@@ -36,9 +39,33 @@ impl<L: Lab> Harness<L> {
         self.fail_at(cause, || self.stalled(why))
     }
 
-    /// Returns `why`, a sentence about missing progress, and adds which server of a guest is stuck or behind.
+    /// Returns `why`, a sentence about missing progress, and adds what keeps a user's program from it.
     pub(super) fn stalled(&self, why: &str) -> String {
-        self.watch().evidence().explain(why, self.world(), self.watch().roster())
+        let (world, roster) = (self.world(), self.watch().roster());
+        let (mut why, mut cause) = (String::from(why), None);
+        if self.config().program.is_some() && self.counts.figures().rpcs == 0 {
+            return format!(
+                "{why}. No {} has sent a message.",
+                if self.has_own_service() { "node" } else { "server" }
+            );
+        }
+        if let Some(waiting) = self.lab.longest_waiting().filter(|_| self.has_own_service()) {
+            why += &format!(
+                ". {}'s “{}” was called at {}",
+                roster.name(waiting.client),
+                op(&waiting.op),
+                waiting.called
+            );
+            cause = self.requests.explain(waiting.client, world, roster);
+        }
+        let without_index = |server| {
+            let index = guest(world, server)?.started_at().filter(|&index| index < 0)?;
+            Some(format!("On the leader {}, Start returned {index} as the index", roster.name(server)))
+        };
+        match cause.or_else(|| roster.servers().find_map(without_index)) {
+            Some(cause) => format!("{why}. {cause}."),
+            None => self.watch().evidence().explain(&why, world, roster),
+        }
     }
 
     /// Makes the test fail if `result` is an error, unless that is of a condition that we added and only MIT's conditions decide.

@@ -1,69 +1,123 @@
 //! Says in a sentence what is wrong with a history of a key/value service that is not linearizable.
 //!
-//! The checker blames the first whose answer no order of the operations explains. Each function here looks for
+//! The checker blames the first operation whose answer no order of the operations explains. Each function here looks for
 //! one classic bug among the operations on its key, and states only facts of the history.
 
 use super::history::Operation;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use serde::Serialize;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::Roster;
+use splitbrain::check::history::File;
+use splitbrain::check::linearizable::{self, Call, Model};
 use splitbrain::cluster::member::client::{op, reply, short};
-use splitbrain::protocols::kv::{Op, Reply};
+use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::{Op, Reply, Service, Text};
 
-/// The operations on the blamed operation's key that were called before it returned.
+/// Why an answer is impossible. “At `at` `operation` `finding`” is a sentence.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Diagnosis {
+    /// A short phrase that stays the same in later releases, such as `lost put`.
+    pub cause: &'static str,
+    /// The time of the answer.
+    pub at: Time,
+    /// The operation's key.
+    pub key: Text,
+    /// The operation with its client: `C1's “get x”`.
+    pub operation: String,
+    /// What it returns, and what contradicts that.
+    pub finding: String,
+}
+
+/// The operations on the blamed operation's key.
 struct Case<'a> {
     blamed: &'a Operation,
     /// The answer to the blamed operation, and its time.
     answer: &'a (Reply, Time),
+    /// The operations that were called by that time, and those that were called later.
     others: Vec<&'a Operation>,
-    roster: Roster,
+    later: Vec<&'a Operation>,
+    service: Service,
+    client: &'a dyn Fn(NodeId) -> String,
 }
 
-/// Describes why the answer to `blamed` is impossible. `all` are the operations in the order of their calls. Returns none if `blamed` has
-/// no answer.
-pub(super) fn explain(all: &[Operation], blamed: &Operation, roster: Roster) -> Option<String> {
-    let answer = blamed.returned.as_ref()?;
-    let is_related = |other: &&Operation| {
-        other.op.key() == blamed.op.key() && other.called <= answer.1 && !core::ptr::eq(*other, blamed)
+impl Diagnosis {
+    /// Explains operation number `blamed` of a history that one of MIT's tests has written. Returns none for any other file.
+    pub fn of_file(file: &File, blamed: u32) -> Option<Diagnosis> {
+        let clients = &file.record.as_ref()?.clients;
+        let service = if file.model == Model::Versions { Service::Versions } else { Service::Sessions };
+        let all: Vec<Operation> =
+            file.history.operations.iter().map(|one| of_record(one, service)).collect::<Option<_>>()?;
+        Diagnosis::of(&all, all.get(blamed as usize)?, service, &|client| match clients[client.index()] {
+            ..0 => "the test".into(),
+            number => format!("client {number}"),
+        })
+    }
+
+    /// `all` are the operations in the order of their calls. Returns none if `blamed` has no answer.
+    pub(super) fn of(
+        all: &[Operation],
+        blamed: &Operation,
+        service: Service,
+        client: &dyn Fn(NodeId) -> String,
+    ) -> Option<Diagnosis> {
+        let (answer, key) = (blamed.returned.as_ref()?, blamed.op.key());
+        let related = all.iter().filter(|other| other.op.key() == key && !core::ptr::eq(*other, blamed));
+        let (others, later) = related.partition(|other| other.called <= answer.1);
+        let case = Case { blamed, answer, others, later, service, client };
+        let named = |cause, why: Option<String>| Some((cause, why?));
+        let bug = named("repeated append", case.done_twice())
+            .or_else(|| named("wrong version", case.has_other_version()))
+            .or_else(|| case.misses_write())
+            .or_else(|| named("wrong error", case.has_no_version()))
+            .or_else(|| named("not linearizable", case.seen_elsewhere()))
+            .or_else(|| named("stale read", case.put_again()))
+            .or_else(|| named("wrong ErrVersion", case.refused_but_done()))
+            .or_else(|| named("version used twice", case.version_used_twice()))
+            .or_else(|| named("stale read", case.goes_back()))
+            .or_else(|| named("wrong ErrVersion", case.refused_alone()));
+        let (cause, why) = bug.map(|(cause, why)| (cause, format!(". {why}"))).unwrap_or_else(|| {
+            let read = case.earlier_read(|_| true).map(|read| format!(". {read}")).unwrap_or_default();
+            ("not linearizable", format!(", which no order of the operations on that key explains{read}"))
+        });
+        let finding = format!("returns {}{why}", result(blamed));
+        Some(Diagnosis { cause, at: answer.1, key: key.clone(), operation: case.name(blamed), finding })
+    }
+}
+
+/// Converts an operation of a test's page, whose times are nanoseconds.
+fn of_record(one: &linearizable::Operation, service: Service) -> Option<Operation> {
+    let (key, (at, answer)) = (one.key.clone().unwrap_or_default(), one.returned.clone()?);
+    let op = match one.call.clone() {
+        Call::Read => Op::Get { key },
+        Call::Write(value) => Op::Put { key, value: value.unwrap_or_default() },
+        Call::Append(value) => Op::Append { key, value },
+        Call::Put(value, version) => Op::PutAt { key, value: value.unwrap_or_default(), version },
+        _ => return None,
     };
-    let case = Case { blamed, answer, others: all.iter().filter(is_related).collect(), roster };
-    let bugs = [
-        Case::done_twice,
-        Case::has_other_version,
-        Case::misses_write,
-        Case::seen_elsewhere,
-        Case::put_again,
-        Case::refused_but_done,
-        Case::version_used_twice,
-    ];
-    let description = format!("At {} {} returns {}", answer.1, case.name(blamed), result(blamed));
-    Some(match bugs.iter().find_map(|bug| bug(&case)) {
-        Some(cause) => format!("{description}. {cause}"),
-        None => format!(
-            "{description}, which no order of the operations on that key explains{}",
-            case.last_read().unwrap_or_default()
-        ),
+    let answer = match answer {
+        linearizable::Reply::Refused => Reply::NotEqual,
+        linearizable::Reply::Maybe => Reply::Maybe,
+        linearizable::Reply::Versioned(value, version) => Reply::Versioned(value, version),
+        linearizable::Reply::Value(value) => {
+            Reply::Value(value.or((service == Service::Sessions).then(Text::default)))
+        }
+        _ => Reply::Done,
+    };
+    let client = NodeId(one.process.try_into().ok()?);
+    Some(Operation {
+        client,
+        op,
+        called: Time(one.called / 1_000),
+        returned: Some((answer, Time(at / 1_000))),
     })
 }
 
 impl Case<'_> {
-    /// Names an operation with its client: `C1's “get x”`.
     fn name(&self, operation: &Operation) -> String {
-        format!("{}'s “{}”", self.roster.name(operation.client), op(&operation.op))
-    }
-
-    /// Returns the text and the version that the blamed operation has read; none if it is no read, nor a put that found no key. A missing key is empty at version 0.
-    fn read(&self) -> Option<(&str, u64)> {
-        match (&self.blamed.op, &self.answer.0) {
-            (Op::Get { .. }, Reply::Value(value)) => {
-                Some((value.as_ref().map_or("", |text| text.as_str()), 0))
-            }
-            (Op::PutAt { .. }, Reply::Value(None)) => Some(("", 0)),
-            (Op::Get { .. }, Reply::Versioned(value, version)) => Some((value.as_str(), *version)),
-            _ => None,
-        }
+        format!("{}'s “{}”", (self.client)(operation.client), op(&operation.op))
     }
 
     /// Returns true if a put may have replaced what `write` wrote, because the put was not over when `write` was called.
@@ -74,7 +128,7 @@ impl Case<'_> {
 
     /// Finds an append whose text the read has more often than clients have written it since the value was last replaced.
     fn done_twice(&self) -> Option<String> {
-        let (read, _) = self.read()?;
+        let (read, _) = seen_by(self.blamed)?;
         let puts = self.others.iter().filter(|other| matches!(other.op, Op::Put { .. }));
         let replaced_at =
             puts.filter(|put| is_confirmed_by(put, self.blamed.called)).map(|put| put.called).max();
@@ -83,9 +137,9 @@ impl Case<'_> {
         let twice = recent.clone().find(|write| match &write.op {
             Op::Append { value, .. } if !value.is_empty() => {
                 let count = |text: &str| text.matches(value.as_str()).count();
-                let written: usize =
-                    recent.clone().filter_map(|any| any.op.value()).map(|text| count(text.as_str())).sum();
-                count(read) > written
+                let written =
+                    recent.clone().filter_map(|any| any.op.value()).map(|text| count(text.as_str()));
+                count(read) > 1 && count(read) > written.sum()
             }
             _ => false,
         })?;
@@ -93,12 +147,12 @@ impl Case<'_> {
         let is_ambiguous = self.others.iter().filter(|other| other.op == twice.op).count()
             > recent.filter(|other| other.op == twice.op).count();
         let otherwise = if is_ambiguous { ", or the put before it is lost" } else { "" };
-        Some(format!("{}, called at {}, took effect twice{otherwise}", self.name(twice), twice.called))
+        Some(format!("In it {}, called at {}, took effect twice{otherwise}", self.name(twice), twice.called))
     }
 
     /// Finds an append that was called once, and that follows another text in the read than in an earlier read.
     fn seen_elsewhere(&self) -> Option<String> {
-        let (read, _) = self.read()?;
+        let (read, _) = seen_by(self.blamed)?;
         self.others.iter().find_map(|write| {
             let Op::Append { value, .. } = &write.op else { return None };
             let (ahead, _) = read.split_once(value.as_str()).filter(|_| self.is_written_once(value.as_str()))?;
@@ -115,7 +169,7 @@ impl Case<'_> {
 
     /// Finds a put that was called once, whose text begins both this read and an earlier one, which had more behind it than this one keeps.
     fn put_again(&self) -> Option<String> {
-        let (read, _) = self.read()?;
+        let (read, _) = seen_by(self.blamed)?;
         let put = self.others.iter().find(|put| match &put.op {
             Op::Put { value, .. } => read.starts_with(value.as_str()) && self.is_written_once(value.as_str()),
             _ => false,
@@ -140,17 +194,44 @@ impl Case<'_> {
         !text.is_empty() && values.filter(|value| value.as_str().contains(text)).count() == 1
     }
 
-    /// Describes the last read that returned before the blamed operation was called, as a further sentence.
-    fn last_read(&self) -> Option<String> {
-        let reads = self.others.iter().filter(|other| other.op.is_read());
+    /// Describes the last read of a kind that returned before the blamed operation was called.
+    fn earlier_read(&self, is_wanted: impl Fn(&Operation) -> bool) -> Option<String> {
+        let reads = self.others.iter().filter(|other| other.op.is_read() && is_wanted(other));
         let timed = reads.filter_map(|read| Some((read.returned.as_ref()?.1, read)));
         let (at, read) = timed.filter(|(at, _)| *at < self.blamed.called).max_by_key(|(at, _)| *at)?;
-        Some(format!(". Before it began, {} returned {} at {at}", self.name(read), result(read)))
+        Some(format!("Before it began, {} returned {} at {at}", self.name(read), result(read)))
+    }
+
+    /// Finds an earlier read that showed a later state of the key.
+    fn goes_back(&self) -> Option<String> {
+        let (text, version) = seen_by(self.blamed)?;
+        let earlier = self.earlier_read(|read| {
+            seen_by(read).is_some_and(|(seen, seen_version)| match self.service {
+                Service::Versions => seen_version > version,
+                _ => seen.len() > text.len() && seen.starts_with(text) && !self.may_be_replaced(read),
+            })
+        })?;
+        Some(format!("{earlier}: the answer is stale, or the write is lost"))
+    }
+
+    /// Finds that a get has returned OK with version 0, which no key has.
+    fn has_no_version(&self) -> Option<String> {
+        let is_ok = self.service == Service::Versions && self.answer.0 != Reply::Value(None);
+        (is_ok && seen_by(self.blamed)? == ("", 0))
+            .then(|| "The key does not exist, but the get returns OK instead of ErrNoKey".into())
+    }
+
+    /// Finds that a put was refused although a read had shown its version, and no other put can have replaced that version.
+    fn refused_alone(&self) -> Option<String> {
+        let version = version_of(self.blamed).filter(|_| is_refused(self.blamed))?;
+        let earlier = self.earlier_read(|read| seen_by(read).is_some_and(|(_, seen)| seen == version))?;
+        let is_alone = self.others.iter().all(|put| version_of(put) != Some(version) || is_refused(put));
+        is_alone.then(|| format!("{earlier}, and no other put has replaced it"))
     }
 
     /// Finds the only put whose value the read has, if the read does not have the version after that put's.
     fn has_other_version(&self) -> Option<String> {
-        let (read, version) = self.read()?;
+        let (read, version) = seen_by(self.blamed)?;
         let mut puts = self.others.iter().filter_map(|put| match &put.op {
             Op::PutAt { value, version, .. } if !read.is_empty() && value.as_str() == read => {
                 Some((put, version.saturating_add(1)))
@@ -166,8 +247,10 @@ impl Case<'_> {
     }
 
     /// Finds a write that was confirmed before the read began, and that the read does not show.
-    fn misses_write(&self) -> Option<String> {
-        let (read, read_version) = self.read()?;
+    fn misses_write(&self) -> Option<(&'static str, String)> {
+        // A refused put does not tell the key's version, so the next read stands for it.
+        let next = self.later.iter().find(|next| next.op.is_read()).filter(|_| is_refused(self.blamed));
+        let (read, read_version) = seen_by(next.unwrap_or(&self.blamed))?;
         let is_missing = |write: &&&Operation| match &write.op {
             Op::PutAt { version, .. } => *version >= read_version,
             Op::Put { value, .. } | Op::Append { value, .. } => {
@@ -178,16 +261,18 @@ impl Case<'_> {
         let missing =
             self.others.iter().filter(|write| is_confirmed_by(write, self.blamed.called)).find(is_missing)?;
         let (name, (_, at)) = (self.name(missing), missing.returned.as_ref()?);
-        Some(format!(
-            "That lacks {name}, which was confirmed at {at}, before this began: the answer is stale, or the write is lost"
-        ))
+        let subject =
+            next.map_or("That".into(), |_| format!("The next get returns version {read_version}, which"));
+        let why = format!(
+            "{subject} lacks {name}, which was confirmed at {at}, before this began: the answer is stale, or the write is lost"
+        );
+        Some((if matches!(missing.op, Op::Append { .. }) { "lost append" } else { "lost put" }, why))
     }
 
     /// Finds a put that was refused with `ErrVersion`, although a read shows its value at the next version, which no other put has written.
     fn refused_but_done(&self) -> Option<String> {
-        let all = || self.others.iter().copied().chain([self.blamed]);
-        let is_refused = |put: &Operation| matches!(put.returned, Some((Reply::NotEqual, _)));
-        let refused = all().filter(|put| is_refused(put)).find(|put| {
+        let all = || self.others.iter().chain(&self.later).copied().chain([self.blamed]);
+        let refused = all().filter(|put| is_refused(put) && put.called <= self.answer.1).find(|put| {
             let Op::PutAt { value, version, .. } = &put.op else { return false };
             let its_effect = Reply::Versioned(value.clone(), version.saturating_add(1));
             all().any(|read| read.returned.as_ref().is_some_and(|(answer, _)| *answer == its_effect))
@@ -195,24 +280,40 @@ impl Case<'_> {
         })?;
         let (name, at) = (self.name(refused), refused.called);
         Some(format!(
-            "{name}, called at {at}, took effect but returned ErrVersion. A put that was sent again must return ErrMaybe"
+            "A get shows that {name}, called at {at}, took effect but returned ErrVersion. A put that was sent again must return ErrMaybe"
         ))
     }
 
     /// Finds another put that was confirmed at the same version as the blamed one.
     fn version_used_twice(&self) -> Option<String> {
-        let version_of = |put: &Operation| match (&put.op, &put.returned) {
-            (Op::PutAt { version, .. }, Some((Reply::Done, _))) => Some(*version),
-            _ => None,
-        };
+        let version_of =
+            |put: &Operation| version_of(put).filter(|_| matches!(put.returned, Some((Reply::Done, _))));
         let version = version_of(self.blamed)?;
         let other = self.others.iter().find(|other| version_of(other) == Some(version))?;
         Some(format!(
-            "{}, called at {}, returns OK too, but only one put can replace a version",
+            "So did {}, called at {}, but only one put can replace a version",
             self.name(other),
             other.called
         ))
     }
+}
+
+/// Returns the text and the version that an operation has read; none if it is no read, nor a put that found no key. A missing key is
+/// empty at version 0.
+fn seen_by(operation: &Operation) -> Option<(&str, u64)> {
+    match &operation.returned.as_ref()?.0 {
+        Reply::Value(value) => Some((value.as_ref().map_or("", Text::as_str), 0)),
+        Reply::Versioned(value, version) => Some((value.as_str(), *version)),
+        _ => None,
+    }
+}
+
+fn version_of(put: &Operation) -> Option<u64> {
+    if let Op::PutAt { version, .. } = put.op { Some(version) } else { None }
+}
+
+fn is_refused(put: &Operation) -> bool {
+    matches!(put.returned, Some((Reply::NotEqual, _)))
 }
 
 /// Formats an operation's answer, with the names that MIT's labs have for errors. Of a long value it shows the end, where appends go.
@@ -241,7 +342,6 @@ fn is_confirmed_by(write: &Operation, at: Time) -> bool {
 mod tests {
     use super::*;
     use splitbrain::cluster::Config;
-    use splitbrain::node::NodeId;
 
     /// Explains the last of these operations, which the clients C1, C2 and so on call one after the other.
     fn explained(history: &[(Op, Reply)]) -> String {
@@ -256,7 +356,10 @@ mod tests {
         };
         let all: Vec<Operation> = (0..).zip(history).map(operation).collect();
         let roster = Config { servers: 3, clients: 5, workers: 0, ..Config::default() }.roster();
-        explain(&all, all.last().unwrap(), roster).unwrap()
+        let has_versions = all.iter().any(|one| version_of(one).is_some());
+        let service = if has_versions { Service::Versions } else { Service::Sessions };
+        let found = Diagnosis::of(&all, all.last().unwrap(), service, &|client| roster.name(client)).unwrap();
+        format!("{} {}", found.operation, found.finding)
     }
 
     fn append(value: &str) -> (Op, Reply) {
@@ -284,7 +387,7 @@ mod tests {
         for (history, description) in [
             (
                 &[append("a"), get("aa")][..],
-                "C2's “get x” returns “aa”. C1's “append x a”, called at 0.000 s, took effect twice",
+                "C2's “get x” returns “aa”. In it C1's “append x a”, called at 0.000 s, took effect twice",
             ),
             (
                 &[append("a"), put(""), append("a"), get("aa")],
@@ -302,7 +405,7 @@ mod tests {
             (&[put_at("a", 0, Reply::NotEqual), get_at("a", 1)], "took effect but returned ErrVersion"),
             (
                 &[put_at("a", 0, Reply::Done), put_at("b", 0, Reply::Done)],
-                "C1's “put x a at 0”, called at 0.000 s, returns OK too",
+                "returns OK. So did C1's “put x a at 0”, called at 0.000 s",
             ),
             (
                 &[append("a"), append("a"), get("aab")],
@@ -324,6 +427,7 @@ mod tests {
                 &[put("p"), (append("a").0, Reply::Maybe), get("pa"), get("p")],
                 "followed C1's “put x p”, called at 0.000 s, when C3's",
             ),
+            (&[put_at("a", 1, Reply::Value(None)), get("")], "returns OK instead of ErrNoKey"),
             (&[put_at("a", 0, Reply::Done), get("a")], "but with version 0 in place of 1"),
             (&[append("a"), put(""), append("a"), get("aa")], "twice, or the put before it is lost"),
         ] {

@@ -10,7 +10,7 @@ use super::user::{Work, Written, key};
 use super::{TEST_TIMEOUT, appends};
 use alloc::format;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::protocols::kv::Service;
+use splitbrain::protocols::kv::{Op, Service};
 
 /// The conditions of one such test.
 #[derive(Clone, Copy, Debug)]
@@ -114,10 +114,13 @@ impl Generic {
             t.sleep(Span::secs(1))?;
             t.clients_stop = true;
             if self.partitions {
-                while !t.is_idle() && t.now() < Time::ZERO + TEST_TIMEOUT {
-                    let pause = t.split_at_random()?;
-                    t.sleep(pause)?;
+                let mut next_split = t.now();
+                split_until_idle(t, &mut next_split)?;
+                if !self.random_keys {
+                    t.begin(t.client(self.users.into()), Op::Get { key: putter::key(0) })?;
+                    split_until_idle(t, &mut next_split)?;
                 }
+                t.sleep(next_split.since(t.now()))?;
                 t.connect_all()?;
                 t.sleep(RAFT_ELECTION_TIMEOUT)?;
             }
@@ -171,6 +174,19 @@ impl Generic {
             },
         )
     }
+}
+
+/// Makes random partitions, the next at `next_split`, until no client waits.
+fn split_until_idle(t: &mut ServiceTester, next_split: &mut Time) -> Try<()> {
+    while t.now() < Time::ZERO + TEST_TIMEOUT {
+        if t.now() >= *next_split {
+            *next_split = t.now() + t.split_at_random()?;
+        }
+        if t.wait_until(*next_split, |t| t.is_idle())? {
+            return Ok(());
+        }
+    }
+    t.fail_stalled(t.cause_of_timeout(), "a client was not done after 120 s")
 }
 
 /// Checks that no server's log is longer than allowed. If snapshots are switched off, also checks that no server has taken

@@ -1,7 +1,7 @@
 //! The history of all operations of a service's clients, and the check that it is linearizable.
 
 use super::cause::{Cause, Unmet};
-use super::diagnosis;
+use super::diagnosis::Diagnosis;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
@@ -85,7 +85,12 @@ impl History {
 
     /// Returns true if no client waits for an answer.
     pub(super) fn is_idle(&self) -> bool {
-        self.last.values().all(|&index| self.operations[index].returned.is_some())
+        self.longest_waiting().is_none()
+    }
+
+    pub(super) fn longest_waiting(&self) -> Option<&Operation> {
+        let last = self.last.values().map(|&index| &self.operations[index]);
+        last.filter(|last| last.returned.is_none()).min_by_key(|last| last.called)
     }
 
     /// Returns how many operations have returned.
@@ -135,7 +140,9 @@ pub(super) fn first_wrong_answer(all: &[Operation], config: &Config) -> Option<(
         all.iter().enumerate().filter_map(|(index, one)| Some((index, for_checker(one)?))).unzip();
     let checker = linearizable::check(&operations, model_of(config.service), MAX_STEPS);
     let index = indexes[checker.failed()?.1.blamed as usize];
-    Some((index, diagnosis::explain(all, &all[index], config.roster())?))
+    let Diagnosis { at, operation, finding, .. } =
+        Diagnosis::of(all, &all[index], config.service, &|client| config.roster().name(client))?;
+    Some((index, format!("At {at} {operation} {finding}")))
 }
 
 /// Converts an operation to the form that the linearizability checker reads; none if the store refused it as too long.

@@ -1,28 +1,36 @@
 //! What a run of a user's program says about it: the class of its failure, and the cause.
 //!
 //! The first run of a test has all our checks, on a network whose runs can be saved. That network delays messages, and its calls time out.
-//! If the run fails, the test runs again as MIT has it: with MIT's conditions only, on the network of `labrpc`.
+//! The test then runs again as MIT has it, with MIT's conditions only and on the network of `labrpc`, unless it is long and has passed.
 //!
-//! | the first run fails at | the second run fails | the second run passes |
-//! | --- | --- | --- |
-//! | a limit on time, messages or bytes | [`Class::Course`] | the test has passed |
-//! | any other condition | [`Class::Course`] | [`Class::Missed`] |
-//!
-//! If the second run reaches a limit of the simulator, the first row gives [`Class::Limit`], and the second [`Class::Missed`].
+//! | the first run | the second run fails | passes | reaches a limit of the simulator |
+//! | --- | --- | --- | --- |
+//! | passes | [`Class::Course`] | passed | passed |
+//! | is unlucky, or exceeds a limit on time, messages or bytes | [`Class::Course`] | passed | [`Class::Limit`] |
+//! | fails at any other condition | [`Class::Course`] | [`Class::Missed`] | [`Class::Missed`] |
 
 use super::cause::{Cause, Kind, Stop};
-use super::report::Outcome;
-use super::{AsCourse, Finished, Options, Program, Setup, Test};
+use super::report::{Failure, Outcome, Verdict};
+use super::{AsCourse, Finished, Options, Setup, Test};
 use alloc::format;
 use alloc::string::String;
 use serde::Serialize;
+use splitbrain::base::time::Span;
 use splitbrain::check::{Property, Violation};
-use splitbrain::cluster::act::MitNetwork;
 use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
 
 /// How often a test runs as MIT has it before one of MIT's own conditions is said to fail only here. Most such bugs need bad luck.
 const TRIES: u64 = 3;
+
+/// A test that passes in at most this many steps runs as MIT has it too. That finds a server which stands still while a call is open.
+const FEW_STEPS: u64 = 1_000;
+
+/// A run that reaches the limit on steps while a client has waited this long has stalled too.
+const STALLED_AFTER: Span = Span::secs(5);
+
+/// No bad luck explains why a client waits this long.
+const HANGS_AFTER: Span = Span::secs(60);
 
 /// What a run that did not pass says about a user's program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -31,7 +39,7 @@ const TRIES: u64 = 3;
 pub enum Class {
     /// MIT's test would fail too.
     Course,
-    /// The program has a bug that MIT's test does not show.
+    /// The program has a bug, which a condition or a fault that we added has shown.
     Missed,
     /// The simulator cannot decide. This says nothing about the program.
     Limit,
@@ -57,6 +65,8 @@ pub struct Judgement {
     pub outcome: Outcome,
     /// None if the test passed.
     pub finding: Option<Finding>,
+    /// False if only a run as in MIT's tests has failed. The report and the trace are then of that run, and the saved run is of the first.
+    pub is_saved: bool,
 }
 
 /// A user's program, and its host's report of limits.
@@ -100,7 +110,7 @@ impl Finding {
 #[allow(clippy::large_enum_variant, reason = "there is one at a time")]
 enum Second {
     Passes(Outcome),
-    Fails(Stop),
+    Fails(Stop, Outcome),
     Undecided(Finding),
 }
 
@@ -112,41 +122,50 @@ impl Test {
     pub fn judge(&self, seed: u64, year: u16, candidate: &Candidate<'_>) -> Result<Judgement, String> {
         let options = Options::default();
         let setup = Setup { program: Some(candidate.program), year, ..Setup::from(&options) };
-        let Finished { outcome, stop, .. } = self.run_with(seed, setup)?;
-        let (limit, Some(stop)) = ((candidate.take_limit)(), stop) else {
-            return Ok(Judgement { outcome, finding: None });
+        let (first, limit) = self.run_first(seed, setup, candidate)?;
+        let Finished { mut outcome, stop, had_long_handler, .. } = first;
+        let Some(stop) = stop else {
+            if (had_long_handler || outcome.report.steps <= FEW_STEPS)
+                && let Second::Fails(stop, second) = self.run_as_course(seed, None, setup, candidate)?
+            {
+                let finding = Some(Finding::of(&stop, Class::Course));
+                return Ok(Judgement {
+                    outcome: Outcome { script: outcome.script, ..second },
+                    finding,
+                    is_saved: false,
+                });
+            }
+            return Ok(Judgement::of(outcome, None));
         };
-        if limit.is_some() || self.is_decided_by(&stop) {
-            return Ok(Judgement {
-                outcome,
-                finding: limit.or_else(|| Some(Finding::of(&stop, Class::Course))),
-            });
+        if limit.is_some() || stop.cause.kind() == Kind::Undecided {
+            return Ok(Judgement::of(outcome, limit.or_else(|| Some(Finding::of(&stop, Class::Limit)))));
         }
-        let is_budget = stop.cause.kind() == Kind::Budget;
-        let tries = if is_budget || stop.is_added { 1 } else { TRIES };
-        let finding = match self.run_as_course(seed, tries, setup, candidate)? {
-            Second::Fails(second) if second.cause == stop.cause => Finding::of(&stop, Class::Course),
-            Second::Fails(second) => {
-                let (first, second) = (stop.failure.why.trim_end_matches('.'), second.failure.why);
-                let why = format!("{first}. With the course's conditions alone: {second}");
-                Finding { why, ..Finding::of(&stop, Class::Course) }
-            }
-            // The second run cannot be saved, so the first one stays for the page.
-            Second::Passes(Outcome { report, .. }) if is_budget => {
-                return Ok(Judgement { outcome: Outcome { report, ..outcome }, finding: None });
-            }
-            Second::Undecided(limit) if is_budget => limit,
-            Second::Undecided(limit) => {
-                let first = stop.failure.why.trim_end_matches('.');
-                let why = format!(
-                    "{first}. A run with the course's conditions alone had no verdict: {}",
-                    limit.why
-                );
-                Finding { why, ..Finding::of(&stop, Class::Missed) }
-            }
-            Second::Passes(_) => Finding::of(&stop, Class::Missed),
+        let with = |class, more: &str| {
+            let why = format!(
+                "{}. With the course's conditions alone{more}",
+                stop.failure.why.trim_end_matches('.')
+            );
+            Finding { why, ..Finding::of(&stop, class) }
         };
-        Ok(Judgement { outcome, finding: Some(finding) })
+        let finding = match self.run_as_course(seed, Some(&stop), setup, candidate)? {
+            Second::Fails(second, _) if stop.failure.unlucky && second.failure.unlucky => with(
+                Class::Course,
+                &format!(
+                    " that happened in {TRIES} of {TRIES} runs, each time with a new election, so it is not bad luck"
+                ),
+            ),
+            Second::Fails(second, _) if second.cause == stop.cause => Finding::of(&stop, Class::Course),
+            Second::Fails(second, _) => with(Class::Course, &format!(": {}", second.failure.why)),
+            // The second run cannot be saved, so the first one stays for the page.
+            Second::Passes(Outcome { report, .. }) if stop.is_excusable() => {
+                return Ok(Judgement::of(Outcome { report, ..outcome }, None));
+            }
+            Second::Undecided(limit) if stop.is_excusable() => limit,
+            Second::Undecided(limit) => with(Class::Missed, &format!(" there was no verdict: {}", limit.why)),
+            Second::Passes(_) => with(Class::Missed, " this test passed"),
+        };
+        outcome.report.verdict = Verdict::Failed(Failure { unlucky: false, ..stop.failure });
+        Ok(Judgement::of(outcome, Some(finding)))
     }
 
     /// Runs a test that MIT's labs do not have. Its failures are of the class [`Class::Missed`].
@@ -162,49 +181,79 @@ impl Test {
             Some(violation) => Finding::under_faults(violation),
             None => Finding::of(&stop, Class::Missed),
         };
-        Ok(Judgement { outcome, finding: stop.map(|stop| limit.unwrap_or_else(|| missed(stop))) })
+        Ok(Judgement::of(outcome, stop.map(|stop| limit.unwrap_or_else(|| missed(stop)))))
     }
 
-    /// Returns true if a second run could not change what `stop` says.
-    fn is_decided_by(&self, stop: &Stop) -> bool {
-        // MIT's unreliable network reorders the messages of Raft as much as ours does.
-        let is_as_harsh = matches!(self.program, Program::Raft(_)) && self.network != MitNetwork::Reliable;
-        let kind = stop.cause.kind();
-        stop.failure.unlucky
-            || kind == Kind::Undecided
-            || is_as_harsh && kind == Kind::Wrong && !stop.is_added
+    /// Runs the test with delayed goroutines. Delays can cost a correct program an election or a time limit, so after such a failure it
+    /// runs again without them. Also returns the limit that the host has reached.
+    fn run_first(
+        &self,
+        seed: u64,
+        setup: Setup<'_>,
+        candidate: &Candidate<'_>,
+    ) -> Result<(Finished, Option<Finding>), String> {
+        let run = |delays_goroutines| {
+            self.run_with(seed, Setup { delays_goroutines, ..setup })
+                .map(|run| (run, (candidate.take_limit)()))
+        };
+        let (first, limit) = run(!self.measures_speed)?;
+        let stands = first.is_deadlocked || first.stop.as_ref().is_none_or(|stop| stop.cause.is_of_safety());
+        if stands || self.measures_speed || limit.is_some() { Ok((first, limit)) } else { run(false) }
     }
 
-    /// Runs the test as MIT has it, up to `tries` times, until it does not pass.
+    /// Runs the test as MIT has it, up to [`TRIES`] times. `first` is the failure of the first run.
     fn run_as_course(
         &self,
         seed: u64,
-        tries: u64,
+        first: Option<&Stop>,
         setup: Setup<'_>,
         candidate: &Candidate<'_>,
     ) -> Result<Second, String> {
         let options = Options { course_only: true, ..Options::default() };
         let run =
             |as_course| self.run_with(seed, Setup { options: &options, as_course: Some(as_course), ..setup });
-        let mut attempt = 0;
-        loop {
+        let needs_one_pass = first.is_none_or(|first| first.is_excusable() || first.is_added);
+        let (mut passed, mut failed, mut unlucky) = (None, None, None);
+        for attempt in 0..TRIES {
             let mut finished = run(AsCourse { attempt, dates_apart: false })?;
             // Servers that seed their generators with the date in seconds never elect a leader here. In MIT's tests they share a generator.
             if finished.stop.is_some() && !finished.had_leader && self.servers > 1 {
                 finished = run(AsCourse { attempt, dates_apart: true })?;
             }
-            attempt += 1;
-            match ((candidate.take_limit)(), finished.stop) {
-                (_, None) if attempt == tries => return Ok(Second::Passes(finished.outcome)),
-                (_, None) => {}
+            let Finished { outcome, stop, waited, .. } = finished;
+            match ((candidate.take_limit)(), stop) {
+                (_, None) if needs_one_pass && failed.is_none() => return Ok(Second::Passes(outcome)),
+                (_, None) => passed = Some(Second::Passes(outcome)),
                 (Some(limit), _) => return Ok(Second::Undecided(limit)),
-                // A correct Raft can be unlucky too, so such a run decides nothing.
-                (None, Some(stop)) if stop.failure.unlucky && attempt < tries => {}
-                (None, Some(stop)) if stop.failure.unlucky || stop.cause.kind() == Kind::Undecided => {
-                    return Ok(Second::Undecided(Finding::of(&stop, Class::Limit)));
+                (None, Some(stop)) if stop.cause.kind() == Kind::Undecided => {
+                    return Ok(
+                        match first.filter(|first| first.cause == Cause::NoAnswer && !first.is_added) {
+                            Some(first) if waited >= STALLED_AFTER => Second::Fails(first.clone(), outcome),
+                            _ => Second::Undecided(Finding::of(&stop, Class::Limit)),
+                        },
+                    );
                 }
-                (None, Some(stop)) => return Ok(Second::Fails(stop)),
+                (None, Some(stop)) if stop.failure.unlucky => unlucky = Some(Second::Fails(stop, outcome)),
+                // A correct program fails MIT's limits now and then, so it takes two failures to outweigh a pass.
+                (None, Some(stop)) if first.is_none() && failed.is_none() && waited < HANGS_AFTER => {
+                    failed = Some(Second::Fails(stop, outcome))
+                }
+                (None, Some(stop)) => return Ok(Second::Fails(stop, outcome)),
             }
         }
+        Ok(passed.or(failed).or(unlucky).expect("each try has set one of them"))
+    }
+}
+
+impl Judgement {
+    fn of(outcome: Outcome, finding: Option<Finding>) -> Judgement {
+        Judgement { outcome, finding, is_saved: true }
+    }
+}
+
+impl Stop {
+    /// Returns true if bad luck or our slower network can fail a correct program in this way.
+    fn is_excusable(&self) -> bool {
+        self.failure.unlucky || self.cause.kind() == Kind::Budget
     }
 }

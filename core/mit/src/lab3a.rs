@@ -153,9 +153,8 @@ pub(super) fn progress_in_majority(t: &mut ServiceTester) -> Try<Vec<usize>> {
     t.put(client, "1", "13")?;
     // Let these clients learn who the leader is, because a client needs too long to find it during the test. The crate's
     // documentation explains this under "Clients".
-    for client in MINORITY {
-        let client = t.client(client);
-        t.check(client, "1", "13")?;
+    if !t.is_as_course() {
+        MINORITY.into_iter().try_for_each(|client| t.check(t.client(client), "1", "13"))?;
     }
     t.begins_here();
     let (majority, minority) = make_partition(t);
@@ -184,6 +183,7 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<(
     };
     // It cannot be seen who waits in a user's own service, but in two seconds its clerks have asked every server.
     let reached_leader = match t.has_own_service() {
+        true if t.is_as_course() => true,
         true => t.sleep(Span::secs(2)).map(|()| true)?,
         false => t.wait_until(t.now() + Span::secs(10), both_wait_or_deposed)?,
     };
@@ -219,9 +219,9 @@ pub(super) fn heal(t: &mut ServiceTester, timeout: Span) -> Try<()> {
         format!("{} is not answered {span} after a healed partition had time for an election", t.name(client))
     };
     let returned = t.returns_by(writer, healed + timeout)?;
-    t.require(Cause::NoAnswer, returned, || unanswered(t, writer, timeout))?;
+    t.require(Cause::NoAnswer, returned, || t.stalled(&unanswered(t, writer, timeout)))?;
     let is_late = t.has_own_service() && t.now() > healed + HEAL_TIMEOUT;
     let returned = t.returns_by(reader, healed + timeout)?;
-    t.require_too(Cause::NoAnswer, returned, || unanswered(t, reader, timeout))?;
+    t.require_too(Cause::NoAnswer, returned, || t.stalled(&unanswered(t, reader, timeout)))?;
     t.require(Cause::LateAnswer, !is_late, || unanswered(t, writer, HEAL_TIMEOUT))
 }

@@ -1,4 +1,4 @@
-//! Calls that end as they do in MIT's `labrpc`, for the run that confirms a failure of a user's program.
+//! Calls that end as they do in MIT's `labrpc`, for the run that confirms the verdict on a user's program.
 //!
 //! In other runs a guest's `Call` returns false after a time-out of its own. In `labrpc` it has none: it waits for the handler, and returns
 //! false when the network has lost the request or the reply. The simulated world does not tell a sender about a loss. So the tester follows
@@ -169,7 +169,7 @@ impl Calls {
     }
 }
 
-fn call_in(message: &Message) -> Option<&Call> {
+pub(super) fn call_in(message: &Message) -> Option<&Call> {
     match message {
         Message::Kv(kv::Message::Raft(raft::Message::Guest(call))) => Some(call),
         _ => None,
@@ -259,6 +259,18 @@ impl Guest for Caller {
 
     fn tell(&self, at: Time) -> [String; 2] {
         self.guest.tell(self.clock(at))
+    }
+
+    fn held_locks(&self, at: Time) -> Option<String> {
+        self.guest.held_locks(self.clock(at))
+    }
+
+    fn started_at(&self) -> Option<i64> {
+        self.guest.started_at()
+    }
+
+    fn printed(&self) -> &[(u64, Rc<str>)] {
+        self.guest.printed()
     }
 
     fn copy(&self) -> Box<dyn Guest> {

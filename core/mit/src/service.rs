@@ -40,6 +40,8 @@ pub(super) struct Clients {
     /// When the partitioner makes the next random partition. `None` if no partitioner is running.
     partitioner: Option<Time>,
     course_checks_history: bool,
+    /// The version that each key has after the test's own puts, in a run as in MIT's tests.
+    versions: BTreeMap<Text, u64>,
 }
 
 impl Lab for Clients {
@@ -108,6 +110,10 @@ impl Lab for Clients {
 
     fn last_answer(&self) -> Time {
         self.answered.values().map(|(moment, _)| moment.at).max().unwrap_or_default()
+    }
+
+    fn longest_waiting(&self) -> Option<&Operation> {
+        self.history.longest_waiting()
     }
 
     /// Checks the history of a user's own service, and explains its first wrong answer.
@@ -259,6 +265,12 @@ impl ServiceTester {
         }
         // A user's clerk may return at once without doing anything, and then no time passes.
         for _ in 0..MAX_PUT_TRIES {
+            if self.is_as_course() {
+                if self.put_without_reading(client, key.into(), value.into())? {
+                    return Ok(());
+                }
+                continue;
+            }
             let version = self.version(client, key.into())?;
             let put = Op::PutAt { key: key.into(), value: value.into(), version };
             // A put that was not confirmed may have been done nevertheless, so read the key before trying again.
@@ -266,7 +278,20 @@ impl ServiceTester {
                 return Ok(());
             }
         }
-        self.fail_at(Cause::WrongAnswer, || format!("{} has put the key {key} {MAX_PUT_TRIES} times at the version that it read, and no put took effect", self.name(client)))
+        self.fail_at(Cause::WrongAnswer, || {
+            format!(
+                "{} has put the key {key} {MAX_PUT_TRIES} times, and no put took effect",
+                self.name(client)
+            )
+        })
+    }
+
+    /// Puts as MIT's tester does, which counts the versions itself. Returns true if the put is confirmed.
+    fn put_without_reading(&mut self, client: NodeId, key: Text, value: Text) -> Try<bool> {
+        let version = self.lab.versions.get(&key).copied().unwrap_or_default();
+        let reply = self.call(client, Op::PutAt { key: key.clone(), value, version })?;
+        self.lab.versions.insert(key, version + u64::from(reply != Reply::Value(None)));
+        Ok(reply == Reply::Done)
     }
 
     /// Returns `Some(true)` if the client holds the lock, `Some(false)` if it is still taking or releasing

@@ -11,10 +11,12 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use splitbrain::base::time::{Span, Time};
+use splitbrain::cluster::evidence::guest;
 use splitbrain::cluster::member::{Output, View};
 use splitbrain::cluster::{Act, Config, Member};
 use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::kv::Text;
+use splitbrain::protocols::kv::guest::Guest;
 use splitbrain::protocols::kv::server::Host;
 use splitbrain::protocols::raft;
 use splitbrain::protocols::raft::log::{Index, Term};
@@ -71,7 +73,7 @@ impl Lab for Lab2 {
             let WorldEvent::Handed { node, output: Output::Server(output) } = deed else { continue };
             // A user's own Raft (a guest) may deliver a snapshot that ends at the last delivered index. Many
             // do so after a restart, and MIT's tester allows it.
-            let may_repeat = splitbrain::cluster::evidence::guest(world, *node).is_some();
+            let may_repeat = guest(world, *node).is_some();
             if !self.deliveries.handed(node.index(), output, may_repeat)? {
                 continue;
             }
@@ -238,13 +240,15 @@ impl Tester {
     /// disconnected.
     pub(super) fn restart(&mut self, server: usize) -> Try<()> {
         self.crash(server)?;
-        self.act(Fault::Restart { node: id(server) })
+        self.act(Fault::Restart { node: id(server) })?;
+        // `Start` must not reach the server before it has booted.
+        if self.is_as_course() { self.settle() } else { Ok(()) }
     }
 
     /// Gives a command to a server. Returns the command's index and the term if the server is a leader. A server that is not a
-    /// leader would refuse the command, so it is not asked.
+    /// leader would refuse the command, so it is asked only in a run as in MIT's tests.
     pub(super) fn start(&mut self, server: usize, command: &Text) -> Try<Option<(Index, Term)>> {
-        if !self.leads(server) {
+        if !(self.leads(server) || self.is_as_course() && self.is_up(server)) {
             return Ok(None);
         }
         self.lab.started = None;
@@ -253,6 +257,14 @@ impl Tester {
         let latest = self.now() + START_TIMEOUT;
         while self.lab.started.is_none() && self.step_until(latest)? {}
         match self.lab.started {
+            // MIT's tester takes the index -1 for a refusal.
+            Some(_)
+                if guest(self.world(), id(server))
+                    .and_then(Guest::started_at)
+                    .is_some_and(i64::is_negative) =>
+            {
+                Ok(None)
+            }
             Some(answer) => Ok(answer),
             None => self.fail_stalled(
                 cause::Cause::StartHangs,

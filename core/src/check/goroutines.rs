@@ -70,8 +70,12 @@ impl Goroutine<'_> {
     }
 
     /// Describes the two innermost frames: `termAt (raft.go:101), called from replicate (raft.go:280)`.
-    fn whereabouts(&self) -> String {
-        let frames = self.frames.iter().take(2).map(|Frame { name, place }| format!("{name} ({place})"));
+    pub fn whereabouts(&self) -> String {
+        self.innermost(2)
+    }
+
+    fn innermost(&self, frames: usize) -> String {
+        let frames = self.frames.iter().take(frames).map(|Frame { name, place }| format!("{name} ({place})"));
         frames.collect::<Vec<_>>().join(", called from ")
     }
 }
@@ -106,6 +110,21 @@ pub fn blocked(text: &str) -> Option<String> {
     let sender = senders.min_by_key(|one| one.file() != first.file());
     let sends = sender.map(|one| format!(", while it waits to send on a channel in {}", one.whereabouts()));
     Some(format!("waits for a lock in {}{}", first.whereabouts(), sends.unwrap_or_default()))
+}
+
+/// Describes each different stack in one line, with the user's frames only: `3 × sync.Mutex.Lock in GetState (raft.go:80)`.
+pub(crate) fn grouped(text: &str) -> Vec<String> {
+    let mut groups: Vec<(Goroutine<'_>, u32)> = Vec::new();
+    for one in read(text) {
+        match groups.iter_mut().find(|(known, _)| *known == one) {
+            Some((_, count)) => *count += 1,
+            None => groups.push((one, 1)),
+        }
+    }
+    groups
+        .iter()
+        .map(|(one, count)| format!("{count} × {} in {}", one.waits, one.innermost(usize::MAX)))
+        .collect()
 }
 
 #[cfg(test)]

@@ -64,6 +64,19 @@ pub fn guest(world: &World<Member>, node: NodeId) -> Option<&dyn Guest> {
     }
 }
 
+/// Describes a server of a guest that has held a lock for long while others of its goroutines wait, if there is one.
+pub fn deadlock(world: &World<Member>, roster: Roster) -> Option<String> {
+    roster.servers().find_map(|node| {
+        let held = guest(world, node)?.held_locks(world.clock(node))?;
+        Some(format!("{} still holds {held}. It {}", roster.name(node), blocked(world, node)?))
+    })
+}
+
+fn blocked(world: &World<Member>, node: NodeId) -> Option<String> {
+    let [_, stacks] = guest(world, node)?.tell(world.now());
+    goroutines::blocked(&stacks)
+}
+
 impl Evidence {
     /// Records what a guest printed and sent in the world's last step. If the guest halted, the reason is recorded as a printed text.
     pub(super) fn observe(&mut self, world: &World<Member>) {
@@ -140,11 +153,8 @@ impl Evidence {
     /// Returns `why`, a sentence about a lack of progress. If a server's goroutines wait for a lock, or a follower is behind,
     /// a sentence about that server is appended.
     pub fn explain(&self, why: &str, world: &World<Member>, roster: Roster) -> String {
-        let stuck = roster.servers().find_map(|node| {
-            // `tell` returns the guest's state and the stacks of its goroutines. `blocked` describes a wait for a lock in these stacks, if
-            // there is one.
-            let [_, stacks] = guest(world, node)?.tell(world.now());
-            Some(format!("{} {}", roster.name(node), goroutines::blocked(&stacks)?))
+        let stuck = deadlock(world, roster).or_else(|| {
+            roster.servers().find_map(|node| Some(format!("{} {}", roster.name(node), blocked(world, node)?)))
         });
         match stuck.or_else(|| self.describe_lagging_follower(world, roster)) {
             Some(cause) => format!("{}. {cause}.", why.trim_end_matches('.')),
@@ -192,12 +202,8 @@ impl Evidence {
             // `tell` returns the guest's state and the stacks of its goroutines.
             let [_, stacks] = guest.tell(world.now());
             if goroutines::blocked(&stacks).is_some() {
-                lines.extend(
-                    stacks
-                        .lines()
-                        .take(2_000)
-                        .map(|line| format!("{}, at the end: {line}", roster.name(node))),
-                );
+                let stacks = goroutines::grouped(&stacks);
+                lines.extend(stacks.iter().map(|line| format!("{}, at the end: {line}", roster.name(node))));
             }
         }
         lines

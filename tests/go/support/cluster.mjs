@@ -56,17 +56,14 @@ export const RAFT_TESTS = () => labs.tests().filter(({ suite }) => /^2[A-D]$/.te
 /** The year whose conditions `labs.run` uses. */
 const DEFAULT_YEAR = 2023;
 
-/** Asserts that a program fails none of the tests that `tests` returns once it is seated. A correct Raft may be unlucky. */
+/** Asserts that a program fails none of the tests that `tests` returns once it is seated. */
 export function assertPasses(name, tests, seeds) {
   seat(name);
   assert.notEqual(tests().length, 0);
   for (const test of tests())
     for (const seed of seeds) {
-      const { verdict } = labs.run(test.name, seed, [], [], "raft.wasm").report;
-      if (verdict.kind !== "failed") continue;
-      // A call fails later on our network than on the course's, so the course's conditions decide about a time limit.
-      const judgement = labs.judgeTest(test.name, seed, "raft.wasm", DEFAULT_YEAR);
-      assert.equal(judgement.verdict, "passed", `${test.name}, seed ${seed}: ${verdict.failure.why}`);
+      const { verdict, finding } = labs.judgeTest(test.name, seed, "raft.wasm", DEFAULT_YEAR);
+      assert.equal(verdict, "passed", `${test.name}, seed ${seed}: ${finding?.why}`);
     }
 }
 

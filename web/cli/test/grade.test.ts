@@ -116,7 +116,7 @@ Lab: 20 of 60
   T2: failed
   T3: failed
     mr-out-4 has a line twice
-    Cause: writes output in place. This is a real bug that the course's tests miss.
+    Cause: writes output in place. This is a real bug, found by a check or a fault that we added.
 `);
   expect(JSON.parse(files["results.json"] ?? "").extra_data.marks[0]).toMatchObject({ test: "T2", class: "missed" });
 });

@@ -15,10 +15,10 @@ const F: Test = { kind: "faults", name: "f", title: "Faults" };
 const passed: Result = { verdict: "passed", figures: [3.5, 3, 50, 12_000, 0], failure: null };
 const skipped: Result = { verdict: "skipped", figures: [], failure: null, whySkipped: "not today" };
 const limit: Result = { ...skipped, class: "limit", cause: "real time", whySkipped: "It took too long." };
-const failed = (ofClass: Failure["class"], cause: string): Result => ({
+const failed = (ofClass: Failure["class"], cause: string, why = "It went wrong."): Result => ({
   verdict: "failed",
   figures: [],
-  failure: { class: ofClass, cause, why: "It went wrong.", at: 1.5, kept: null },
+  failure: { class: ofClass, cause, why, at: 1.5, kept: null },
 });
 
 /** Gives each run its result from `results`, by keys such as `a1`; the others pass. Each run takes ten seconds. */
@@ -86,7 +86,7 @@ FAIL   Test (3B): two fails with seed 2, at 1.500 s: panic
        b2.json
 FAIL   Faults fails with seed 2, at 1.500 s: lost put
        It went wrong.
-       This is a real bug that the course's tests miss.
+       This is a real bug, found by a check or a fault that we added.
        f2.json
 LIMIT  Test (3A): one is not tested with seed 3
        It took too long.
@@ -95,12 +95,16 @@ LIMIT  Test (3A): one is not tested with seed 3
 9 runs, 3 failed, 1 not tested. 1 of 3 tests passed.
   fails the course's test: 1 test
     Test (3B): two, seeds 2, 3: panic
-  bug that the course misses: 1 test
+  fails our extra checks: 1 test
     Faults, seed 2: lost put
   not tested: 1 test
     Test (3A): one, seed 3: real time
   1 warning, see above
-To see a failure, type “splitbrain play”, and drop raft.wasm and the failure's file on the page.`);
+To see a failure, type “splitbrain play”, and drop raft.wasm and the failure's file on the page.
+
+NEXT   Fix “Test (3B): two” first. With seed 2:
+       It went wrong.
+       b2.json`);
   expect(runsByClass(tallies)).toEqual({ course: 2, missed: 1, limit: 1 });
   expect(isNothingTested(tallies)).toBe(false);
 });
@@ -124,10 +128,11 @@ test("limits alone do not look like a pass", () => {
   expect(isNothingTested(tallies)).toBe(true);
 });
 
-test("bad luck is told, and is no failure", () => {
-  const { text, tallies } = played([A], 2, { a2: { ...failed("course", "no leader"), verdict: "unlucky" } });
-  expect(text).toMatch(/is unlucky with seed 2: .*\n\n2 runs, 0 failed, 1 unlucky\. The test passed\.$/);
-  expect(runsByClass(tallies)).toEqual({ course: 0, missed: 0, limit: 0 });
+test("failures that differ only in their numbers are merged, unless they name different lines", () => {
+  const panic = (server: number, line: number) => failed("course", "panic", `S${server} ended in raft.go:${line}`);
+  const { text } = played([A, B, F], 2, { a1: panic(1, 10), b1: panic(2, 10), f1: panic(1, 11) });
+  expect(text.match(/panic.*/g)).toEqual(["panic", "panic, as above", "panic", "panic"]);
+  expect(text).toContain("Test (3A): one and 2 more tests, seed 1: panic");
 });
 
 test("an interrupted summary counts the tests that did not run", () => {

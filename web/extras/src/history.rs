@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use splitbrain::check::history::{self, File, Options, jepsen, lines, porcupine};
 use splitbrain::check::linearizable::{Checker, Failure, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
+use splitbrain_mit::Diagnosis;
 use splitbrain_web::error::Code;
 use splitbrain_web::server::cut;
 use tsify::Tsify;
@@ -20,6 +21,9 @@ use wasm_bindgen::{JsError, JsValue};
 const TYPES: &str = r#"
 /** What a history is one of. */
 export type HistoryModel = "register" | "kv" | "queue" | "versions" | "stack" | "set" | "priority-queue" | "max-priority-queue" | "lock" | "etcd";
+
+/** Why an answer is impossible. “At `at` `operation` `finding`” is a sentence; `at` is in microseconds, and `cause` is a stable phrase. */
+export interface HistoryDiagnosis { cause: string; at: number; key: string; operation: string; finding: string }
 
 /** Called now and then: steps taken, keys decided, keys in all. */
 export type HistoryProgress = (steps: number, decided: number, of: number) => void;
@@ -270,6 +274,17 @@ impl History {
             shortage: shortage(&judge),
         };
         Ok(give(&answer)?)
+    }
+
+    /// Names the bug in the history of one of MIT's tests. Null for any other history, or if `steps` steps find no wrong answer.
+    ///
+    /// # Errors
+    /// None that a caller could cause.
+    #[wasm_bindgen(unchecked_return_type = "HistoryDiagnosis | null")]
+    pub fn diagnose(&self, steps: u32) -> Result<JsValue, JsError> {
+        let mut checker = self.file.checker().within(self.memory);
+        checker.advance(steps.into());
+        give(&checker.failed().and_then(|(_, failure)| Diagnosis::of_file(&self.file, failure.blamed)))
     }
 
     /// Checks the history in at most `steps` steps, and returns the verdict as text.

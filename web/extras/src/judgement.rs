@@ -15,7 +15,7 @@ use wasm_bindgen::{JsError, JsValue};
 /// What a run says about a user's program.
 #[derive(Serialize, Tsify)]
 struct Judgement {
-    /// An unlucky run fails as a correct Raft can fail too. A skipped one has reached a limit of the simulator.
+    /// A skipped run has reached a limit of the simulator. "unlucky" does not occur, because such a run is repeated.
     #[tsify(type = r#""passed" | "failed" | "unlucky" | "skipped""#)]
     verdict: &'static str,
     /// Null if the run passed.
@@ -23,7 +23,7 @@ struct Judgement {
     /// Under faults only `took` is measured.
     figures: Figures,
     servers: u16,
-    /// The saved run, which opens at the failure.
+    /// The saved run, which opens at the failure unless the finding has a trace.
     script: String,
 }
 
@@ -40,13 +40,17 @@ struct RunFinding {
     at: u64,
     /// The property that a checker found violated; null for any other cause.
     rule: Option<BrokenRule>,
+    /// Set if only a run with the course's conditions has failed, which cannot be saved: what the servers printed in it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    trace: Option<Vec<String>>,
 }
 
 impl RunFinding {
     fn of(Finding { class, cause, why, .. }: Finding, at: u64, violation: Option<&Violation>) -> RunFinding {
         let rule =
             violation.filter(|_| class != Class::Limit).map(|violation| BrokenRule::of(violation.property));
-        RunFinding { class, cause, why, at, rule }
+        RunFinding { class, cause, why, at, rule, trace: None }
     }
 
     fn verdict(&self) -> &'static str {
@@ -55,13 +59,15 @@ impl RunFinding {
 }
 
 impl Judgement {
-    fn of(mit::Judgement { outcome, finding, .. }: mit::Judgement) -> Result<Judgement, JsError> {
+    fn of(mit::Judgement { outcome, finding, is_saved, .. }: mit::Judgement) -> Result<Judgement, JsError> {
         let (script, servers) = (script_of(&outcome)?, outcome.script.config.servers);
         let (verdict, finding) = match (&outcome.report.verdict, finding) {
             (Verdict::Failed(failure) | Verdict::Unlucky(failure), Some(finding)) => {
                 let finding = RunFinding::of(finding, failure.at.0, failure.violation.as_ref());
-                let is_unlucky = failure.unlucky && finding.class != Class::Limit;
-                (if is_unlucky { "unlucky" } else { finding.verdict() }, Some(finding))
+                (
+                    finding.verdict(),
+                    Some(RunFinding { trace: (!is_saved).then_some(outcome.trace), ..finding }),
+                )
             }
             _ => ("passed", None),
         };
@@ -87,7 +93,7 @@ pub fn judge_test(name: &str, seed: f64, program: String, year: u32) -> Result<J
 /// If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.
 #[wasm_bindgen(js_name = judgeUnderFaults, unchecked_return_type = "Judgement")]
 pub fn judge_under_faults(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsError> {
-    let mut judgement = match run_under_faults(seed_of(seed)?, program, seconds)? {
+    let judgement = match run_under_faults(seed_of(seed)?, program, seconds)? {
         Ran::Drill(judgement) => Judgement::of(judgement)?,
         Ran::Faults { violation, took, servers, script } => {
             let limit = take_limit();
@@ -99,9 +105,5 @@ pub fn judge_under_faults(seed: f64, program: String, seconds: u32) -> Result<Js
             Judgement { verdict, finding, figures: Figures { took, ..Figures::default() }, servers, script }
         }
     };
-    // A drill is not meant to count bad luck.
-    if judgement.verdict == "unlucky" {
-        (judgement.verdict, judgement.finding) = ("passed", None);
-    }
     give(&judgement)
 }

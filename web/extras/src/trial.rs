@@ -151,10 +151,18 @@ pub(crate) fn run_under_faults(seed: u64, program: String, seconds: u32) -> Resu
         Source::Faults(profile) => profile,
         Source::Drill(test) => return run_drill(test),
     };
-    let plan = Plan::draw(seed, profile, seconds.clamp(1, 3_600)).with_program(program.0, program.1);
+    let plan =
+        Plan::draw(seed, profile, seconds.clamp(1, 3_600)).with_program(program.0.clone(), program.1.clone());
     // `trial` stops at the first violation, and also returns the recorded run.
     let (outcome, run) = Run::new(plan).trial();
     let violation = outcome.violations.first().cloned();
+    // A Raft that does nothing violates nothing.
+    if violation.is_none() && outcome.tally.commits == 0 {
+        let drill = run_drill(&drills::CONFLICT)?;
+        if matches!(&drill, Ran::Drill(judgement) if judgement.finding.is_some()) {
+            return Ok(drill);
+        }
+    }
     let script = match &violation {
         Some(violation) => run.to_json_failed(&violation.why, &outcome.trace)?,
         None => run.to_json()?,

@@ -101,7 +101,7 @@ describe("a history that is not linearizable", () => {
     expect(of(put("a", 0), put("b", 1), get("a", 1))).toMatchObject({
       cause: "lost put",
       reason:
-        "At 2.001 s of the history client 3's “get k0” (shard 10) returns “a” at version 1. That lacks client 2's “put k0 b at 1”, which was confirmed at 1.001 s: the answer is stale, or the write is lost",
+        "At 2.001 s of the history client 3's “get k0” (shard 10) returns “a” at version 1. That lacks client 2's “put k0 b at 1”, which was confirmed at 1.001 s, before this began: the answer is stale, or the write is lost",
     });
   });
 
@@ -112,6 +112,7 @@ describe("a history that is not linearizable", () => {
       "next get returns version 1, which",
       [put("a", 0), put("b", 1), put("c", 2, "ErrVersion"), get("a", 1)],
     ],
+    ["wrong error", "returns OK instead of ErrNoKey", [get("", 0)]],
     ["wrong version", "with version 2 in place of 1", [put("a", 0), get("a", 2)]],
     ["wrong ErrVersion", "must return ErrMaybe", [put("a", 0, "ErrVersion"), get("a", 1)]],
     ["wrong ErrVersion", "no other put has replaced it", [put("a", 0), get("a", 1), put("b", 1, "ErrVersion")]],

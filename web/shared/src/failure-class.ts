@@ -2,7 +2,7 @@
 
 /**
  * - `course`: a condition that the course's own test has too is not met.
- * - `missed`: the code has a bug, but only a condition or a test that we added shows it.
+ * - `missed`: the code has a bug, which a condition or a test that we added shows. Another of the course's tests may show it too.
  * - `limit`: the simulator cannot run this. It is never a failure, and never costs points.
  */
 export type FailureClass = "course" | "missed" | "limit";
@@ -13,6 +13,9 @@ export type BugClass = Exclude<FailureClass, "limit">;
 /** For each class, a label for tables and a sentence for a single result. */
 export const FAILURE_CLASSES: Readonly<Record<FailureClass, { readonly label: string; readonly sentence: string }>> = {
   course: { label: "fails the course's test", sentence: "The course's test would fail too." },
-  missed: { label: "bug that the course misses", sentence: "This is a real bug that the course's tests miss." },
+  missed: {
+    label: "fails our extra checks",
+    sentence: "This is a real bug, found by a check or a fault that we added.",
+  },
   limit: { label: "not tested", sentence: "This is a limit of the simulator, and says nothing about your code." },
 };

@@ -26,6 +26,14 @@ pub trait Guest: Debug {
     fn state_size(&self) -> u64;
     /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not change.
     fn tell(&self, at: Time) -> [String; 2];
+    /// Describes the locks that the guest has held for long: `the lock that it took at 0.900 s in ticker (raft.go:150)`.
+    fn held_locks(&self, _at: Time) -> Option<String> {
+        None
+    }
+    /// Returns the index that `Start` has last returned together with `true`. Unlike that of the output, it can be negative.
+    fn started_at(&self) -> Option<i64> {
+        None
+    }
     /// Clones the guest. A trait object cannot require `Clone`.
     fn copy(&self) -> Box<dyn Guest>;
     /// Returns a hash of the program and of all its inputs so far. It identifies the guest's state, so guests are compared by it.

@@ -91,6 +91,14 @@ impl Guest for WasmGuest<Command> {
         self.fail_call(at, number, out);
     }
 
+    fn held_locks(&self, at: Time) -> Option<String> {
+        self.held_locks(at)
+    }
+
+    fn started_at(&self) -> Option<i64> {
+        self.started_at
+    }
+
     fn copy(&self) -> Box<dyn Guest> {
         Box::new(self.clone())
     }

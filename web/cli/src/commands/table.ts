@@ -181,8 +181,7 @@ Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, 
         value: "weight",
         default: "1",
         group: WHAT,
-        about:
-          "what a real bug costs that the course's tests miss: 1 as much as any failure, 0 nothing, 0.5 half of that",
+        about: "what a real bug costs that only our checks find: 1 as much as any failure, 0 nothing, 0.5 half of that",
       },
       seeds: {
         value: "n",

@@ -49,7 +49,11 @@ export const isGradingOutput: Recogniser = (contents, path) => {
   const [name, folder] = [basename(path), dirname(path)];
   if (name === "sheet.json") return isJsonWith(["student", "basis", "items"], contents);
   if (/^shard-\d+-of-\d+\.json$/.test(name)) return isJsonWith(["shard", "settings", "entrants"], contents);
-  const text = String(contents);
+  // Release 286b7fbf had other words for the class `missed`.
+  const text = String(contents).replaceAll(
+    "a real bug that the course's tests miss.",
+    "a real bug, found by a check or a fault that we added.",
+  );
   if (Object.hasOwn(TABLES, name))
     return (
       classesIn(folder, sheetIn).some((sheets) => text === TABLES[name]?.(sheets, [])) ||

@@ -26,8 +26,7 @@ export interface Failure {
 }
 
 export interface Result {
-  /** An unlucky run fails as a correct Raft can fail too. */
-  readonly verdict: "passed" | "failed" | "unlucky" | "skipped";
+  readonly verdict: "passed" | "failed" | "skipped";
   /** What the course's tester prints: seconds, servers, requests, bytes, and commands. Of other tests there are only the seconds. */
   readonly figures: readonly number[];
   readonly failure: Failure | null;
@@ -80,12 +79,19 @@ function runUnderFaults(seed: number, file: string): Result {
   return resultOf(judgement, [judgement.figures.took / SECOND]);
 }
 
-function resultOf({ verdict, finding, script }: Judgement, figures: readonly number[]): Result {
-  if (!finding) return { verdict, figures, failure: null };
-  const { cause, why, at } = finding;
-  if (finding.class === "limit") return { verdict, figures: [], failure: null, class: "limit", cause, whySkipped: why };
-  const kept = { ending: "json", text: script } as const;
-  return { verdict, figures, failure: { class: finding.class, cause, why, at: at / SECOND, kept, rule: cause } };
+function resultOf({ finding, script }: Judgement, figures: readonly number[]): Result {
+  if (!finding) return { verdict: "passed", figures, failure: null };
+  const { cause, why, at, trace } = finding;
+  if (finding.class === "limit")
+    return { verdict: "skipped", figures: [], failure: null, class: "limit", cause, whySkipped: why };
+  const kept: Failure["kept"] = trace
+    ? { ending: "txt", text: [...trace, `stopped: ${why}\n`].join("\n") }
+    : { ending: "json", text: script };
+  return {
+    verdict: "failed",
+    figures,
+    failure: { class: finding.class, cause, why, at: at / SECOND, kept, rule: cause },
+  };
 }
 
 /** Runs a test of MapReduce. The file of a failure names the program's `file`, and lets the page run the test again. */

@@ -24,8 +24,6 @@ export class Tally {
   passed = 0;
   /** The runs that were skipped, by the test itself or at a limit. */
   skipped = 0;
-  /** The seeds of the runs that failed as a correct Raft can fail too. */
-  readonly unlucky: number[] = [];
   readonly warnings = new Set<string>();
   #sums: readonly number[] = [];
 
@@ -33,7 +31,7 @@ export class Tally {
 
   /** The number of runs counted so far, whatever their verdict. */
   get runs(): number {
-    return this.passed + this.skipped + this.unlucky.length + this.failures.length;
+    return this.passed + this.skipped + this.failures.length;
   }
 
   /** The averages of the figures (seconds, servers, requests, bytes, commands) over the runs that passed. */
@@ -53,7 +51,6 @@ export class Tally {
       this.passed++;
       this.#sums = figures.map((figure, i) => figure + (this.#sums[i] ?? 0));
     } else if (verdict === "skipped") this.skipped++;
-    else if (verdict === "unlucky") this.unlucky.push(seed);
     else if (failure !== null)
       insert(this.failures, {
         seed,

@@ -41,7 +41,7 @@ export function diagnose(run: FailedRun, reader: HistoryReader): Diagnosis {
   const shardOf = (key: string) => sharded && SHARD_FUNCTIONS[sharded](new TextEncoder().encode(key));
   const finding = explain(run, { shardOf, strings: observer.strings, history });
   // The testers since 2025 write a page at every failure, also one with notes only, which gives nothing to check.
-  const kept = history?.operations.length ? data : null;
+  const kept = history?.hasOperations ? data : null;
   return { reason: finding?.why ?? run.reason, cause: finding?.cause ?? null, history: kept };
 }
 

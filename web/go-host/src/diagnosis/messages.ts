@@ -2,8 +2,7 @@
 
 import { count, seconds } from "@splitbrain/shared/format.js";
 import { compareValues, numberedAppend } from "./appends.js";
-import { type Evidence, type Finding, LOST, type Message } from "./finding.js";
-import { explainHistory } from "./operations.js";
+import { type Evidence, type Finding, inShard, LOST, type Message } from "./finding.js";
 import { explainError, explainValue } from "./versions.js";
 
 /** Explains a message. `groups` are those of the row's pattern. */
@@ -206,4 +205,10 @@ function explainCounter(wanted: number, got: number, at: number): Finding {
   return got < wanted
     ? { cause: "lost command", why: `${increment} returns ${got}: an earlier increment is lost, or this is its result` }
     : { cause: "repeated command", why: `${increment} returns ${got}: an increment took effect twice` };
+}
+
+function explainHistory(evidence: Evidence): Finding {
+  if (!evidence.history?.diagnosis) return { cause: "not linearizable" };
+  const { cause, at, key, operation, finding } = evidence.history.diagnosis;
+  return { cause, why: `At ${seconds(at)} of the history ${operation}${inShard(key, evidence)} ${finding}` };
 }

@@ -85,8 +85,6 @@ export class BusyWaits {
   #watch: Watch | null = null;
   /** Whether the goroutine that gives way now is to be parked. */
   #isParking = false;
-  /** The value of the program's global `hooks`; null if it is not known. */
-  #hooks: number | null = null;
 
   /** `remarks` returns where the loops are reported. */
   constructor(machine: Machine, lines: LineTable, remarks: () => Remarks, guessing: Guessing) {
@@ -117,21 +115,21 @@ export class BusyWaits {
     return this.#watch.time;
   }
 
-  /** Handles a call of a hook at the time `now` in nanoseconds, and returns the answer. */
-  answer(hook: number, now: number): boolean {
-    const answer = this.#handle(hook, now);
+  /** The hooks that it needs now. */
+  get hooks(): number {
     const { streaks, parked } = this.#state;
-    const hooks =
+    return (
+      HOOK.pass |
+      HOOK.resume |
       (streaks.size > 0 ? HOOK.block : 0) |
       (this.#watch ? HOOK.gosched | HOOK.ready | HOOK.schedule : 0) |
       (this.#isParking ? HOOK.yield : 0) |
-      (hasWaiters(parked) || parked.due !== null ? HOOK.schedule | HOOK.idle : 0);
-    if (hooks !== this.#hooks) this.#machine.named.hooks.value = hooks;
-    this.#hooks = hooks;
-    return answer;
+      (hasWaiters(parked) || parked.due !== null ? HOOK.schedule | HOOK.idle : 0)
+    );
   }
 
-  #handle(hook: number, now: number): boolean {
+  /** Handles a call of a hook at the time `now` in nanoseconds, and returns the answer. */
+  answer(hook: number, now: number): boolean {
     if (hook === HOOK.pass) return this.#onPass(now);
     if (hook === HOOK.schedule) return this.#onSchedule(now);
     if (hook === HOOK.idle) return this.#wakeNext(now, "idle");

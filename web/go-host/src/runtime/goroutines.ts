@@ -49,6 +49,11 @@ export class Goroutines {
     return Number(this.#machine.named.goroutine.value);
   }
 
+  /** In the hook `yield`, the goroutine that gives way. The running one is the scheduler's. */
+  get yielding(): number {
+    return this.#addressAt(this.#machine.stackPointer() + 8);
+  }
+
   /** Whether this version of Go lets the host suspend the running goroutine. */
   get canSuspend(): boolean {
     if (!interruptions.has(this.#lines)) interruptions.set(this.#lines, this.#findInterruption());
@@ -63,6 +68,12 @@ export class Goroutines {
   /** Makes the goroutine give way at its next call of a function that checks its stack. */
   askToGiveWay(goroutine: number): void {
     this.#machine.view.setBigInt64(goroutine + STACK_LIMIT, BigInt(STACK_PREEMPT), true);
+  }
+
+  /** Like `askToGiveWay`, for a goroutine that is then parked. */
+  askToWait(goroutine: number): void {
+    this.askToGiveWay(goroutine);
+    this.#clearWaitReason(goroutine);
   }
 
   /** Returns a hash of the running goroutine's stack and of its `registers` registers. */
@@ -93,7 +104,7 @@ export class Goroutines {
 
   /** Interrupts the running goroutine, so that it gives way, and later goes on at the code position `position`. */
   suspend(goroutine: number, position: number): void {
-    const { preempt, giveWay, spacer, status } = this.#interruption;
+    const { preempt, giveWay, spacer } = this.#interruption;
     const { view, named } = this.#machine;
     let top = this.#machine.stackPointer();
     const push = (address: number) => {
@@ -108,8 +119,7 @@ export class Goroutines {
     named.stack.value = top;
     // When all functions have returned, Go goes on at the address under the stack pointer.
     push(giveWay);
-    // Go never clears the reason, and a stack trace would show that of an earlier wait.
-    view.setUint8(goroutine + status + WAIT_REASON, 0);
+    this.#clearWaitReason(goroutine);
   }
 
   /** Removes the frames of the interruption, when `asyncPreempt2` has returned. */
@@ -127,6 +137,11 @@ export class Goroutines {
     view.setUint16(results + 8, 0, true);
     // The caller of `beforeIdle` changes the status itself.
     if (hook === "schedule") view.setUint32(goroutine + this.#interruption.status, STATUS.runnable, true);
+  }
+
+  /** Go never clears the reason, and a stack trace would show that of an earlier wait. */
+  #clearWaitReason(goroutine: number): void {
+    this.#machine.view.setUint8(goroutine + this.#interruption.status + WAIT_REASON, 0);
   }
 
   get #interruption(): Interruption {

@@ -6,8 +6,9 @@ import type { Contents } from "./machine.js";
 import { Process, type SavedProcess } from "./process.js";
 import type { Program } from "./program.js";
 import { isOutOfMemory, labPlaceIn } from "./reason.js";
-import { Records } from "./records.js";
+import { HEADER, Records } from "./records.js";
 import { longLoopAt, MEMORY_LIMIT } from "./remarks.js";
+import { initialSynchronization, type SavedSynchronization, Synchronization } from "./synchronization.js";
 
 /**
  * How many bytes of code a process may go through in loops during one call. Endless loops take about a second for that. The number is the same
@@ -17,6 +18,8 @@ export const MAX_CALL_WORK = 2_000_000_000;
 
 /** The one event that is for the host. It comes before the start, and says how the program is run: `GuestOptions` in the engine. */
 const OPTIONS_EVENT = 200;
+/** The event that asks a copy of the process for its state and its goroutines. */
+const TELL_EVENT = 6;
 
 /** The panic with which splitbrain_test.go refuses a lab. Programs of earlier releases print it, so it is part of the wire format. */
 const REFUSAL = /Splitbrain cannot run this (?:Raft|service): .*/;
@@ -36,6 +39,7 @@ export interface Saved {
   readonly process: SavedProcess;
   /** Undefined in a run that does not park busy waits. */
   readonly waits: SavedWaits | undefined;
+  readonly synchronization: SavedSynchronization | undefined;
 }
 
 export class Instance {
@@ -59,12 +63,13 @@ export class Instance {
   }
 
   /** Creates an instance that continues from a snapshot made by `save`. */
-  static restore(program: Program, { process, phase, environment, waits }: Saved): Instance {
+  static restore(program: Program, { process, phase, environment, waits, synchronization }: Saved): Instance {
     const records = new Records();
     const restored = Process.restore(program.takeMachine(), process, records);
     const instance = new Instance(program, records, restored, phase, process.contents);
     instance.#setEnvironment(environment);
     if (waits) instance.#parkBusyWaits()?.restore(waits);
+    if (synchronization) instance.#watchSynchronization(synchronization);
     return instance;
   }
 
@@ -95,6 +100,7 @@ export class Instance {
     }
     process.now = at;
     process.workLeft = MAX_CALL_WORK;
+    if (event[0] === TELL_EVENT) this.#records.add("locks", 0, process.synchronization?.describeHeld(1000 * at));
     try {
       this.#deliver(event);
       // `look` makes the program fetch any event in its inbox, and report the changes of its Raft state.
@@ -122,7 +128,15 @@ export class Instance {
     const process = this.#process.save(this.#saved);
     this.#saved = process.contents;
     const waits = this.#process.busyWaits?.save();
-    return { bytes: process.contents.image.added, phase: this.#phase, environment: this.#environment, process, waits };
+    const synchronization = this.#process.synchronization?.save();
+    return {
+      bytes: process.contents.image.added,
+      phase: this.#phase,
+      environment: this.#environment,
+      process,
+      waits,
+      synchronization,
+    };
   }
 
   /** Frees the memory for another instance. This one must not be used any more. */
@@ -133,14 +147,21 @@ export class Instance {
 
   /**
    * Applies the options event. After its first byte it has three 64-bit numbers: the microseconds by which the process's date is ahead,
-   * 1 if the program is to get the setting `SPLITBRAIN_SNAPSHOTS`, and 1 if busy waits are parked.
+   * 1 if the program is to get the setting `SPLITBRAIN_SNAPSHOTS`, and 1 if busy waits are parked. A further byte 1 lets goroutines be delayed.
    */
   #applyOptions(event: Uint8Array): void {
     const numbers = new DataView(event.buffer, event.byteOffset + 1);
     this.#process.advanceDate(Number(numbers.getBigInt64(0, true)));
     // With this setting, the goroutine that reads the `applyCh` calls `Snapshot` between two commands, as in MIT's tests.
     this.#setEnvironment(numbers.getBigInt64(8, true) === 1n ? { SPLITBRAIN_SNAPSHOTS: "between" } : {});
-    if (numbers.getBigInt64(16, true) === 1n) this.#parkBusyWaits();
+    if (numbers.getBigInt64(16, true) !== 1n) return;
+    this.#parkBusyWaits();
+    this.#watchSynchronization(initialSynchronization(event[HEADER] === 1));
+  }
+
+  #watchSynchronization(saved: SavedSynchronization): void {
+    const [process, { lines }] = [this.#process, this.#program];
+    process.synchronization = lines && new Synchronization(process.machine, lines, process.random, saved);
   }
 
   #parkBusyWaits(): BusyWaits | null {

@@ -42,7 +42,7 @@ interface Call {
 }
 
 /** Returns “function (file:line)”, without the package, the receiver and the folder. `hedge` stands before the file. */
-const placeOf = ({ name, file, line }: Call, hedge: string) =>
+export const placeOf = ({ name, file, line }: Call, hedge: string): string =>
   `${name.replace(/^(.*\/)?[^.]*\.(\(.*?\)\.)?/, "")} (${hedge}${file.slice(file.lastIndexOf("/") + 1)}:${line})`;
 
 const folderOf = (file: string) => file.slice(0, file.lastIndexOf("/"));
@@ -131,6 +131,13 @@ export class LineTable {
     let block = position & 0xffff;
     while (block > 0 && this.#valueAtBlock(record + FUNCTION.line, block) <= UNKNOWN_LINE) block--;
     return placeOf(this.#callsAt(record, block).at(-1) as Call, "near ");
+  }
+
+  /** Returns the calls that are active at a code position, the innermost first, and the size of their frame. */
+  frameAt(position: number): { readonly calls: readonly Call[]; readonly size: number } | undefined {
+    const [record, block] = [this.#records.get(position >>> 16), position & 0xffff];
+    if (record === undefined) return undefined;
+    return { calls: this.#callsAt(record, block), size: this.#valueAtBlock(record + FUNCTION.frameSize, block) };
   }
 
   /** Returns the code position at which the function `name` starts; null if there is no such function. */

@@ -1,5 +1,6 @@
-// The code through which a rewritten program tells `busy-waits.ts` about the passes of the user's loops and about Go's scheduler. A “hook”
-// calls the host, and does something only if the host answers with 1. So a process whose host never does runs as without them.
+// The code through which a rewritten program tells `busy-waits.ts` about the passes of the user's loops and about Go's scheduler, and
+// `synchronization.ts` about locks and channels. A “hook” calls the host, and does something only if the host answers with 1.
+// So a process whose host never does runs as without them.
 //
 // The functions here return WebAssembly code; `preemption.ts` explains how Go's functions are called.
 
@@ -25,6 +26,13 @@ export const HOOK = {
   schedule: 64,
   /** The scheduler has found no goroutine. The answer 1 says that the host has chosen one. */
   idle: 128,
+  /** The lab's code or a mutex is about to call `CompareAndSwapInt32`, or `AddInt32`. */
+  swap: 256,
+  add: 512,
+  /** The lab's code is about to send on a channel, or to select. */
+  send: 1024,
+  /** A function starts with which a goroutine of the lab may begin. The global `loop` identifies it. */
+  start: 2048,
 } as const;
 
 /** The import through which hooks call the host. Go passes it an address on a stack, which is never as low as a value of `HOOK`. */
@@ -64,9 +72,19 @@ const STANDARD = `archive bufio bytes cmp compress container context crypto data
   image index internal io iter log maps math mime net os path plugin reflect regexp runtime slices sort strconv strings structs sync syscall
   testing text time type unicode unique vendor weak`;
 /** The functions that are not the user's: Go's, ours, and those of Porcupine, which computes for long and polls a flag meanwhile. */
-const FOREIGN = new RegExp(`^(${STANDARD.split(/\s+/).join("|")})[._]|^[^.]*$|splitbrain|porcupine\\.`);
+const FOREIGN = new RegExp(`^(${STANDARD.split(/\s+/).join("|")})[._/]|^[^.]*$|splitbrain|porcupine\\.`);
 /** The functions with which a loop looks at what other goroutines or the clock have done. */
 const POLLS = /^((internal_)?sync[._]|time\.(Now|Since|Until)$|runtime\.(select|Gosched$|chanlen$))/;
+
+const HOOK_BEFORE: Readonly<Record<string, number>> = {
+  "sync_atomic.CompareAndSwapInt32": HOOK.swap,
+  "sync_atomic.AddInt32": HOOK.add,
+  "runtime.chansend1": HOOK.send,
+  "runtime.selectgo": HOOK.send,
+};
+
+/** Returns true for the name of a function of the user, other than the course's network and encoding. */
+export const isOfLab = (name: string): boolean => !FOREIGN.test(name) && !/lab(rpc|gob)\./.test(name);
 
 /** What is inserted into one function. */
 export interface Insertions {
@@ -96,19 +114,15 @@ export class LoopHooks {
     this.#names = names;
     this.#globals = globals;
     this.#host = host;
-    // A function that is resumed in a later block has passed its hook already.
-    const atStart = (hook: number, action: readonly number[]) => [
-      ...[OP.localGet, 0, OP.i32Eqz, OP.if, EMPTY, ...this.hook(hook, action), OP.end],
-    ];
     const leave = [...moveStack(OP.i32Add), OP.i32Const, 0, OP.return];
     this.#starts = new Map([
       ["runtime.asyncPreempt", [...this.#ask(HOOK.resume), OP.return]],
-      ["runtime.Gosched", atStart(HOOK.gosched, leave)],
-      ["runtime.ready", atStart(HOOK.ready, [])],
+      ["runtime.Gosched", this.#atStart(HOOK.gosched, leave)],
+      ["runtime.ready", this.#atStart(HOOK.ready, [])],
       // Both functions take the goroutine as their first argument, and never return.
-      ["runtime.goschedImpl", atStart(HOOK.yield, [...call(park), OP.return])],
-      ["runtime.findRunnable", atStart(HOOK.schedule, leave)],
-      ["runtime.beforeIdle", atStart(HOOK.idle, leave)],
+      ["runtime.goschedImpl", this.#atStart(HOOK.yield, [...call(park), OP.return])],
+      ["runtime.findRunnable", this.#atStart(HOOK.schedule, leave)],
+      ["runtime.beforeIdle", this.#atStart(HOOK.idle, leave)],
     ]);
   }
 
@@ -125,7 +139,27 @@ export class LoopHooks {
     const name = this.#names.get(number) ?? "";
     const atStart = this.#starts.get(name);
     if (atStart) return { atStart };
-    return FOREIGN.test(name) ? undefined : this.#insertionsForUser(locals);
+    const beforeCall = (callee: number) => {
+      const hook = HOOK_BEFORE[this.#names.get(callee) ?? ""];
+      return hook === undefined ? [] : this.hook(hook);
+    };
+    if (/^(internal_)?sync\.__(RW)?Mutex_\./.test(name)) return { atStart: [], beforeCall };
+    const ofLoops = FOREIGN.test(name) ? undefined : this.#insertionsForUser(locals);
+    if (!isOfLab(name)) return ofLoops;
+    // The compiler wraps the call of each `go` statement that has a receiver or arguments.
+    const start = /\.(gowrap|func)?\d+$/.test(name)
+      ? [OP.i32Const, ...signed((number & 0x7fff) << 16), ...set(this.#globals.loop), ...this.#atStart(HOOK.start, [])]
+      : [];
+    return {
+      ...ofLoops,
+      atStart: [...(ofLoops?.atStart ?? []), ...start],
+      beforeCall: (callee) => [...(ofLoops?.beforeCall?.(callee) ?? []), ...beforeCall(callee)],
+    };
+  }
+
+  /** A function that is resumed in a later block has passed its hook already. */
+  #atStart(hook: number, action: readonly number[]): readonly number[] {
+    return [OP.localGet, 0, OP.i32Eqz, OP.if, EMPTY, ...this.hook(hook, action), OP.end];
   }
 
   #insertionsForUser(locals: readonly number[]): Insertions | undefined {

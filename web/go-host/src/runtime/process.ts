@@ -8,6 +8,7 @@ import { EPOCH } from "../system/time-zones.js";
 import type { BusyWaits } from "./busy-waits.js";
 import type { Contents, Machine } from "./machine.js";
 import { References } from "./references.js";
+import type { Synchronization } from "./synchronization.js";
 import { GoFunction, type HostError, JsObject, MissingFeature, type Value } from "./values.js";
 import type { WorkClock } from "./work-clock.js";
 
@@ -70,6 +71,10 @@ export class Process implements Caller {
   inbox: Uint8Array | null = null;
   /** Parks the goroutines that wait in a loop. Without it such a loop runs until the work is used up. `save` leaves it out. */
   busyWaits: BusyWaits | null = null;
+  /** Only for a process with `busyWaits`. `save` leaves it out too. */
+  synchronization: Synchronization | null = null;
+  /** The value of the program's global `hooks`; null if it is not known. */
+  #hooks: number | null = null;
   readonly #state: State;
   /** Says how long work takes, and lets goroutines take turns. Without it the computer is infinitely fast. It is not saved. */
   #workClock: WorkClock | null = null;
@@ -145,7 +150,11 @@ export class Process implements Caller {
   /** The time at which the process wants to be woken, in microseconds; null if it waits for nothing. */
   get due(): number | null {
     if (this.exitCode !== null) return null;
-    const due = Math.min(this.#state.timer?.due ?? Infinity, this.busyWaits?.due ?? Infinity);
+    const due = Math.min(
+      this.#state.timer?.due ?? Infinity,
+      this.busyWaits?.due ?? Infinity,
+      this.synchronization?.due ?? Infinity,
+    );
     return due === Infinity ? null : Math.ceil(due / MICROSECOND);
   }
 
@@ -188,6 +197,7 @@ export class Process implements Caller {
     // As in C: the addresses of the arguments, a zero, the addresses of the environment variables, and another zero.
     const addresses = [...args.map(appendString), 0, ...settings.map(appendString), 0];
     for (const [i, address] of addresses.entries()) view.setBigUint64(at + 8 * i, BigInt(address), true);
+    this.#updateHooks();
     this.machine.run(args.length, at);
   }
 
@@ -250,10 +260,22 @@ export class Process implements Caller {
 
   /** Returns the answer to a hook of `loop-hooks.ts`. */
   answerHook(hook: number): boolean {
-    if (this.busyWaits) return this.busyWaits.answer(hook, this.#state.now);
-    this.machine.named.passes.value = 2 ** 31 - 1;
-    return false;
+    const ask = (part: BusyWaits | Synchronization | null) =>
+      part !== null && (part.hooks & hook) !== 0 && part.answer(hook, this.#state.now);
+    if (!this.busyWaits) this.machine.named.passes.value = 2 ** 31 - 1;
+    const answer = ask(this.busyWaits) || ask(this.synchronization);
+    this.#updateHooks();
+    return answer;
   }
+
+  #updateHooks(): void {
+    const hooks = (this.busyWaits?.hooks ?? 0) | (this.synchronization?.hooks ?? 0);
+    if (hooks !== this.#hooks) this.machine.named.hooks.value = hooks;
+    this.#hooks = hooks;
+  }
+
+  /** Returns a random number from 0 to 1 that follows from the seed. */
+  readonly random = (): number => this.#nextRandom() / 2 ** 32;
 
   /** Reads the clock as a date: the time since 1970. */
   readDate(): { readonly seconds: number; readonly nanoseconds: number } {

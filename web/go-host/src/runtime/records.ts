@@ -15,6 +15,8 @@ export const RECORD = {
   spent: 203,
   /** The process has crashed. The data are the reason, and the names of the functions that were running. */
   broken: 204,
+  /** In the answer to a question about the process: a phrase for the locks that it has held for long. */
+  locks: 205,
 } as const;
 
 /** The length of a record or an event without its data. */

@@ -14,6 +14,9 @@ export class SelectionState extends Controller {
   @redraws followed: OperationRef | null = null;
   @redraws highlight: Highlight | null = null;
 
+  /** Stands in place of the run until another is opened, such as a failed job of a user's lab. */
+  @redraws cover: unknown = null;
+
   /** What the ring and the logs light up: the highlight, or else the followed operation. */
   get lit(): Highlight | null {
     const way = this.followed && followedWay(this.workspace.connection.view?.operations ?? [], this.followed);
@@ -46,6 +49,7 @@ export class SelectionState extends Controller {
     // A protocol is opened anew at each pause in typing, and its node stays selected.
     const keepsNode =
       this.workspace.workshop.layout && view.config.protocol && this.selected && "node" in this.selected;
+    this.cover = null;
     this.clear(keepsNode ? this.selected : null);
   }
 

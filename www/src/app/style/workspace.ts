@@ -23,6 +23,10 @@ export const workspaceStyle = css`
   .layout:has(sb-labs) {
     --column: clamp(340px, 37cqw, 520px);
   }
+  /* These are about the run, which is not shown. */
+  .layout:has(sb-failed-test) :is(.detail, .details) {
+    display: none;
+  }
   .layout.told {
     --column: 400px;
   }

@@ -5,7 +5,6 @@ import { count, sentence } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { download } from "../../ui/dom/dom.js";
 import { type Finding, guestTests, type Tally } from "./guest-tests.js";
-import "./printout.js";
 
 /** For each property that can break, the section of the tutorial `lost-entry.html` that explains it. */
 const HELP: Readonly<Record<string, string>> = {
@@ -89,8 +88,8 @@ function drawRow(title: string, { passed, findings, skip }: Tally, { open }: Res
 }
 
 /** Draws one failure: its class, its reason, the broken rule, and links to the run and to help. */
-function drawFailure(finding: Finding, { title, replay }: ResultActions) {
-  const { why, rule, script, output, history, task } = finding;
+function drawFailure(finding: Finding, { title, open, replay }: ResultActions) {
+  const { why, rule, script, history, task } = finding;
   const help = rule && HELP[rule.name];
   // The sentence about a job is whole already, and may begin with the name of a file.
   return html`<div class="finding" role="group" aria-label="A failure">
@@ -101,7 +100,7 @@ function drawFailure(finding: Finding, { title, replay }: ResultActions) {
         script
           ? html`<button class="link" title="Open the run, and play the moments before the failure"
             @click=${() => replay(finding)}>Replay the failure</button>`
-          : nothing
+          : html`<button class="link" title="Show what happened in this run" @click=${() => open(finding)}>Show the failure</button>`
       }</p>
       ${
         help
@@ -114,6 +113,5 @@ function drawFailure(finding: Finding, { title, replay }: ResultActions) {
             @click=${() => download(`${task.name}-${task.seed}.history`, [history])}>Save the history</button></p>`
           : nothing
       }
-      ${output ? html`<details><summary>${task.kind === "job" ? "What happened, in order" : "Output"}</summary><sb-printout .text=${output}></sb-printout></details>` : nothing}
     </div>`;
 }

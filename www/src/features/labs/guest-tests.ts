@@ -1,6 +1,7 @@
 // Tests the guest on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored here, so that a reload of
 // the page does not ask for its file again.
 
+import type { Attempt } from "@splitbrain/go-host/mapreduce/trace.js";
 import { inYears, LATEST_YEAR, yearsAround } from "@splitbrain/shared/course-years.js";
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
 import { count } from "@splitbrain/shared/format.js";
@@ -29,9 +30,10 @@ export interface Finding {
   readonly why: string;
   /** The rule of the paper that was broken, and where it stands. */
   readonly rule?: { readonly name: string; readonly sentence: string; readonly citation: string } | null;
-  /** The run, which opens at the moment of the failure. A test of the program's own has its output instead. */
+  /** The run, which opens at the moment of the failure. A run that cannot be saved has its output instead. */
   readonly script?: string;
   readonly output?: string;
+  readonly attempts?: readonly Attempt[];
   /** The history that such a test has written. */
   readonly history?: string | null;
 }
@@ -139,11 +141,11 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Res
         return await resultOf(extras, task, await extras.judgeUnderFaults(seed, program, TRIAL_SECONDS));
       case "job": {
         const result = await extras.runGuestJob(name, seed, year);
-        const { warnings, trace } = result;
+        const { warnings, trace, attempts } = result;
         if (result.verdict === "passed") return { warnings };
         const { cause, why } = result;
         if (result.verdict === "skipped") return { skip: { why, isLimit: true }, warnings };
-        return { finding: { task, class: result.class, cause, why, output: trace.join("\n") }, warnings };
+        return { finding: { task, class: result.class, cause, why, output: trace.join("\n"), attempts }, warnings };
       }
       case "own": {
         const result = await extras.runGuestTest(name, seed);
@@ -161,12 +163,15 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Res
   }
 }
 
-async function resultOf(extras: Extras, task: Task, { verdict, finding, script }: Judgement): Promise<Result> {
+async function resultOf(extras: Extras, task: Task, { finding, script }: Judgement): Promise<Result> {
   const { warnings, why } = await extras.takeGuestRemarks(finding?.why ?? "");
-  // A correct program can be unlucky too.
-  if (!finding || verdict === "unlucky") return { warnings };
+  if (!finding) return { warnings };
   if (finding.class === "limit") return { skip: { why: finding.why, isLimit: true }, warnings };
-  return { finding: { task, class: finding.class, cause: finding.cause, why, rule: finding.rule, script }, warnings };
+  const evidence = finding.trace ? { output: finding.trace.join("\n") } : { script };
+  return {
+    finding: { task, class: finding.class, cause: finding.cause, why, rule: finding.rule, ...evidence },
+    warnings,
+  };
 }
 
 export const guestTests = new GuestTests();

@@ -10,18 +10,18 @@ import { bytes, count, errorText } from "@splitbrain/shared/format.js";
 import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { LabTest } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
 import { download } from "../../engine/download.js";
 import { ExtrasWorker } from "../../engine/extras.js";
 import { guest, guestConfig } from "../../engine/guest.js";
-import { textOf } from "../../ui/dom/dom.js";
+import { send, textOf } from "../../ui/dom/dom.js";
 import { chosenFiles, dropped } from "../../ui/files/drops.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readBytes, readText } from "../../ui/files/read.js";
 import { findingStyle, statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
 import { mit } from "./course-tests.js";
+import "./failed-test.js";
 import { drawInstructions, type GoLab, RAFT_LAB } from "./guest-instructions.js";
 import { drawResults } from "./guest-results.js";
 import { guestStyle } from "./guest-style.js";
@@ -36,8 +36,7 @@ const REPLAY_LEAD = 300_000;
 /** Says in a sentence or two how a program runs here. */
 function whatItRunsAs({ serves, service, jobs }: Abilities): string {
   const question = "Each seed tests it under different faults.";
-  if (jobs)
-    return `Your coordinator and workers run as processes with a shared folder, apart from the cluster on the stage. ${question}`;
+  if (jobs) return `Your coordinator and workers run as processes with a shared folder. ${question}`;
   if (service)
     return `Your program runs as the ${service.form === "single" ? "server" : "servers"} and the clients of the cluster. ${question}`;
   if (serves) return `Your program runs as the servers of the cluster. ${question}`;
@@ -54,6 +53,12 @@ function tasksOfJobs(
     .map((name) => ({ kind: "job", name }) as const);
   const isFaultTrial = ({ name }: { name: string }) => name.toLowerCase() === FAULT_TRIAL.name.toLowerCase();
   return [tasks.filter(isFaultTrial), tasks.filter((task) => !isFaultTrial(task))];
+}
+
+function titleOf(name: string): string {
+  if (name === EXTRA_TEST.name) return EXTRA_TEST.title;
+  const isOurs = (guest.can.service?.tests ?? mit.tests).some((test) => test.name === name);
+  return isOurs ? inYears(name, yearsAround(courseYear())) : name;
 }
 
 /** Returns true if the file is a saved run, and not a compiled program. */
@@ -208,7 +213,7 @@ export class GuestView extends LitElement {
       guest.raft = await guestFile(name, await load());
       guest.can = await extras.guestAbilities();
       this.failedBefore = guestTests.findings.map((finding) => finding.task);
-      guestTests.clear();
+      this.#clearResults();
       // Keeps the program in this browser for the next visit.
       void storeGuest();
       if (this.#pendingRun && raftIn(this.#pendingRun)?.hash === guest.raft.hash) await this.#openRun(this.#pendingRun);
@@ -293,7 +298,7 @@ export class GuestView extends LitElement {
         <p class="soft">A whole set of tests takes long, so it runs on ${count(this.#seedsOfSet, "seed")}.</p>
         ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
         ${statusOf(guestTests, { label: "Testing", bar: "Runs done" })}
-        ${this.#results(tests)}
+        ${this.#results()}
       </section>
       <section>
         <div class="row">
@@ -329,16 +334,13 @@ export class GuestView extends LitElement {
   }
 
   #runTasks(tasks: readonly Task[]) {
+    this.#clearResults();
     void guestTests.run(tasks, (finding) => void this.#openFailedRun(finding));
   }
 
-  #results(tests: readonly LabTest[]) {
-    const title = (name: string) => {
-      if (name === EXTRA_TEST.name) return EXTRA_TEST.title;
-      return tests.some((test) => test.name === name) ? inYears(name, yearsAround(courseYear())) : name;
-    };
+  #results() {
     return drawResults({
-      title,
+      title: titleOf,
       open: (finding) => void this.#openFailedRun(finding),
       replay: (finding) => void this.#replay(finding),
     });
@@ -353,14 +355,25 @@ export class GuestView extends LitElement {
     this.connection.playTo(at, step);
   }
 
-  async #openFailedRun({ script }: Finding) {
-    if (script) await this.connection.openFound(script);
+  async #openFailedRun(finding: Finding) {
+    if (finding.script) return this.connection.openFound(finding.script);
+    this.connection.pause();
+    send(
+      this,
+      "sb-cover",
+      html`<sb-failed-test .name=${titleOf(finding.task.name)} .finding=${finding}></sb-failed-test>`,
+    );
   }
 
   readonly #close = () => {
     guest.raft = null;
     void storeGuest();
-    guestTests.clear();
+    this.#clearResults();
     mit.redraw();
   };
+
+  #clearResults() {
+    guestTests.clear();
+    send(this, "sb-cover", null);
+  }
 }

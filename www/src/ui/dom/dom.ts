@@ -20,6 +20,8 @@ interface PageEvents {
   "sb-follow": OperationRef | null;
   /** Highlights nodes and log entries; null ends the highlight. */
   "sb-highlight": Highlight | null;
+  /** A template to show in place of the run, or null for the run. */
+  "sb-cover": unknown;
   /** Shows the causes of a step by its number. */
   "sb-why": number;
   /** Opens the dialog that shares the run. */

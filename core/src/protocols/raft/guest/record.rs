@@ -44,7 +44,7 @@ pub(super) mod event {
     /// Calls have no time-out from now on. Programs of the first two releases ignore this.
     pub(crate) const WAIT_FOR_REPLIES: u8 = 10;
     /// For the Go runtime, before the start: the date is `a` microseconds ahead, snapshots come between two commands if `b` is 1,
-    /// and busy waits are parked if `c` is 1.
+    /// and busy waits are parked if `c` is 1. Goroutines are delayed if the data is the byte 1.
     pub(crate) const OPTIONS: u8 = 200;
 }
 
@@ -82,6 +82,8 @@ pub(super) mod report {
     pub(crate) const SPENT: u8 = 203;
     /// It broke in another way, which the data describes.
     pub(crate) const BROKEN: u8 = 204;
+    /// With `TOLD`: the locks that it has held for long, in words.
+    pub(crate) const LOCKS: u8 = 205;
 }
 
 /// The length of a record without its data.

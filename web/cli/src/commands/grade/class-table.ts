@@ -24,7 +24,7 @@ const CLASSES = Object.keys(FAILURE_CLASSES) as FailureClass[];
 const UNKNOWN = "unknown";
 const LEGEND = [
   "course: the course's test would fail too.",
-  "missed: a real bug that the course's tests miss.",
+  "missed: a real bug, found by a check or a fault that we added.",
   "limit: not tested, which is no failure.",
 ];
 const COUNT_COLUMNS: Readonly<Record<FailureClass, string>> = {

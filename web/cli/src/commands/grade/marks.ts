@@ -37,7 +37,7 @@ export interface MarkedItem {
   readonly name: string;
   readonly lab?: string;
   readonly points: number;
-  /** The weight of a bug that the course misses, if it is not 1. */
+  /** The weight of the class `missed`, if it is not 1. */
   readonly missed?: number;
   readonly marks: readonly Mark[];
   /** What the build has left out, and what the runs warn of. */

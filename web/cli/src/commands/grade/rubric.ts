@@ -10,7 +10,7 @@ export interface RubricItem {
   readonly name: string;
   readonly lab: Lab;
   readonly points: number;
-  /** The weight of a bug that the course misses: 1 counts it as any failure, and 0 counts only the course's conditions. */
+  /** The weight of the class `missed`: 1 counts it as any failure, and 0 counts only the course's conditions. */
   readonly missed: number;
   readonly selection: TestSelection;
 }

@@ -44,11 +44,12 @@ export class News {
         FAILURE_CLASSES.limit.sentence,
       );
     if (failure === null) return entry("skip", `${test.title} skips itself${whySkipped && `: ${whySkipped}`}`);
-    if (verdict === "unlucky")
-      return entry("luck", `${test.title} is unlucky with seed ${seed}: a correct Raft can fail like this too`);
     this.#failing.add(test);
     const at = failure.at === null ? "" : `, at ${failure.at.toFixed(3)} s`;
     const heading = `${test.title} fails with seed ${seed}${at}: ${failure.cause}`;
+    // Failures are equal if they differ only in numbers other than those of lines.
+    if (!this.#isNew(failure.class, failure.cause, failure.why.replace(/(?<!\.go:\d*)\d+/g, "")))
+      return entry("FAIL", `${heading}, as above`);
     return entry("FAIL", heading, failure.why, FAILURE_CLASSES[failure.class].sentence, ...places());
   }
 

@@ -21,7 +21,7 @@ import { chosenTests, notesOn, type Run, type Test } from "../../labs/tests.js";
 import { LastFailures } from "./last-failures.js";
 import { entry, News } from "./news.js";
 import type { Options } from "./options.js";
-import { failureNamed, fileNameOf, historyBeside, saveFailure } from "./save-failures.js";
+import { failureNamed, fileNameOf, filesBeside, saveFailure } from "./save-failures.js";
 import { progressText, Schedule } from "./schedule.js";
 
 export interface Round {
@@ -142,9 +142,7 @@ async function runTests(
     schedule.end(run, hasFailed);
     display.print(
       news.of(run, result, () =>
-        file
-          ? [...(link && opensInPage ? [link(program, file)] : []), file, ...historyBeside(file, result.failure)]
-          : [],
+        file ? [...(link && opensInPage ? [link(program, file)] : []), file, ...filesBeside(file, result.failure)] : [],
       ),
     );
   };

@@ -12,19 +12,21 @@ import type { Seeds } from "./options.js";
  */
 export function saveFailure({ test, seed }: Run, failure: Failure | null, folder: OutputFolder): string | null {
   if (failure?.kept == null) return null;
-  const { ending, text } = failure.kept;
   const name = `${fileNameOf(test.title)}-${seed}`;
-  const trace = ending === "json" ? (failureIn(text)?.trace ?? []) : [];
-  const path = folder.write(`${name}.${ending}`, text);
-  // For an editor, or for grep.
-  if (trace.length > 0) folder.write(`${name}.log`, `${trace.join("\n")}\n`);
-  if (failure.history) folder.write(`${name}.history`, failure.history);
+  const path = folder.write(`${name}.${failure.kept.ending}`, failure.kept.text);
+  for (const [ending, text] of attachmentsOf(failure)) folder.write(`${name}.${ending}`, text);
   return path;
 }
 
-/** Returns the path of the history that `saveFailure` has written beside `file`, if the failure has one. */
-export const historyBeside = (file: string, failure: Failure | null): string[] =>
-  failure?.history ? [file.replace(/txt$/, "history")] : [];
+/** Returns the paths of the files that `saveFailure` has written beside `file`. */
+export const filesBeside = (file: string, failure: Failure | null): string[] =>
+  failure ? attachmentsOf(failure).map(([ending]) => file.replace(/\w+$/, ending)) : [];
+
+function attachmentsOf({ kept, history }: Failure): [ending: string, text: string][] {
+  if (history) return [["history", history]];
+  const trace = kept?.ending === "json" ? (failureIn(kept.text)?.trace ?? []) : [];
+  return trace.length > 0 ? [["log", `${trace.join("\n")}\n`]] : [];
+}
 
 /** If `saveFailure` can give this name to a file for one of these seeds, returns the test's part of the name. */
 export function failureNamed(name: string, { from, to }: Seeds): string | undefined {

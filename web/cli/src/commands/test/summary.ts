@@ -29,7 +29,6 @@ export function summary(tallies: readonly Tally[], program: string, isInterrupte
   const others = [
     [limit, "not tested"],
     [sum(({ skipped }) => skipped) - limit, "skipped"],
-    [sum(({ unlucky }) => unlucky.length), "unlucky"],
   ] as const;
   const counts = [
     count(
@@ -50,6 +49,23 @@ export function summary(tallies: readonly Tally[], program: string, isInterrupte
     ...(opensInPage
       ? [`To see a failure, type “splitbrain play”, and drop ${program} and the failure's file on the page.`]
       : []),
+    ...nextStep(tallies),
+  ];
+}
+
+/** Names the first test that fails, in the course's order. Later parts build on earlier ones. */
+function nextStep(tallies: readonly Tally[]): string[] {
+  const all = tallies.flatMap(({ test, failures }) => failures.map((failure) => ({ test, ...failure })));
+  const next = all.find((failure) => failure.class === "course") ?? all[0];
+  if (!next) return [];
+  return [
+    "",
+    ...entry(
+      "NEXT",
+      `Fix “${next.test.title}” first. With seed ${next.seed}:`,
+      next.why,
+      ...(next.file ? [next.file] : []),
+    ),
   ];
 }
 
@@ -71,11 +87,17 @@ function testsText(tallies: readonly Tally[]): string {
 function linesOfClass(tallies: readonly Tally[], one: FailureClass): string[] {
   const affected = tallies.filter((tally) => tally.ofClass(one).length > 0);
   if (affected.length === 0) return [];
-  const lines = affected.map((tally) => {
+  const titles = new Map<string, string[]>();
+  for (const tally of affected) {
     const runs = tally.ofClass(one);
     const seeds = runs.length === tally.runs && runs.length > 1 ? `all ${runs.length} seeds` : listSeeds(runs);
-    return `    ${tally.test.title}, ${seeds}: ${[...new Set(runs.map(({ cause }) => cause))].join("; ")}`;
-  });
+    const result = `${seeds}: ${[...new Set(runs.map(({ cause }) => cause))].join("; ")}`;
+    titles.set(result, [...(titles.get(result) ?? []), tally.test.title]);
+  }
+  const lines = [...titles].map(
+    ([result, [first, ...more]]) =>
+      `    ${first}${more.length > 0 ? ` and ${count(more.length, "more test")}` : ""}, ${result}`,
+  );
   const heading = `  ${FAILURE_CLASSES[one].label}: ${count(affected.length, "test")}`;
   return [heading, ...(tallies.some(({ runs }) => runs > 1) ? lines : [])];
 }

@@ -41,10 +41,21 @@ function outcomeOf(
   { file, seeds }: Options,
   isInterrupted: boolean,
 ): Outcome {
-  const tests = tallies.map(({ test, runs, passed, skipped, unlucky, failures, notTested, warnings, figures }) => {
+  const tests = tallies.map(({ test, runs, passed, skipped, failures, notTested, warnings, figures }) => {
     const [seconds = null, servers = null, requests = null, bytes = null, commands = null] = figures;
     const averages = { seconds, servers, requests, bytes, commands };
-    return { name: test.title, runs, passed, skipped, unlucky, failures, notTested, warnings: [...warnings], averages };
+    // Scripts that were written for an earlier release read `unlucky`.
+    return {
+      name: test.title,
+      runs,
+      passed,
+      skipped,
+      unlucky: [],
+      failures,
+      notTested,
+      warnings: [...warnings],
+      averages,
+    };
   });
   const classes = runsByClass(tallies);
   return {

@@ -1,0 +1,45 @@
+// The verdicts on the labs of unfinished.mjs.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import * as labs from "splitbrain/extras";
+import { assertPasses, open, RAFT_TESTS, seat, seek } from "./support/cluster.mjs";
+import { versions } from "./unfinished.mjs";
+
+function firstFailure(program) {
+  const { folder, test: title } = versions[program];
+  seat(program);
+  const { name } = labs
+    .tests()
+    .find(({ name, suite }) => title.test(name) && (suite === "4B") === (folder === "kvraft1"));
+  for (const seed of [1, 2, 3]) {
+    const judgement = labs.judgeTest(name, seed, "lab.wasm", 2026);
+    if (judgement.verdict === "failed") return judgement;
+  }
+  assert.fail(`${name} passes`);
+}
+
+for (const [program, { says }] of Object.entries(versions))
+  test(`${program} fails, with its reason`, () => {
+    const { finding } = firstFailure(program);
+    assert.match(`${finding.class}: ${finding.why}`, says);
+  });
+
+test("a failure that needs a delayed goroutine replays", () => {
+  const { finding, script } = firstFailure("snapshot-from-goroutine");
+  // Another program in between empties the cache of answers.
+  seat("raft");
+  seat("snapshot-from-goroutine");
+  const run = open(script);
+  seek(run, JSON.parse(script).saved);
+  const { violation } = run.checks().find(({ name }) => name === "in-order");
+  assert.ok(finding.why.includes(violation.why), violation.why);
+});
+
+test("a correct Raft passes with delayed goroutines, and on the course's network after restarts", () =>
+  assertPasses("raft", () => RAFT_TESTS().filter(({ name }) => /after crash|disconnect.unreliable/.test(name)), [1]));
+
+test("a Raft that commits nothing does not pass under faults", () => {
+  seat("no-replication");
+  assert.equal(labs.judgeUnderFaults(1, "lab.wasm", 20).verdict, "failed");
+});

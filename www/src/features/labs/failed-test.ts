@@ -54,6 +54,8 @@ export class FailedTest extends Styled {
     }
     pre {
       margin-top: 8px;
+      max-height: none;
+      overflow: visible;
       font: 11.5px/1.5 var(--mono);
       white-space: pre-wrap;
       overflow-wrap: anywhere;

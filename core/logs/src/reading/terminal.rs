@@ -14,7 +14,7 @@ const TAB: usize = 8;
 /// The width is judged by so many lines.
 const MAX_SAMPLE: u32 = 2000;
 
-/// If fewer lines are broken, a line without a stamp may follow the longest one by chance.
+/// Wrapping affects many lines. A rare line without a time stamp after the longest line would be a false positive.
 const MAX_LINES_PER_BREAK: usize = 12;
 
 /// A file counts as truncated only if this many of its longest lines end differently. Lines of one message often have equal lengths.

@@ -14,9 +14,8 @@ import type { Machine } from "./machine.js";
 const MAX_DELAY = 50_000_000;
 /** All delays of a process together take at most this part of the time, so that they seldom cause an election. */
 const SHARE = 1 / 4;
-/** Visit number n of a place is delayed with the chance `RARE` / n, within these bounds. Races hide in code that seldom runs. */
-const RARE = 2;
-const CHANCE = { min: 1 / 100, max: 1 / 2 };
+/** The nth call at a call site is delayed with probability `scale` / n, clamped, so that hot paths do not use up the budget. */
+const DELAY_PROBABILITY = { scale: 2, min: 1 / 100, max: 1 / 2 };
 /** The calls from our Go file that may be delayed. The tester needs the others, such as `GetState`, to return at once. */
 const MAY_WAIT = /\.(serve|takeSnapshot)$/;
 const MAX_FRAMES = 64;
@@ -111,7 +110,8 @@ export class Synchronization {
     if (!state.hasDelays) return false;
     const visit = (state.visits.get(place) ?? 0) + 1;
     state.visits.set(place, visit);
-    if (this.#random() >= Math.min(CHANCE.max, Math.max(CHANCE.min, RARE / visit))) return false;
+    const { scale, min, max } = DELAY_PROBABILITY;
+    if (this.#random() >= Math.min(max, Math.max(min, scale / visit))) return false;
     const goroutine = this.#goroutines.current;
     if (state.paidAt > now + MAX_DELAY / SHARE || !this.#mayWait(goroutine)) return false;
     const length = Math.ceil(MAX_DELAY * this.#random());

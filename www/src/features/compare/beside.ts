@@ -17,7 +17,6 @@ import { hasJob, nodeOf, ringOf, type View } from "../../model/view.js";
 import "../mapreduce/flow/data-flow.js";
 import { textOf } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
-import { hues } from "../../ui/style/controls.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { Companion } from "./companion.js";
 import { commonStep, differing, drawDifference, otherOf, startOf, summaryOf } from "./differences.js";
@@ -45,7 +44,7 @@ interface Pair {
 
 @customElement("sb-beside")
 export class Beside extends Panel {
-  static override styles = [hues, logsStyle, besideStyle];
+  static override styles = [logsStyle, besideStyle];
 
   @property() theme: Theme = "light";
 

@@ -4,13 +4,12 @@ import { cut } from "@splitbrain/shared/format.js";
 import { css, html } from "lit";
 import { shorthand, WINDOW } from "../../model/log-window.js";
 import { nameIn, type View } from "../../model/view.js";
-import { hue } from "../../ui/style/palette.js";
+import { logCell, logCellStyle } from "../../ui/log-cell.js";
 import { type Cell, compareLogs } from "./differences.js";
 
 const SIGNS = { same: "", differs: "≠", missing: "∅", saved: "", none: "" } as const;
 const WORDS = { same: "", differs: "differs", missing: "missing", saved: "in a snapshot", none: "" } as const;
 
-/** The width of the names before the entries, and the least width of an entry, in pixels. */
 const COLUMNS = 4;
 /** The number of characters that fit into a cell. */
 const MAX_CHARS = 6;
@@ -46,15 +45,18 @@ export function drawLogs(here: View, there: View) {
 /** Draws one log entry as a table cell. */
 function drawCell({ entry, committed, state }: Cell) {
   const words = [entry && !committed ? "not committed" : "", WORDS[state]].filter(Boolean).join(", ");
-  // This CSS class gives the cell the colour of the entry's term. `shorthand` below turns `put x 1` into `x=1`.
-  const term = entry ? `h${hue(entry.term)}` : "";
   const title = entry ? `term ${entry.term}: ${entry.text}${words && `, ${words}`}` : words;
-  return html`<td><span class=${`cell ${state} ${term} ${committed ? "" : "open"}`} title=${title}><i aria-hidden="true">${SIGNS[state]}</i>${
-    entry ? cut(shorthand(entry.text), MAX_CHARS - (state === "differs" ? 2 : 0)) : ""
+  const sign = SIGNS[state];
+  const text = entry ? cut(shorthand(entry.text), MAX_CHARS - 2 * sign.length) || String(entry.term) : "";
+  return html`<td><span class="cell ${state}" title=${title}>${
+    entry
+      ? logCell({ term: entry.term, label: sign, text, committed, mark: sign ? "lit" : null })
+      : html`<span aria-hidden="true">${sign}</span>`
   }<span class="hidden-text"> ${words}</span></span></td>`;
 }
 
 export const logsStyle = css`
+  ${logCellStyle}
   table {
     width: auto;
     font-size: 11px;
@@ -97,35 +99,9 @@ export const logsStyle = css`
     display: block;
     width: 44px;
     height: 17px;
-    border: 1px solid transparent;
     border-radius: 4px;
     text-align: center;
-    font: 10.5px/15px var(--mono);
-    white-space: nowrap;
-    overflow: hidden;
     position: relative;
-  }
-  .cell i {
-    font-style: normal;
-    font-weight: 700;
-    margin-right: 2px;
-  }
-  /* What is equal in both runs stays in the background. */
-  .same {
-    border-color: var(--edge);
-    color: var(--soft);
-  }
-  .differs {
-    background: var(--fill);
-    border-color: var(--edge);
-    color: var(--on);
-  }
-  .open {
-    border-style: dashed;
-  }
-  .differs.open {
-    background: color-mix(in srgb, var(--fill), transparent 84%);
-    color: var(--ink);
   }
   .missing {
     border: 1px dotted var(--soft);

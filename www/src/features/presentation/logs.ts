@@ -6,7 +6,7 @@ import type { LogRow } from "splitbrain";
 import { divergent, shorthand } from "../../model/log-window.js";
 import { describeLosses, lostBy } from "../../model/lost.js";
 import { nameIn, type View } from "../../model/view.js";
-import { hue } from "../../ui/style/palette.js";
+import { logCell, logCellStyle } from "../../ui/log-cell.js";
 
 /** The number of entries that have room, and the letters of an operation. */
 const COLUMNS = 5;
@@ -35,19 +35,18 @@ function drawEntry(row: LogRow, index: number, now: number) {
   const entry = row.entries.find((one) => one.index === index);
   const lost = lostBy(row, now)?.entries.find((one) => one.index === index);
   const isOpen = index > row.commitIndex;
-  // Below, `row.first` is the first index after the snapshot, `h…` is the class of a term's colour, and `shorthand` writes `put x 1` as
-  // `x=1`.
   const note = isOpen ? html`<span class="hidden-text"> not committed</span>` : nothing;
   return html`${
     entry
-      ? html`<span class="entry h${hue(entry.term)} ${isOpen ? "open" : ""}"><b>${entry.term}</b> ${cut(shorthand(entry.text), LETTERS)}${note}</span>`
+      ? html`<span class="entry">${logCell({ term: entry.term, text: cut(shorthand(entry.text), LETTERS), committed: !isOpen })}${note}</span>`
       : index < row.first
         ? html`<span class="hidden-text">in a snapshot</span>`
         : nothing
-  }${lost ? html`<s class="h${hue(lost.term)}"><b>${lost.term}</b> ${cut(shorthand(lost.text), LETTERS)}</s>` : nothing}`;
+  }${lost ? html`<s><b>${lost.term}</b> ${cut(shorthand(lost.text), LETTERS)}</s>` : nothing}`;
 }
 
 export const logsStyle = css`
+  ${logCellStyle}
   .logs {
     align-self: center;
     width: calc(22 * var(--u));
@@ -74,25 +73,14 @@ export const logsStyle = css`
     line-height: calc(1.8 * var(--u));
     color: var(--ink);
   }
-  .entry,
+  .entry {
+    display: block;
+    height: calc(1.8 * var(--u));
+  }
   s {
     display: block;
-    line-height: calc(1.7 * var(--u));
     font-family: var(--mono);
     white-space: nowrap;
-    border-radius: calc(0.3 * var(--u));
-  }
-  .entry {
-    background: var(--fill);
-    border: 2px solid var(--edge);
-    color: var(--on);
-  }
-  .entry.open {
-    background: color-mix(in srgb, var(--fill), transparent 86%);
-    border-style: dashed;
-    color: var(--ink);
-  }
-  s {
     line-height: 1.3;
     color: var(--soft);
     text-decoration-thickness: 2px;

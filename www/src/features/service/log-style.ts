@@ -1,8 +1,10 @@
 // The style of a server's log and snapshot.
 
 import { css } from "lit";
+import { logCellStyle } from "../../ui/log-cell.js";
 
 export const logStyle = css`
+  ${logCellStyle}
   .log {
     grid-area: log;
     display: grid;
@@ -47,9 +49,6 @@ export const logStyle = css`
   .slot.lit {
     background: var(--lit);
   }
-  .picture:not(.card) .slot.lit .entry {
-    box-shadow: 0 0 0 1px var(--lit), 0 0 0 2px var(--hold);
-  }
   .entry,
   .vacant,
   .folded,
@@ -70,69 +69,33 @@ export const logStyle = css`
     background: color-mix(in oklab, var(--line), transparent 72%);
   }
   .entry {
-    display: flex;
-    align-items: center;
-    gap: 4px;
-    padding: 0 3px;
-    border: 1.5px solid var(--edge);
-    background: var(--fill);
-    color: var(--on);
     font-size: 11px;
-    white-space: nowrap;
   }
-  .entry span {
+  .entry b:not(:only-child) {
+    font-size: 10px;
+    font-weight: 400;
+  }
+  :is(.narrow, .phone) .entry {
+    font-size: 10px;
+  }
+  .card.tall .log-cell span {
     overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .entry .request {
-    flex: none;
-    max-width: 100%;
-    font-size: 10px;
-  }
-  .narrow .entry {
-    justify-content: center;
-    padding: 0 1px;
-    font-size: 10px;
-  }
-  .card .entry {
-    flex-direction: column;
-    align-items: stretch;
-    justify-content: center;
-    gap: 0;
-    padding: 0 2px 0 4px;
-    line-height: 12.5px;
-  }
-  .phone.card .entry {
-    padding: 0 3px;
-    font-size: 10.5px;
-  }
-  .card.tall .entry {
-    gap: calc((var(--entry) - 42px) / 4);
-    font-size: 11.5px;
-  }
-  .card.tall .entry .command {
+    text-align: center;
     display: -webkit-box;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 2;
     white-space: normal;
     overflow-wrap: anywhere;
   }
-  .entry.open {
-    border-style: dashed;
-    background: color-mix(in oklab, var(--fill) 12%, var(--card));
-    color: var(--ink);
-  }
   /* Without a caption, a line below an entry says that it is applied. */
-  .picture:not(.card) .entry.applied {
+  .picture:not(.card) .applied .log-cell {
     border-bottom-color: var(--ink);
   }
-  .card .duplicate .command {
+  .card .duplicate .log-cell span {
     text-decoration: line-through;
     text-decoration-thickness: 1px;
   }
-  .picture:not(.card) :is(.duplicate, .twice) .entry {
-    justify-content: center;
-    padding: 0;
+  .picture:not(.card) :is(.duplicate, .twice) .log-cell {
     background: var(--card);
     color: var(--hold);
     font-size: 10px;
@@ -160,10 +123,8 @@ export const logStyle = css`
     font-weight: 600;
     letter-spacing: -0.03em;
   }
-  .picture .slot.twice .entry {
-    box-shadow: 0 0 0 1px var(--card), 0 0 0 3px var(--broken);
-  }
-  .twice :is(.caption, .verdict) {
+  .twice .caption,
+  .picture:not(.card) .twice b {
     color: var(--broken);
     font-weight: 700;
     letter-spacing: -0.04em;

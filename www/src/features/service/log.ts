@@ -7,7 +7,7 @@ import { shorthand } from "../../model/log-window.js";
 import { isAppliedTwice, isEntryOf } from "../../model/service/evidence.js";
 import { commandIn } from "../../model/service/wording.js";
 import { nameIn } from "../../model/view.js";
-import { hue } from "../../ui/style/palette.js";
+import { logCell } from "../../ui/log-cell.js";
 import { type Context, classes, named } from "./context.js";
 
 const OUTCOMES = { executed: "applied", skipped: "duplicate: skipped", refused: "no change" } as const;
@@ -57,15 +57,18 @@ function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry) {
   const label = `Entry ${index} of ${node.name}: ${[text, request, `term ${term}`, state].filter(Boolean).join(", ")}`;
   const isDuplicate = outcome === "skipped";
   const isLit = isEntryOf(context.followed, entry);
-  const face =
-    density === "card"
-      ? html`<span class="request">${request}</span><span class="command">${text.startsWith("{") ? shorthand(text) : text}</span>`
-      : isTwice
-        ? html`<span class="verdict">${density === "narrow" ? "twice" : state}</span>`
-        : isDuplicate
-          ? html`<span class="verdict">${duplicateColumn < 100 ? "skipped" : state}</span>`
-          : html`${density === "line" ? html`<span class="request">${request.replace(" ", "")}</span>` : nothing}<span class="command">${commandIn(text, (log / context.columns.length - TAKEN[density]) / LETTER[density])}</span>`;
-  const drawing = html`<div class=${classes("entry", `h${hue(term)}`, !isCommitted && "open", isApplied && "applied")}>${face}</div>
+  const face = () => {
+    if (density === "card")
+      return { label: request, text: text.startsWith("{") ? shorthand(text) : text, stacked: true };
+    if (isTwice) return { label: density === "narrow" ? "twice" : state };
+    if (isDuplicate) return { label: duplicateColumn < 100 ? "skipped" : state };
+    return {
+      label: density === "line" ? request.replace(" ", "") : "",
+      text: commandIn(text, (log / context.columns.length - TAKEN[density]) / LETTER[density]),
+    };
+  };
+  const mark = isTwice ? "violated" : isLit && density !== "card" ? "lit" : null;
+  const drawing = html`<div class=${classes("entry", isApplied && "applied")}>${logCell({ term, committed: isCommitted, mark, ...(text && face()) })}</div>
     ${density === "card" ? html`<div class="caption">${state}</div>` : nothing}`;
   return html`<div class=${classes("slot", isLit && "lit", isDuplicate && "duplicate", isTwice && "twice")} role="button" tabindex="-1"
     title=${label} aria-pressed=${isLit} aria-disabled=${!operation} @click=${() => operation && context.follow(operation)}>${named(label, drawing)}</div>`;

@@ -11,8 +11,8 @@ import { nameIn, nodeOf, type View } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
 import { consume } from "../../ui/dom/focus.js";
 import { Resized } from "../../ui/dom/resized.js";
+import { type LogCell, logCell, logCellStyle } from "../../ui/log-cell.js";
 import { Panel } from "../../ui/panel.js";
-import { hues } from "../../ui/style/controls.js";
 import { columnX, drawRow, entryInWords, type Grid, HEIGHT_FOR_MARKS, rowInWords } from "./log-rows.js";
 import { logStyle } from "./log-style.js";
 
@@ -42,7 +42,7 @@ export const roomyHeight = (rows: number): number =>
 
 @customElement("sb-log-grid")
 export class LogGrid extends Panel {
-  static override styles = [hues, logStyle];
+  static override styles = [logCellStyle, logStyle];
 
   @property({ attribute: false }) highlight: Highlight | null = null;
   /** The entry that the arrow keys have reached. */
@@ -91,8 +91,6 @@ export class LogGrid extends Panel {
       <div class="keys" role="application" tabindex="0" aria-label="Entries: arrow keys go from one to the next, Enter follows its operation"
         @keydown=${this.#onKeyDown} @blur=${this.#dropCursor} @pointerdown=${this.#onPress} @pointerup=${this.#onRelease}>
         <svg viewBox="0 0 ${width} ${n(bottom)}" height=${n(bottom)} role="img" aria-label=${rows.map((row) => rowInWords(grid, row)).join(". ")}>
-          <defs><pattern id="hatch" width="6" height="6" patternTransform="rotate(45)" patternUnits="userSpaceOnUse"
-            ><line class="hatch" x1="0" x2="0" y1="0" y2="6" /></pattern></defs>
           ${indexes.map((index) => (index % every ? nothing : svg`<text class="head" x=${n(columnX(grid, index) + grid.columnWidth / 2 - 1.5)} y="7">${index}</text>`))}
           ${rows.map((row, i) => drawRow(grid, row, INDEXES_HEIGHT + i * grid.rowHeight))}
           ${view.logs.longest === 0 && !hasFoot ? svg`<text class="head" x=${n(width / 2)} y=${n(INDEXES_HEIGHT + Math.floor(rows.length / 2) * grid.rowHeight + grid.entryHeight / 2)}>The logs are empty</text>` : nothing}
@@ -142,20 +140,21 @@ export class LogGrid extends Panel {
       }</div>`;
   }
 
-  #drawLegend({ rowHeight }: Grid) {
+  #drawLegend({ rowHeight, differing }: Grid) {
     if (this.view.logs.longest === 0)
       return html`<p class="soft">Every log is empty. A command goes to the leader's log first, and then to the others.</p>`;
     // The legend has two lines.
-    const isWide = this.width >= 380;
+    const isWide = this.width >= (differing.size > 0 ? 440 : 380);
     const item = (mark: unknown, name: string) => html`<li><svg viewBox="0 0 14 12">${mark}</svg>${name}</li>`;
-    const box = (classes: string) =>
-      svg`<g class=${classes}><rect class="box" x="1" y="1" width="12" height="10" rx="3" /></g>`;
+    const cell = (look: Partial<LogCell>, name: string) =>
+      html`<li><i>${logCell({ term: 0, label: "", ...look })}</i>${name}</li>`;
     return html`<ul class="legend">
-      ${item(box("entry h0"), "committed")} ${item(box("entry open h0"), "not committed")}
-      ${this.view.logs.rows.some(({ first }) => first > 1) ? item(box("base"), "snapshot") : nothing}
+      ${cell({ committed: true }, "committed")} ${cell({}, "not committed")}
+      ${differing.size > 0 ? cell({ conflicts: true }, "conflicting") : nothing}
+      ${this.view.logs.rows.some(({ first }) => first > 1) ? item(svg`<g class="base"><rect x="1" y="1" width="12" height="10" rx="3" /></g>`, "snapshot") : nothing}
       ${isWide ? item(svg`<circle class="unsaved" cx="7" cy="6" r="3" />`, "not on disk") : nothing}
       ${
-        rowHeight < HEIGHT_FOR_MARKS
+        rowHeight < HEIGHT_FOR_MARKS || (!isWide && differing.size > 0)
           ? nothing
           : [
               isWide ? item(svg`<line class="applied" x1="2" x2="12" y1="6" y2="6" />`, "applied") : nothing,

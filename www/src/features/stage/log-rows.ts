@@ -8,6 +8,7 @@ import { n } from "../../model/geometry/geometry.js";
 import { type Columns, shorthand } from "../../model/log-window.js";
 import { lostBy } from "../../model/lost.js";
 import { nameIn, nodeOf, type View } from "../../model/view.js";
+import { logCell } from "../../ui/log-cell.js";
 import { hue } from "../../ui/style/palette.js";
 
 /** What all rows share. Sizes are in pixels. */
@@ -91,7 +92,7 @@ function drawEarlier(grid: Grid, row: LogRow, y: number) {
   if (base > 0) {
     const end = Math.max(start, Math.min(base, first + count - 1));
     const texts = [`snapshot up to ${base}`, `snapshot ≤ ${base}`, `≤ ${base}`, `≤${base}`, "≤"];
-    return drawBlock(grid, "base", [start, end], y, `A snapshot has replaced the entries 1 to ${base} (§7)`, texts);
+    return drawBlock(grid, "base", [start, end], y, `A snapshot has replaced entries 1 to ${base} (§7)`, texts);
   }
   const last = Math.min(row.lastIndex, first - 1);
   if (last === 0) return nothing;
@@ -122,34 +123,27 @@ function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaces: b
   const isHigh = height >= 32;
   const letters = Math.floor((free - (isHigh ? 2 : termWidth + 2)) / LETTER);
   const operation = letters < 3 ? "" : cut(shorthand(entry.text), letters);
-  const text = (classes: string, across: number, down: number, words: unknown) =>
-    svg`<text class=${classes} x=${n(x + across)} y=${n(y + height * down)}>${words}</text>`;
-  const box = (classes: string, grow = 0) =>
-    svg`<rect class=${classes} x=${n(x - grow)} y=${n(y - grow)} width=${n(width + 2 * grow)} height=${n(height + 2 * grow)} rx=${Math.min(5, height / 4) + grow} />`;
+  const cell = logCell({
+    term: entry.term,
+    ...(height < HEIGHT_FOR_TEXT ? { label: "" } : { text: operation }),
+    committed: entry.index <= row.commitIndex,
+    conflicts: grid.differing.has(`${row.server}:${entry.index}`),
+    stacked: isHigh,
+    mark: grid.isLit(row, entry) ? "lit" : null,
+  });
   const isAsked = entry.client !== null;
-  return svg`<g class="entry h${hue(entry.term)} ${entry.index <= row.commitIndex ? "" : "open"} ${isAsked ? "asked" : ""}"
-    @click=${isAsked ? () => grid.follow(row, entry) : nothing}>
+  return svg`<g class="entry ${isAsked ? "asked" : ""}" @click=${isAsked ? () => grid.follow(row, entry) : nothing}>
     <title>${entryInWords(grid.view, entry)}</title>
-    ${grid.isLit(row, entry) ? box("ring", 3) : nothing} ${box("box")}
-    ${grid.differing.has(`${row.server}:${entry.index}`) ? box("differs") : nothing}
-    ${
-      height < HEIGHT_FOR_TEXT
-        ? nothing
-        : !operation
-          ? text("term", free / 2, 0.5, entry.term)
-          : isHigh
-            ? [text("term", free / 2, 0.3, entry.term), text("", free / 2, 0.72, operation)]
-            : [text("term", termWidth / 2 + 1, 0.5, entry.term), text("", (termWidth + free) / 2, 0.5, operation)]
-    }
+    <foreignObject x=${n(x)} y=${n(y)} width=${n(free)} height=${n(height)}>${cell}</foreignObject>
     ${entry.index > row.durableIndex ? svg`<circle class="unsaved" cx=${n(x + width - 3)} cy=${n(y + 3)} r="3.2"><title>Not on disk yet</title></circle>` : nothing}
   </g>`;
 }
 
 function drawLost(grid: Grid, entry: Entry, y: number) {
-  const x = columnX(grid, entry.index + 1) - GAP - LOST_WIDTH - 2;
+  const x = columnX(grid, entry.index + 1) - GAP - LOST_WIDTH;
   const height = Math.min(15, grid.entryHeight);
   const top = y + (grid.entryHeight - height) / 2;
-  return svg`<g class="lost h${hue(entry.term)}"><title>No longer here: ${entryInWords(grid.view, entry)}</title>
+  return svg`<g class="lost h${hue(entry.term)}"><title>Removed: ${entryInWords(grid.view, entry)}</title>
     <rect x=${n(x)} y=${n(top)} width=${LOST_WIDTH} height=${n(height)} rx="3" />
     <text x=${n(x + LOST_WIDTH / 2)} y=${middle(grid, y)}>${entry.term}</text>
     <line x1=${n(x + 2)} x2=${n(x + LOST_WIDTH - 2)} y1=${n(top + height - 2)} y2=${n(top + 2)} /></g>`;
@@ -174,7 +168,7 @@ function drawMarks(grid: Grid, row: LogRow, y: number) {
 /** Describes an entry for its tooltip and for screen readers: its index, term and command, and the client's operation if it has one. */
 export function entryInWords({ frame }: View, { index, term, text, client, number }: Entry): string {
   const asked = client === null ? "" : `, operation ${number ?? "?"} of ${nameIn(frame, client)}`;
-  return `index ${index}, term ${term}: ${text}${asked}`;
+  return `index ${index}, term ${term}${text && `: ${text}`}${asked}`;
 }
 
 /** Describes the part of a log that is in view, for screen readers. */

@@ -104,31 +104,12 @@ export const logStyle = css`
     stroke: var(--faint);
     stroke-dasharray: 2 4;
   }
-  .entry .box {
-    fill: var(--fill);
-    stroke: var(--edge);
-    stroke-width: 1.5;
-  }
-  .entry text {
-    font: 11px var(--mono);
-    fill: var(--on);
-  }
-  .entry .term {
-    font: 700 12px var(--mono);
-  }
-  .entry.open .box {
-    fill: color-mix(in srgb, var(--fill) 14%, var(--card));
-    stroke-dasharray: 4 3;
-  }
-  .entry.open text {
-    fill: var(--ink);
+  foreignObject {
+    overflow: visible;
+    font-size: 11px;
   }
   .asked {
     cursor: pointer;
-  }
-  .ring {
-    fill: var(--lit);
-    stroke: var(--hold);
   }
   .lost rect {
     fill: var(--card);
@@ -139,15 +120,6 @@ export const logStyle = css`
   }
   .lost line {
     stroke: var(--ink);
-  }
-  .differs {
-    fill: url(#hatch);
-    pointer-events: none;
-  }
-  .hatch {
-    stroke: var(--ink);
-    stroke-width: 1.6;
-    stroke-opacity: 0.35;
   }
   .applied {
     stroke: var(--faint);

@@ -93,7 +93,7 @@ $(OUT)/clippy-wasm.ok: $(WASM)
 
 # Lab 1 reads Moby Dick, which an npm package has.
 $(OUT)/engine.ok: $(RUNNERS) $(LOGS) $(NPM) docs/protocols.md docs/scenarios.md docs/stories.md tests/protocols/saved.json \
-		$(call files,tests/engine tests/jobs tests/wasm/native.* core/examples core/logs/tests core/scenarios core/example-protocols web/script)
+		$(call files,tests/engine tests/jobs tests/wasm/native.* core/examples core/logs/tests core/questions/tests core/scenarios core/example-protocols web/script)
 	@$(tests) "the engine through its API, natively" $(cargo_test) --test '*' --bins --examples -- --skip stories::
 
 $(OUT)/doc-tests.ok: $(ENGINE)

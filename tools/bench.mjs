@@ -19,6 +19,7 @@ const benchmarks = [
   native("memory"),
   { of: "wasm", command: process.execPath, args: ["tools/bench-wasm.mjs"] },
   { of: "stream", command: process.execPath, args: ["tools/bench-stream.mjs"] },
+  { of: "questions", command: process.execPath, args: ["tools/bench-questions.mjs"] },
   { of: "jobs", command: process.execPath, args: ["tools/bench-jobs.mjs"] },
   { of: "labs", command: process.execPath, args: ["tools/bench-labs.mjs"] },
   { of: "page", command: process.execPath, args: ["tools/first-load.mjs", "--json"] },

@@ -53,6 +53,8 @@ export interface Config {
     checkQuorum?: boolean;
     /** Whether a new leader appends a no-op entry, and so commits the entries of earlier terms without waiting for a command. */
     noOp?: boolean;
+    /** The state in which each server starts. `log` has the term of each entry, and `term` is by default the highest of all. */
+    logs?: { log?: number[]; term?: number; vote?: NodeId; commit?: number; leader?: boolean; crashed?: boolean }[];
     /** The protection against repeated requests: sessions, or versions of the keys, as in MIT's labs since 2025. */
     service?: "sessions" | "versions";
     /** How reads are answered: by way of the log, by asking a majority who leads, under a lease, or locally, against the rules. */

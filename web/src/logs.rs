@@ -84,6 +84,8 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let losses = run.timeline().subject().losses();
     let replicas = run.timeline().subject().replicas();
     let empty_log = Log::new();
+    // Without that setting, a no-op is an entry of given logs, which has only a term.
+    let no_op = if run.timeline().config().no_op { "no-op" } else { "" };
     let name = |node| roster.name(node);
     let names = Names(&name);
     // Builds one server's row: from its memory if it is up, otherwise from its disk. A guest is a user's own Raft program. Only it can read
@@ -108,7 +110,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             entries: log
                 .range(after, upto)
                 .into_iter()
-                .map(|link| entry(link, outcome(link), names))
+                .map(|link| entry(link, outcome(link), names, no_op))
                 .collect(),
             // `loss.log` is the whole log before its last loss. The entries that the log has now are left out of it.
             lost: losses.of(server).and_then(|loss| {
@@ -117,7 +119,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
                     at: loss.moment.at.0,
                     step: loss.moment.step,
                     leader: loss.leader,
-                    entries: lost_entries.into_iter().map(|link| entry(link, None, names)).collect(),
+                    entries: lost_entries.into_iter().map(|link| entry(link, None, names, no_op)).collect(),
                 })
             }),
         }
@@ -126,7 +128,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
 }
 
 /// Converts a log entry for the page. `link` is the entry with its index, and `names` names the servers in a change of the members.
-fn entry(link: &Link<Command>, outcome: Option<ApplyResult>, names: Names<'_>) -> Entry {
+fn entry(link: &Link<Command>, outcome: Option<ApplyResult>, names: Names<'_>, no_op: &str) -> Entry {
     let command = link.entry.command();
     Entry {
         index: link.index,
@@ -141,7 +143,7 @@ fn entry(link: &Link<Command>, outcome: Option<ApplyResult>, names: Names<'_>) -
             // `op` and `short` format the entry as text: `put x 1`, or `members S1 S2 S3`.
             Content::Command(command) => op(&command.op),
             Content::Members(members) => short(members, names),
-            Content::NoOp => "no-op".into(),
+            Content::NoOp => no_op.into(),
             other => format!("{other:?}"),
         },
         client: command.map(|command| command.session.client),

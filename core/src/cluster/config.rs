@@ -101,6 +101,10 @@ pub struct Config {
     #[cfg(splitbrain_unstable)]
     #[serde(skip_serializing_if = "is_default")]
     pub stable_fingerprint: bool,
+    /// The state in which each server starts; empty if all start with empty logs.
+    #[cfg(splitbrain_unstable)]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub logs: Vec<super::initial::ServerState>,
     /// Runs the MapReduce programs that users write. The caller who opens the run supplies it; it is not saved with the run.
     #[serde(skip)]
     pub engine: Engine,
@@ -166,6 +170,8 @@ impl Default for Config {
             runtime: Runtime::default(),
             #[cfg(splitbrain_unstable)]
             no_op: false,
+            #[cfg(splitbrain_unstable)]
+            logs: Vec::new(),
             #[cfg(splitbrain_unstable)]
             stable_fingerprint: false,
             #[cfg(splitbrain_unstable)]

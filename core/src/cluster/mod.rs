@@ -8,6 +8,8 @@
 //! same for the sharded key/value service.
 
 pub mod config;
+#[cfg(splitbrain_unstable)]
+pub mod initial;
 pub mod member;
 pub mod rules;
 pub mod quorum;

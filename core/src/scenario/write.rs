@@ -149,6 +149,8 @@ fn setting_lines(config: &Config) -> Vec<String> {
     lines.extend(config.check_quorum.then(|| "check-quorum on".into()));
     #[cfg(splitbrain_unstable)]
     {
+        let name = |server| config.roster().name(server);
+        lines.extend((1..).zip(&config.logs).map(|(n, state)| format!("log S{n}: {}", state.format(&name))));
         lines.extend(config.no_op.then(|| "no-op on".into()));
         lines.extend(config.stable_fingerprint.then(|| "stable-fingerprint on".into()));
     }

@@ -25,6 +25,7 @@ mod run;
 pub mod diagram;
 pub mod difference;
 pub mod job;
+pub mod questions;
 
 use serde::Serialize;
 use splitbrain_web::error::Code;

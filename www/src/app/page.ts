@@ -56,6 +56,7 @@ export class Page extends LitElement {
   readonly #loaded = new Set<FullPage>();
   /** The run that was shown last, other than a lesson's. */
   #visited: Connection | null = null;
+  #shownLast: Connection | null = null;
   /** What the last drawing has taken from the workspaces, which change in every animation frame. */
   #drawn = "";
   /** Null unless the palette is being downloaded. */
@@ -159,6 +160,7 @@ export class Page extends LitElement {
     const { connection, place } = workspace;
     const isFirst = !connection.view;
     if (place !== "lesson") this.#visited = connection;
+    this.#shownLast = connection;
     workspace.isHome = route.place === "home";
     workspace.scenes.chosen = route.scene ?? null;
     workspace.scenes.retry();
@@ -281,6 +283,12 @@ export class Page extends LitElement {
   #drawFullPage({ place, section = "" }: Route) {
     if (!this.#loaded.has(place as FullPage)) return html`<div class="starting" role="status">Loading…</div>`;
     const theme = this.theme === "system" ? this.surroundingTheme.value : this.theme;
-    return FULL_PAGES[place as FullPage].draw({ connection: this.connection, visited: this.#visited, theme, section });
+    return FULL_PAGES[place as FullPage].draw({
+      connection: this.connection,
+      visited: this.#visited,
+      shownLast: this.#shownLast,
+      theme,
+      section,
+    });
   }
 }

@@ -21,6 +21,12 @@ export const PLACES = {
     about: "Servers elect a leader and agree on one log",
     config: { workers: 0 },
   },
+  drawing: {
+    address: "#raft/logs",
+    name: "Ask about logs",
+    about: "Who can win, what is safe, and can this state arise?",
+  },
+  practice: { address: "#raft/practice", name: "Practice", about: "Generated exercises on Raft's logs" },
   kv: {
     address: "#kv",
     name: "Key/value",
@@ -97,7 +103,7 @@ export interface Route {
   readonly origin?: Origin;
   /** Without it, the run has its usual picture. */
   readonly scene?: Scene;
-  /** What follows `#learn/` or `#logs=`, or `example/NAME` after `#mapreduce/`. */
+  /** What follows `#learn/`, `#raft/logs/`, `#raft/practice/` or `#logs=`, or `example/NAME` after `#mapreduce/`. */
   readonly section?: string;
 }
 
@@ -129,6 +135,8 @@ export function routeOf(address: string): Route | null {
   if (whole) return { place: whole };
   const [first = "", ...more] = address.split("/");
   const [place, rest] = [placeAt(first), more.join("/")];
+  const inner = placeAt(`${first}/${more[0]}`);
+  if (inner === "drawing" || inner === "practice") return { place: inner, section: more.slice(1).join("/") };
   if (place === "learn" || (place === "mapreduce" && more[0] === "example")) return { place, section: rest };
   const scene = SCENES.find((name) => name === rest);
   return place && hasRun(place) && scene ? { place, scene } : null;

@@ -62,6 +62,18 @@ impl Checkers {
         }
     }
 
+    /// Accepts the disks and the leaders that a run starts with. Their logs are checked against each other.
+    #[cfg(splitbrain_unstable)]
+    pub(super) fn with_given_logs(mut self, config: &Config, world: &World<Member>) -> Checkers {
+        for server in self.roster.servers().take(config.logs.len()) {
+            self.raft.wrote(server, &durable(world, server));
+            self.raft.completed(server);
+            let view = world.view(server).and_then(View::of::<kv::Server>);
+            self.raft.observe(server, None, view.map(|view| &view.raft), &mut self.verdicts);
+        }
+        self
+    }
+
     pub(super) fn applied_log(&self, config: &Config) -> &Log<kv::Command> {
         // A guest's log is not known, so the commands that guests have delivered take its place.
         if config.program.is_some() { self.guests.delivered() } else { self.raft.applied_log() }

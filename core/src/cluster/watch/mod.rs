@@ -231,10 +231,16 @@ impl Subject for Watch {
         let world =
             config.with_assumed_links(World::new(config.members(&config.rules()?), config.settings()));
         #[cfg(splitbrain_unstable)]
-        let world = world.with_stable_fingerprint(config.stable_fingerprint);
+        let mut world = world.with_stable_fingerprint(config.stable_fingerprint);
+        let checkers = Checkers::new(config);
+        #[cfg(splitbrain_unstable)]
+        let checkers = {
+            super::initial::restore(config, &mut world)?;
+            checkers.with_given_logs(config, &world)
+        };
         let watch = Watch {
             config: config.clone(),
-            checkers: Checkers::new(config),
+            checkers,
             records: Records::new(config),
             evidence: Evidence::default(),
             portable: true,
@@ -251,6 +257,10 @@ impl Subject for Watch {
         let earlier = self.verdicts().violations().len();
         self.checkers.observe(&self.config, world);
         let step = world.last_step();
+        #[cfg(splitbrain_unstable)]
+        if step.number == 1 {
+            marks::append_given_roles(&self.config, world, marks);
+        }
         if self.claims().is_some() {
             self.portable &= protocol::failure(step).is_none_or(|error| error.is_portable);
         }

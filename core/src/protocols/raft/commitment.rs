@@ -54,7 +54,7 @@ impl<C: Command> Raft<C> {
 
     /// Raises `commit_index` to at least `index`, and hands the newly committed entries to the host. "If commitIndex > lastApplied:
     /// increment lastApplied, apply log[lastApplied] to state machine" (Figure 2).
-    fn commit(&mut self, index: Index, out: &mut impl Outbox<Self>) {
+    pub(super) fn commit(&mut self, index: Index, out: &mut impl Outbox<Self>) {
         self.commit_index = self.commit_index.max(index);
         // With this rule off, the whole log is applied, committed or not.
         let ready = if self.keeps(Rule::ApplyOnlyCommitted) { self.commit_index } else { Index::MAX };

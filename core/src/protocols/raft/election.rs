@@ -175,7 +175,7 @@ impl<C: Command> Raft<C> {
     ///
     /// "When a leader first comes to power, it initializes all nextIndex values to the index just after the last one in
     /// its log" (§5.3). It then sends a heartbeat to every server at once, to prevent new elections (§5.2).
-    fn become_leader(&mut self, out: &mut impl Outbox<Self>) {
+    pub(super) fn become_leader(&mut self, out: &mut impl Outbox<Self>) {
         let next_index = self.hard.log.last_index() + 1;
         let progress = Progress { next_index, match_index: 0, sending: Sending::Replicating };
         let mut progress = Rc::new(self.followers().into_iter().map(|peer| (peer, progress)).collect());

@@ -44,6 +44,16 @@ pub struct Config {
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub no_op: bool,
+    /// Only for the first boot of a simulation that starts from a given state. After a real restart this would be unsafe.
+    #[cfg(splitbrain_unstable)]
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub boots_as_leader: bool,
+    /// Likewise.
+    #[cfg(splitbrain_unstable)]
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub boots_with_commit: Index,
     #[cfg(splitbrain_unstable)]
     #[doc(hidden)]
     #[serde(skip)]
@@ -68,6 +78,10 @@ impl Config {
             lease_look: None,
             #[cfg(splitbrain_unstable)]
             no_op: false,
+            #[cfg(splitbrain_unstable)]
+            boots_as_leader: false,
+            #[cfg(splitbrain_unstable)]
+            boots_with_commit: 0,
             #[cfg(splitbrain_unstable)]
             non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
         }

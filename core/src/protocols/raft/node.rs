@@ -73,14 +73,20 @@ impl<C: Command> Node for Raft<C> {
         hard.snapshot = snapshot_of(&hard, durable.get(&File::Snapshot));
         let base = hard.log.base_index();
         let first = Rc::new(Members::new(config.peers.iter().copied()));
+        let (role, commit_index) = (Role::Follower, base);
+        #[cfg(splitbrain_unstable)]
+        let (role, commit_index) = (
+            if config.boots_as_leader { Role::Leader { progress: Rc::default() } } else { role },
+            commit_index.max(config.boots_with_commit),
+        );
         Raft {
             members: hard.log.members().unwrap_or(&first).clone(),
             first,
             config: config.clone(),
             hard,
-            role: Role::Follower,
+            role,
             leader: None,
-            commit_index: base,
+            commit_index,
             last_applied: base,
             host_applied: base,
             incoming: None,
@@ -207,7 +213,14 @@ impl<C: Command> Raft<C> {
     /// Handles the first input after a boot: starts the election timer and, with leases, assumes that a leader was just heard. While the
     /// rule `snapshot-with-state` is off, it also saves the snapshot in its own file.
     fn start(&mut self, out: &mut impl Outbox<Self>) {
-        self.reset_election_timer(out);
+        // Only a run that starts from given logs has a leader or committed entries at this point.
+        match self.role {
+            Role::Leader { .. } => self.become_leader(out),
+            _ => self.reset_election_timer(out),
+        }
+        if self.commit_index > self.last_applied {
+            self.commit(self.commit_index, out);
+        }
         if self.config.lease_drift.is_some() {
             // This server may have heard a leader just before it crashed. That leader's lease still depends on this
             // server.

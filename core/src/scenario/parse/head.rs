@@ -62,6 +62,23 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
         },
     ),
     Syntax::new("servers 5", "how many servers there are", set!(servers, number)),
+    #[cfg(splitbrain_unstable)]
+    Syntax::new(
+        "log S1: 1 1 2 leader",
+        "S1 starts with entries of these terms; also `term 3`, `vote S2`, `commit 2` and `crashed`. Write one line for each server, in place of `servers`",
+        |rest, Scenario { config, .. }| {
+            let label = format!("S{}:", config.logs.len() + 1);
+            let row = rest
+                .strip_prefix(&label)
+                .ok_or_else(|| format!("the next line of the logs must begin with `log {label}`"))?;
+            let server = |name: &str| {
+                name.strip_prefix('S')?.parse::<u16>().ok()?.checked_sub(1).map(crate::node::NodeId)
+            };
+            config.logs.push(crate::cluster::initial::ServerState::parse(&row.replace(',', " "), &server)?);
+            config.servers = config.logs.len() as u16;
+            Ok(())
+        },
+    ),
     Syntax::new("spares 2", "how many more servers stand by, to become members later", set!(spares, number)),
     Syntax::new("clients 1", "how many clients; 1 if not said", set!(clients, number)),
     Syntax::new("workers 4", "how many workers; none if not said", set!(workers, number)),

@@ -111,6 +111,20 @@ impl<N: Node> World<N> {
         self
     }
 
+    /// Before the first step: boots a node from these files instead. `adapt` gives the configuration of this boot, or none to leave it down.
+    #[cfg(splitbrain_unstable)]
+    pub(crate) fn restore(
+        &mut self,
+        id: NodeId,
+        files: crate::node::Files<N>,
+        adapt: impl FnOnce(N::Config) -> Option<N::Config>,
+    ) {
+        let slot = &mut self.nodes[id.index()];
+        slot.node = adapt(N::Config::clone(&slot.config)).map(|config| N::boot(&config, &files));
+        slot.view = slot.node.as_ref().map(|node| Rc::new(node.view()));
+        slot.disk.files = files;
+    }
+
     /// Returns true if a partition holds messages, and false if it loses them.
     pub fn partitions_hold(&self) -> bool {
         self.network.partition_gate == Gate::Hold

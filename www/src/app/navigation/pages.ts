@@ -11,6 +11,8 @@ interface Context {
   readonly connection: Connection;
   /** The run that was shown last, other than a lesson's. */
   readonly visited: Connection | null;
+  /** The same with lessons. */
+  readonly shownLast: Connection | null;
   readonly theme: Theme;
   /** What follows the place's own address, such as `museum`. */
   readonly section: string;
@@ -27,6 +29,15 @@ export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
     load: () => import("../../features/lessons/catalogue.js"),
     draw: ({ connection, visited, section }) =>
       html`<sb-learn .connection=${connection} .visited=${visited} .section=${section}></sb-learn>`,
+  },
+  drawing: {
+    load: () => import("../../features/drawing/page.js"),
+    draw: ({ connection, shownLast, section }) =>
+      html`<sb-drawing .connection=${connection} .run=${shownLast} .section=${section}></sb-drawing>`,
+  },
+  practice: {
+    load: () => import("../../features/drawing/practice.js"),
+    draw: ({ connection, section }) => html`<sb-practice .connection=${connection} .section=${section}></sb-practice>`,
   },
   experiment: {
     load: () => import("../../features/experiment/elections/experiment.js"),

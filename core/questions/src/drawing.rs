@@ -1,0 +1,103 @@
+//! The state that a user asks about.
+
+use serde::{Deserialize, Serialize};
+use splitbrain::cluster::initial::{ServerState, latest_term};
+use std::fmt;
+
+/// The logs of a cluster, with whatever else is known of its servers.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
+pub struct Drawing {
+    /// The label of each row.
+    pub names: Vec<String>,
+    /// The rows. Their commit indexes count columns.
+    #[cfg_attr(
+        feature = "typescript",
+        tsify(type = "(NonNullable<Config['logs']>[number] & { log: number[] })[]")
+    )]
+    pub servers: Vec<ServerState>,
+    /// The index of each column; empty if they count from 1.
+    pub indexes: Vec<u64>,
+}
+
+/// Returns the last term and the length, by which §5.4.1 decides which log is more up to date.
+pub(crate) fn rank(log: &[u64]) -> (u64, usize) {
+    (log.last().copied().unwrap_or(0), log.len())
+}
+
+pub(crate) fn list(names: impl IntoIterator<Item = String>) -> String {
+    let mut names: Vec<_> = names.into_iter().collect();
+    let last = names.pop().unwrap_or_default();
+    if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
+}
+
+impl Drawing {
+    /// Returns a sentence for each thing that the answers assume.
+    pub fn assumptions(&self) -> Vec<String> {
+        let mut sentences = Vec::new();
+        let unknown = self.those(|s| self.servers[s].term.is_none());
+        if !unknown.is_empty() {
+            let who =
+                if unknown.len() == self.servers.len() { "All servers" } else { "Servers without a term" };
+            sentences.push(format!("{who} are in term {}.", latest_term(&self.servers)));
+        }
+        if !self.servers.iter().any(|server| server.leader) {
+            sentences.push("There is no leader.".into());
+        }
+        if !self.indexes.is_empty() {
+            sentences
+                .push("Entries that are not drawn are left out, so a run numbers the columns from 1.".into());
+        }
+        sentences.push("No election is in progress, no message is in flight, and all rules are on.".into());
+        sentences
+    }
+
+    pub(crate) fn majority(&self) -> usize {
+        self.servers.len() / 2 + 1
+    }
+
+    pub(crate) fn those(&self, test: impl Fn(usize) -> bool) -> Vec<usize> {
+        (0..self.servers.len()).filter(|&server| test(server)).collect()
+    }
+
+    pub(crate) fn leads(&self, server: usize) -> bool {
+        self.servers[server].leader && !self.servers[server].crashed
+    }
+
+    pub(crate) fn terms(&self) -> Vec<u64> {
+        let latest = latest_term(&self.servers);
+        self.servers.iter().map(|server| server.term.unwrap_or(latest)).collect()
+    }
+
+    /// Returns the index of the last entry of a log with this length.
+    pub(crate) fn index(&self, length: usize) -> u64 {
+        let known = &self.indexes[..length.min(self.indexes.len())];
+        known.last().unwrap_or(&0).saturating_add((length - known.len()) as u64)
+    }
+
+    pub(crate) fn list(&self, servers: &[usize]) -> String {
+        list(servers.iter().map(|&server| self.names[server].clone()))
+    }
+}
+
+impl fmt::Display for Drawing {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if !self.indexes.is_empty() {
+            writeln!(f, "index: {}", spaced(&self.indexes))?;
+        }
+        for (name, server) in self.names.iter().zip(&self.servers) {
+            let mut server = server.clone();
+            server.commit = self.index(server.commit as usize);
+            let row = server.format(&|vote| {
+                self.names.get(vote.index()).map_or("?".into(), |name| name.replace(' ', ""))
+            });
+            let role = if name.eq_ignore_ascii_case("leader") && !server.leader { " follower" } else { "" };
+            writeln!(f, "{name}: {}{role}", if row.is_empty() { "empty" } else { &row })?;
+        }
+        Ok(())
+    }
+}
+
+pub(crate) fn spaced(numbers: &[u64]) -> String {
+    numbers.iter().map(u64::to_string).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,54 @@
+// Questions about a user's own logs, and the generated exercises.
+
+import type { Page } from "playwright-core";
+import { expect } from "vitest";
+import { test } from "./support/visit.js";
+
+const go = (page: Page, address: string) => page.goto(page.url().split("#")[0] + address);
+const heading = (page: Page, name: string) => page.getByRole("heading", { name }).waitFor();
+const rows = (page: Page) => page.getByRole("textbox", { name: "Rows" });
+
+test("pasted logs are answered, edited, played and kept", async ({ arrive }) => {
+  const { page } = await arrive();
+  await go(page, "#raft/logs");
+  await page.getByLabel("Role of L").selectOption("crashed");
+  await heading(page, "Who can win? (a), (c) and (d)");
+  await rows(page).fill("1 1 2 2 2 2 4 (leader)\n1 1 1 3\n1 1 2 2 2\n1\n1 1 2 2 2 2");
+  await heading(page, "Up to index 2 of term 1");
+  await page.getByText("Term 3: S2 is elected by S3 and S4").waitFor();
+  await page.getByRole("button", { name: /^Play the loss of index 3.* of term 2/ }).click();
+  await heading(page, "How entry 3 of term 2 can be lost");
+  await page.goBack();
+  await page.getByLabel("S2, index 5").fill("2");
+  await page.getByText("Terms never decrease").waitFor();
+  await page.reload();
+  await heading(page, "Can this state arise? No");
+  expect(await page.locator("td input[aria-invalid=true]").count()).toBe(2);
+  await rows(page).fill("S1: 1 x");
+  await page.getByText("Line 1: “x” is not a term").waitFor();
+});
+
+test("a run starts from the logs of a link, and its moment can be asked about", async ({ arrive }) => {
+  const { page } = await arrive();
+  await go(page, `#raft/logs/${encodeURIComponent("1 3 leader\n1 2 crashed\n1 3")}`);
+  await page.getByRole("button", { name: "Start from these logs" }).click();
+  await page.getByRole("link", { name: "Ask about logs" }).click();
+  await page.getByRole("button", { name: "Use the open run" }).click();
+  await expect
+    .poll(() => rows(page).inputValue(), { timeout: 30_000 })
+    .toMatch(/^S1: 1 3 leader term 3.*\nS2: 1 2 term 3 crashed/);
+});
+
+test("an exercise accepts only its right answer", async ({ arrive }) => {
+  const { page } = await arrive();
+  await go(page, "#raft/practice");
+  const check = page.getByRole("button", { name: "Check" });
+  await check.click();
+  await page.getByText("Not quite.").waitFor();
+  const winners = await page.getByRole("heading", { name: "Who can win?" }).innerText();
+  for (const name of winners.match(/S\d/g) ?? []) await page.getByRole("checkbox", { name }).check();
+  await check.click();
+  await page.getByText("Correct.").waitFor();
+  await page.getByRole("link", { name: "Next exercise" }).click();
+  await page.getByRole("radio", { name: "None" }).waitFor();
+});

@@ -13,7 +13,7 @@ test("a new run can have versions in place of sessions: a put names one, and a l
   await dialog.getByText("More settings").click();
   await dialog.getByRole("combobox", { name: "Key/value service" }).selectOption("versions");
   await dialog.getByRole("button", { name: "Start" }).click();
-  await lab.button("Example: lock l").waitFor();
+  await lab.button("Example: put x 1 at 0").waitFor();
   await lab.fast();
   const told = async (client: string, typed: string, reply: RegExp) => {
     await lab.send(client, typed);

@@ -142,6 +142,10 @@ pub struct Returned {
     /// The kind of reply. `missing` is the reply to a get of a key that does not exist.
     #[tsify(type = "\"ok\" | \"value\" | \"missing\" | \"refused\" | \"maybe\"")]
     pub kind: &'static str,
+    /// The version that a get has read, if keys have versions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub version: Option<u64>,
     /// The time at which the client received it.
     pub at: Micros,
     /// The step in which the client received it.
@@ -182,7 +186,8 @@ impl Returned {
             Reply::Value(None) | Reply::NotEqual | Reply::TooLong => "refused",
             Reply::Maybe => "maybe",
         };
-        Returned { reply: describe(answer, Some(op)), kind, at: moment.at.0, step: moment.step }
+        let version = if let Reply::Versioned(_, version) = answer { Some(*version) } else { None };
+        Returned { reply: describe(answer, Some(op)), kind, version, at: moment.at.0, step: moment.step }
     }
 }
 
@@ -219,6 +224,22 @@ fn select(run: &Run, count: u64, further: FurtherOperations, describe: DescribeR
     wanted.map(|(_, traced)| operation_with_path(traced, describe)).collect()
 }
 
+/// Shortens a key or a value, and quotes it unless the console would read it as one word.
+fn quoted(text: &str) -> String {
+    let text = short(text);
+    if !text.is_empty() && !text.bytes().any(|byte| b" \t;\"'\\".contains(&byte)) {
+        return text;
+    }
+    let mut quoted = String::from('"');
+    for letter in text.chars() {
+        if matches!(letter, '"' | '\\') {
+            quoted.push('\\');
+        }
+        quoted.push(letter);
+    }
+    quoted + "\""
+}
+
 fn operation_with_path(
     operations::Traced { operation, path, .. }: &operations::Traced,
     describe: DescribeReply,
@@ -246,7 +267,8 @@ fn operation_with_path(
         client: operation.session.client,
         life: operation.session.incarnation,
         number: operation.number,
-        text: op(&operation.op),
+        // Only a tester's command has an empty key.
+        text: if operation.op.key().is_empty() { op(&operation.op) } else { operation.op.describe(quoted) },
         key: Some(operation.op.key().as_str()).filter(|key| short(key) == *key).map(String::from),
         called: operation.called.into(),
         attempts: operation.attempts.iter().map(station).collect(),

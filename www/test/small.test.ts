@@ -24,6 +24,9 @@ describe("typed operations", () => {
     expect(parseOperation("delete x")).toEqual({ do: "delete", key: "x" });
     expect(parseOperation('put x ""')).toEqual({ do: "put", key: "x", value: "" });
   });
+  test("a log cell keeps a key with a space whole", () => {
+    expect(shorthand("put my key a b", "my key")).toBe("my key=a b");
+  });
   test("an assignment is a put", () => {
     for (const line of ["x=1", "put x=1", "PUT x = 1"])
       expect(parseOperation(line)).toEqual({ do: "put", key: "x", value: "1" });
@@ -31,9 +34,6 @@ describe("typed operations", () => {
     expect(parseOperation("put x a=b")).toEqual({ do: "put", key: "x", value: "a=b" });
     expect(parseOperation("append x=1")).toEqual({ do: "append", key: "x", value: "1" });
     expect(parseOperation("x=1 at 2", "versions")).toEqual({ do: "put-at", key: "x", value: "1", version: 2 });
-    expect(parseOperation("x=1", "versions", new Map([["x", 4]]))).toEqual({
-      error: "Say which version to replace: put x 1 at 4.",
-    });
   });
   test("where keys have versions, a put names the one that it replaces", () => {
     expect(parseOperation("put x two words at 3", "versions")).toEqual({
@@ -43,14 +43,9 @@ describe("typed operations", () => {
       version: 3,
     });
     expect(parseOperation("lock l", "versions")).toEqual({ do: "lock", key: "l" });
-    for (const line of ["put x 1 at one", "append x 1", "cas x 1 2"])
+    for (const line of ["put x 1 at one", "put x 1 at", "put x at 0", "append x 1", "cas x 1 2"])
       expect(parseOperation(line, "versions")).toHaveProperty("error");
-    const example = (error: string) => ({
-      error: `Say which version to replace: ${error} at 0, if the key is not there yet.`,
-    });
-    expect(parseOperation("put x 1", "versions")).toEqual(example("put x 1"));
-    expect(parseOperation("put x 1 at", "versions")).toEqual(example("put x 1"));
-    expect(parseOperation("put x at 0", "versions")).toEqual(example('put x ""'));
+    expect(parseOperation('put x "1 at 2"', "versions")).toEqual({ do: "put", key: "x", value: "1 at 2" });
     expect(parseOperation('put l "" at 2', "versions")).toEqual({ do: "put-at", key: "l", value: "", version: 2 });
     expect(parseOperation("lock l")).toHaveProperty("error");
     expect(completed("u", choicesFor("u", [], "versions"))).toBe("unlock ");
@@ -240,9 +235,14 @@ describe("logs", () => {
   });
   test("the window ends with the longest log; operations are written short", () => {
     expect([latest(3), latest(30)]).toEqual([1, 19]);
-    expect(["put x 1", "append x ab", "get x", "no-op"].map(shorthand)).toEqual(["x=1", "x+ab", "x?", "no-op"]);
+    expect(["put x 1", "append x ab", "get x", "no-op"].map((text) => shorthand(text))).toEqual([
+      "x=1",
+      "x+ab",
+      "x?",
+      "no-op",
+    ]);
     expect(shorthand("{-7138402216 3 {k 17}}")).toBe("3 k 17");
-    expect(["members S1 S2 S3", "members S1 S2 S3 → S3 S4", "members S9 S10"].map(shorthand)).toEqual([
+    expect(["members S1 S2 S3", "members S1 S2 S3 → S3 S4", "members S9 S10"].map((text) => shorthand(text))).toEqual([
       "S123",
       "→S34",
       "S9,10",

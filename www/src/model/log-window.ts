@@ -62,9 +62,11 @@ function abbreviateServers(servers: string): string {
  * Abbreviates an operation for a log cell: `put x 1` becomes `x=1`, `append x 1` becomes `x+1`, `get x` becomes `x?`, `cas x 1 2` becomes
  * `x~2`, and `delete x` becomes `x−`. A configuration `members S1 S2 S3` becomes `S123`, and a joint one, `members S1 S2 S3 → S3 S4 S5`,
  * becomes `→S345`. A struct of a user's program loses its braces and its long numbers, which are ids. Other text is unchanged.
+ * `wholeKey` is needed for a key with spaces.
  */
-export function shorthand(text: string): string {
-  const [verb, key, ...rest] = text.split(" ");
+export function shorthand(text: string, wholeKey?: string | null): string {
+  const [verb, ...rest] = text.split(" ");
+  const key = rest.splice(0, wholeKey?.split(" ").length ?? 1).join(" ") || undefined;
   if (verb === "put" && key !== undefined) return `${key}=${rest.join(" ")}`;
   if (verb === "append" && key !== undefined) return `${key}+${rest.join(" ")}`;
   if (verb === "get" && key !== undefined) return `${key}?`;

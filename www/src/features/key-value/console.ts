@@ -5,7 +5,8 @@ import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
-import type { Moment, Node, Way } from "splitbrain";
+import type { Node, Way } from "splitbrain";
+import { perConnection } from "../../engine/per-connection.js";
 import { choicesFor, commandsOf, completed, parseLine, type Service, warning } from "../../model/console-command.js";
 import { followedWay, type OperationRef } from "../../model/operation-trace.js";
 import { nameIn, nodeOf } from "../../model/view.js";
@@ -13,11 +14,14 @@ import { send, textOf } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
 import { consoleStyle } from "./console-style.js";
 import { LineHistory } from "./line-history.js";
+import { Outbox } from "./outbox.js";
 import { heading } from "./style.js";
 import { answerTo, listed } from "./transcript.js";
 
 /** The number of completions shown. */
 const OFFERED = 5;
+
+const outboxOf = perConnection((connection) => new Outbox(connection));
 
 @customElement("sb-console")
 export class Console extends Panel {
@@ -38,11 +42,20 @@ export class Console extends Panel {
   readonly #history = new LineHistory();
   /** Whether the run plays only until the user's operations are answered. */
   #pausesAtAnswer = false;
-  /** The last sender as it was then, and the position of the run. The frame does not show the queue of a sharded service's user. */
-  #lastSent: { sender: Node; moment: Moment; opened: number } | null = null;
 
   override focus() {
     this.input?.focus();
+  }
+
+  /** Sends a line and plays until it is answered. */
+  async run(line: string) {
+    const isSent = await this.#execute(line);
+    // A story decides itself when its run plays.
+    if (isSent && !this.connection.playing && !this.connection.story) this.#playToAnswer();
+  }
+
+  get #outbox(): Outbox {
+    return outboxOf(this.connection);
   }
 
   get #client(): Node {
@@ -69,6 +82,10 @@ export class Console extends Panel {
 
   /** Whether a running client has not yet finished all that the user asked of it. */
   get #isWaiting(): boolean {
+    const { unsent, lastSent } = this.#outbox;
+    // The console's view may be older than the last operation.
+    const isBehind = this.view !== this.connection.view && this.view.frame.moment.step < (lastSent?.moment.step ?? 0);
+    if (unsent.length > 0 || isBehind) return true;
     return this.clients.some(({ id, status, client }) => {
       const newest = this.view.operations.find((way) => way.client === id && way.asked);
       const isOpen = newest && !newest.returned && newest.life === (client?.life ?? newest.life);
@@ -78,8 +95,9 @@ export class Console extends Panel {
 
   /** Whether the last line went to this user of a sharded service, and waits behind an operation of its load. */
   #isQueuedAt(user: number, newest: Way | undefined): boolean {
-    if (this.#lastSent?.sender.id !== user) return false;
-    const { sender, moment, opened } = this.#lastSent;
+    const { lastSent } = this.#outbox;
+    if (lastSent?.sender?.id !== user) return false;
+    const { sender, moment, opened } = lastSent;
     const { frame } = this.view;
     const isSameCourse =
       opened === this.view.opened && moment.branch === frame.moment.branch && moment.step <= frame.moment.step;
@@ -96,6 +114,8 @@ export class Console extends Panel {
   }
 
   protected override updated() {
+    const { unsent } = this.#outbox;
+    if (unsent.length > 0) void this.#outbox.flush().then(() => unsent !== this.#outbox.unsent && this.requestUpdate());
     this.#pausesAtAnswer &&= this.connection.playing && !this.isStaging;
     if (this.#pausesAtAnswer && !this.#isWaiting) this.connection.pause();
   }
@@ -110,7 +130,7 @@ export class Console extends Panel {
             this.chosen = textOf(event);
           }}>${this.clients.map((one) => html`<option value=${one.name} .selected=${live(one.name === name)}>${one.name}&gt;</option>`)}</select>
           <input aria-label="Operation" placeholder="type a command" .value=${live(this.typed)} autocomplete="off" autocapitalize="off"
-            spellcheck="false" enterkeyhint="send" aria-describedby="remark" title="↑ and ↓ bring back earlier lines, and Tab completes"
+            spellcheck="false" enterkeyhint="send" aria-describedby="remark" title="↑ and ↓ recall earlier lines, and Tab completes"
             @input=${this.#onInput} @keydown=${this.#onKey} />
           <button title="Send (Enter)">Send</button>
         </form>
@@ -124,7 +144,7 @@ export class Console extends Panel {
     const followed = followedWay(operations, this.followed);
     const ways = listed(operations, followed);
     const canPlay = !this.connection.playing && !this.isStaging && !this.connection.story && this.#isWaiting;
-    return html`${ways.length === 0 ? html`<p>${this.#service === "sessions" ? "Type a command, or click an example. The answer appears here." : "A put names the version that it replaces: “at 0” for a new key."}</p>` : nothing}
+    return html`${ways.length === 0 ? html`<p>Type a command, or click an example. The answer appears here.</p>` : nothing}
       <ol aria-label="Transcript">${repeat(
         ways,
         ({ client, life, number }) => `${client} ${life} ${number}`,
@@ -137,6 +157,10 @@ export class Console extends Panel {
           ? html`<p>and ${client.queued - client.queue.length} more</p>`
           : nothing,
       ])}
+      ${this.#outbox.unsent.map(
+        ({ client, operation, read }) =>
+          html`<p>${nameIn(this.view.frame, client)}&gt; ${operation.do} ${cut(operation.key, 24)} (${read ? "reading its version first" : "queued"})</p>`,
+      )}
       ${canPlay ? html`<button @click=${this.#playToAnswer}><span class="soft">The run is paused. <u>Run to the answer</u></span></button>` : nothing}`;
   }
 
@@ -159,7 +183,7 @@ export class Console extends Panel {
         .map((word) => chip("Completion", "Complete it (Tab)", word, () => this.#complete([word])))}</div>`;
     const examples = commandsOf(this.#service, this.#versions.get("x")).slice(0, 3);
     return html`<div class="chips small" role="group" aria-label="Examples">${examples.map(({ example }) =>
-      chip("Example", "Send this command", example, () => void this.#sendExample(example)),
+      chip("Example", "Send this command", example, () => void this.run(example)),
     )}<button class="mono" aria-expanded=${this.showsHelp} title="List all commands" @click=${() => {
       this.showsHelp = !this.showsHelp;
     }}>help</button></div>`;
@@ -170,7 +194,9 @@ export class Console extends Panel {
     return html`<dl class="help" aria-label="Commands">
       ${commandsOf(this.#service).map(({ example, meaning }) => html`<dt>${example}</dt><dd>${meaning}</dd>`)}
       <dt>${other} get x</dt><dd>sends the command from ${other}</dd>
-      <dt>↑ ↓</dt><dd>bring back earlier lines</dd>
+      <dt>put x "a b"</dt><dd>quotes work as in a shell</dd>
+      <dt>x=1; get x</dt><dd>sends one after the other</dd>
+      <dt>↑ ↓</dt><dd>recall earlier lines</dd>
       <dt>Tab</dt><dd>completes a command or a key</dd></dl>`;
   }
 
@@ -204,12 +230,6 @@ export class Console extends Panel {
     if (!(await this.#execute(line)) && this.typed === "") this.typed = line;
   }
 
-  async #sendExample(line: string) {
-    const isSent = await this.#execute(line);
-    // A story decides itself when its run plays.
-    if (isSent && !this.connection.playing && !this.connection.story) this.#playToAnswer();
-  }
-
   #playToAnswer() {
     this.connection.play();
     this.#pausesAtAnswer = true;
@@ -219,25 +239,24 @@ export class Console extends Panel {
   async #execute(text: string): Promise<boolean> {
     this.#history.add(text);
     const names = this.clients.map(({ name }) => name);
-    const line = parseLine(text, names, this.#service, this.#versions);
+    const line = parseLine(text, names, this.#service);
     this.showsHelp = "help" in line;
     this.remark = "error" in line ? line.error : "";
     if ("choose" in line) this.chosen = line.choose;
-    if (!("operation" in line)) return !("error" in line);
+    if (!("requests" in line)) return !("error" in line);
 
-    const client = this.clients.find(({ name }) => name === line.client) ?? this.#client;
-    if (client.status === "down") {
-      this.remark = `${client.name} has crashed. Restart it, or choose another client.`;
+    const senderOf = (client?: string) => this.clients.find(({ name }) => name === client) ?? this.#client;
+    const crashed = line.requests.map(({ client }) => senderOf(client)).find(({ status }) => status === "down");
+    if (crashed) {
+      this.remark = `${crashed.name} has crashed. Restart it, or choose another client.`;
       return false;
     }
-    const { connection } = this;
-    const before = connection.recorded;
-    await connection.act({ ...line.operation, client: client.id }).catch(() => {});
-    if (connection.recorded === before) return false;
-    const { frame, opened } = connection.view ?? this.view;
-    this.#lastSent = { sender: client, moment: frame.moment, opened };
+    const isSent = await this.#outbox.send(
+      line.requests.map(({ client, operation }) => ({ client: senderOf(client).id, operation })),
+    );
     this.requestUpdate();
-    this.remark = warning(line.operation);
+    if (!isSent) return false;
+    this.remark = line.requests.map(({ operation }) => warning(operation, this.#service)).find(Boolean) ?? "";
     // With no operation chosen, the page follows the newest one.
     send(this, "sb-follow", null);
     this.renderRoot.querySelector(".transcript")?.scrollTo(0, 0);

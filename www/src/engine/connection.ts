@@ -218,6 +218,7 @@ export class Connection {
   readonly openStory = (story: ActiveStory, json: string, from: RunPosition) =>
     this.#loader.openStory(story, json, from);
   readonly takeBack = () => this.#loader.takeBack();
+  readonly suspend = () => this.#store.suspend();
   readonly restore = (run: SuspendedRun) => this.#loader.restore(run);
   readonly restoreLeft = (left: readonly SuspendedRun[]) => this.#loader.restoreLeft(left);
   readonly askConsent = (run: PendingRun | null) => this.#consent.ask(run);

@@ -82,12 +82,9 @@ export class RunLoader {
 
   /** Returns the current run and its moment, so that it can be reopened later; null if it is not the visitor's own run. */
   #savedOwnRun(): SuspendedRun | null {
-    const { view } = this.store;
     const { story } = this.stories;
     // The run of a story is not the visitor's. A quiz is only a single question about the visitor's own run.
-    if (!view || !this.store.restorable || !this.isOwnRun || (story && !story.isQuiz)) return null;
-    const { at, step } = view.frame.moment;
-    return { ...this.store.restorable, at, step };
+    return this.isOwnRun && (!story || story.isQuiz) ? this.store.suspend() : null;
   }
 
   /** Adds `run`, unless it is null, to the runs that the visitor can go back to. Marks the open run as not the visitor's own. */
@@ -121,14 +118,16 @@ export class RunLoader {
     this.changed();
   }
 
-  /** Loads a saved run of the visitor, and replays it to the saved moment. The run is then paused. */
-  async #reopen({ script, programs, at, step }: SuspendedRun): Promise<void> {
+  /** Loads a saved run of the visitor, replays each branch to its end, and goes to the saved moment. The run is then paused. */
+  async #reopen(run: SuspendedRun): Promise<void> {
+    const { script, programs, branches } = run;
+    const { replay } = await import("./replay.js");
     this.player.pause();
-    const load = () => this.#load(script, programs);
+    const load = () => this.#load(branches?.[0]?.script ?? script, programs);
     this.store.opened(await (programs === "run" ? this.queue.inFreshEngine(load) : load()), programs);
     this.stories.story = null;
     this.isOwnRun = true;
-    await this.player.seekNow(at, step, "Replaying your run");
+    await replay(run, this.queue, this.store, this.player);
   }
 
   /**
@@ -151,7 +150,7 @@ export class RunLoader {
       const saved = consent === "refuse" ? null : savedMoment(json);
       if (saved !== null) await this.player.seekNow(saved.at, saved.step, "Replaying the run");
       this.player.pause();
-      // The page shows a violated property by itself. Any other failure in the saved run, such as a test's time-out, needs a notice.
+      // The page shows a violated property by itself. Any other failure in the saved run, such as a test's timeout, needs a notice.
       const failure =
         this.store.view?.checks.every(({ holds }) => holds) && !this.notices.notice ? failureIn(json) : null;
       // The headline of a protocol has no place for it.

@@ -1,7 +1,7 @@
 // The runs that a reload brings back, one for each place. Each tab of the browser keeps its own, until it is closed.
 
 import { PREFIX } from "@splitbrain/shared/link.js";
-import type { Micros } from "splitbrain";
+import type { Branch, Micros } from "splitbrain";
 import { hasRun, placeFor, type RunPlace, routeOf } from "../model/places.js";
 import type { Consent } from "./consent.js";
 
@@ -11,6 +11,8 @@ export interface SuspendedRun {
   readonly programs: Consent;
   readonly at: Micros;
   readonly step: number;
+  /** All branches, oldest first. The current one has the `script` above. Releases up to 1.1 stored none. */
+  readonly branches?: readonly (Branch & { readonly script?: string })[];
 }
 
 export interface SavedSession {
@@ -21,19 +23,22 @@ export interface SavedSession {
   readonly story: string | null;
   /** The link that the run was opened from; empty if there is none. */
   readonly hash: string;
+  /** Set if the storage had no room for the other branches. */
+  readonly isPruned?: boolean;
 }
 
 /** Releases up to 1.0 kept their only run under this key. */
 const KEY = "splitbrain.run";
 const TOO_LARGE = "too large";
 
-/** Saves a place's run in `sessionStorage` for the next reload. If that fails, saves "too large" instead. */
+/** Saves a place's run in `sessionStorage` for the next reload. If it does not fit, saves only its current branch, or else "too large". */
 export function saveSession(place: RunPlace, session: SavedSession): void {
-  try {
-    sessionStorage.setItem(`${KEY}/${place}`, JSON.stringify(session));
-  } catch {
+  const prune = (run: SuspendedRun) => ({ ...run, branches: run.branches?.filter(({ current }) => current) });
+  const pruned = { ...session, run: prune(session.run), left: session.left.map(prune), isPruned: true };
+  for (const kept of [session, pruned, null]) {
     try {
-      sessionStorage.setItem(`${KEY}/${place}`, TOO_LARGE);
+      sessionStorage.setItem(`${KEY}/${place}`, kept ? JSON.stringify(kept) : TOO_LARGE);
+      return;
     } catch {
       // Without storage a reload begins anew.
     }

@@ -3,6 +3,7 @@
 import type { View } from "../model/view.js";
 import type { Consent } from "./consent.js";
 import { joinFlow, joinMarks, joinSteps, MAX_STEPS } from "./join.js";
+import type { SuspendedRun } from "./session-run.js";
 import type { Answer, Ask } from "./worker/contract.js";
 
 const MAX_STEPS_WHILE_PLAYING = 400;
@@ -33,6 +34,8 @@ export class ViewStore {
   view: View | null = null;
   /** The saved run after its last successful change. After a trap a new engine starts from it. */
   restorable: { readonly script: string; readonly programs: Consent } | null = null;
+  /** The saved run of each branch. A page that is being closed cannot wait for the engine to write them. */
+  #scripts: string[] = [];
   #runsOpened = 0;
   /** The number of the update from which the view has its flow. */
   #flowSerial = 0;
@@ -44,6 +47,16 @@ export class ViewStore {
 
   get programs(): Consent {
     return this.restorable?.programs ?? null;
+  }
+
+  /** Returns all that is needed to reopen the run as it is now. */
+  suspend(): SuspendedRun | null {
+    if (!this.view || !this.restorable) return null;
+    const { moment, end } = this.view.frame;
+    const branches = this.view.branches.map((one) =>
+      one.current ? { ...one, end } : { ...one, script: this.#scripts[one.id] },
+    );
+    return { ...this.restorable, at: moment.at, step: moment.step, branches };
   }
 
   /**
@@ -77,6 +90,7 @@ export class ViewStore {
   opened(answer: Answer, programs: Consent): void {
     this.#runsOpened++;
     this.view = null;
+    this.#scripts = [];
     this.listener.opened();
     this.keep(answer, programs);
   }
@@ -95,6 +109,7 @@ export class ViewStore {
     const old = this.view;
     if (answer.changed) this.restorable = { script: answer.changed.script, programs: this.programs };
     const { frame } = answer;
+    if (answer.changed) this.#scripts[frame.moment.branch] = answer.changed.script;
     // An answer has the panels' data only if they were asked for, and `changed` only if the run was opened or changed.
     const panels = answer.panels ?? old;
     const config = answer.changed?.config ?? old?.config;

@@ -15,6 +15,8 @@ export class Opener extends Controller {
   link = "";
   /** Whether a link or a saved run is being opened. */
   isOpening = false;
+  /** A run that is only partly restored must not overwrite the saved one. */
+  #isRestoring = false;
   /** Ends when all earlier runs are open. */
   #queue: Promise<void> = Promise.resolve();
 
@@ -78,16 +80,18 @@ export class Opener extends Controller {
     // Another lesson or protocol replaces the saved one for good.
     const isReplaced = (place === "lesson" || place === "protocol") && link !== undefined && link !== saved?.hash;
     if (!saved || isReplaced) return;
+    this.#isRestoring = true;
     try {
       await restoreRun(connection, saved);
       this.link = saved.hash;
     } catch (error) {
       connection.showError(error);
     }
+    this.#isRestoring = false;
   }
 
   saveForReload(): void {
     const { connection, place } = this.workspace;
-    if (place) saveRun(place, connection, this.link);
+    if (place && !this.#isRestoring) saveRun(place, connection, this.link);
   }
 }

@@ -1,4 +1,4 @@
-// What a reload of the page brings back in a place: the run with its moment, the open story, and the runs that the visitor can go back to.
+// What a reload of the page brings back in a place: the run with its branches and its moment, the open story, and the runs that the visitor can go back to.
 
 import type { Connection } from "../../engine/connection.js";
 import { type SavedSession, saveSession } from "../../engine/session-run.js";
@@ -8,15 +8,9 @@ import { loadLater } from "./load-later.js";
 
 /** Saves the run in this tab's session storage. `link` is what it was opened from. */
 export function saveRun(place: RunPlace, connection: Connection, link: string): void {
-  const { view, recorded: script, programs, replacedRuns: left, story } = connection;
-  if (!view || script === null) return;
-  const { at, step } = view.frame.moment;
-  saveSession(place, {
-    run: { script, programs, at, step },
-    left,
-    story: story?.context.listed?.text ?? null,
-    hash: link,
-  });
+  const { replacedRuns: left, story } = connection;
+  const run = connection.suspend();
+  if (run) saveSession(place, { run, left, story: story?.context.listed?.text ?? null, hash: link });
 }
 
 /** Reopens a run that `saveRun` saved. Throws if that fails. */
@@ -30,4 +24,5 @@ export async function restoreRun(connection: Connection, saved: SavedSession): P
     await later.reopen(connection, saved);
   }
   connection.restoreLeft(saved.left);
+  if (saved.isPruned) connection.say("The browser had room for only the current branch of your run.");
 }

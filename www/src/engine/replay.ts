@@ -1,0 +1,34 @@
+// Rebuilds the branches of a suspended run. A first visit has none, so this is loaded on demand.
+
+import { type CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
+import type { Player } from "./player.js";
+import type { SuspendedRun } from "./session-run.js";
+import { textsIn } from "./texts.js";
+import type { ViewStore } from "./view-store.js";
+
+/** Within a task of the queue, with the first branch loaded: replays each branch to its end, and goes to the saved moment. */
+export async function replay(
+  suspended: SuspendedRun,
+  queue: CallQueue,
+  store: ViewStore,
+  player: Player,
+): Promise<void> {
+  const { branches = [] } = suspended;
+  const change = async (act: (run: Run) => Promise<unknown>) =>
+    store.keep(await queue.after(act, store.ask(true), LONG_CALL_MS, true));
+  // After Cancel the branches still get their actions.
+  const seek = ({ at, step }: Pick<SuspendedRun, "at" | "step">) =>
+    queue.cancelled || player.seekNow(at, step, "Replaying your run");
+  queue.cancelled = false;
+  for (const [i, { parent, forkedAt, label, end, script = suspended.script }] of branches.entries()) {
+    if (i > 0) {
+      // The engine forks no later than at the saved moment.
+      const json = JSON.stringify({ ...JSON.parse(script), saved: forkedAt });
+      const texts = await textsIn(script);
+      await change((run) => run.switchBranch(parent ?? 0).then(() => run.branchAs(json, texts, label)));
+    }
+    await seek(end);
+  }
+  if (branches.length > 1) await change((run) => run.switchBranch(branches.findIndex(({ current }) => current)));
+  await seek(suspended);
+}

@@ -1,4 +1,4 @@
-// The demonstrations of the key/value service, staged in the real engine. `SEEDS=200` tries more runs.
+// The demonstrations of Raft and the key/value service, staged in the real engine. `SEEDS=200` tries more runs.
 
 import { readFile } from "node:fs/promises";
 import type { Action, Config } from "splitbrain";
@@ -11,6 +11,7 @@ import { shardMove } from "../src/features/key-value/demonstrations/shard-move.j
 import { snapshot } from "../src/features/key-value/demonstrations/snapshot.js";
 import { type Demonstration, type Scene, ServiceStaging } from "../src/features/key-value/demonstrations/staging.js";
 import { answerTo } from "../src/features/key-value/transcript.js";
+import { handOver, replication, splitVote, twoLeaders } from "../src/features/raft/demonstrations.js";
 import { DEFAULT_MIX, loaded } from "../src/model/load.js";
 
 const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 14) }, (_, i) => i + 1);
@@ -192,6 +193,57 @@ test.each([
     expect(scene.frame.linearizability.verdict).toBe("violated");
     expect(realMs, `seed ${seed}`).toBeLessThan(MAX_REAL_MS);
   }
+});
+
+describe("Raft", () => {
+  const leaders = ({ frame }: Scene) => frame.nodes.filter(({ server }) => server?.role === "leader");
+
+  test.each([
+    [replication, /committed “put x \d+.*” at index \d+ once \d of \d servers/],
+    [twoLeaders, /cannot commit x=/],
+    [splitVote, /^Nobody got \d votes .* Random timeouts broke the tie/],
+    [handOver, /took over from/],
+  ])("demonstration %# concludes from any state, and violates nothing", PATIENT, (demonstration, expected) => {
+    for (const seed of SEEDS) {
+      const cluster = varied(seed, { reads: seed % 4 === 1 ? "lease" : "log", noOp: seed % 2 === 0 });
+      const { staging, conclusion, realMs } = cluster.stage(demonstration);
+      expect(conclusion, `seed ${seed}`).toMatch(expected);
+      expect(staging.doneAt).toHaveLength(demonstration.steps.length);
+      expect(realMs, `seed ${seed}`).toBeLessThan(MAX_REAL_MS);
+      cluster.finish(staging);
+      cluster.play(2_000_000);
+      expect([leaders(cluster.scene).length, cluster.scene.frame.verdict.broken]).toEqual([1, 0]);
+    }
+  });
+
+  test("the vote splits after a change of members too", () => {
+    const cluster = new Cluster({ servers: 5, spares: 1 });
+    cluster.act({ do: "members", node: cluster.scene.frame.leader ?? 0, voters: [0, 1, 2, 3, 4, 5] });
+    cluster.play(1_000_000);
+    expect(cluster.stage(splitVote).conclusion).toContain("Nobody got 4 votes");
+  });
+
+  test("two leaders hold different values at one index, until the network heals", () => {
+    const cluster = new Cluster({ servers: 5 });
+    const values = () => new Set(cluster.run.logs(2, 1).map(({ entries }) => entries[0]?.text));
+    const { staging, scene } = cluster.stage(twoLeaders);
+    expect([leaders(scene).length, values()]).toEqual([2, new Set(["put x 2", "put x 3"])]);
+    cluster.finish(staging);
+    cluster.play(1_000_000);
+    expect(values()).toEqual(new Set(["put x 3"]));
+  });
+
+  test.each([
+    ["one-vote-a-term", splitVote, /and S\d each won term \d, because servers voted for several candidates/],
+    ["random-election-timeout", splitVote, /split the vote again/],
+    ["majority-to-commit", twoLeaders, /one committed write will be lost/],
+  ])("without %s the conclusion says what went wrong", PATIENT, (rule, demonstration, expected) => {
+    for (const seed of SEEDS) {
+      const cluster = new Cluster({ servers: 5, seed });
+      cluster.act({ do: "rule", rule, on: false });
+      expect(cluster.stage(demonstration).conclusion, `seed ${seed}`).toMatch(expected);
+    }
+  });
 });
 
 test("the lost reply appends to x, unless x has another value", () => {

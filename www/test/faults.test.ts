@@ -1,10 +1,10 @@
-// The faults, repairs and things to try, against the real engine.
+// The faults and repairs, against the real engine.
 
 import type { Action, Config } from "splitbrain";
 import init, { Playground } from "splitbrain/extras";
 import { expect, test } from "vitest";
+import { nextCommand } from "../src/features/raft/command.js";
 import { rulesInRun } from "../src/features/raft/rules-in-run.js";
-import { TRIES } from "../src/features/raft/tries.js";
 import { faultsOf, mainSystemOf } from "../src/model/fault-table.js";
 import { heal, networkInWords, repairAll, restart } from "../src/model/repairs.js";
 
@@ -28,10 +28,9 @@ function open(config: Partial<Config>) {
     expect(effect).toBeInstanceOf(Array);
     for (const action of effect as Action[]) run.act(action);
   };
-  const tries = (label: string) => act(TRIES.find((one) => one.label === label)?.actions(view()));
   const servers = () => run.frame().nodes.flatMap(({ server }) => server ?? []);
   wait(1_500_000);
-  return { run, view, wait, act, tries, servers };
+  return { run, view, wait, act, servers };
 }
 
 test.each([
@@ -59,35 +58,15 @@ test("Heal also ends the loss of messages", () => {
   expect(networkInWords(view().frame)).toBe("");
 });
 
-test.each([3, 4, 5, 9])("each thing to try does what its label says, with %i servers", (count) => {
-  for (let seed = 1; seed <= 5; seed++) {
-    const config = { ...RAFT, servers: count, seed };
-    const first = open(config);
-    first.tries("Replicate a command");
-    first.wait(500_000);
-    expect(first.servers().map(({ commitIndex }) => commitIndex)).toEqual(Array(count).fill(1));
-    const old = first.view().frame.leader;
-    first.tries("Hand over leadership");
-    first.wait(200_000);
-    expect([null, old]).not.toContain(first.view().frame.leader);
-    first.tries("Make two leaders");
-    first.wait(3_000_000);
-    expect(first.servers().filter(({ role }) => role === "leader")).toHaveLength(2);
-
-    const second = open(config);
-    const term = second.servers()[0]?.term ?? 0;
-    second.tries("Split the vote");
-    second.wait(250_000);
-    expect(second.servers().filter((one) => one.term !== term + 1 || one.role === "leader")).toEqual([]);
-  }
-});
-
-test("a tester's cluster, which has no clients, replicates a command too", () => {
-  const { tries, wait, servers } = open({ servers: 3, clients: 0, workers: 0, host: "tester" });
-  tries("Replicate a command");
-  wait(500_000);
-  expect(servers().map(({ commitIndex }) => commitIndex)).toEqual([1, 1, 1]);
-});
+test.each<Partial<Config>>([{}, { service: "versions" }, { clients: 0, host: "tester" }])(
+  "%o takes a command",
+  (config) => {
+    const { act, view, wait, servers } = open({ ...RAFT, servers: 3, ...config });
+    act(nextCommand(view()));
+    wait(500_000);
+    expect(servers().map(({ commitIndex }) => commitIndex)).toEqual([1, 1, 1]);
+  },
+);
 
 test.each([
   [RAFT, ["Raft", "Key/value service"]],

@@ -16,6 +16,9 @@ export interface Producer<S extends Staging> {
 /** An animation frame counts as at most this much real time, so that a pause does not make the run jump. */
 const MAX_FRAME_MS = 200;
 
+/** The runner that staged last in each run. The tools of two systems can be open at once. */
+const lastRunners = new WeakMap<Connection, { finish(): Promise<void> }>();
+
 export class Runner<S extends Staging> {
   /** The demonstration that is playing, or standing at its decisive moment. */
   staging: S | null = null;
@@ -49,6 +52,9 @@ export class Runner<S extends Staging> {
     this.cleanRun = null;
     this.#isOpening = true;
     try {
+      const last = lastRunners.get(connection);
+      lastRunners.set(connection, this);
+      if (last && last !== this) await last.finish();
       if (isViolated(view.frame)) {
         const kept = connection.replacedRuns.at(-1);
         await connection.openAside({ ...view.config, without: [] });
@@ -204,7 +210,7 @@ export class Runner<S extends Staging> {
 
   #fail(reason: string): void {
     if (!this.staging) return;
-    this.failure = `“${this.staging.demonstration.title}” could not be staged: ${reason}.`;
+    this.failure = `“${this.staging.demonstration.title}” could not be shown: ${reason}.`;
     if (this.staging.hasActed) void this.finish();
     else this.#release();
   }

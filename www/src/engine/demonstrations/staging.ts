@@ -18,6 +18,8 @@ export type Found<T> = Exclude<NonNullable<T>, false>;
 export interface Outline {
   readonly title: string;
   readonly steps: readonly string[];
+  /** The label of the button that ends it after its conclusion, if the repair is worth watching. */
+  readonly ending?: string;
   /** Returns the name of the rule without which it ends badly. */
   rule?(config: Config): string;
 }

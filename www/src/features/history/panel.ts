@@ -152,7 +152,7 @@ export class HistoryPanel extends Panel {
       void this.connection.act(...clients.map((node) => toggled(node, DEFAULT_MIX)));
       this.connection.play();
     };
-    return html`<section><div class="empty"><p>No client has asked the servers for anything yet.
+    return html`<section><div class="empty"><p>No client has sent a request yet.
       When one does, its operations are checked here.</p>
       ${
         clients.length > 0

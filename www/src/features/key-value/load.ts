@@ -25,7 +25,7 @@ interface Slider {
 
 /** The settings that are shares, in thousandths. `only` names the service that has the setting, unless both do. */
 const SHARES: readonly { field: keyof Mix; name: string; title: string; only?: Service }[] = [
-  { field: "hot", name: "On the first key", title: "The share of operations that go to the first key in any case" },
+  { field: "hot", name: "On the first key", title: "The share of operations that always go to the first key" },
   { field: "writes", name: "Writes", title: "The share of operations that write; the others read" },
   { field: "cas", name: "Compare-and-sets", title: "The share of writes that compare and set", only: "sessions" },
   { field: "deletes", name: "Deletes", title: "The share of writes that delete", only: "sessions" },
@@ -89,7 +89,7 @@ export class LoadSliders extends Connected {
     // The users of a sharded service do not report their settings, so sliders could not show them.
     const hasSettings = this.service !== "shards";
     return html`<div class="row">
-        <label class="switch" title=${this.isSuspended ? "The traffic rests during a demonstration" : "The clients send random operations"}>
+        <label class="switch" title=${this.isSuspended ? "Traffic is paused during a demonstration" : "The clients send random operations"}>
           <input type="checkbox" role="switch" .checked=${live(this.#loadedClientCount > 0)} ?disabled=${this.isSuspended}
             @change=${(event: Event) => this.#setClients(isChecked(event) ? this.clients.length : 0)} />Steady traffic</label>
         <button class="link" ?hidden=${!hasSettings} aria-label="Settings of the traffic" aria-expanded=${this.showsSettings} @click=${() => {
@@ -105,7 +105,7 @@ export class LoadSliders extends Connected {
     const sliders: Slider[] = [
       {
         name: "Pause",
-        title: "From an answer to the next call",
+        title: "The time from a reply to the next request",
         max: PAUSES.length - 1,
         // `every` is the pause in microseconds. The slider's value (“notch”) is an index into `PAUSES`, the pauses that are offered.
         value: notchOf(mix.every),

@@ -9,10 +9,10 @@ import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
 import type { Console } from "./console.js";
 import "./console.js";
-import { type Producer, Runner } from "../../engine/demonstrations/runner.js";
+import { Runner } from "../../engine/demonstrations/runner.js";
 import { isViolated } from "../../engine/demonstrations/staging.js";
 import { snapshotNow } from "./demonstrations/snapshot.js";
-import { ServiceStaging } from "./demonstrations/staging.js";
+import { PRODUCER, type ServiceStaging } from "./demonstrations/staging.js";
 import { drawGroups } from "./groups.js";
 import "./load.js";
 import "./show-me.js";
@@ -21,8 +21,6 @@ import { drawWarning, drawWhatIf } from "./what-if.js";
 
 /** The number of the user's own operations that the console lists. */
 const LISTED = 64;
-
-const PRODUCER: Producer<ServiceStaging> = { stage: (...all) => new ServiceStaging(...all) };
 
 @customElement("sb-key-value")
 export class KeyValue extends Panel {
@@ -79,6 +77,12 @@ export class KeyValue extends Panel {
     void this.updateComplete.then(() => this.renderRoot.querySelector<Console>("sb-console")?.focus());
   }
 
+  /** Sends a line through the console. */
+  async run(line: string) {
+    await this.updateComplete;
+    await this.renderRoot.querySelector<Console>("sb-console")?.run(line);
+  }
+
   protected override willUpdate() {
     const { connection } = this;
     if (connection.askedOperations < LISTED) {
@@ -128,7 +132,7 @@ export class KeyValue extends Panel {
           .isSuspended=${isStaging && !frame.shards}>${
             isFreePlay && !frame.shards
               ? html`<span class="small"><button ?disabled=${snapshots.length === 0} @click=${() => act(...snapshots)}
-                  title=${snapshots.length > 0 ? "Every server replaces the entries that it has applied by a snapshot" : "No server has applied an entry since its last snapshot"}>Snapshot now</button></span>`
+                  title=${snapshots.length > 0 ? "Every server replaces its applied entries with a snapshot" : "No server has applied an entry since its last snapshot"}>Snapshot now</button></span>`
               : nothing
           }</sb-load>`,
       )}

@@ -57,5 +57,5 @@ function waitsFor(way: Way, frame: Frame): string {
 function obstacle(frame: Frame, client: NodeId, server: NodeId): string | null {
   const { name, status } = nodeOf(frame, server) ?? {};
   if (status !== "up") return `${name} ${status === "down" ? "has crashed" : "is paused"}`;
-  return stateOf(frame, client, server) === "open" ? null : `${name} is out of reach`;
+  return stateOf(frame, client, server) === "open" ? null : `${name} is unreachable`;
 }

@@ -29,7 +29,7 @@ export function drawWarning({ config, rules }: View, isViolated: boolean, label:
   ].filter(Boolean);
   if (facts.length === 0) return nothing;
   return html`<p class="warning"><span class="hold">${facts.join(" ")}</span>
-    <button class="link" title="Replace this run by a new one with the same settings and all rules on" @click=${startClean}>${label}</button></p>`;
+    <button class="link" title="Replace this run with a new one that has the same settings and all rules on" @click=${startClean}>${label}</button></p>`;
 }
 
 export function drawWhatIf({ config, rules }: View, act: (...actions: Action[]) => void) {

@@ -1,12 +1,13 @@
 // The dialog that changes the members of the cluster: which servers vote, and how the cluster goes from the old ones to the new ones.
 
-import { css, html, nothing } from "lit";
+import { css, html } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { changeMembers, countDifferent, whyNoChange } from "../../model/members.js";
 import { nameIn } from "../../model/view.js";
 import { Dialog } from "../../ui/dialog.js";
 import { isChecked } from "../../ui/dom/dom.js";
+import { addServer, whyNoServer } from "./add-server.js";
 
 @customElement("sb-members")
 export class MembersDialog extends Dialog {
@@ -60,7 +61,7 @@ export class MembersDialog extends Dialog {
       (this.chosen.size === 0
         ? "A cluster needs at least one member."
         : changedCount === 0
-          ? "Tick a server to add it, or clear one to remove it."
+          ? `Untick a server to remove it${servers.length > members.voters.length ? ", or tick a spare to add it" : ""}.`
           : null);
     const majority = Math.floor(this.chosen.size / 2) + 1;
     // Draws the radio button of a method: one server at a time if `isSingle` is true, else joint consensus. `explanation` explains it.
@@ -72,12 +73,12 @@ export class MembersDialog extends Dialog {
       .checked=${single === isSingle} ?disabled=${isSingle && changedCount > 1} @change=${() => {
         this.single = isSingle;
       }} /><span>${name} <span class="soft">${isSingle && changedCount > 1 ? `not for ${changedCount} servers at once` : explanation}</span></span></label>`;
-    // The remarks beside a server's name, such as "leads".
+    // The remarks beside a server's name, such as "leader".
     const remarks = (node: Node) =>
       [
-        node.id === leader ? "leads" : "",
+        node.id === leader ? "leader" : "",
         node.status === "down" ? "crashed" : "",
-        members.voters.includes(node.id) ? "" : "stands by",
+        members.voters.includes(node.id) ? "" : "spare",
       ]
         .filter(Boolean)
         .join(", ");
@@ -85,18 +86,24 @@ export class MembersDialog extends Dialog {
       node: Node,
     ) => html`<label><input type="checkbox" .checked=${this.chosen.has(node.id)} @change=${(event: Event) => this.#toggle(node.id, isChecked(event))} />
           <span>${node.name} <span class="soft">${remarks(node)}</span></span></label>`;
+    const noServer = whyNoServer(this.connection, view);
     return html`
-      <p>Members vote, for a leader and for each entry. The other servers stand by.</p>
+      <div class="row"><p>Only members vote and count towards a majority.</p>
+        <button ?disabled=${noServer !== null} title=${noServer ?? "The leader adds one more server right away"} @click=${this.#addServer}>Add a server</button></div>
       <fieldset><legend>Members after the change</legend><div class="servers">${servers.map(checkbox)}</div></fieldset>
-      <fieldset class="ways"><legend>How</legend>
+      <fieldset class="ways"><legend>Method</legend>
         ${methodRadio(false, "Joint consensus", "two entries; in between, a majority of the old members and one of the new must agree (§6)")}
         ${methodRadio(true, "One server at a time", "one entry; any two majorities then share a server (dissertation §4.1)")}</fieldset>
-      ${servers.length === members.voters.length ? html`<p class="soft">No server stands by. “New run…” can add spare servers.</p>` : nothing}
       <p class="soft" role="status">${
         obstacle ??
-        `${nameIn(view.frame, leader)} begins the change. After it, ${majority} of ${this.chosen.size} members are a majority.`
+        `${nameIn(view.frame, leader)} will start the change. Afterwards, ${majority} of ${this.chosen.size} members are a majority.`
       }</p>
       ${this.drawButtons("Change the members", "Ask the leader to change the members", obstacle, () => this.#change(single))}`;
+  }
+
+  #addServer() {
+    this.close();
+    void addServer(this.connection);
   }
 
   #toggle(node: NodeId, on: boolean) {

@@ -1,75 +1,69 @@
-// The tools of the Raft place: things to try with one click, switches for the best-known rules, and what just happened.
+// The tools of the Raft place: the demonstrations, commands and members, switches for the best-known rules, and what just happened.
 
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import type { Action } from "splitbrain";
+import { Runner } from "../../engine/demonstrations/runner.js";
+import { isViolated } from "../../engine/demonstrations/staging.js";
 import { loaded, mixOf } from "../../model/load.js";
 import { isChecked, send } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
+import { warning } from "../../ui/show-me/style.js";
+import { PRODUCER, type ServiceStaging } from "../key-value/demonstrations/staging.js";
+import { drawWarning } from "../key-value/what-if.js";
 import { drawRecent } from "../steps/recent.js";
 import { stepStyle } from "../steps/step-row.js";
-import { TRIES, type Try } from "./tries.js";
-
-/** The rules that have a switch here, by their names, with a label and what to try without them. */
-const WHAT_IF: Readonly<Record<string, readonly [label: string, advice: string]>> = {
-  "random-election-timeout": ["Random election time-outs", "Now split the vote: the candidates time out together."],
-  "one-vote-a-term": ["One vote per term", "Now split the vote: a server may vote for two candidates."],
-  "majority-to-commit": ["Commit only with a majority", "Now make two leaders: both may commit."],
-  "election-restriction": ["Vote only for an up-to-date log", "A server that lacks committed entries may now lead."],
-};
+import { nextCommand } from "./command.js";
+import { WHAT_IF } from "./show-me.js";
 
 @customElement("sb-raft-tools")
 export class RaftTools extends Panel {
   static override styles = [
     stepStyle,
+    warning,
     css`
       section {
-        padding-block: 12px;
+        padding-block: 8px;
+      }
+      .tools {
+        display: grid;
+        grid-template-columns: minmax(0, 1fr);
+        gap: 8px;
       }
       h2 {
-        margin-bottom: 6px;
+        margin-bottom: 4px;
       }
-      .tries {
-        display: grid;
-        grid-template-columns: 1fr 1fr;
-        gap: 6px;
+      .ask {
+        display: flex;
+        align-items: center;
+        justify-content: center;
+        min-height: max(32px, var(--touch));
+        border-radius: 8px;
+        background: var(--accent);
+        color: var(--on-accent);
+        font-weight: 600;
+        text-decoration: none;
       }
-      .tries button {
-        min-height: max(36px, var(--touch));
-        padding: 2px 4px;
-        font-size: 12.5px;
-        line-height: 1.15;
-        white-space: normal;
-      }
-      .tries .first {
-        grid-column: 1 / -1;
-        font-size: 13.5px;
+      .row button {
+        flex: auto;
       }
       label .fine {
         margin-left: auto;
         white-space: nowrap;
       }
-      .traffic {
-        margin: 6px 0 -4px;
-      }
       .advice {
         margin: 0 0 4px 40px;
-        font-size: 12px;
-      }
-      .row {
-        margin-bottom: 4px;
         font-size: 12px;
       }
       /* Three steps of two lines each, so that what follows in the column stays in its place. */
       .steps,
       h2 + p {
-        min-height: 132px;
+        min-height: 126px;
         margin: 0;
       }
       .steps li {
-        padding: 3px 0;
-        font-size: 12.5px;
+        padding: 2px 0;
         line-height: 19px;
       }
       .steps .said {
@@ -85,35 +79,60 @@ export class RaftTools extends Panel {
     `,
   ];
 
+  #runner!: Runner<ServiceStaging>;
+
+  protected override willUpdate() {
+    const { connection } = this;
+    if (this.#runner?.connection !== connection)
+      this.#runner = new Runner(connection, PRODUCER, () => this.requestUpdate());
+    // A demonstration follows the operations of two clients.
+    if (this.#runner.staging) connection.askedOperations ||= 2;
+    // The panel's own view may be a few frames old.
+    this.#runner.leaveIfReplaced(connection.view ?? this.view);
+  }
+
   override render() {
+    const { connection, view } = this;
+    const runner = this.#runner;
+    const { staging } = runner;
+    // A story stages its own events, and a user's own program has none of our rules.
+    const isFreePlay =
+      (!connection.story || connection.story.isQuiz) && !view.config.program && view.config.host !== "tester";
+    return html`<section class="tools">
+        ${isFreePlay && !staging ? html`<a class="ask" href="#raft/logs" title="Who can win? Which entries are safe? Can this state arise?">Ask about logs…</a>` : nothing}
+        ${
+          isFreePlay
+            ? html`<sb-raft-show-me .connection=${connection} .view=${view} .runner=${runner} .staging=${staging}
+                .conclusion=${staging?.conclusion ?? null} .failure=${runner.failure} .leftovers=${runner.leftovers}></sb-raft-show-me>`
+            : nothing
+        }
+        ${staging ? nothing : this.#drawCommands()}
+        ${view.config.program ? nothing : this.#drawRules()}
+        ${isFreePlay && !staging ? drawWarning(view, isViolated(view.frame), "Start a clean run", () => void runner.startClean()) : nothing}
+      </section>
+      ${drawRecent(connection, view, 3)}`;
+  }
+
+  #drawCommands() {
     const { connection, view } = this;
     const clients = view.frame.nodes.filter(({ client }) => client);
     const setTraffic = (event: Event) =>
       this.#start(loaded(clients, isChecked(event) ? clients.length : 0, mixOf(clients)));
-    return html`<section>
-        <h2>Try it</h2>
-        <div class="tries">${TRIES.map((one, i) => this.#drawTry(one, i === 0))}
-          <button title="Add, remove or replace servers (m)" ?disabled=${!!view.config.program} @click=${() => send(this, "sb-members", null)}>Change members…</button></div>
-        ${
-          clients.length === 0
-            ? nothing
-            : html`<label class="switch traffic"><input type="checkbox" role="switch" .checked=${live(clients.some(({ client }) => client?.load))}
-                @change=${setTraffic} />Steady traffic</label>`
-        }
-      </section>
-      ${view.config.program ? nothing : this.#drawRules()} ${drawRecent(connection, view, 3)}`;
-  }
-
-  #drawTry({ label, hint, actions }: Try, isFirst: boolean) {
-    const found = actions(this.view);
-    // The view of this element may be a little older than the run.
-    const start = () => {
-      const now = actions(this.connection.view ?? this.view);
-      if (typeof now === "string") this.connection.say(now);
-      else void this.#start(now);
+    const sendCommand = () => {
+      const command = nextCommand(connection.view ?? view);
+      if (typeof command === "string") connection.say(command);
+      else void this.#start(command);
     };
-    return html`<button class=${isFirst ? "first primary" : ""} title=${typeof found === "string" ? found : hint}
-      ?disabled=${typeof found === "string"} @click=${start}>${label}</button>`;
+    return html`<div class="row small">
+        <button title="A client writes the next value" @click=${sendCommand}>Send a command</button>
+        ${view.config.program ? nothing : html`<button title="Add, remove or replace servers (m)" @click=${() => send(this, "sb-members", null)}>Change members…</button>`}
+      </div>
+      ${
+        clients.length === 0
+          ? nothing
+          : html`<label class="switch"><input type="checkbox" role="switch" .checked=${live(clients.some(({ client }) => client?.load))}
+              @change=${setTraffic} />Steady traffic</label>`
+      }`;
   }
 
   /** Applies actions, and plays so that their effect is seen. A story decides for itself when it plays. */
@@ -132,8 +151,6 @@ export class RaftTools extends Panel {
           ${label}<span class="fine">${rule.section.replace("Raft ", "")}</span></label>
         ${rule.on ? nothing : html`<p class="advice hold">${advice}</p>`}`;
     };
-    return html`<section>
-      <div class="row"><h2>What if a rule is off?</h2><button class="link" @click=${() => send(this, "sb-tab", "rules")}>All rules</button></div>
-      ${Object.entries(WHAT_IF).map(drawRule)}</section>`;
+    return html`<details ?hidden=${this.#runner.staging !== null}><summary>What if a rule is off?</summary>${Object.entries(WHAT_IF).map(drawRule)}</details>`;
   }
 }

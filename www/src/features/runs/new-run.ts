@@ -92,10 +92,10 @@ export class NewRun extends Dialog {
         <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.</p>
         <div class="row end"><button
           type="button"
-          title="Take the settings of the run on the stage"
+          title="Copy the settings of the current run"
           @click=${() => void this.#fillForm(this.view?.config ?? null)}
         >Like the last run</button>
-          <button type="button" title="Draw a fresh seed" @click=${this.#drawSeed}>Another seed</button>
+          <button type="button" title="Pick a random seed" @click=${this.#drawSeed}>Another seed</button>
           <button type="button" title="Keep this run (Escape)" @click=${() => this.close()}>Cancel</button>
           <button class="primary" type="submit" title="Begin at time 0 (Enter)">Start</button></div>
       </form>`;

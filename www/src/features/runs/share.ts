@@ -75,7 +75,7 @@ export class Share extends Dialog {
     return html`
       <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and all actions until then.
         It opens paused there, and replays identically for every reader.
-        ${this.view?.config.protocol ? "It holds the version of the program that runs on the stage, which its reader sees before it runs." : nothing}</p>
+        ${this.view?.config.protocol ? "It includes the running program, which the recipient can review before it runs." : nothing}</p>
       ${
         off.length > 0
           ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${names}.
@@ -85,7 +85,7 @@ export class Share extends Dialog {
       ${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : this.#drawLink()}
       <div class="row">
         <button class="primary" ?disabled=${!this.link} @click=${this.#copy}>Copy link</button>
-        <button title="Lines of HTML that show the run in a page of yours" ?disabled=${!this.link} @click=${this.#copySnippet}>Copy snippet</button>
+        <button title="HTML that embeds this run in your own page" ?disabled=${!this.link} @click=${this.#copySnippet}>Copy snippet</button>
         <button @click=${this.#save}>Save as file</button>
         ${drawFileButton({ label: "Open a file…", name: "Run file", accept: "application/json,.json" }, (event) => this.#openFile(event))}
       </div>
@@ -162,5 +162,5 @@ function qrHint(link: string): string {
   // Other devices cannot open the page if its address is a local file or a loopback address.
   if (!isReachable(location))
     return "The QR code opens the page on this computer only. For phones, open the page from a server that they can reach.";
-  return "Phones open the run with the QR code. Click the code to make it as large as the window.";
+  return "Scan the QR code to open the run on a phone. Click it to enlarge it.";
 }

@@ -65,7 +65,7 @@ export abstract class ShowMe<S extends Staging> extends Panel {
     return html`<div class="card ended">
       <header class="small">
         <h3>The demonstration has ended</h3>
-        <button class="primary" title="End the faults of the demonstration, and play on" @click=${() => void this.runner.healLeftovers()}>Repair</button>
+        <button class="primary" title="Repair the demonstration's faults and resume" @click=${() => void this.runner.healLeftovers()}>Repair</button>
       </header>
       <p role="status">Your action ended “${leftovers.title}”. <span class="hold">${faults.join(" ")}</span></p>
     </div>`;
@@ -75,27 +75,29 @@ export abstract class ShowMe<S extends Staging> extends Panel {
     const { runner, view } = this;
     if (!runner.cleanRun) return nothing;
     return html`<p class="warning">The last run had a violation, so this is a new one${view.rules.every(({ on }) => on) ? " with all rules on" : ""}.
-      ${runner.cleanRun.canGoBack ? html`<button class="link" title="Go on with the last run" @click=${() => void runner.goBack()}>Go back</button>` : nothing}</p>`;
+      ${runner.cleanRun.canGoBack ? html`<button class="link" title="Return to the previous run" @click=${() => void runner.goBack()}>Go back</button>` : nothing}</p>`;
   }
 
-  #card({ demonstration }: S) {
+  #card({ demonstration, doneAt }: S) {
     const { conclusion, runner, view } = this;
     const rule = view.rules.find(({ name, on }) => on && name === demonstration.rule?.(view.config));
     const done = this.#stepsDone;
+    // A violation can end it before its last step.
+    const steps = demonstration.steps.slice(0, conclusion ? doneAt.length : undefined);
     return html`<div class="card" role="group" aria-label="Demonstration">
       <header class="small">
         <h3>${demonstration.title}</h3>
-        <button class=${conclusion ? "primary" : ""} title="Repair the cluster and play on" @click=${() => void this.runner.finish()}>${
-          conclusion ? "Continue" : "Cancel"
+        <button class=${conclusion ? "primary" : ""} title="Repair the cluster and resume" @click=${() => void this.runner.finish()}>${
+          conclusion ? (demonstration.ending ?? "Continue") : "Cancel"
         }</button>
       </header>
-      <ol>${demonstration.steps.map(
+      <ol>${steps.map(
         (step, i) =>
           html`<li class=${i < done ? "done" : ""} aria-current=${i === done ? "step" : nothing}><i aria-hidden="true">${
             i < done ? "✓" : i === done ? "▸" : "·"
           }</i>${step}${i < done ? html`<span class="hidden-text">: done</span>` : nothing}</li>`,
       )}</ol>
-      <p class="conclusion" role="status">${done === demonstration.steps.length ? conclusion : nothing}</p>
+      <p class="conclusion" role="status">${done === steps.length ? conclusion : nothing}</p>
       ${
         conclusion && rule
           ? html`<div class="without small"><button title="Switch this rule off, and play the demonstration again"

@@ -1,5 +1,6 @@
 // What several demonstrations do to the cluster: calm it, write a key, and replace its leader.
 
+import { count } from "@splitbrain/shared/format.js";
 import type { NodeId, Way } from "splitbrain";
 import { repairs } from "../../../engine/demonstrations/leftovers.js";
 import { CannotStage, type Script } from "../../../engine/demonstrations/staging.js";
@@ -21,7 +22,7 @@ export function* calm(staging: ServiceStaging, clientsNeeded = 1): Script<Cast> 
   if (config.program || config.host === "tester")
     throw new CannotStage("these servers do not run the built-in service");
   if (clients.length < clientsNeeded)
-    throw new CannotStage(`it needs ${clientsNeeded} clients. Start a new run with more of them`);
+    throw new CannotStage(`it needs ${count(clientsNeeded, "client")}. Start a new run with more of them`);
   if (frame.members.voters.length < 3)
     throw new CannotStage(
       "it needs 3 servers, so that a majority is left when one fails. Start a new run with more of them",

@@ -46,7 +46,7 @@ export const deposedLeader: Demonstration = {
       return `${old} answered “${returned.reply}” from its own store after ${staging.name(successor)} had committed “new”${verdict(staging)}`;
     if (staging.node(leader).server?.role !== "leader")
       return `${old} stepped down when it heard from no majority, so it does not answer with the stale value “old”.`;
-    const lacks = atLeader("logged") ? "commit the get" : "confirm that it leads";
+    const lacks = atLeader("logged") ? "commit the get" : "confirm that it is still leader";
     return `${old} cannot ${lacks} without a majority, so ${staging.name(reader)} waits instead of reading the stale value “old”.`;
   },
 };

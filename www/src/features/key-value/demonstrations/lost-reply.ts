@@ -15,7 +15,7 @@ export const lostReply: Demonstration = {
     "The reply to a committed write is lost",
     "The leader is cut off and replaced",
     "The client times out and retries",
-    "The new leader meets the duplicate",
+    "The new leader receives the duplicate",
   ],
   rule: ({ service }) => (service === "versions" ? "versions-checked" : "duplicate-detection"),
 

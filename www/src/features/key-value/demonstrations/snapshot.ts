@@ -16,7 +16,7 @@ export const snapshot: Demonstration = {
   steps: [
     "A follower crashes",
     "The others commit three writes",
-    "They replace the log by a snapshot",
+    "They replace the log with a snapshot",
     "The follower restarts and installs it",
   ],
 

@@ -1,6 +1,7 @@
-// Stages a demonstration of the key/value service: it sends operations, and plays slowly while their messages travel.
+// Stages a demonstration of Raft or the key/value service: it sends operations, and plays slowly while their messages travel.
 
 import type { Micros, NodeId, OperationId, Way } from "splitbrain";
+import type { Producer } from "../../../engine/demonstrations/runner.js";
 import { CannotStage, type Found, type Outline, type Script, Staging } from "../../../engine/demonstrations/staging.js";
 import type { Operation } from "../../../model/console-command.js";
 import type { View } from "../../../model/view.js";
@@ -16,10 +17,12 @@ export interface Demonstration extends Outline {
 /** The real milliseconds for which a message travels, if the user is to follow it, to notice it, or only to wait for it. */
 const MESSAGE_MS = { slow: 400, brisk: 90, fast: 25 } as const;
 type Pace = keyof typeof MESSAGE_MS;
-/** The real milliseconds for the longest election time-out, while the cluster only waits for a timer. */
-const TIME_OUT_MS = 900;
-/** A wait is given up after this many election time-outs. */
-const MAX_TIME_OUTS = 30;
+/** The real milliseconds for the longest election timeout, while the cluster only waits for a timer. */
+const TIMEOUT_MS = 900;
+/** A wait is given up after this many election timeouts. */
+const MAX_TIMEOUTS = 30;
+
+export const PRODUCER: Producer<ServiceStaging> = { stage: (...all) => new ServiceStaging(...all) };
 
 export class ServiceStaging extends Staging<Demonstration, Scene> {
   /** The operation whose log entries the conclusion cites, if that is not the newest one. */
@@ -51,7 +54,7 @@ export class ServiceStaging extends Staging<Demonstration, Scene> {
    * are shown at `pace`, as those of operations and elections always are.
    */
   until<T>(find: () => T, failure: string, pace: Pace = "slow", watched?: NodeId): Script<Found<T>> {
-    const patience = MAX_TIME_OUTS * this.scene.config.electionTimeout[1];
+    const patience = MAX_TIMEOUTS * this.scene.config.electionTimeout[1];
     return this.wait(find, failure, patience, (realMs) => this.#stride(realMs, pace, watched));
   }
 
@@ -63,7 +66,7 @@ export class ServiceStaging extends Staging<Demonstration, Scene> {
     if (isWatchedBusy || now - this.#lastActivity() < 2 * (config.latency[1] + config.diskLatency[1])) return followed;
     // A timer may begin something that must be followed, so no stride passes one.
     const timers = frame.nodes.flatMap((node) => node.timers).filter(({ firesAt }) => firesAt > now);
-    const idle = (realMs * config.electionTimeout[1]) / TIME_OUT_MS;
+    const idle = (realMs * config.electionTimeout[1]) / TIMEOUT_MS;
     return Math.max(followed, Math.min(idle, ...timers.map(({ firesAt }) => firesAt - now)));
   }
 

@@ -1,0 +1,29 @@
+import init, { Playground } from "splitbrain/extras";
+import { expect, test } from "vitest";
+import { withSpare } from "../src/features/raft/add-server.js";
+import { toggled } from "../src/model/members.js";
+
+await init();
+
+test("a run that is replayed with a spare keeps its writes and faults, and the spare can join", () => {
+  const old = Playground.open({ workers: 0 });
+  old.runUntil(1_000_000, 10_000);
+  old.act({ do: "put", client: 5, key: "x", value: "1" });
+  old.runUntil(2_000_000, 10_000);
+  old.act({ do: "crash", node: old.frame().leader ?? 0 });
+  old.runUntil(4_000_000, 10_000);
+  old.act({ do: "crash", node: 6 });
+
+  const run = Playground.fromScript(withSpare(old.script()), [], false);
+  run.runUntil(4_000_000, 10_000);
+  const down = (one: Playground) => one.frame().nodes.flatMap(({ name, status }) => (status === "down" ? name : []));
+  expect(down(run)).toEqual(down(old));
+  for (const action of toggled(run.frame(), 5)) run.act(action);
+  run.runUntil(6_000_000, 10_000);
+  const { members, nodes, verdict } = run.frame();
+  expect([members.voters.length, nodes[5]?.server?.store[0]?.[1], verdict.broken]).toEqual([6, "1", 0]);
+
+  const shared = Playground.fromScript(run.script(), [], false);
+  shared.runUntil(6_000_000, 10_000);
+  expect(shared.fingerprint()).toBe(run.fingerprint());
+});

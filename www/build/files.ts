@@ -8,6 +8,7 @@ import type { Plugin } from "vite";
 import { serviceFile } from "../../web/go-host/go/compose.mjs";
 import { course } from "./course.js";
 import { shelf } from "./example-protocols.js";
+import { MANUALS, manualIndex } from "./manuals.js";
 import { addresses, chapters } from "./texts.js";
 
 export type Target = "site" | "package" | "widget";
@@ -49,6 +50,7 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLa
   "shim-mr": { file: "go/mr/splitbrain_test.go", make: copy("../../web/go-host/go/mapreduce_test.go"), isLarge: true },
   "shim-kvraft": { file: "go/kvraft/splitbrain_test.go", make: serviceShim("kvraft"), isLarge: true },
   "shim-kvsrv": { file: "go/kvsrv/splitbrain_test.go", make: serviceShim("kvsrv"), isLarge: true },
+  manuals: { file: "docs/index.html", make: manualIndex, isLarge: true },
   example: { file: "go/raft.wasm", make: () => readFileSync(GO_EXAMPLE), isLarge: true },
 };
 
@@ -62,7 +64,7 @@ export function files(target: Target): Plugin {
     name: "files",
     configureServer(server) {
       isServing = true;
-      for (const { file, make } of Object.values(MADE))
+      for (const { file, make } of [...Object.values(MADE), ...MANUALS])
         server.middlewares.use(`/${file}`, (_request, response) => {
           if (file.endsWith(".json")) response.setHeader("content-type", "application/json; charset=utf-8");
           response.end(make());
@@ -73,6 +75,8 @@ export function files(target: Target): Plugin {
       if (source !== `\0${ID}`) return;
       if (target === "widget") return inlined();
       const isBuiltWithoutGo = target === "site" && !existsSync(GO_EXAMPLE);
+      if (target === "site" && !isServing)
+        for (const { file, make } of MANUALS) this.emitFile({ type: "asset", fileName: file, source: make() });
       const made = Object.entries(MADE)
         .filter(
           ([name, { isLarge }]) => !(isLarge && target === "package") && !(name === "example" && isBuiltWithoutGo),

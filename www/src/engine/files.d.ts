@@ -14,6 +14,7 @@ declare module "virtual:files" {
     | "shim-mr"
     | "shim-kvraft"
     | "shim-kvsrv"
+    | "manuals"
     | "example";
   /** Returns the address of a file that is fetched when it is first needed, if this page has it. */
   export function address(name: Name): Promise<string | undefined>;

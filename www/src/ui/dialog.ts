@@ -64,7 +64,9 @@ export abstract class Dialog extends Connected {
   show(): void {
     this.open = true;
     void this.updateComplete.then(() => {
-      if (!this.dialog?.open) this.dialog?.showModal();
+      // The user may have left the place while the dialog's code was being downloaded.
+      if (!this.isConnected) this.open = false;
+      else if (!this.dialog?.open) this.dialog?.showModal();
     });
   }
 

@@ -2,6 +2,7 @@
 
 import { listing } from "../../engine/stories.js";
 import { catalogueOf, entriesIn, lessonsIn } from "../../features/lessons/entries.js";
+import { addServer } from "../../features/raft/add-server.js";
 import { loadExamples } from "../../features/workshop/examples.js";
 import { CHALLENGE, ownProtocols, STARTER } from "../../features/workshop/sources.js";
 import { PROTOCOL } from "../../model/fragments.js";
@@ -80,8 +81,8 @@ function pageActions(page: Page): Entry[] {
     {
       group: "Actions",
       title: "Help",
-      about: "Keys and signs",
-      keywords: "shortcuts keyboard legend",
+      about: "Shortcuts and legend, and the manuals",
+      keywords: "shortcuts keys keyboard legend docs colours colors",
       run: () => page.showHelp(),
     },
   ];
@@ -106,6 +107,15 @@ function runActions(workspace: Workspace): Entry[] {
             isSuggested: true,
           },
         ]),
+    ...(system === "raft" || system === "kv"
+      ? [
+          {
+            ...action("Add a server", "It joins the running cluster", () => addServer(connection)),
+            keywords: "node member",
+          },
+          action("Change members…", "Add, remove or replace servers", () => workspace.openDialog("sb-members")),
+        ]
+      : []),
     {
       ...action("Share…", "A link, a QR code or a file", () => workspace.openDialog("sb-share")),
       keywords: "save export open",

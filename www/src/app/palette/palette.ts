@@ -9,6 +9,7 @@ import { consume } from "../../ui/dom/focus.js";
 import { Styled } from "../../ui/panel.js";
 import { SEARCH_ICON } from "../navigation/search-button.js";
 import type { Page } from "../page.js";
+import { typedEntries } from "./commands.js";
 import { downloadedEntries, type Entry, localEntries } from "./entries.js";
 import { type Group, grouped, rank } from "./ranking.js";
 import { paletteStyle } from "./style.js";
@@ -43,6 +44,7 @@ export class Palette extends Styled {
     Object.assign(this, { isOpen: true, isLoading: true, text, problem: "", marked: null, entries });
     this.#loaded = this.#download(++this.#openings);
     await this.updateComplete;
+    if (!this.isConnected) return this.#close();
     this.dialog.showModal();
     this.renderRoot.querySelector("input")?.setSelectionRange(text.length, text.length);
   }
@@ -68,7 +70,7 @@ export class Palette extends Styled {
   protected override willUpdate(changed: Map<string, unknown>) {
     if (!changed.has("text") && !changed.has("entries")) return;
     this.#groups = this.text.trim()
-      ? rank(this.entries, this.text)
+      ? [...grouped(typedEntries(this.page, this.text)), ...rank(this.entries, this.text)]
       : grouped(this.entries.filter(({ isSuggested }) => isSuggested));
     this.#shown = this.#groups.flatMap(([, entries]) => entries);
   }
@@ -89,7 +91,7 @@ export class Palette extends Styled {
     const hasResults = this.#shown.length > 0;
     const status = this.isLoading ? "Loading more…" : this.text ? count(this.#shown.length, "result") : "";
     return html`<div class="query">${SEARCH_ICON}
-        <input role="combobox" aria-label="Search or run a command" placeholder="Find a place, lesson, fault or rule" autofocus
+        <input role="combobox" aria-label="Search or run a command" placeholder="Search, or type “crash s3” or “put x 1”" autofocus
           autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" maxlength="200"
           aria-autocomplete="list" aria-controls="results" aria-expanded=${hasResults}
           aria-activedescendant=${hasResults ? `entry-${this.#activeIndex}` : nothing}

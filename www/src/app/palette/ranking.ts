@@ -2,6 +2,7 @@
 
 /** The groups in the order that decides between equal matches, each with its bonus and the other words that name it. */
 export const GROUPS = {
+  Commands: { bonus: 0, words: "" },
   Places: { bonus: 3, words: "" },
   Actions: { bonus: 2, words: "command" },
   Views: { bonus: 2, words: "" },
@@ -35,7 +36,14 @@ const SYNONYMS: readonly (readonly string[])[] = [
   ["javascript", "js", "workshop", "editor"],
   ["crash", "kill"],
   ["restart", "reboot", "revive"],
-  ["partition", "netsplit", "isolate"],
+  ["partition", "netsplit", "isolate", "disconnect", "cut off"],
+  ["splitbrain", "partition", "two leaders"],
+  ["latency", "lag", "delay", "slow network"],
+  ["packet", "rpc", "message"],
+  ["loss", "lossy", "lose", "drop"],
+  ["docs", "documentation", "manual"],
+  ["quorum", "majority"],
+  ["rewind", "undo", "step back"],
   ["heal", "repair"],
   ["duplicate", "twice", "retry"],
   ["members", "reconfiguration", "membership"],
@@ -53,6 +61,7 @@ const wordsOf = (text: string): string[] =>
   text
     .toLowerCase()
     .replace(/time-out/g, "timeout")
+    .replace(/split[ -]brain/g, "splitbrain")
     .match(/[\p{L}\p{N}]+(?:\.\p{N}+)*/gu) ?? [];
 
 /** Returns 1 if `typed` is one of the words, less if it begins one or is a form of one, and 0 otherwise. */

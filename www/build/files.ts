@@ -50,7 +50,7 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLa
   "shim-mr": { file: "go/mr/splitbrain_test.go", make: copy("../../web/go-host/go/mapreduce_test.go"), isLarge: true },
   "shim-kvraft": { file: "go/kvraft/splitbrain_test.go", make: serviceShim("kvraft"), isLarge: true },
   "shim-kvsrv": { file: "go/kvsrv/splitbrain_test.go", make: serviceShim("kvsrv"), isLarge: true },
-  manuals: { file: "docs/index.html", make: manualIndex, isLarge: true },
+  manuals: { file: "docs/manuals.html", make: manualIndex, isLarge: true },
   example: { file: "go/raft.wasm", make: () => readFileSync(GO_EXAMPLE), isLarge: true },
 };
 

@@ -33,7 +33,7 @@ const page = (markdown: string) => `<!doctype html>
 <title>${titleOf(markdown)} · Splitbrain</title>
 <link rel="icon" href="icon.svg">
 <link rel="stylesheet" href="style.css">
-<header><nav><ul><li><a href="../">Splitbrain</a></li><li><a href="index.html">Manuals</a></li></ul></nav></header>
+<header><nav><ul><li><a href="../">Splitbrain</a></li><li><a href="manuals.html">Manuals</a></li></ul></nav></header>
 <main>${marked.parse(markdown)}</main>
 </html>`;
 

@@ -80,7 +80,7 @@ const MANUALS: Rows = [
   ["key-value", "Key/value"],
   ["mapreduce", "MapReduce"],
   ["glossary", "Glossary"],
-  ["index", "All manuals"],
+  ["manuals", "All manuals"],
 ];
 
 @customElement("sb-keys")
@@ -118,7 +118,7 @@ export class Keys extends Dialog {
     const table = (label: string, rows: Rows) =>
       html`<h3>${label}</h3><table aria-label=${label}>${rows.map(([key, what]) => html`<tr><th scope="row" class="mono">${key}</th><td>${what}</td></tr>`)}</table>`;
     const link = ([name, title]: Rows[number]) =>
-      html`<a href=${this.manuals?.replace(/index(?=\.html$)/, name)} target="_blank">${title}</a>`;
+      html`<a href=${this.manuals?.replace(/manuals(?=\.html$)/, name)} target="_blank">${title}</a>`;
     return html`<sb-help-legend></sb-help-legend>
       ${this.manuals ? html`<nav aria-label="Manuals"><b>Manuals</b>${MANUALS.map(link)}</nav>` : ""}
       <p class="soft">Click a link or a message to see its actions. Drag a message along its path to hurry it, or off the path to drop it.

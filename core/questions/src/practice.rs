@@ -8,7 +8,7 @@ use splitbrain::cluster::initial::ServerState;
 const SERVERS: usize = 5;
 
 impl Drawing {
-    /// Returns five logs with a conflict, for which each question has a definite answer. Half of the seeds give a state that cannot arise,
+    /// Returns five logs with a conflict and an entry on a bare majority, for which each question has a definite answer. Half of the seeds give a state that cannot arise,
     /// if that is allowed.
     pub fn exercise(seed: u64, may_be_impossible: bool) -> Drawing {
         let mut draws = 0;
@@ -22,8 +22,10 @@ impl Drawing {
             let verdicts = drawing.entry_verdicts();
             let has = |safety| verdicts.iter().any(|verdict| verdict.safety == safety);
             let has_conflict = verdicts.windows(2).any(|pair| pair[1].columns.0 <= pair[0].columns.1);
+            let copies = |entry: &[u64]| drawing.those(|s| drawing.servers[s].log.starts_with(entry)).len();
+            let is_close = drawing.entries().into_iter().any(|entry| copies(entry) == drawing.majority());
             let log = &mut drawing.servers[below(SERVERS)].log;
-            if !has_conflict || !has(Safety::Safe) || has(Safety::Unknown) || log.is_empty() {
+            if !has_conflict || !is_close || !has(Safety::Safe) || has(Safety::Unknown) || log.is_empty() {
                 continue;
             }
             if is_impossible {

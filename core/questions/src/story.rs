@@ -30,7 +30,7 @@ pub(crate) struct Story<'a> {
     terms: Vec<u64>,
     /// The servers that are leader in their own view. Their outgoing links are cut, except while they replicate.
     leaders: BTreeSet<usize>,
-    commands: usize,
+    commands: u8,
 }
 
 fn id(server: usize) -> String {
@@ -189,8 +189,8 @@ impl<'a> Story<'a> {
             }
         }
         for _ in 0..appends {
-            self.commands += 1;
-            add!(self, "start {name} c{}\nwait 2 ms", self.commands);
+            add!(self, "start {name} {}\nwait 2 ms", char::from(b'a' + self.commands));
+            self.commands = (self.commands + 1) % 26;
             self.logs[candidate].push(term);
         }
         add!(self, "{SETTLE}");

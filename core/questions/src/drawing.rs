@@ -1,7 +1,7 @@
 //! The state that a user asks about.
 
 use serde::{Deserialize, Serialize};
-use splitbrain::cluster::initial::{ServerState, latest_term};
+use splitbrain::cluster::initial::{ServerState, current_terms};
 use std::fmt;
 
 /// The logs of a cluster, with whatever else is known of its servers.
@@ -34,12 +34,18 @@ pub(crate) fn list(names: impl IntoIterator<Item = String>) -> String {
 impl Drawing {
     /// Returns a sentence for each thing that the answers assume.
     pub fn assumptions(&self) -> Vec<String> {
-        let mut sentences = Vec::new();
+        let mut sentences = vec![format!("This is the whole cluster, so a majority is {}.", self.majority())];
         let unknown = self.those(|s| self.servers[s].term.is_none());
         if !unknown.is_empty() {
             let who =
                 if unknown.len() == self.servers.len() { "All servers" } else { "Servers without a term" };
-            sentences.push(format!("{who} are in term {}.", latest_term(&self.servers)));
+            let (terms, latest) = (self.terms(), self.latest_term());
+            let stale = unknown.iter().filter(|&&s| terms[s] < latest);
+            let stale = list(stale.map(|&s| format!("{} was leader of term {}", self.names[s], terms[s])));
+            sentences.push(format!(
+                "{who} are in term {latest}{}{stale}.",
+                if stale.is_empty() { "" } else { ", except that " }
+            ));
         }
         if !self.servers.iter().any(|server| server.leader) {
             sentences.push("There is no leader.".into());
@@ -65,8 +71,11 @@ impl Drawing {
     }
 
     pub(crate) fn terms(&self) -> Vec<u64> {
-        let latest = latest_term(&self.servers);
-        self.servers.iter().map(|server| server.term.unwrap_or(latest)).collect()
+        current_terms(&self.servers)
+    }
+
+    pub(crate) fn latest_term(&self) -> u64 {
+        self.terms().into_iter().max().unwrap_or(0)
     }
 
     /// Returns the index of the last entry of a log with this length.
@@ -91,7 +100,8 @@ impl fmt::Display for Drawing {
             let row = server.format(&|vote| {
                 self.names.get(vote.index()).map_or("?".into(), |name| name.replace(' ', ""))
             });
-            let role = if name.eq_ignore_ascii_case("leader") && !server.leader { " follower" } else { "" };
+            let role =
+                if name.to_lowercase().starts_with("leader") && !server.leader { " follower" } else { "" };
             writeln!(f, "{name}: {}{role}", if row.is_empty() { "empty" } else { &row })?;
         }
         Ok(())

@@ -5,12 +5,11 @@ use crate::invariants::{Contradiction, contradiction};
 use crate::search::{Goal, Outcome, Search};
 use crate::story::Story;
 use serde::Serialize;
-use splitbrain::cluster::initial::latest_term;
 
 const MAX_SERVERS: usize = 9;
 const MAX_ENTRIES: usize = 100;
 const MAX_TERM: u64 = 100;
-/// If the drawing leaves the present term open, so many later terms are tried.
+/// If the drawing leaves the present term open, this many later terms are tried.
 const LATER_TERMS: u64 = 3;
 /// The simplest histories are tried first: those with few leaders and entries that have left no trace.
 const HIDDEN: [usize; 6] = [0, 1, 2, 3, 5, usize::MAX];
@@ -40,16 +39,22 @@ pub enum Reachability {
 }
 
 impl Drawing {
-    /// Searches for a run that ends in this state. In it, the entries up to each commit index are committed, but others may know of that.
+    /// Searches for a run that ends in this state. In it, the entries up to each commit index are committed, but the commit indexes may differ.
     pub fn reachability(&self) -> Reachability {
-        let (reasons, latest) = (self.contradictions(), latest_term(&self.servers));
-        if !reasons.is_empty() {
-            return Reachability::Impossible { reasons };
-        }
+        let (reasons, latest) = (self.contradictions(), self.latest_term());
         let not_found = |why: &str| Reachability::NotFound { why: why.into() };
+        let certain = self.without_assumed_terms();
+        if let Some(Contradiction { why, .. }) = reasons.first() {
+            return match certain.contradictions() {
+                none if none.is_empty() => not_found(&format!(
+                    "It cannot arise with the assumed terms. {why} Add “term” to a row to try another."
+                )),
+                _ => Reachability::Impossible { reasons },
+            };
+        }
         if self.servers.len() > MAX_SERVERS || self.entries().len() > MAX_ENTRIES || latest > MAX_TERM {
             return not_found(&format!(
-                "The search takes at most {MAX_SERVERS} servers, {MAX_ENTRIES} different entries and {MAX_TERM} terms."
+                "The search handles at most {MAX_SERVERS} servers, {MAX_ENTRIES} different entries and {MAX_TERM} terms."
             ));
         }
         let is_closed = self.servers.iter().all(|one| one.term.is_some())
@@ -66,7 +71,9 @@ impl Drawing {
         }
         // Entries that are not drawn could explain the state.
         let reason = self.indexes.is_empty().then(|| {
-            self.impossible_election(latest).or_else(|| self.no_history(&outcome, last).filter(|_| is_closed))
+            certain
+                .impossible_election(latest)
+                .or_else(|| self.no_history(&outcome, last).filter(|_| is_closed && certain == *self))
         });
         match reason.flatten() {
             Some(reason) => Reachability::Impossible { reasons: vec![reason] },
@@ -74,6 +81,17 @@ impl Drawing {
                 "No invariant rules it out, but a limited search up to term {last} found no run."
             )),
         }
+    }
+
+    /// Leaves out the leaders and votes whose terms are not given.
+    fn without_assumed_terms(&self) -> Drawing {
+        let mut drawing = self.clone();
+        drawing
+            .servers
+            .iter_mut()
+            .filter(|one| one.term.is_none())
+            .for_each(|one| (one.leader, one.vote) = (false, None));
+        drawing
     }
 
     /// Finds a term whose entries no server can have created, whatever happened afterwards.
@@ -87,7 +105,9 @@ impl Drawing {
             (s, at) => format!("a log that ended at index {at} in term {}", self.servers[s].log[at - 1]),
         };
         let why = format!(
-            "The leader of term {term} was elected with {log}. However the earlier terms went, no server with that log could get a majority by then."
+            "The leader of term {term} was elected with {log}. However the earlier terms went, no server with that log could get {} of {} votes by then. If the cluster has more servers, add their rows.",
+            self.majority(),
+            self.servers.len()
         );
         contradiction("Election restriction (§5.4.1)", &cells, why)
     }

@@ -21,17 +21,25 @@ pub(crate) fn contradiction(rule: &str, cells: &[(usize, usize)], why: String) -
 }
 
 impl Drawing {
-    /// Returns what is wrong in each row, or else the first conflict between rows. A run can start from the drawing if there is none.
+    /// Returns what is wrong with each log, or else the first other conflict. A run can start from the drawing if there is none.
     pub fn contradictions(&self) -> Vec<Contradiction> {
         let (all, terms) = (0..self.servers.len(), self.terms());
-        let in_rows: Vec<_> = all.clone().filter_map(|s| self.check_row(s, terms[s])).collect();
+        let (mut in_rows, mut sound) = (Vec::new(), Vec::new());
+        for s in [true, false].into_iter().flat_map(|first| self.those(|s| self.servers[s].leader == first)) {
+            match self
+                .check_row(s, terms[s])
+                .or_else(|| sound.iter().find_map(|&other| self.check_logs(other, s)))
+            {
+                Some(found) => in_rows.push(found),
+                None => sound.push(s),
+            }
+        }
         if !in_rows.is_empty() {
             return in_rows;
         }
         let pairs = || all.clone().flat_map(|a| all.clone().map(move |b| (a, b))).filter(|(a, b)| a != b);
         let found = pairs()
-            .find_map(|(a, b)| self.check_logs(a, b))
-            .or_else(|| pairs().find_map(|(a, b)| self.check_roles(a, b, &terms)))
+            .find_map(|(a, b)| self.check_roles(a, b, &terms))
             .or_else(|| all.clone().find_map(|s| self.check_majority(s, &terms)))
             .or_else(|| all.clone().find_map(|s| self.check_leader(s, &terms)))
             .or_else(|| all.clone().find_map(|s| self.check_commit(s)));
@@ -110,7 +118,7 @@ impl Drawing {
             terms[b] < term || terms[b] == term && other.vote.is_some_and(|vote| vote.index() != b);
         if one.leader && other.leader && terms[b] == term {
             let why = format!(
-                "{name} and {other_name} are both leader in term {term}. Each needs a majority, and a server votes only once per term. If one is a stale leader, give it its earlier term."
+                "{name} and {other_name} are both leader in term {term}. Each needs a majority, and a server votes only once per term."
             );
             contradiction("Election Safety (§5.2)", &[], why)
         } else if let Some(at) = missing.filter(|_| one.leader) {

@@ -7,7 +7,8 @@ use splitbrain::node::NodeId;
 const MAX_SERVERS: usize = 101;
 const MAX_LABEL_CHARS: usize = 24;
 /// The words at which a label ends.
-const KEYWORDS: [&str; 7] = ["leader", "crashed", "down", "term", "commit", "vote", "empty"];
+const KEYWORDS: [&str; 9] =
+    ["for", "currentterm", "leader", "crashed", "down", "term", "commit", "vote", "empty"];
 
 struct Row {
     line: usize,
@@ -28,7 +29,7 @@ impl Drawing {
             if !is_border && !text.trim_start().starts_with(['#', '`']) {
                 let nested = text.trim_start().starts_with("[[");
                 for text in if nested { text.split("],").collect() } else { vec![text] } {
-                    rows.push(row(line, text)?);
+                    rows.push(row(line, text, rows.is_empty())?);
                 }
             }
         }
@@ -62,7 +63,7 @@ fn key(name: &str) -> String {
     name.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "")
 }
 
-fn row(line: usize, text: &str) -> Result<Row, String> {
+fn row(line: usize, text: &str, is_first: bool) -> Result<Row, String> {
     let text = text.trim().trim_start_matches(['|', '│']).trim_start();
     let text =
         text.strip_prefix(['-', '*', '•']).filter(|rest| rest.contains(':')).map_or(text, str::trim_start);
@@ -76,27 +77,37 @@ fn row(line: usize, text: &str) -> Result<Row, String> {
         return Err(format!("Line {line}: write only the term of each entry, and one server on each line."));
     }
     // A label can go on with facts about its server: "S1 (leader, term 3)".
-    let head = head.replace(['"', ':', '='], " ");
+    let head = head.replace(['"', ':', '='], " ").replace('(', " (").replace('[', " [");
     let head: Vec<&str> = head.split_whitespace().collect();
-    let facts = head.iter().position(|word| KEYWORDS.contains(&key(word).as_str())).unwrap_or(head.len());
-    let facts = if facts == 0 && !head.is_empty() && (key(head[0]) != "leader" || cells.contains("follower"))
-    {
-        1
-    } else {
-        facts
+    let is_fact = |word: &&str| {
+        word.starts_with(['(', '[']) || KEYWORDS.iter().any(|known| key(word).starts_with(known))
     };
-    let label = head[..facts.max(1).min(head.len())].join(" ");
+    let (label, facts) = head.split_at(head.iter().skip(1).position(is_fact).map_or(head.len(), |at| at + 1));
+    let (label, facts) = (label.join(" "), facts.join(" "));
+    let role = if key(&label).starts_with("leader") && !cells.contains("follower") { "leader" } else { "" };
+    let starts_with_term =
+        |text: &str| key(text).trim_start_matches('t').starts_with(|c: char| c.is_ascii_digit());
+    let is_mixed = cells
+        .split_once(['(', '['])
+        .is_some_and(|(left, right)| starts_with_term(left) && starts_with_term(right))
+        || cells.rsplit_once(']').is_some_and(|(_, right)| starts_with_term(right));
+    if is_mixed || starts_with_term(&facts) {
+        return Err(format!(
+            "Line {line}: write all entries in the same way, and the server's own term as “term 3”."
+        ));
+    }
     if label.chars().count() > MAX_LABEL_CHARS {
         return Err(format!("Line {line}: a label can have at most {MAX_LABEL_CHARS} characters."));
     }
-    if cells.trim().is_empty() && label.len() > 3 && !label.contains(|c: char| c.is_ascii_digit()) {
+    let is_server = label.trim_end_matches(|c: char| c.is_ascii_digit()).len() == 1;
+    if is_first && cells.trim().is_empty() && !is_server {
         return Err(format!(
             "Line {line} looks like a heading. Remove it, or write “{label}: empty” if it is a server."
         ));
     }
     let mut cells: Vec<&str> = cells.trim_start_matches(' ').split([',', ';', '\t', '|', '│']).collect();
     cells.iter_mut().skip(1).filter(|cell| cell.trim().is_empty()).for_each(|cell| *cell = "_");
-    let words = format!("{} {}", cells.join(" "), head[facts..].join(" "));
+    let words = format!("{} {role} {facts}", cells.join(" "));
     Ok(Row { line, label, words: words.replace(|c| "()[]{}\",:=".contains(c), " ") })
 }
 
@@ -111,7 +122,7 @@ fn label_length(text: &str) -> usize {
         return head.len() + 1;
     }
     // In "Server 2 1 1" and "log index 1 2", the label has two words.
-    if ["server", "node", "peer", "follower", "log"].contains(&key(first).as_str())
+    if ["server", "node", "peer", "log"].contains(&key(first).as_str())
         && let Some(rest) = text[first.len()..].strip_prefix(' ')
     {
         return first.len() + 1 + rest.find(|c: char| !c.is_alphanumeric()).unwrap_or(rest.len());
@@ -131,13 +142,16 @@ fn take_header(rows: &mut Vec<Row>) -> Result<Vec<u64>, String> {
         .collect();
     let numbers = Some(numbers)
         .filter(|all| !all.is_empty() && all.is_sorted_by(|a, b| a < b) && !first.words.contains("leader"));
-    let is_named =
-        ["index", "logindex", "idx", "slot", "server", "node"].contains(&key(&first.label).as_str());
+    let is_named = ["index", "indexes", "indices", "entry", "i", "logindex", "idx", "slot", "server", "node"]
+        .contains(&key(&first.label).as_str());
     let is_bare = first.label.is_empty()
         && first.words.trim().contains(' ')
         && !others.is_empty()
         && others.iter().all(|row| !row.label.is_empty());
     match numbers {
+        Some(_) if is_named && others.iter().any(|row| row.label.is_empty()) => {
+            Err("Under a row of indexes, begin each row with a label such as S1.".into())
+        }
         Some(numbers) if (is_named || is_bare) && numbers[0] > 0 => {
             rows.remove(0);
             Ok(if numbers.iter().copied().eq(1..=numbers.len() as u64) { Vec::new() } else { numbers })

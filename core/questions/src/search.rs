@@ -100,7 +100,10 @@ impl<'a> Search<'a> {
             prefixes: set_of((0..=entry.len()).map(|n| find(&entry[..n]))),
         };
         let ends: Vec<_> = drawing.servers.iter().map(|server| find(&server.log)).collect();
-        let terms: Vec<_> = drawing.servers.iter().map(|server| server.term.unwrap_or(last)).collect();
+        let (mut terms, latest) = (drawing.terms(), drawing.latest_term());
+        for s in drawing.those(|s| drawing.servers[s].term.is_none() && terms[s] == latest) {
+            terms[s] = last;
+        }
         let mut spans = vec![None; last as usize + 1];
         for (tip, entry) in entries.iter().enumerate().skip(1) {
             let base = find(&entry[..entry.len() - 1]);

@@ -2,7 +2,6 @@
 
 use crate::drawing::{list, spaced};
 use crate::{Drawing, Reachability};
-use splitbrain::cluster::initial::latest_term;
 use splitbrain::scenario::Scenario;
 use std::collections::BTreeSet;
 
@@ -121,7 +120,7 @@ impl<'a> Story<'a> {
             drawing.those(|s| drawing.servers[s].crashed).into_iter().map(|s| format!("crash {}", id(s))),
         );
         add!(story, "> These are your logs.");
-        let latest = latest_term(&drawing.servers);
+        let latest = drawing.latest_term();
         if story.terms.iter().any(|&term| term > latest) {
             steps.push(format!(
                 "This run goes past term {latest}. To rule that out, give each server its term."
@@ -134,6 +133,10 @@ impl<'a> Story<'a> {
     }
 
     fn introduce(&mut self, sentence: &str) {
+        let sentence = match &self.drawing.indexes[..] {
+            [] => sentence.into(),
+            indexes => format!("{sentence} Your indexes {} are numbered from 1.", spaced(indexes)),
+        };
         let renamed = self.drawing.those(|s| self.drawing.names[s] != id(s));
         let names = list(renamed.into_iter().map(|s| format!("{} is {}", self.drawing.names[s], id(s))));
         add!(self, "\n> {sentence}{}", if names.is_empty() { names } else { format!(" Here {names}.") });

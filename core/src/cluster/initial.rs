@@ -20,7 +20,7 @@ const MAX_TERM: u64 = 9_999;
 pub struct ServerState {
     /// The term of each entry. A drawing can have a gap, which is 0; a run cannot.
     pub log: Vec<u64>,
-    /// `currentTerm`; by default the [`latest_term`].
+    /// `currentTerm`; see [`current_terms`] for the default.
     #[serde(skip_serializing_if = "is_default")]
     pub term: Option<u64>,
     /// `votedFor`.
@@ -41,7 +41,8 @@ impl ServerState {
     /// Parses the words of a row such as `1 1 2 term 3 vote S2 commit 1 crashed`. `server` finds a server by its name.
     pub fn parse(text: &str, server: &dyn Fn(&str) -> Option<NodeId>) -> Result<ServerState, String> {
         let mut state = ServerState::default();
-        let mut words = text.split_whitespace().filter(|&word| word != "for");
+        let mut words =
+            text.split_whitespace().filter(|&word| !["for", "old", "new", "stale"].contains(&word));
         while let Some(word) = words.next() {
             let mut number = || {
                 words
@@ -54,10 +55,12 @@ impl ServerState {
                 "commit" | "commitindex" => state.commit = number()?,
                 "vote" | "voted" | "votedfor" => {
                     let vote = words.next().and_then(server);
-                    state.vote = Some(vote.ok_or_else(|| format!("“{word}” needs the name of a server"))?);
+                    state.vote = Some(vote.ok_or_else(|| {
+                        format!("“{word}” needs the name of a server; leave it out if there is no vote")
+                    })?);
                 }
                 "leader" => state.leader = true,
-                "crashed" | "down" => state.crashed = true,
+                "crashed" | "down" | "dead" => state.crashed = true,
                 "follower" | "empty" => {}
                 "_" | "-" | "." => state.log.push(0),
                 term => match term.strip_prefix('t').unwrap_or(term).parse() {
@@ -97,17 +100,39 @@ impl ServerState {
     }
 }
 
-/// Returns the highest term of any server or entry, or the next one if a leader without a given term cannot have led that.
-pub fn latest_term(servers: &[ServerState]) -> u64 {
-    let latest = servers.iter().flat_map(|one| one.log.iter().chain(&one.term)).copied().max().unwrap_or(0);
-    let rules_out = |leader: &ServerState, other: &ServerState| {
-        other.leader && other.term == Some(latest)
-            || other.log.last() == Some(&latest) && !leader.log.starts_with(&other.log)
+/// Returns the term of each server, which is by default the highest of all. A leader without a term is in the highest or the next if it can
+/// have won that. Otherwise it is a stale leader, in the term of its last entry.
+pub fn current_terms(servers: &[ServerState]) -> Vec<u64> {
+    let rank = |log: &[u64]| (log.last().copied().unwrap_or(0), log.len());
+    let highest = servers.iter().flat_map(|one| one.log.iter().chain(&one.term)).copied().max().unwrap_or(0);
+    let can_have_won = |leader: &ServerState, term: u64| {
+        let elected_with = rank(&leader.log[..leader.log.partition_point(|&entry| entry < term)]);
+        let others = || {
+            servers.iter().filter(|other| !leader.log.starts_with(&other.log)).map(|other| rank(&other.log))
+        };
+        term > 0
+            && others().all(|(last, _)| last < term)
+            && 2 * others().filter(|&other| other > elected_with).count() < servers.len()
     };
-    let needs_next = |one: &ServerState| {
-        one.leader && one.term.is_none() && (latest == 0 || servers.iter().any(|other| rules_out(one, other)))
+    let is_led = servers.iter().any(|one| one.leader && !one.crashed && one.term == Some(highest));
+    let newest = (servers.iter().enumerate().filter(|(_, one)| one.leader && one.term.is_none() && !is_led))
+        .max_by_key(|(_, one)| (!one.crashed, rank(&one.log).0))
+        .and_then(|(at, one)| {
+            let is_taken = |term| {
+                servers.iter().any(|other| {
+                    other.leader
+                        && !core::ptr::eq(other, one)
+                        && other.term.unwrap_or(rank(&other.log).0) == term
+                })
+            };
+            Some((at, (highest..highest + 2).find(|&term| !is_taken(term) && can_have_won(one, term))?))
+        });
+    let assumed = |at: usize, one: &ServerState| match newest {
+        Some((leader, term)) if leader == at || !one.leader => term,
+        _ if one.leader => rank(&one.log).0.max(1),
+        _ => highest,
     };
-    latest + u64::from(servers.iter().any(needs_next))
+    servers.iter().enumerate().map(|(at, one)| one.term.unwrap_or_else(|| assumed(at, one))).collect()
 }
 
 /// Puts the servers of a new world into the states of `config.logs`.
@@ -117,9 +142,7 @@ pub(super) fn restore(config: &Config, world: &mut World<Member>) -> Result<(), 
         return Err("`logs` needs one row for each server, and the built-in Raft".into());
     }
     servers.iter().try_for_each(ServerState::check_size)?;
-    let latest = latest_term(servers);
-    for (id, state) in (0..).map(NodeId).zip(servers) {
-        let term = state.term.unwrap_or(latest);
+    for ((id, state), term) in (0..).map(NodeId).zip(servers).zip(current_terms(servers)) {
         let is_in_order = state.log.is_sorted() && state.log.iter().all(|entry| (1..=term).contains(entry));
         if !is_in_order || state.commit > state.log.len() as u64 || state.vote >= Some(NodeId(config.servers))
         {

@@ -35,6 +35,28 @@ fn the_longest_log_cannot_win_in_the_lecture() {
 }
 
 #[test]
+fn three_followers_of_the_quiz_cannot_exist_beside_its_leader() {
+    let drawing = draw(
+        "leader for term 7: 1 1 3 3 3 5/(a) 1 1 2 2 3/(b) 1 1 2 2 4 5/(c) 1 1 6 6 6 6 6/(d) 1 1 3 3 2 2/(e) 1 1 1 1 1 1",
+    );
+    assert!(drawing.contradictions().iter().map(|found| found.cells[1].0).eq([1, 2, 4]));
+}
+
+#[test]
+fn a_leader_without_a_term_may_be_stale_and_an_assumed_term_proves_nothing() {
+    for rows in [
+        "1 1 leader/1 2 commit 2/1 2",
+        "1 1 leader crashed/1 2 leader/1 2",
+        "1 leader/1 leader/1",
+        "1 2 leader/1 1/1 1",
+    ] {
+        assert_eq!(can_arise(&draw(rows)), Some(true), "{rows}");
+        play_all(&draw(rows));
+    }
+    assert_eq!(can_arise(&draw("1 leader/1 vote S2/1 vote S2")), None);
+}
+
+#[test]
 fn a_majority_is_not_enough_in_figure_8() {
     for (rows, is_safe) in
         [("1 2 4 leader/1 2/1 2/1/1 3 crashed", false), ("1 2 4 leader/1 2 4/1 2 4/1/1 3", true)]
@@ -65,14 +87,14 @@ fn an_impossible_state_names_its_rule_and_cells() {
         ("1 commit 5", "Commit rule", &[(0, 1)]),
         ("1 3/2 3/1", "Log Matching", &[(0, 1), (1, 1), (0, 0), (1, 0)]),
         ("1 2/2/1", "Election Safety", &[(0, 1), (1, 0), (0, 0), (1, 0)]),
-        ("1 leader/1 leader/1", "Election Safety", &[]),
+        ("1 leader term 1/1 leader term 1/1", "Election Safety", &[]),
         ("1 leader term 1/1 1/1", "Leader Append-Only", &[(1, 1)]),
-        ("1 leader vote S2/1/1", "One vote per term", &[]),
-        ("1 vote S2/1 vote S3/1", "One vote per term", &[]),
+        ("1 leader term 1 vote S2/1/1", "One vote per term", &[]),
+        ("1 term 1 vote S2/1 term 1 vote S3/1", "One vote per term", &[]),
         ("2/1 term 1/1 term 1", "Majority to win", &[(0, 0)]),
         ("1 1 commit 2/1/1", "Majority to commit", &[(0, 1)]),
         ("1 commit 1/1/2", "Leader Completeness", &[(0, 0)]),
-        ("1 2 leader/1 1/1 1", "Election restriction", &[(1, 1), (2, 1)]),
+        ("1 2 leader term 2/1 1/1 1", "Election restriction", &[(1, 1), (2, 1)]),
         ("1/2/3", "Election restriction", &[(2, 0)]),
     ] {
         let Reachability::Impossible { reasons } = draw(rows).reachability() else { panic!("{rows}") };

@@ -10,6 +10,7 @@ fn the_usual_notations_mean_the_same() {
         "\t1\t2\t3/a\t1\t1\t2/b\t1\t\t",
         "10 11 12 <- log entry #/ - S1: 1 1 2 <- leader/ - S2: 1",
         "Leader: 1 1 2 follower/term: 1",
+        "Indices: 1 2 3/Leader 3: 1 1 2/follower 1",
         "(a) 1 1 2/(b) 1",
         "1) 1 1 2/2) 1",
         "1: [1][1][2]/2: [1]",
@@ -30,7 +31,8 @@ fn the_usual_notations_mean_the_same() {
 
 #[test]
 fn facts_can_stand_in_the_label_and_columns_can_be_numbered() {
-    let drawing = draw("10 11 12/A (leader, term 5): 3 3 5 commitIndex=11/B 3 3 voted for: a/C: crashed");
+    let drawing =
+        draw("10 11 12/A(old leader, currentTerm=5): 3 3 5 commitIndex=11/B 3 3 voted for: a/C: crashed");
     assert_eq!(
         drawing.to_string(),
         "index: 10 11 12\nA: 3 3 5 leader term 5 commit 11\nB: 3 3 vote A\nC: crashed\n"
@@ -46,6 +48,11 @@ fn what_could_be_misread_is_refused() {
         ("S1: (1,1) (2,1)", "only the term"),
         ("S1: 1:1 2:1", "only the term"),
         ("example:\nS1: 1", "heading"),
+        ("Figure 8:\nS1: 1", "heading"),
+        ("S1: [1, 2] T3", "same way"),
+        ("S1 (3): 1", "same way"),
+        ("S1 (slow): 1", "“slow”"),
+        ("server,1,2\n1,1,1", "label"),
         ("S1: 0 1", "start at 1"),
         ("a: 1\nA: 1", "already a row"),
         ("1 vote S4", "name of a server"),

@@ -20,7 +20,7 @@ const CUT = svg`<path class="drawing" d="M4-26-4 26" />`;
 
 // biome-ignore format: a row for each item reads as a table.
 const ITEMS: readonly (readonly [title: string, meaning: string, picture: unknown])[] = [
-  ["Colour is the term", "Every election starts a new term. Servers and log entries have the colour of theirs.", drawing(server(-24, "h1", "S1"), server(24, "h2", "S2"))],
+  ["Colour is the term", "Every election starts a new term. Servers and log entries are coloured by term.", drawing(server(-24, "h1", "S1"), server(24, "h2", "S2"))],
   ["The leader is solid", "It also has a crown. A leader that is cut off keeps it until it hears of a newer term.", drawing(server(0, "h2 leader up", "S3", CROWN))],
   ["The ring is the election timer", "Heartbeats refill it. When it runs out, the server starts an election.", drawing(server(0, "h2", "S2", TIMER))],
   ["Dots are votes", "Around a leader, they show who has its first uncommitted entry.", drawing(server(0, "h3 candidate", "S4", VOTES))],

@@ -77,7 +77,8 @@ export class DrawingPage extends Connected {
     this.#attempt(async () => {
       if (!this.answers) return;
       Object.assign(this.answers.drawing.servers[row] ?? {}, change);
-      draft.edit(await extras.rowsOfDrawing(this.answers.drawing));
+      const comments = draft.text.match(/^\s*#.*/gm) ?? [];
+      draft.edit([...comments, await extras.rowsOfDrawing(this.answers.drawing)].join("\n"));
     });
 
   /** Rows that are pasted into a cell replace the drawing. */
@@ -144,7 +145,7 @@ export class DrawingPage extends Connected {
           <button class="primary" ?disabled=${Boolean(error) || answers?.contradictions.length !== 0} @click=${this.#start}>Start from these logs</button>
           <button @click=${this.#copyLink}>Copy link</button><span class="fine" role="status">${this.copied}</span></div>
       </section>
-      <div class="answers" ?inert=${Boolean(error)}>${answers ? [drawReachability, drawWinners, drawSafety].map((draw) => draw(answers, connection)) : nothing}</div>
+      <div class="answers" ?inert=${answers?.rows !== draft.text}>${answers ? [drawReachability, drawWinners, drawSafety].map((draw) => draw(answers, connection)) : nothing}</div>
     </article>`;
   }
 }

@@ -9,7 +9,7 @@ export const drawingStyle = css`
   section { padding: 12px 16px; background: var(--card); border: 1px solid var(--line); border-radius: 12px; }
   .input, .answers { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; }
   article:not(.practice) .input { position: sticky; top: 12px; }
-  [inert] { opacity: 0.4; }
+  [inert] { opacity: 0.4; transition: opacity 0s 0.2s; }
   h1 { flex: 1; margin: 0; font-size: 20px; white-space: nowrap; }
   h2, .row > h2, legend { margin: 0 0 4px; padding: 0; font-size: 16px; font-weight: 400; color: var(--ink); }
   p { margin: 0; }

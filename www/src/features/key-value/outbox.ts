@@ -10,6 +10,7 @@ interface Run {
   readonly view: Pick<View, "opened" | "config" | "frame" | "operations"> | null;
   readonly recorded: string | null;
   act(action: Action): Promise<void>;
+  say?(text: string): void;
 }
 
 interface Sent {
@@ -46,6 +47,8 @@ export class Outbox {
         if (one !== this.unsent.find(({ client }) => client === one.client) || (await this.#advance(one))) continue;
         // The client's later operations may depend on this one.
         this.unsent = this.unsent.filter(({ client }) => client !== one.client);
+        if (one.read)
+          this.run.say?.(`The write to “${one.operation.key}” was not sent, nor were the client's later commands.`);
         return false;
       }
       return true;

@@ -138,7 +138,7 @@ export const splitVote: Demonstration = {
     if (winners.length > 1) {
       const cause = staging.scene.frame.rulesOff.includes("one-vote-a-term")
         ? "servers voted for several candidates, so each got a majority"
-        : "a rule of elections is off";
+        : "an election rule is off";
       return `${list(winners)} each won term ${term}, because ${cause}. They can now write different entries at the same index.`;
     }
     if (winners.length === 1) return `${winners[0]} won term ${term} before any other candidate could.`;

@@ -59,13 +59,18 @@ struct Case(&'static str, &'static str, &'static str, &'static str);
 
 const CASES: [Case; ACHIEVEMENTS.len()] = [
     Case("old-leader-steps-down", SERVERS, "fire S2 election\nwait 1 s", "S1 learned of term 2 from S2"),
-    Case("two-leaders", SERVERS, "isolate S1\nwait 5 s", "S2 leads and sends heartbeats"),
-    Case("five-seconds-without-a-leader", SERVERS, "crash S1 S2\nwait 10 s", "S3 heard from no leader"),
+    Case("two-leaders", SERVERS, "isolate S1\nwait 5 s", "S2 sends heartbeats"),
+    Case(
+        "five-seconds-without-a-leader",
+        SERVERS,
+        "crash S1 S2\nwait 10 s",
+        "S3 timed out waiting for a leader",
+    ),
     Case(
         "split-vote",
         FOUR,
         "wait 100 ms\nfire S1 election\nfire S2 election\nwait 1 s",
-        "S3 heard from no leader",
+        "S3 timed out waiting for a leader",
     ),
     Case(
         "majority-is-back",
@@ -89,14 +94,14 @@ const CASES: [Case; ACHIEVEMENTS.len()] = [
         "sent-twice-executed-once",
         SERVERS,
         "cut S1 -> C1\nappend C1 x 2\nwait 10 s",
-        "S2 has executed C1's request 2 before",
+        "S2 has already executed C1's request 2",
     ),
     Case("job-survives-a-crash", JOB, "crash BUSY\nwait 20 s", "That was the last one: the job is done."),
     Case(
         "late-result",
         JOB,
         "pause BUSY\nuntil a reduce has begun\nresume BUSY\nwait 5 s",
-        "which was complete already",
+        "which was already complete",
     ),
     Case(
         "backup-wins",

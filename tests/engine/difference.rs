@@ -54,8 +54,8 @@ fn a_crash_is_named_with_what_happened_instead() {
     let told = [here.act, here.step, there.act, there.step].map(|event| event.map(|event| event.text));
     let [crash, election, nothing, instead] = told.each_ref().map(Option::as_deref);
     assert_eq!(crash, Some("S2, the leader of term 1, crashed."));
-    assert_eq!(election, Some("S3 heard from no leader for too long, so it asks for votes in term 2."));
-    assert_eq!((nothing, instead), (None, Some("S2 leads and sends heartbeats.")));
+    assert_eq!(election, Some("S3 timed out waiting for a leader, so it asks for votes in term 2."));
+    assert_eq!((nothing, instead), (None, Some("S2 sends heartbeats.")));
 }
 
 #[test]

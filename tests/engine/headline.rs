@@ -2,6 +2,7 @@
 //!
 //! What happened is read from the steps here, and not from what the lab remembers of them.
 
+use crate::violations::seriousness;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::{Act, Config, Watch};
@@ -63,11 +64,12 @@ impl Viewer {
         let mut happened = |matter| {
             self.events.push(Event { matter, at: step.at, step: step.number, node: step.node(), told: false })
         };
-        let broken = self.timeline.subject().verdicts().violations().len();
-        if broken > self.broken {
-            self.broken = broken;
+        let violations = self.timeline.subject().verdicts().violations();
+        let highest = |from: usize| violations[from..].iter().map(|one| seriousness(one.property)).max();
+        if violations.len() > self.broken && highest(self.broken) == highest(0) {
             happened(Matter::Broken);
         }
+        self.broken = violations.len();
         let Some((before, Some(View::Server(after)))) = step.change.as_ref().map(|change| change.views())
         else {
             return;
@@ -229,7 +231,7 @@ fn the_headline_tells_each_part_of_a_change_of_members() {
     let voters = [3, 4, 5].map(NodeId).to_vec();
     timeline.act(Act::Members { node: leader, voters, single: false }).expect("the leader is asked");
     play(&mut timeline, Time(4_000_000));
-    let parts = ["to make S4 S5 S6 the members", "begins to replace", "S4 S5 S6 the only members"];
+    let parts = ["to make S4 S5 S6 the members", "starts changing", "S4 S5 S6 the only members"];
     let places = parts.map(|part| said.iter().position(|text| text.contains(part)));
     assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{said:#?}");
 }

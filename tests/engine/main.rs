@@ -3,6 +3,7 @@
 //! One module runs alone by its name: `cargo test --workspace --test engine museum::`.
 
 mod achievements;
+mod blame;
 mod chains;
 mod course;
 mod difference;
@@ -29,6 +30,7 @@ mod swarm;
 mod sweep;
 mod targets;
 mod timeline;
+mod violations;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -19,7 +19,7 @@ fn misses_a_leader(lines: &str) -> bool {
 fn the_time_limit_runs_only_while_a_majority_is_up_and_connected_and_nothing_is_late() {
     assert!(misses_a_leader("wait 7 s"));
     assert!(misses_a_leader("crash S3\nwait 7 s"), "two of three are enough");
-    assert!(!misses_a_leader("wait 5 s"), "the limit is ten election time-outs");
+    assert!(!misses_a_leader("wait 5 s"), "the limit is ten election timeouts");
     assert!(!misses_a_leader("wait 5 s\nheal\nwait 5 s"), "each act on the cluster begins the limit anew");
     for fault in [
         "crash S2 S3",

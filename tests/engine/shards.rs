@@ -115,7 +115,7 @@ fn the_headline_follows_a_change_whose_controller_crashes() {
     replicas.into_iter().for_each(|node| lab.act(Fault::Restart { node }));
     let (said, hint) = lab.play(3_000);
     assert_eq!(said, "The change to configuration 2 is in progress: 0 of 6 shards arrived in the new group.");
-    assert!(hint.starts_with("No controller works"), "{hint}");
+    assert!(hint.starts_with("No controller is working"), "{hint}");
     lab.act(Act::Ask { node: second, what: "recover".into() });
     assert_eq!(lab.play(4_000).0, "Configuration 2: groups 1 and 2 share the 12 shards.");
 }

@@ -267,7 +267,7 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ),
         (
             "goal Win.\nreach S1 leads\nallow crash 1\nsolution\nfire S1 election\nuntil S1 leads\n",
-            "line 7: the solution does not reach the goal. To let a timer run out is not allowed here. Allowed: crash a node once.",
+            "line 7: the solution does not reach the goal. To force a timeout is not allowed here. Allowed: crash a node once.",
         ),
     ];
     for (line, why) in runs {

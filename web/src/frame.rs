@@ -17,7 +17,7 @@ use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::rules::AllRules;
 use splitbrain::cluster::{Config, Kind, Watch};
-use splitbrain::describe::{Focus, HeadlineKind, headline_for};
+use splitbrain::describe::{Focus, HeadlineKind, describe_violation, headline_for};
 use splitbrain::node::NodeId;
 use splitbrain::sim::{Gate, World};
 use tsify::Tsify;
@@ -59,6 +59,8 @@ pub struct Frame {
     pub qualities: Vec<LinkQuality>,
     /// The number of properties that hold and that are violated.
     pub verdict: Verdict,
+    /// The most serious violation so far. The properties of a user's protocol are not ranked, so it has none.
+    pub worst: Option<Worst>,
     /// Whether the history of the clients is linearizable so far.
     pub linearizability: Linearizability,
     /// The request to drop the next reply, until a reply was dropped.
@@ -132,6 +134,22 @@ pub struct Verdict {
     pub broken: u32,
 }
 
+/// The most serious violation of a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub struct Worst {
+    /// The name of the property.
+    pub name: &'static str,
+    /// True for the five guarantees in Figure 3 of the Raft paper.
+    pub is_in_figure_3: bool,
+    /// The time of the violation.
+    pub at: Micros,
+    /// A sentence that describes it.
+    pub text: String,
+    /// The nodes concerned.
+    pub nodes: Vec<NodeId>,
+}
+
 pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
     let timeline = run.timeline();
     let (world, watch) = (timeline.world(), timeline.subject());
@@ -158,12 +176,26 @@ pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
         links: links(world),
         qualities: qualities(world, timeline.config()),
         verdict: Verdict { holds: checked.saturating_sub(broken), broken },
+        worst: worst(watch),
         linearizability: history::linearizability(watch),
         dropping: run.dropping(),
         job: job::job(world, watch),
         protocol: protocol::frame(world, watch),
         shards: shards::frame(world, watch),
     }
+}
+
+fn worst(watch: &Watch) -> Option<Worst> {
+    let violation = watch.verdicts().worst().filter(|violation| violation.claim.is_none())?;
+    let (text, nodes) = describe_violation(watch, violation);
+    let is_in_figure_3 = violation.property.is_in_figure_3();
+    Some(Worst {
+        name: violation.name(),
+        is_in_figure_3,
+        at: violation.moment.at.0,
+        text,
+        nodes: nodes.to_vec(),
+    })
 }
 
 /// Returns the cluster's current voters and, during a joint change, the next ones.

@@ -38,7 +38,7 @@ pub struct Interval {
     pub asked: bool,
     /// The moment of its call.
     pub called: When,
-    /// The times of its first eight time-outs.
+    /// The times of its first eight timeouts.
     pub retries: Vec<Micros>,
     /// The reply that the client accepted.
     pub returned: Option<Returned>,

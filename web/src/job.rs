@@ -83,7 +83,7 @@ pub struct Job {
     pub submitted_at: Micros,
     /// The time at which the job ended.
     pub done_at: Option<Micros>,
-    /// The number of times that a task became idle again because of a time-out.
+    /// The number of times that a task became idle again because of a timeout.
     pub reissued: u32,
     /// The number of backup attempts that were started.
     pub backups: u32,
@@ -304,7 +304,7 @@ fn describe_activity(doing: Doing) -> String {
     match doing {
         Doing::Asking => "asks for a task".to_owned(),
         Doing::Waiting => "waits for a task".to_owned(),
-        Doing::Resting => "rests: there is no job".to_owned(),
+        Doing::Resting => "idle: there is no job".to_owned(),
         Doing::Gone => "has stopped asking".to_owned(),
         Doing::Reading { got, of } => format!("reads, {got} of {of} pieces"),
         Doing::Working { bytes, records: 1 } => format!("computes, {bytes} bytes and 1 record"),

@@ -99,7 +99,7 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
         }
         MarkKind::Role(role, term) => {
             let (kind, text) = match role {
-                Lane::Candidate => ("election", format!("{name} stands for election in term {term}")),
+                Lane::Candidate => ("election", format!("{name} starts an election for term {term}")),
                 Lane::Leader => ("leader", format!("{name} leads term {term}")),
                 Lane::Follower => ("role", format!("{name} follows in term {term}")),
                 Lane::Down => ("role", format!("{name} is down")),
@@ -116,6 +116,10 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
                 mark.label = first_clause(&fault.describe(&|node| roster.name(node)));
             }
             mark
+        }
+        // On screen this property has the name of its rule.
+        MarkKind::Violation("single-vote") => {
+            basic_mark("violation", "the property “One vote per term” is violated".into())
         }
         MarkKind::Violation(property) => basic_mark(
             "violation",

@@ -254,7 +254,7 @@ impl Run {
     /// Returns a branch's label, which says how the branch began; an empty text if there is no such branch.
     pub fn label(&self, branch: u32) -> &str {
         match (branch as usize).checked_sub(1) {
-            None => "The run as it began",
+            None => "Original run",
             Some(place) => self.labels.get(place).map_or("", String::as_str),
         }
     }

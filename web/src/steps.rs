@@ -5,7 +5,7 @@ use crate::moment::Micros;
 use crate::run::Run;
 use serde::Serialize;
 use splitbrain::cluster::{Member, Roster};
-use splitbrain::describe::{Topic, describe_step};
+use splitbrain::describe::{Topic, blame, describe_step};
 use splitbrain::node::NodeId;
 use splitbrain::sim::Step;
 use tsify::Tsify;
@@ -40,6 +40,21 @@ pub struct ToldStep {
     pub changes: Vec<String>,
     /// The reasons that the node gave for its decisions.
     pub notes: Vec<String>,
+    /// The fault behind a timeout or a lost message. Only `why` sets it, on the first step that has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub fault: Option<BlamedFault>,
+}
+
+/// A fault that led to a step without being among its causes, such as the crash before an election timeout.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct BlamedFault {
+    /// The number of the fault's own step.
+    pub number: u64,
+    /// The time of the fault.
+    pub at: Micros,
+    /// A sentence that names the fault and its effect.
+    pub text: String,
 }
 
 /// Returns the steps after step `step`, oldest first. If there are more than `limit`, returns only the newest.
@@ -61,17 +76,23 @@ pub(crate) fn why(
 ) -> Result<Vec<ToldStep>, CallError> {
     let timeline = run.timeline();
     let roster = timeline.subject().roster();
-    let first = timeline.step_at(step).ok_or_else(|| {
+    let mut step = timeline.step_at(step).ok_or_else(|| {
         Code::InvalidArgument
             .because(format!("there is no step {step} in this branch: it has 1 to {}", timeline.end().step))
     })?;
-    let mut steps = vec![for_page(&first, roster)];
-    let mut cause = first.caused_by();
-    while let Some(step) = cause.and_then(|cause| timeline.step_at(cause))
+    let (mut steps, mut is_blamed) = (vec![for_page(&step, roster)], false);
+    while let Some(cause) = step.caused_by().and_then(|cause| timeline.step_at(cause))
         && steps.len() < CAUSES
     {
-        steps.push(for_page(&step, roster));
-        cause = step.caused_by();
+        if !is_blamed
+            && let Some((fault, text)) = blame(timeline, &step, &cause)
+            && let Some(told) = steps.last_mut()
+        {
+            told.fault = Some(BlamedFault { number: fault.after + 1, at: fault.at.0, text });
+            is_blamed = true;
+        }
+        steps.push(for_page(&cause, roster));
+        step = cause;
         if !keep_going() {
             break;
         }
@@ -91,5 +112,6 @@ fn for_page(step: &Step<Member>, roster: Roster) -> ToldStep {
         cause: step.caused_by(),
         changes: description.changes,
         notes: description.notes,
+        fault: None,
     }
 }

@@ -84,21 +84,21 @@ pub enum When {
 
 properties! {
     ElectionSafety "election-safety" Always "Raft §5.2, Figure 3"
-        "At most one server leads a term.";
+        "Each term has at most one leader.";
     LeaderAppendOnly "leader-append-only" Always "Raft §5.3, Figure 3"
-        "A leader never overwrites or deletes entries of its log; it only appends.";
+        "A leader never overwrites or deletes entries in its log; it only appends.";
     LogMatching "log-matching" Always "Raft §5.3, Figure 3"
-        "If two logs have an entry with the same index and term, they are the same up to there.";
+        "If two logs have an entry with the same index and term, they are identical up to that index.";
     LeaderCompleteness "leader-completeness" Always "Raft §5.4, Figure 3"
-        "What was committed in one term is in the log of every later leader.";
+        "A committed entry is in the log of every later leader.";
     StateMachineSafety "state-machine-safety" Always "Raft §5.4.3, Figure 3"
         "No two servers apply different commands at the same index.";
     SingleVote "single-vote" Always "Raft §5.2, Figure 2"
         "In each term a server votes for one candidate at most, even if it crashes in between.";
     OnlyForward "only-forward" Always "Raft §5.1, Figure 2"
-        "Terms never fall, nor do commit and applied indexes while a server is up.";
+        "Terms never decrease, nor do commit and applied indexes while a server is up.";
     InOrder "in-order" Always "Raft §5.3, Figure 2"
-        "A server applies only what it knows is committed and commits only what it holds; the terms in its log never fall or pass its own.";
+        "A server applies only what it knows is committed and commits only what it holds; the terms in its log never decrease or exceed its own.";
     CommittedStays "committed-stays" Always "Raft §5.3, §5.4"
         "A server never removes or replaces an entry that it knows is committed.";
     PromisesDurable "promises-durable" Always "Raft §5.1, Figure 2"
@@ -108,17 +108,17 @@ properties! {
     UpToDateVotes "up-to-date-votes" Always "Raft §5.4.1"
         "A server votes in its own term only, and for a candidate whose log is at least as up to date as its own.";
     RoleChanges "role-changes" Always "Raft §5.1, Figure 4"
-        "A server changes its role and its term as Figure 4 says, adopts each later term that it hears of, and leads only by the votes of a majority.";
+        "A server changes its role and its term as Figure 4 says, adopts any higher term it sees, and becomes leader only with a majority.";
     TimerResets "timer-resets" Always "Raft §5.2, Figure 2"
-        "An election timer starts anew on hearing the leader of the term, on standing for election and on giving a vote, and at no other time.";
+        "A server resets its election timer when it hears from the current leader, starts an election or grants a vote, and at no other time.";
     StaleChangesNothing "stale-changes-nothing" Always "Raft §5.1"
-        "A message of an earlier term changes nothing.";
+        "A message from an earlier term changes nothing.";
     RemovedOnConflict "removed-on-conflict" Always "Raft §5.3, Figure 2"
         "A follower removes entries only from the first that conflicts with what its leader sent.";
     CommitsOwnTerm "commits-own-term" Always "Raft §5.4.2, Figure 8"
-        "A leader commits an entry by counting its replicas only if the entry is of its own term.";
+        "A leader commits an entry by counting its replicas only if the entry is from its own term.";
     DurableMajority "durable-majority" Always "Raft §5.3"
-        "What counts as committed is on the disks of a majority.";
+        "A committed entry is on disk on a majority of the servers.";
     TrueProgress "true-progress" Always "Raft §5.3, Figure 2"
         "Every entry that a leader counts as replicated on a follower is on that follower's disk.";
     RestartsFromDisk "restarts-from-disk" Always "Raft Figure 2"
@@ -158,9 +158,9 @@ properties! {
     PacedRetries "paced-retries" InSweeps "Raft §5.5"
         "Nodes wait before they try again, so that a simulated second takes a limited number of steps.";
     KeepsRunning "keeps-running" Always "Raft §5.1"
-        "A server that runs a user's program ends only by a crash that was ordered from outside.";
+        "A server that runs a user's program never exits or panics on its own.";
     ChangeInTime "change-in-time" InTheCalm "Raft §6"
-        "Once faults have stopped, a change of the members that is in the leader's log soon ends.";
+        "Once faults have stopped, a membership change in the leader's log soon completes.";
     HandOverInTime "hand-over-in-time" InSweeps "Raft dissertation §3.10"
         "A leader that hands over soon steps down or takes commands again, also while faults last.";
     Claim "claim" Always "the protocol itself"
@@ -180,6 +180,21 @@ impl Property {
 }
 
 impl Property {
+    /// Returns true for the five guarantees in Figure 3 of the Raft paper.
+    pub fn is_in_figure_3(self) -> bool {
+        self <= Property::StateMachineSafety
+    }
+
+    /// Returns 0 for the most serious properties, those of Figure 3; 1 for what clients get; 2 for the promises on which these rest.
+    pub(crate) fn rank(self) -> u8 {
+        match self {
+            _ if self.is_in_figure_3() => 0,
+            Property::SameDecision | Property::EveryVoteCounts => 1,
+            _ if self.is_consequence() => 1,
+            _ => 2,
+        }
+    }
+
     /// Returns true if the property matters outside the servers: the five properties of Figure 3, and what clients and jobs
     /// get. The other properties are promises on which these rest, and they often only repeat a rule.
     pub fn is_consequence(self) -> bool {
@@ -313,6 +328,23 @@ impl Verdicts {
     /// which are new.
     pub fn violations(&self) -> &[Rc<Violation>] {
         &self.found
+    }
+
+    /// Returns the most serious violation. Of equally serious ones it is the first, which usually explains the others.
+    pub fn worst(&self) -> Option<&Violation> {
+        self.worst_of(None)
+    }
+
+    /// Returns the most serious violation in the step with this number, or without one in the whole run.
+    pub(crate) fn worst_of(&self, step: Option<u64>) -> Option<&Violation> {
+        let found = self.found.iter().rev().filter(|one| step.is_none_or(|step| step == one.moment.step));
+        found.min_by_key(|one| (one.property.rank(), one.moment.step, one.property)).map(|one| &**one)
+    }
+
+    /// Returns a violation in this step that is as serious as any in the run. A lesser one is only a side effect.
+    pub(crate) fn serious_in(&self, step: u64) -> Option<&Violation> {
+        let rank = self.worst()?.property.rank();
+        self.worst_of(Some(step)).filter(|violation| violation.property.rank() == rank)
     }
 
     /// Records a violation, unless there is already one of the same property. `why` is called only for the first.

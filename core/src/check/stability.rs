@@ -24,7 +24,7 @@ use alloc::format;
 #[derive(Clone, Debug)]
 pub struct PreVoteStability {
     /// A server that heard from the leader longer ago than this no longer counts as hearing from it. This is the shortest
-    /// election time-out, less the amount by which a clock may run fast.
+    /// election timeout, less the amount by which a clock may run fast.
     silence: Span,
     /// How long a majority must have heard from the leader: longer than any message can be in flight.
     margin: Span,

@@ -53,13 +53,13 @@ macro_rules! achievements {
 
 achievements! {
     "old-leader-steps-down" "Raft §5.1" "You made a leader step down."
-        "Let the election timer of a follower run out while there is a leader." leader_stepped_down;
+        "Force an election timeout on a follower while there is a leader." leader_stepped_down;
     "two-leaders" "Raft §5.1" "You made two servers lead at the same time."
         "Isolate the leader, and wait until the others have elected a new one." two_lead;
     "five-seconds-without-a-leader" "Raft §5.2" "You kept the cluster without a leader for five seconds."
-        "Crash the leader and so many followers that no majority is left." nobody_led;
+        "Crash the leader and enough followers that no majority is left." nobody_led;
     "split-vote" "Raft §5.2" "You caused a split vote."
-        "Pause, crash the leader of five servers, and let the election timers of three others run out. Then play." vote_was_split;
+        "Pause, crash the leader of five servers, and force an election timeout on three others. Then play." vote_was_split;
     "majority-is-back" "Raft §5.3" "You restored a majority, and it committed the waiting commands."
         "Crash a majority, let a client put a key, and restart the servers." waiting_was_committed;
     "overwritten-entry" "Raft §5.3" "You made a server overwrite an entry."
@@ -253,7 +253,7 @@ fn nobody_led(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Recognises an election time-out in a term whose votes are split. Votes are read from the disks, to include crashed servers.
+/// Recognises an election timeout in a term whose votes are split. Votes are read from the disks, to include crashed servers.
 fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     let Cause::Alarm { timer: Timer::Server(raft::Timer::Election), .. } = scene.step.cause else {
         return None;
@@ -352,7 +352,7 @@ fn backup_won(scene: &Scene<'_>) -> Option<String> {
     let is_done = after.task(*task)?.is_completed();
     (is_done && backup.attempt == *attempt).then(|| {
         let (first, second) = (scene.name(run.worker), scene.name(backup.worker));
-        format!("{second} began with {task} later than {first}, and finished it first.")
+        format!("{second} started {task} later than {first}, and finished it first.")
     })
 }
 

@@ -221,7 +221,7 @@ impl Attempts {
         });
     }
 
-    /// Records the time-out of each crashed attempt for which the coordinator has stopped waiting, unless another attempt has completed
+    /// Records the timeout of each crashed attempt for which the coordinator has stopped waiting, unless another attempt has completed
     /// the task.
     fn mark_overdue_crashes(&mut self, at: Time, job: &JobView) {
         for (&number, ()) in self.unnoticed.clone().iter() {

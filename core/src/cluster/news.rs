@@ -7,6 +7,7 @@ use super::description::topic;
 use super::member::phrases::Topic;
 use super::roster::coordinator;
 use crate::base::time::{Span, Time};
+use crate::check::{Property, Violation};
 use crate::cluster::member::{Member, Message, Output};
 use crate::cluster::operations::{Operations, Traced};
 use crate::cluster::quorum::Quorum;
@@ -19,6 +20,7 @@ use crate::protocols::mapreduce::Stage;
 use crate::protocols::raft::{self, Role, Term};
 use crate::sim::{Action, Cause, Fate, Fault, Gate, Status, Step, World, WorldEvent};
 use alloc::rc::Rc;
+use alloc::vec::Vec;
 
 /// For this long an event is not replaced by one that matters less. It is a second at the page's usual speed, which is a twentieth of
 /// real time.
@@ -87,6 +89,12 @@ pub struct News {
     stalled_since: Option<Time>,
     /// The last term in which the votes were split.
     last_split_term: Term,
+    /// The first term that had several leaders, and all of them.
+    pub(crate) rivals: Option<(Term, Vec<NodeId>)>,
+    /// True once a node was crashed. The hints then stop suggesting it.
+    pub(crate) has_crash: bool,
+    /// The same for a reply that was dropped.
+    pub(crate) has_dropped_reply: bool,
 }
 
 impl News {
@@ -109,6 +117,10 @@ impl News {
     ) {
         let step = world.last_step();
         let acted = matches!(step.cause, Cause::Action(_));
+        if acted {
+            self.has_crash |= matches!(step.cause, Cause::Action(Action::Fault(Fault::Crash { .. })));
+            self.has_dropped_reply |= highlights.iter().any(|one| one.what == Highlight::ReplyLost);
+        }
         let ranks = marks.iter().filter_map(|mark| match mark.kind {
             MarkKind::Violation(_) => Some(Rank::Broken),
             // A server without others elects itself.
@@ -168,6 +180,19 @@ impl News {
         if acted || roles_or_members_changed || step.number == 1 {
             self.stalled_since =
                 if can_commit(world, roster) { None } else { self.stalled_since.or(Some(step.at)) };
+        }
+    }
+
+    /// Updates `rivals` from the marks and violations of a step. The checker reports only the first two leaders.
+    pub(super) fn count_rivals(&mut self, marks: &[Mark], violations: &[Rc<Violation>]) {
+        let Some(&Mark { kind: MarkKind::Role(Lane::Leader, term), node: Some(node), .. }) = marks.first()
+        else {
+            return;
+        };
+        if let Some(violation) = violations.iter().find(|one| one.property == Property::ElectionSafety) {
+            self.rivals = Some((term, violation.nodes.clone()));
+        } else if let Some((_, leaders)) = self.rivals.as_mut().filter(|(shared, _)| *shared == term) {
+            leaders.push(node);
         }
     }
 
@@ -244,7 +269,7 @@ fn rank_highlight(highlight: &Highlighted, acted: bool, operations: &Operations)
         return Some((if is_routine { Rank::Minor } else { Rank::Notable }, Decisive::OfNode { what, node }));
     };
     let traced = operations.of_request(request)?.clone();
-    // While the cluster is stuck, its state says more than each further time-out.
+    // While the cluster is stuck, its state says more than each further timeout.
     let is_timeout = |event: &&PathEvent| event.kind == PathEventKind::TimedOut;
     if what == Highlight::RequestTimedOut && traced.path.iter().filter(is_timeout).count() > 1 {
         return None;

@@ -34,11 +34,11 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
             let (text, hint) = match step.raft_arrival().filter(|_| *what == Highlight::SnapshotInstalled) {
                 Some((leader, _)) => (
                     format!("{name} installed {}'s snapshot up to entry {index}.", now.name(leader)),
-                    "It gets the whole state at once, in place of the entries that it missed.",
+                    "It gets the whole state at once, instead of the entries it missed.",
                 ),
                 None => (
                     format!("{name} took a snapshot, and dropped its log up to entry {index}."),
-                    "The snapshot holds the state that these entries led to, so the log no longer needs them.",
+                    "The snapshot holds the result of applying these entries, so the log no longer needs them.",
                 ),
             };
             Some(Told { text, hint: hint.into(), section: "§7" })
@@ -54,7 +54,7 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
         Decisive::ReadBlocked { leader, client, get } => {
             let (leader, client) = (now.name(*leader), now.name(*client));
             Some(Told {
-                text: format!("{leader} cannot answer {client}'s “{}”: it reaches no majority.", op(get)),
+                text: format!("{leader} cannot answer {client}'s “{}”: it cannot reach a majority.", op(get)),
                 hint: "Another leader may have newer values. So a leader answers a read only if a majority still follows it."
                     .into(),
                 section: "§8",
@@ -82,12 +82,12 @@ fn tell_request(now: &ClusterState<'_>, what: Highlight, server: NodeId, traced:
             )
         }
         Highlight::RetryRemembered => (
-            format!("{server} has executed {client}'s {verb} before, and only repeats the answer."),
-            "Each server remembers the last request of each client, with its answer.".into(),
+            format!("{server} has already executed {client}'s {verb}, so it just repeats the reply."),
+            "Each server remembers the last request of each client, and the reply.".into(),
         ),
         Highlight::ReplyLost => (
             format!("{server}'s answer to {client}'s “{}” is lost.", op(&operation.op)),
-            format!("{client} cannot tell a lost answer from a lost request."),
+            format!("{client} cannot tell a lost reply from a lost request."),
         ),
         Highlight::RequestTimedOut => (
             format!("{client}'s “{}” timed out: {server} did not answer.", op(&operation.op)),
@@ -106,23 +106,28 @@ fn tell_request(now: &ClusterState<'_>, what: Highlight, server: NodeId, traced:
 }
 
 fn tell_task_timeout(now: &ClusterState<'_>, step: &Step<Member>) -> Option<Told> {
+    let (task, worker) = timed_out_task(step)?;
+    Some(Told {
+        text: upper(&format!(
+            "{task} timed out on {}, so the coordinator gives up on that attempt.",
+            now.name(worker)
+        )),
+        hint: "The coordinator cannot tell a crashed worker from a slow one, so it can reassign the task."
+            .into(),
+        section: "MapReduce §3.3",
+    })
+}
+
+/// Returns the task of an attempt that the coordinator gave up in this step, and its worker.
+pub(super) fn timed_out_task(step: &Step<Member>) -> Option<(TaskId, NodeId)> {
     let (_, before, after) = step.change_of::<Coordinator>()?;
     let (before, after) = (before.job.as_ref()?, after.job.as_ref()?);
     let mut tasks = [Phase::Map, Phase::Reduce].into_iter().flat_map(|phase| {
         before.tasks(phase).iter().map(move |(&number, &task)| (TaskId { phase, number }, task))
     });
-    let (task, run) = tasks.find_map(|(id, task)| {
+    tasks.find_map(|(id, task)| {
         let goes_on = |run: &_| after.task(id).is_some_and(|task| task.runs().any(|other| other == *run));
-        Some((id, task.runs().find(|run| !goes_on(run))?))
-    })?;
-    Some(Told {
-        text: upper(&format!(
-            "{task} timed out on {}, so the coordinator gives up on that attempt.",
-            now.name(run.worker)
-        )),
-        hint: "The coordinator cannot tell a crashed worker from a slow one, so it can reassign the task."
-            .into(),
-        section: "MapReduce §3.3",
+        Some((id, task.runs().find(|run| !goes_on(run))?.worker))
     })
 }
 

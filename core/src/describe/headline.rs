@@ -4,6 +4,7 @@
 //! test checks each sentence independently against the state, and fails for a sentence that it does not know. The sentences of decisive
 //! moments, such as a skipped duplicate, are in `decisive`.
 
+use super::describe_violation;
 use super::state::{ClusterState, Event, Remedy};
 use crate::base::time::Time;
 use crate::cluster::member::Member;
@@ -35,7 +36,7 @@ pub struct Headline {
 pub enum HeadlineKind {
     /// A property was violated.
     Violation,
-    /// The moment that a lesson would stop at, such as a new leader, a skipped duplicate, a snapshot or a time-out.
+    /// The moment that a lesson would stop at, such as a new leader, a skipped duplicate, a snapshot or a timeout.
     Decisive,
     /// An action or its result, such as a crash, an election or an answer.
     Event,
@@ -124,17 +125,17 @@ sentences! {
             with (up = now.members_up(), all = now.members.len());
         "Split vote in term {term}: {votes}. No candidate has a majority."
             when (let Some((term, votes)) = now.split_vote());
-        "Nothing committed for {seconds} s: {leader} leads, but reaches only {reached} of {all} servers."
+        "Nothing committed for {seconds} s: {leader} is leader, but can reach only {reached} of {all} servers."
             when (let Some(seconds) = now.seconds_without_commit() && let Some(leader) = now.leader_without_majority())
             with (leader = now.name(leader), reached = now.reached_count(leader), all = now.members.len());
-        "Nothing committed for {seconds} s: no server reaches a majority."
+        "Nothing committed for {seconds} s: no server can reach a majority."
             when (let Some(seconds) = now.seconds_without_commit() && now.none_reaches_majority());
-        "Nothing committed for {seconds} s: no candidate has had the votes of a majority."
+        "Nothing committed for {seconds} s: no candidate has won a majority."
             when (let Some(seconds) = now.seconds_without_commit() && now.leader.is_none());
         "The storage is loading the job's input files: it has {loaded} of {all}."
             when (let Some(JobView { stage: Stage::Loading, loaded, job, .. }) = now.job())
             with (all = job.map_tasks());
-        "The job waits for {task}: its worker, {worker}, is down."
+        "The job is waiting for {task}: its worker, {worker}, is down."
             when (let Some((task, worker)) = now.stuck_task())
             with (worker = now.name(worker));
         "The output of {task} on {worker} was lost, so the task runs again."
@@ -143,7 +144,7 @@ sentences! {
         "A backup task on {backup} races {worker} for {task}."
             when (let Some((task, worker, backup)) = now.backup_race())
             with (worker = now.name(worker), backup = now.name(backup));
-        "After a time-out, {worker} runs {task} again."
+        "After a timeout, {worker} runs {task} again."
             when (let Some((task, worker)) = now.repeated_task())
             with (worker = now.name(worker));
         "Map phase: {done} of {all} map tasks are done."
@@ -163,35 +164,35 @@ sentences! {
             when (now.is_for_jobs() && now.is_coordinator_down());
         "The job was lost when its coordinator crashed."
             when (now.is_for_jobs() && now.has_job_died());
-        "The workers wait for a job."
+        "The workers are waiting for a job."
             when (now.is_for_jobs() && now.workers_up() > 0);
         "All workers are down."
             when (now.is_for_jobs());
-        "The members change: {leader} can decide only with {old}, and with {new}."
+        "Membership is changing: {leader} needs both {old} and {new}."
             when (let Some((old, new)) = now.joint_majorities() && let Some(leader) = now.leader)
             with (leader = now.name(leader));
-        "{leader} still thinks that it leads, but it reaches no majority."
+        "{leader} still thinks it is leader, but cannot reach a majority."
             when (let Some(leader) = now.leader_without_majority())
             with (leader = now.name(leader));
         "{what} committed, but {leader}, the new leader, cannot know it yet."
             when (let Some(what) = now.commits_unknown_to_leader() && let Some(leader) = now.leader)
             with (leader = now.name(leader));
-        "{leader} leads term {term}, but {other} is in term {later} already."
+        "{leader} leads term {term}, but {other} is already in term {later}."
             when (let Some(leader) = now.leader && let Some(other) = now.member_in_later_term())
             with (leader = now.name(leader), term = now.term(leader), other = now.name(other), later = now.term(other));
-        "{leader} leads term {term}, and serves the steady load of {clients}."
+        "{leader} leads term {term} and is serving steady traffic from {clients}."
             when (let Some(leader) = now.leader && !now.loaded_clients().is_empty() && now.missing_heartbeats().is_empty())
             with (leader = now.name(leader), term = now.term(leader), clients = now.names(&now.loaded_clients()));
         "{leader} leads term {term}. It is the only server."
             when (let Some(leader) = now.leader && now.members.len() == 1)
             with (leader = now.name(leader), term = now.term(leader));
-        "{leader} leads term {term}. Its heartbeats keep the others from standing for election."
+        "{leader} leads term {term}. Its heartbeats keep the others from starting an election."
             when (let Some(leader) = now.leader && now.missing_heartbeats().is_empty())
             with (leader = now.name(leader), term = now.term(leader));
         "{leader} leads term {term}. Its heartbeats do not reach {others}."
             when (let Some(leader) = now.leader)
             with (leader = now.name(leader), term = now.term(leader), others = now.names(&now.missing_heartbeats()));
-        "Nothing happens at this moment."
+        "Nothing is happening right now."
             when (now.members.is_empty() && now.world.flights().next().is_none());
         "Messages are in flight."
             when (now.members.is_empty());
@@ -214,8 +215,11 @@ sentences! {
         "This property of the protocol was violated: {claim}."
             when (let Some(claim) = now.last_violation().and_then(|violation| violation.claim));
         "This property was violated: {property}"
-            when (let Some(violation) = now.last_violation())
+            when (let Some(violation) = now.headline_violation())
             with (property = violation.property.sentence());
+        "Violation at {at}. {what}"
+            when (let Some(violation) = now.watch.verdicts().worst())
+            with (at = violation.moment.at, what = describe_violation(now.watch, violation).0);
         "Restart the coordinator: no job runs without it."
             when (now.hints_at_jobs() && now.is_coordinator_down());
         "Restart the storage: the tasks read and write their files there."
@@ -228,14 +232,14 @@ sentences! {
             when (now.hints_at_jobs() && now.lost_output().is_some());
         "The attempt that finishes first counts, so a straggler cannot hold up the job."
             when (now.hints_at_jobs() && now.backup_race().is_some());
-        "Each attempt writes temporary files of its own, and renames them at its end. So nothing is counted twice."
+        "Each attempt writes its own temporary files and renames them when it finishes, so nothing is counted twice."
             when (now.hints_at_jobs() && now.repeated_task().is_some() && now.keeps_rule(Rule::AtomicRename));
         "In the shuffle, each reduce task fetches its partition from every map. Then it groups the pairs by key."
             when (now.hints_at_jobs() && let Some(JobView { stage: Stage::Reduce, .. }) = now.job());
         "Try this: follow a key from its input lines to its output line."
             when (now.focus == Some(Focus::MapReduce) && now.job().is_some_and(|job| job.stage.has_output()));
-        "Try this: crash a worker half-way, and see its task go to another."
-            when (now.hints_at_jobs() && now.runs_job() && now.workers_up() > 1 && now.task_timeout().is_some());
+        "Try this: crash a busy worker, and watch its task get reassigned."
+            when (now.hints_at_jobs() && now.runs_job() && now.workers_up() > 1 && now.task_timeout().is_some() && now.suggests_crash());
         "A worker runs one task at a time, and then asks the coordinator for the next."
             when (now.hints_at_jobs() && now.runs_job());
         "Try this: run a job, and crash a worker while it has a task."
@@ -250,35 +254,37 @@ sentences! {
             when (now.remedy() == Some(Remedy::Resume));
         "Wait: the others will elect a leader."
             when (now.leader_without_majority().is_some());
-        "{leader} steps down when it hears of the later term."
+        "{leader} will step down when it sees the higher term."
             when (let Some(leader) = now.leader && !now.leader_can_commit)
             with (leader = now.name(leader));
-        "The next server whose election timer runs out asks the others for their votes."
+        "The first server to time out will start an election."
             when (now.leader.is_none() && !now.members.is_empty());
-        "A new leader learns what is committed once it commits an entry of its own term. Let a client put a key."
+        "A new leader learns what is committed once it commits an entry of its own term. Put a key to see it."
             when (now.commits_unknown_to_leader().is_some() && now.has_clients());
-        "{leader} reaches a majority, so it can commit without {others}."
+        "{leader} can reach a majority, so it commits without {others}."
             when (let Some(leader) = now.leader && !now.unreachable_members().is_empty())
             with (leader = now.name(leader), others = now.names(&now.unreachable_members()));
-        "A majority is enough to go on. Restart a crashed server to see it catch up."
+        "A majority is enough to make progress. Restart a crashed server to see it catch up."
             when (now.members_up() < now.members.len());
+        "An entry is committed once the leader has replicated it to a majority."
+            when (now.awaits_reply());
         "Try this: put a key, and follow it through the logs into the stores."
-            when (now.focus == Some(Focus::Kv) && now.has_clients() && now.watch.applied_log().last_index() == 0);
+            when (now.focus == Some(Focus::Kv) && now.suggests_put());
         "Try this: drop the next reply, then append to a key. The retry takes effect once."
-            when (now.focus == Some(Focus::Kv) && now.has_clients() && now.watch.service() == Service::Sessions);
+            when (now.suggests_drop() && now.watch.service() == Service::Sessions);
         "Try this: drop the next reply, then put a key. The client cannot tell if its put took effect."
-            when (now.focus == Some(Focus::Kv) && now.has_clients());
-        "A single server is its own majority. Try this: let a client put a key, and see the store."
-            when (now.members.len() == 1 && now.has_clients());
-        "Try this: let a client put a key. A crash of either server would stop the cluster."
-            when (!now.survives_leader_crash() && now.has_clients());
-        "Try this: crash {leader}, the leader, and watch an election; or let a client put a key."
-            when (let Some(leader) = now.leader && now.has_clients())
+            when (now.suggests_drop());
+        "A single server is its own majority. Try this: put a key, and watch the store."
+            when (now.members.len() == 1 && now.suggests_put());
+        "Try this: put a key. A crash of either server would stop the cluster."
+            when (!now.survives_leader_crash() && now.suggests_put());
+        "Try this: crash {leader}, the leader, and watch an election. Or put a key."
+            when (let Some(leader) = now.leader && now.suggests_put() && now.suggests_crash())
             with (leader = now.name(leader));
         "Try this: crash {leader}, the leader, and watch an election."
-            when (let Some(leader) = now.leader && now.survives_leader_crash())
+            when (let Some(leader) = now.leader && now.survives_leader_crash() && now.suggests_crash())
             with (leader = now.name(leader));
-        "Select a node to see its state and what it can be asked for."
-            when (now.members.is_empty() || !now.has_clients());
+        "Select a node to see its state and actions."
+            when (!now.world.is_empty());
     }
 }

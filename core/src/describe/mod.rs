@@ -5,6 +5,8 @@ mod headline;
 mod state;
 mod job_state;
 mod decisive;
+mod violation;
+mod blame;
 mod shards;
 pub mod causes;
 pub mod diagram;
@@ -12,5 +14,7 @@ pub mod diagram;
 // The cluster's marks and news contain descriptions of steps, so that part is defined in `cluster`.
 pub use crate::cluster::description::{Description, describe_step};
 pub use crate::cluster::member::phrases::Topic;
+pub use blame::blame;
 pub use diagram::Diagram;
 pub use headline::{Focus, HEADLINES, HINTS, Headline, HeadlineKind, Template, headline, headline_for};
+pub use violation::describe_violation;

@@ -30,7 +30,7 @@ pub(super) fn state(world: &World<Member>, roster: Roster, sharding: &Sharding) 
         return (format!("Group {} has no leader: {up} of 3 replicas are up.", stuck.group), hint);
     }
     if leader(world).is_none() {
-        let hint = "Users go on with the configuration that they know, but no change can begin or end.";
+        let hint = "Users keep using the configuration they know, but no change can begin or end.";
         return ("The store of configurations has no leader.".into(), hint);
     }
     match next {
@@ -52,9 +52,9 @@ fn open_change(
     let is_at_work =
         |node| world.view(node).and_then(View::of::<Controller>).is_some_and(|view| view.task != Task::Idle);
     let hint = if roster.all(Kind::Controller).any(is_at_work) {
-        "Each shard is frozen, installed and deleted. Try this: crash the controller half-way."
+        "Each shard is frozen, installed and deleted. Try this: crash the controller halfway through."
     } else {
-        "No controller works on this change. Restart one, or ask one to finish it."
+        "No controller is working on this change. Restart one, or ask one to finish it."
     };
     let all = counted(moves.len() as u64, "shard");
     (

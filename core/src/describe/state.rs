@@ -1,10 +1,10 @@
 //! Queries about the present state of a cluster, for the conditions of headlines and hints.
 
-use super::{Focus, HeadlineKind, decisive, describe_step};
+use super::{Focus, HeadlineKind, decisive, describe_step, describe_violation};
 use crate::check::Violation;
 use crate::check::assumptions::Breach;
 use crate::cluster::member::client;
-use crate::cluster::member::phrases::{Topic, join_with_and, upper};
+use crate::cluster::member::phrases::{Topic, join_with_and};
 use crate::cluster::member::{Member, View};
 use crate::cluster::news::{Decisive, MIN_EVENT_TIME, Rank, Report};
 use crate::cluster::quorum::Quorum;
@@ -124,13 +124,14 @@ impl<'a> ClusterState<'a> {
 
     fn describe_event(&self, Report { step, rank, decisive }: &Report) -> Event {
         let event = |kind, text, section| Event { text, section, step: step.number, kind, hint: None };
-        let mut violations = self.watch.verdicts().violations().iter().rev();
-        if let Some(violation) = violations.find(|violation| violation.moment.step == step.number) {
+        // A side effect gets here only if its step is news anyway. The step's own sentence might then be false.
+        if let Some(violation) = self.watch.verdicts().worst_of(Some(step.number)) {
             let text = match self.breach_before(violation) {
                 Some(_) => format!("Outside the assumptions: {}", violation.why),
                 // The reason begins with a field, a node or a note of the user's program, which keeps its case.
                 None if violation.claim.is_some() => violation.why.clone(),
-                None => decisive::stale_read(self, step, violation).unwrap_or_else(|| upper(&violation.why)),
+                None => decisive::stale_read(self, step, violation)
+                    .unwrap_or_else(|| describe_violation(self.watch, violation).0),
             };
             return event(HeadlineKind::Violation, text, Some(violation.property.citation()));
         }
@@ -148,6 +149,15 @@ impl<'a> ClusterState<'a> {
             return Event { hint: Some(told.hint), ..event(kind, told.text, Some(told.section)) };
         }
         let description = describe_step(step, self.roster);
+        // After two leaders in a term, followers may acknowledge different entries under one index, so the leader's count may be false.
+        if self.watch.news().rivals.is_some()
+            && step.term_led_before().is_some()
+            && let Some((leader, before, after)) = step.raft_change()
+            && after.commit_index > before.commit_index
+        {
+            let text = format!("{} considers entry {} committed.", self.name(leader), after.commit_index);
+            return event(HeadlineKind::Event, text, description.section);
+        }
         let kind = if *rank == Rank::Leader { HeadlineKind::Decisive } else { HeadlineKind::Event };
         event(kind, description.text, description.section)
     }
@@ -169,6 +179,31 @@ impl<'a> ClusterState<'a> {
         let has_load =
             |&node: &NodeId| matches!(self.world.view(node), Some(View::Client(view)) if view.load.is_some());
         self.roster.clients().filter(has_load).collect()
+    }
+
+    /// Returns true if a client waits for a reply, and none is under a load.
+    pub(super) fn awaits_reply(&self) -> bool {
+        let waits =
+            |node| matches!(self.world.view(node), Some(View::Client(view)) if view.pending.is_some());
+        self.roster.clients().any(waits) && self.loaded_clients().is_empty()
+    }
+
+    /// Returns true if there is a client, and none has sent an operation yet.
+    pub(super) fn suggests_put(&self) -> bool {
+        self.has_clients() && self.watch.operations().iter().next().is_none()
+    }
+
+    pub(super) fn suggests_crash(&self) -> bool {
+        !self.watch.news().has_crash
+    }
+
+    pub(super) fn suggests_drop(&self) -> bool {
+        self.focus == Some(Focus::Kv) && self.has_clients() && !self.watch.news().has_dropped_reply
+    }
+
+    /// Returns the violation that the headline describes.
+    pub(super) fn headline_violation(&self) -> Option<&Violation> {
+        self.watch.verdicts().serious_in(self.event.as_ref()?.step)
     }
 
     pub(super) fn last_violation(&self) -> Option<&Violation> {

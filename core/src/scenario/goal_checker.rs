@@ -60,7 +60,7 @@ struct Progress {
     true_since: Option<Time>,
     /// The moment at which the goal was reached; none before that.
     reached: Option<SavedPosition>,
-    /// Kept only if the goal counts time-outs of tasks.
+    /// Kept only if the goal counts timeouts of tasks.
     harmless_crashes: Option<HarmlessCrashes>,
 }
 
@@ -186,7 +186,7 @@ impl Progress {
     }
 }
 
-/// Returns true if the goal wants tasks to reach their time-out.
+/// Returns true if the goal wants tasks to reach their timeout.
 fn wants_time_outs(goal: &Goal) -> bool {
     let overdue = Note::from(mapreduce::Note::Overdue);
     goal.reach.iter().any(|wanted| matches!(wanted.fact, Fact::Noted { note, .. } if note == overdue))

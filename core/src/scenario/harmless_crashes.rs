@@ -1,4 +1,4 @@
-//! Finds the crashes of workers that leave no task unfinished. A goal that counts time-outs of tasks is not brought nearer by them, and
+//! Finds the crashes of workers that leave no task unfinished. A goal that counts timeouts of tasks is not brought nearer by them, and
 //! the user cannot see that: a worker shows its task until the coordinator has confirmed its report.
 
 use super::stage::Stage;

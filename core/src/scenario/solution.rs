@@ -2,8 +2,9 @@
 
 use super::run::Played;
 use crate::cluster::act::Act;
-use crate::cluster::member::phrases::upper;
+use crate::cluster::member::phrases::lower;
 use crate::cluster::roster::Roster;
+use crate::cluster::rules::AnyRule;
 use crate::cluster::watch::Watch;
 use crate::describe::describe_step;
 use crate::sim::Cause;
@@ -24,7 +25,8 @@ impl Played {
         let acts = script.acts.clone();
         let mut run = Timeline::<Watch>::from_saved_run(script)?;
         let mut sentences = Vec::new();
-        while run.now().step < saved.step && run.step(saved.at) {
+        // A solution may go on to check the aftermath, with actions that the task does not allow.
+        while run.now().step < self.judged.at.step && run.step(saved.at) {
             let step = run.world().last_step();
             if step.number > after && matches!(step.cause, Cause::Action(_)) {
                 let roster = run.subject().roster();
@@ -43,7 +45,10 @@ fn describe_setting(act: &Act, roster: Roster) -> Option<String> {
     match act {
         Act::Rule { rule, on } => {
             let state = if *on { "on" } else { "off" };
-            Some(format!("The rule “{}” was switched {state}.", upper(&rule.replace('-', " "))))
+            Some(format!(
+                "This rule was switched {state}: {}",
+                lower(AnyRule::named(rule).ok()?.about().meaning)
+            ))
         }
         Act::Speed { node, percent } => {
             Some(format!("{} now works at {percent} % of its usual speed.", roster.name(*node)))

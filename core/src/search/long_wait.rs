@@ -117,7 +117,7 @@ impl LongWait {
         self.shortest.as_ref().map(|(_, play)| play.saved_run())
     }
 
-    /// Draws the time before the next fault: zero, up to a few message latencies, or up to two election time-outs.
+    /// Draws the time before the next fault: zero, up to a few message latencies, or up to two election timeouts.
     fn draw_pause(&mut self) -> Span {
         let config = &self.start.plan.config;
         let longest =

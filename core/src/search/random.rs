@@ -55,7 +55,7 @@ pub enum FaultCategory {
     Crashes,
     /// The network is split, and links are cut or hold what is sent.
     Partitions,
-    /// Messages are lost, copied, damaged, late, or overtake each other.
+    /// Messages are lost, duplicated, corrupted, delayed or reordered.
     Messages,
     /// Timers run out early or late, clocks drift, and leaders hand over.
     Timers,
@@ -106,7 +106,7 @@ pub struct Options {
     pub lasts: Span,
     /// What may go wrong. If this is empty, the random runs differ only in their random draws.
     pub troubles: Vec<FaultCategory>,
-    /// Whether every client sends one operation after another. Otherwise clients go on as they do now.
+    /// Whether every client sends one operation after another. Otherwise clients keep doing what they do now.
     pub busy: bool,
 }
 
@@ -265,7 +265,7 @@ impl StartState {
         let plan = Plan { config: self.config.clone(), ..plan };
         let mut play = Play::new(plan, self.watch.clone(), self.world.clone(), self.acts.clone());
         let mut waits = Waits::from(&self.world);
-        // The new seed gives each random run its own latencies and time-outs. `None` says that the action is not one of the plan's faults.
+        // The new seed gives each random run its own latencies and timeouts. `None` says that the action is not one of the plan's faults.
         play.act(Fault::Reseed { seed }.into(), None, &mut waits);
         if let Some(quality) = quality {
             play.act(quality.into(), None, &mut waits);
@@ -312,7 +312,7 @@ impl StartState {
         totals: &mut Totals,
     ) -> (RandomRun, SavedRun<Watch>) {
         let mut run = self.attack();
-        // The new seed gives each random run its own latencies and time-outs. `inject` then runs the cluster under random faults.
+        // The new seed gives each random run its own latencies and timeouts. `inject` then runs the cluster under random faults.
         run.act(Fault::Reseed { seed }.into());
         run.inject(seed, options.lasts, &options.troubles);
         // Returns the number of messages between the protocol's nodes so far.

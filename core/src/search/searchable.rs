@@ -83,7 +83,7 @@ impl Searchable for Watch {
         &mut config.seed
     }
 
-    /// Returns the client's retry time-out for a user's protocol, and the longest election time-out for Raft.
+    /// Returns the client's retry timeout for a user's protocol, and the longest election timeout for Raft.
     fn patience(config: &Config) -> Span {
         if config.protocol.is_some() { RETRY_TIMEOUT } else { config.election_timeout.1 }
     }

@@ -46,7 +46,7 @@ impl Budget {
                 Budget { what: "rounds per pause", most: 2, spent: |outcome| outcome.costs.rounds }
             }
             // The time allows for the server's message to the client and a request that was in flight. Without the rule,
-            // a client waits until its own time-out.
+            // a client waits until its own timeout.
             AnyRule::Kv(kv::Rule::ReleaseWaiters) => {
                 Budget { what: "message times stranded", most: 3, spent: |outcome| outcome.costs.stranded }
             }

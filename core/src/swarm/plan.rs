@@ -115,7 +115,7 @@ impl Plan {
             no_op: profile.no_op,
             ..Config::default()
         };
-        // The shortest election time-out is given in twentieths of a round of votes, and the longest in tenths of the shortest.
+        // The shortest election timeout is given in twentieths of a round of votes, and the longest in tenths of the shortest.
         let (twentieths, tenths) = rng.weighted(profile.elections).unwrap_or((100, 20));
         // A round of votes takes two messages and a write.
         let round = 2 * config.latency.1.0 + config.disk_latency.1.0;
@@ -128,7 +128,7 @@ impl Plan {
         let end = Time(u64::from(seconds) * 1_000_000);
         let calm = rng.happens(profile.calm);
         if calm && changes {
-            // Two members can remain, and must both answer. With tight time-outs they would stand for election at the same time
+            // Two members can remain, and must both answer. With tight timeouts they would stand for election at the same time
             // again and again.
             let shortest = shortest.max(round * 5);
             config.election_timeout = (Span(shortest), Span(shortest * 2));
@@ -159,7 +159,7 @@ impl Plan {
     }
 
     /// Adapts the plan to servers that run a user's Raft program, and switches off the features that such a program lacks. The program's
-    /// election time-outs are in its code, and much longer than the ones that are drawn here. So latencies and pauses are stretched by the
+    /// election timeouts are in its code, and much longer than the ones that are drawn here. So latencies and pauses are stretched by the
     /// same factor, because what a plan finds depends on the ratios of its times. `program` names the program, and `guests` runs it.
     #[must_use]
     pub fn with_program(mut self, program: Program, guests: Guests) -> Plan {
@@ -171,7 +171,7 @@ impl Plan {
         ranges.into_iter().for_each(|(least, max)| [least, max].into_iter().for_each(stretch));
         self.loads.iter_mut().for_each(|(think, _)| stretch(think));
         stretch(&mut self.gap);
-        // Where progress is checked, messages and writes are about as fast as in MIT's tests, for which the program's time-outs are made.
+        // Where progress is checked, messages and writes are about as fast as in MIT's tests, for which the program's timeouts are made.
         if self.calm_from.is_some() {
             for ((least, max), limit) in
                 [(&mut config.latency, Span::millis(25)), (&mut config.disk_latency, Span(200))]
@@ -272,7 +272,7 @@ fn draw_load(rng: &mut Rng, lock_rng: &mut Rng, profile: &Profile) -> (Span, Mix
 }
 
 /// Draws the servers that stay away in the recovery phase. The flag is true if they are cut off, and false if they are down.
-/// No server stays away if the election time-outs differ little. With a minority missing, a candidate needs the votes of all the others,
+/// No server stays away if the election timeouts differ little. With a minority missing, a candidate needs the votes of all the others,
 /// and split votes could then prevent an election during the whole recovery phase.
 fn draw_absent(seed: u64, profile: &Profile, config: &Config) -> (Vec<NodeId>, bool) {
     let rng = &mut Rng::new(seed, purpose::ABSENT);
@@ -310,7 +310,7 @@ fn log_uniform(rng: &mut Rng, from: u32, to: u32) -> u32 {
     rng.between(from, 2 * from)
 }
 
-/// Returns the ranges for the durations of short, medium and long faults, from this cluster's latency and election time-outs.
+/// Returns the ranges for the durations of short, medium and long faults, from this cluster's latency and election timeouts.
 fn fault_durations(config: &Config) -> Spans {
     let (latency, (shortest, longest)) = (config.latency.1.0, config.election_timeout);
     let (shortest, longest) = (shortest.0, longest.0);

@@ -38,16 +38,16 @@ pub struct Recovery {
 }
 
 /// The time within which 99 of 100 clusters without a leader must elect one, in hundredths of the longest election
-/// time-out. On the first 2,000 seeds 99 of 100 need 102 or less, and the slowest needs 134.
+/// timeout. On the first 2,000 seeds 99 of 100 need 102 or less, and the slowest needs 134.
 pub const P99_ELECTION_TIME: u64 = 200;
 
 /// Returns the time limits after all faults: for electing a leader, answering a client, catching up a follower and finishing a job.
 ///
-/// A leader must be elected within ten times the longest election time-out, counted from the moment when nothing left
+/// A leader must be elected within ten times the longest election timeout, counted from the moment when nothing left
 /// behind by faults delays the election. Of the clusters that had no leader at first, 99 of 100 elect one within
 /// [`P99_ELECTION_TIME`]. An answer may take twice the limit for a leader and a second more, because a client may have to ask every
-/// server, and to pause. A job has a few tasks and its workers have nothing else to do, so it may take three task time-outs
-/// and three seconds: the tasks of crashed workers are given out again after one time-out, and an attempt takes much less
+/// server, and to pause. A job has a few tasks and its workers have nothing else to do, so it may take three task timeouts
+/// and three seconds: the tasks of crashed workers are given out again after one timeout, and an attempt takes much less
 /// than a second.
 pub fn bounds(plan: &Plan) -> Bounds {
     let config = &plan.config;
@@ -89,7 +89,7 @@ impl Recovery {
         calm
     }
 
-    /// Returns how long it took after the faults until there was a leader, in hundredths of the longest election time-out.
+    /// Returns how long it took after the faults until there was a leader, in hundredths of the longest election timeout.
     /// Returns none if there is no leader yet. Also none if the plan keeps servers away, because split votes are then common.
     pub fn led_after(&self, plan: &Plan) -> Option<u64> {
         if !plan.absent.is_empty() {
@@ -193,7 +193,7 @@ impl StableLeader {
         // An old message was held, delayed or paused for at most one long fault, and perhaps for a second one.
         let margin = Span(2 * (longest_delay.0 + longest.0));
         // A server counts as hearing the leader for `silence` after each of its messages. This is less than the shortest election
-        // time-out, because clocks are up to a fifth too fast.
+        // timeout, because clocks are up to a fifth too fast.
         let silence = Span(shortest.0 * 3 / 4);
         Some(StableLeader { stays: PreVoteStability::new(config.roster().servers(), silence, margin) })
     }

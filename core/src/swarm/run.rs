@@ -62,7 +62,7 @@ pub struct Outcome {
     pub costs: Costs,
     /// The faults that changed an outcome.
     pub faults: Counts,
-    /// The time until there was a leader after all faults, in hundredths of the longest election time-out.
+    /// The time until there was a leader after all faults, in hundredths of the longest election timeout.
     pub led_after: Option<u64>,
     /// The violations, oldest first.
     pub violations: Vec<Violation>,

@@ -51,14 +51,14 @@ pub(crate) const HEADLINES: &[(&str, Judgement)] = &[
         (REMEMBERS, |event, gaps| is_repeated(event, gaps, gaps.number(2))),
     ),
     (
-        "{server} has executed {client}'s {verb} before, and only repeats the answer.",
-        ("Each server remembers the last request of each client, with its answer.", |event, gaps| {
+        "{server} has already executed {client}'s {verb}, so it just repeats the reply.",
+        ("Each server remembers the last request of each client, and the reply.", |event, gaps| {
             event.at(gaps) && event.heard(gaps, 1) && noted(event, kv::Note::AnsweredBefore)
         }),
     ),
     (
         "{server}'s answer to {client}'s “{operation}” is lost.",
-        ("{client} cannot tell a lost answer from a lost request.", |event, gaps| {
+        ("{client} cannot tell a lost reply from a lost request.", |event, gaps| {
             let client = gaps.node(event.now, 1);
             matches!(event.step.cause, Cause::Missed { to, .. } if Some(to) == client)
                 || matches!(event.step.found, Some(Found::Message { to, .. }) if Some(to) == client)
@@ -79,7 +79,7 @@ pub(crate) const HEADLINES: &[(&str, Judgement)] = &[
     (
         "{server} took a snapshot, and dropped its log up to entry {index}.",
         (
-            "The snapshot holds the state that these entries led to, so the log no longer needs them.",
+            "The snapshot holds the result of applying these entries, so the log no longer needs them.",
             |event, gaps| {
                 let (was, is) = (event.was().unwrap().log.base_index(), event.is().unwrap().log.base_index());
                 event.at(gaps) && was < is && is == gaps.number(1)
@@ -98,7 +98,7 @@ pub(crate) const HEADLINES: &[(&str, Judgement)] = &[
     ),
     (
         "{server} installed {leader}'s snapshot up to entry {index}.",
-        ("It gets the whole state at once, in place of the entries that it missed.", |event, gaps| {
+        ("It gets the whole state at once, instead of the entries it missed.", |event, gaps| {
             event.at(gaps) && event.heard(gaps, 1) && event.is().unwrap().log.base_index() == gaps.number(2)
         }),
     ),

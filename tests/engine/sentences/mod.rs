@@ -19,7 +19,7 @@ use steps::{Event, STEPS};
 
 /// States that random moments miss. [`taught`] brings about the first, the tests in `headline.rs` the second, and those of protocols the others.
 const SHORT: [&str; 4] = [
-    "The members change: {leader} can decide only with {old}, and with {new}.",
+    "Membership is changing: {leader} needs both {old} and {new}.",
     "The storage is loading the job's input files: it has {loaded} of {all}.",
     "This property of the protocol was violated: {claim}.",
     "“{claim}” was violated outside the assumptions: {breach}.",
@@ -29,22 +29,22 @@ const SHORT: [&str; 4] = [
 const STAGED: [&str; 24] = [
     "This step is done, and its output goes to the next one.",
     "The job is done.",
-    "The job waits for {task}: its worker, {worker}, is down.",
+    "The job is waiting for {task}: its worker, {worker}, is down.",
     "The job failed: {task} failed too often.",
     "The coordinator is down, so no worker gets a task.",
     "The job was lost when its coordinator crashed.",
     "All workers are down.",
-    "{leader} leads term {term}, and serves the steady load of {clients}.",
+    "{leader} leads term {term} and is serving steady traffic from {clients}.",
     "Restart the coordinator: no job runs without it.",
     "Restart the storage: the tasks read and write their files there.",
     "Restart a worker: no task runs without one.",
     "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice.",
     "The output of {task} on {worker} was lost, so the task runs again.",
     "A backup task on {backup} races {worker} for {task}.",
-    "After a time-out, {worker} runs {task} again.",
+    "After a timeout, {worker} runs {task} again.",
     "Map output stays on its worker's disk. A reduce task that cannot fetch it tells the coordinator.",
     "The attempt that finishes first counts, so a straggler cannot hold up the job.",
-    "Each attempt writes temporary files of its own, and renames them at its end. So nothing is counted twice.",
+    "Each attempt writes its own temporary files and renames them when it finishes, so nothing is counted twice.",
     "Try this: follow a key from its input lines to its output line.",
     "A worker runs one task at a time, and then asks the coordinator for the next.",
     "Try this: run a job.",
@@ -78,7 +78,7 @@ fn known<'a, J>(
 
 /// Words that only the code has: `entries-persisted`, `commitIndex`.
 fn is_plain(said: &str) -> bool {
-    let own = ["two-phase", "re-issued", "half-way", "key-value", "word-count", "pre-vote", "no-op"];
+    let own = ["two-phase", "re-issued", "key-value", "word-count", "pre-vote", "no-op"];
     let is_name = |word: &str| {
         let word = word.trim_matches(|letter: char| !letter.is_alphanumeric());
         let letters = |part: &str| part.chars().all(|letter| letter.is_ascii_lowercase());
@@ -128,7 +128,7 @@ fn judge(moment: &Moment<'_>) -> Result<[&'static str; 2], String> {
     };
     let mut violations =
         now.watch.verdicts().violations().iter().filter(|violation| violation.moment.step == number);
-    if decisive.is_some() || violations.any(|violation| violation.why.eq_ignore_ascii_case(&said.text)) {
+    if decisive.is_some() || violations.any(|violation| crate::violations::tells(&said.text, violation)) {
         return Ok(["{event}", hint]);
     }
     let Some((text, is_true, gaps)) = known(&said.text, STEPS) else {

@@ -1,6 +1,7 @@
 //! What each sentence about a state claims, judged by a reading of that state.
 
 use super::reading::Reading;
+use crate::violations::tells;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::quorum::durable;
@@ -106,7 +107,7 @@ pub(crate) const HEADLINES: &[Judgement] = &[
         latest == Some(gaps.number(0)) && now.leader.is_none() && gaps.0[1].split(", ").all(has)
     }),
     (
-        "Nothing committed for {seconds} s: {leader} leads, but reaches only {reached} of {all} servers.",
+        "Nothing committed for {seconds} s: {leader} is leader, but can reach only {reached} of {all} servers.",
         |now, gaps| {
             let leader = gaps.node(now, 1);
             is_still(now, gaps.number(0))
@@ -115,11 +116,11 @@ pub(crate) const HEADLINES: &[Judgement] = &[
                 && now.all().len() as u64 == gaps.number(3)
         },
     ),
-    ("Nothing committed for {seconds} s: no server reaches a majority.", |now, gaps| {
+    ("Nothing committed for {seconds} s: no server can reach a majority.", |now, gaps| {
         is_still(now, gaps.number(0))
             && !now.all().into_iter().any(|node| now.is_majority(&now.together(node)))
     }),
-    ("Nothing committed for {seconds} s: no candidate has had the votes of a majority.", |now, gaps| {
+    ("Nothing committed for {seconds} s: no candidate has won a majority.", |now, gaps| {
         is_still(now, gaps.number(0)) && now.leader.is_none()
     }),
     ("The storage is loading the job's input files: it has {loaded} of {all}.", |now, gaps| {
@@ -127,7 +128,7 @@ pub(crate) const HEADLINES: &[Judgement] = &[
             u64::from(job.loaded) == gaps.number(0) && u64::from(job.job.map_tasks()) == gaps.number(1)
         })
     }),
-    ("The job waits for {task}: its worker, {worker}, is down.", |now, gaps| {
+    ("The job is waiting for {task}: its worker, {worker}, is down.", |now, gaps| {
         let job = job(now).expect("there is a job");
         let tasks = [Phase::Map, Phase::Reduce].into_iter().flat_map(|phase| job.tasks(phase).iter());
         let busy: Vec<NodeId> = tasks.flat_map(|(_, task)| task.runs()).map(|run| run.worker).collect();
@@ -141,7 +142,7 @@ pub(crate) const HEADLINES: &[Judgement] = &[
         let workers = task(now, gaps.0[2]).into_iter().flat_map(Task::runs).map(|run| Some(run.worker));
         workers.eq([gaps.node(now, 1), gaps.node(now, 0)])
     }),
-    ("After a time-out, {worker} runs {task} again.", |now, gaps| {
+    ("After a timeout, {worker} runs {task} again.", |now, gaps| {
         let mut runs = task(now, gaps.0[1]).into_iter().flat_map(Task::runs);
         runs.any(|run| run.attempt > 1 && Some(run.worker) == gaps.node(now, 0))
     }),
@@ -167,12 +168,12 @@ pub(crate) const HEADLINES: &[Judgement] = &[
     ("The job was lost when its coordinator crashed.", |now, _| {
         job(now).is_none() && !is_coordinator_down(now)
     }),
-    ("The workers wait for a job.", |now, _| !runs_job(now) && workers_up(now) > 0),
+    ("The workers are waiting for a job.", |now, _| !runs_job(now) && workers_up(now) > 0),
     ("All workers are down.", |now, _| workers_up(now) == 0),
-    ("The members change: {leader} can decide only with {old}, and with {new}.", |now, gaps| {
+    ("Membership is changing: {leader} needs both {old} and {new}.", |now, gaps| {
         now.members.next.is_some() && gaps.node(now, 0) == now.leader
     }),
-    ("{leader} still thinks that it leads, but it reaches no majority.", |now, gaps| {
+    ("{leader} still thinks it is leader, but cannot reach a majority.", |now, gaps| {
         is_lonely(now, gaps.node(now, 0))
     }),
     ("{what} committed, but {leader}, the new leader, cannot know it yet.", |now, gaps| {
@@ -182,30 +183,27 @@ pub(crate) const HEADLINES: &[Judgement] = &[
             && raft.log.last_index() >= now.committed.index
             && raft.log.last_term() < raft.current_term
     }),
-    ("{leader} leads term {term}, but {other} is in term {later} already.", |now, gaps| {
+    ("{leader} leads term {term}, but {other} is already in term {later}.", |now, gaps| {
         let later = now.term(gaps.node(now, 2).unwrap());
         leads(now, gaps) && later == gaps.number(3) && later > gaps.number(1)
     }),
-    ("{leader} leads term {term}, and serves the steady load of {clients}.", |now, gaps| {
+    ("{leader} leads term {term} and is serving steady traffic from {clients}.", |now, gaps| {
         let has_load = |node| matches!(now.world.view(node), Some(View::Client(view)) if view.load.is_some());
         leads(now, gaps) && now.commits() && gaps.nodes(now, 2).into_iter().all(has_load)
     }),
     ("{leader} leads term {term}. It is the only server.", |now, gaps| {
         leads(now, gaps) && now.all().len() == 1
     }),
-    (
-        "{leader} leads term {term}. Its heartbeats keep the others from standing for election.",
-        |now, gaps| {
-            leads(now, gaps) && now.all().len() > 1 && now.up().into_iter().all(|node| hears(now, node))
-        },
-    ),
+    ("{leader} leads term {term}. Its heartbeats keep the others from starting an election.", |now, gaps| {
+        leads(now, gaps) && now.all().len() > 1 && now.up().into_iter().all(|node| hears(now, node))
+    }),
     ("{leader} leads term {term}. Its heartbeats do not reach {others}.", |now, gaps| {
         let others = gaps.nodes(now, 2);
         leads(now, gaps)
             && !others.is_empty()
             && now.up().into_iter().all(|node| hears(now, node) != others.contains(&node))
     }),
-    ("Nothing happens at this moment.", |now, _| {
+    ("Nothing is happening right now.", |now, _| {
         now.all().is_empty() && now.world.flights().next().is_none()
     }),
     ("Messages are in flight.", |now, _| now.world.flights().next().is_some()),
@@ -249,6 +247,10 @@ pub(crate) const HINTS: &[Judgement] = &[
     ("This property was violated: {property}", |now, gaps| {
         now.watch.verdicts().violations().iter().any(|violation| violation.property.sentence() == gaps.0[0])
     }),
+    ("Violation at {at}. {what}", |now, gaps| {
+        let mut violations = now.watch.verdicts().violations().iter();
+        violations.any(|one| one.moment.at.to_string() == gaps.0[0] && tells(gaps.0[1], one))
+    }),
     ("Restart the coordinator: no job runs without it.", |now, _| is_coordinator_down(now)),
     ("Restart the storage: the tasks read and write their files there.", |now, _| {
         !now.is_up(now.roster.store().unwrap())
@@ -266,7 +268,7 @@ pub(crate) const HINTS: &[Judgement] = &[
         job(now).is_some_and(|job| job.backups > 0)
     }),
     (
-        "Each attempt writes temporary files of its own, and renames them at its end. So nothing is counted twice.",
+        "Each attempt writes its own temporary files and renames them when it finishes, so nothing is counted twice.",
         |now, _| job(now).is_some_and(|job| job.reissued > 0),
     ),
     (
@@ -276,7 +278,7 @@ pub(crate) const HINTS: &[Judgement] = &[
     ("Try this: follow a key from its input lines to its output line.", |now, _| {
         job(now).is_some_and(|job| job.stage == Stage::Done)
     }),
-    ("Try this: crash a worker half-way, and see its task go to another.", |now, _| {
+    ("Try this: crash a busy worker, and watch its task get reassigned.", |now, _| {
         runs_job(now) && workers_up(now) > 1
     }),
     ("A worker runs one task at a time, and then asks the coordinator for the next.", |now, _| {
@@ -298,24 +300,25 @@ pub(crate) const HINTS: &[Judgement] = &[
         is_stuck(now) && now.is_majority(&now.up()) && now.up().into_iter().any(|node| !now.works(node))
     }),
     ("Wait: the others will elect a leader.", |now, _| is_lonely(now, now.leader) && will_commit(now, &[])),
-    ("{leader} steps down when it hears of the later term.", |now, gaps| {
+    ("{leader} will step down when it sees the higher term.", |now, gaps| {
         let leader = gaps.node(now, 0);
         leader == now.leader && now.all().into_iter().any(|node| now.term(node) > now.term(leader.unwrap()))
     }),
-    ("The next server whose election timer runs out asks the others for their votes.", |now, _| {
+    ("The first server to time out will start an election.", |now, _| {
         now.leader.is_none() && will_commit(now, &[])
     }),
     (
-        "A new leader learns what is committed once it commits an entry of its own term. Let a client put a key.",
+        "A new leader learns what is committed once it commits an entry of its own term. Put a key to see it.",
         |now, _| now.raft(now.leader.unwrap()).unwrap().commit_index < now.committed.index && now.commits(),
     ),
-    ("{leader} reaches a majority, so it can commit without {others}.", |now, gaps| {
+    ("{leader} can reach a majority, so it commits without {others}.", |now, gaps| {
         let (reached, others) = (now.together(now.leader.unwrap()), gaps.nodes(now, 1));
         now.commits() && now.up().into_iter().all(|node| reached.contains(&node) != others.contains(&node))
     }),
-    ("A majority is enough to go on. Restart a crashed server to see it catch up.", |now, _| {
+    ("A majority is enough to make progress. Restart a crashed server to see it catch up.", |now, _| {
         now.commits() && now.up().len() < now.all().len()
     }),
+    ("An entry is committed once the leader has replicated it to a majority.", |now, _| now.commits()),
     ("Try this: put a key, and follow it through the logs into the stores.", |now, _| now.commits()),
     ("Try this: drop the next reply, then append to a key. The retry takes effect once.", |now, _| {
         now.commits()
@@ -324,27 +327,21 @@ pub(crate) const HINTS: &[Judgement] = &[
         "Try this: drop the next reply, then put a key. The client cannot tell if its put took effect.",
         |now, _| now.commits(),
     ),
-    (
-        "A single server is its own majority. Try this: let a client put a key, and see the store.",
-        |now, _| now.commits() && now.all().len() == 1,
-    ),
-    ("Try this: let a client put a key. A crash of either server would stop the cluster.", |now, _| {
+    ("A single server is its own majority. Try this: put a key, and watch the store.", |now, _| {
+        now.commits() && now.all().len() == 1
+    }),
+    ("Try this: put a key. A crash of either server would stop the cluster.", |now, _| {
         now.commits() && now.all().len() == 2
     }),
-    (
-        "Try this: crash {leader}, the leader, and watch an election; or let a client put a key.",
-        |now, gaps| {
-            let node = gaps.node(now, 0).unwrap();
-            now.commits()
-                && !runs_job(now)
-                && now.roster.clients().next().is_some()
-                && will_commit(now, &[Fault::Crash { node }])
-        },
-    ),
+    ("Try this: crash {leader}, the leader, and watch an election. Or put a key.", |now, gaps| {
+        let node = gaps.node(now, 0).unwrap();
+        now.commits()
+            && !runs_job(now)
+            && now.roster.clients().next().is_some()
+            && will_commit(now, &[Fault::Crash { node }])
+    }),
     ("Try this: crash {leader}, the leader, and watch an election.", |now, gaps| {
         !runs_job(now) && will_commit(now, &[Fault::Crash { node: gaps.node(now, 0).unwrap() }])
     }),
-    ("Select a node to see its state and what it can be asked for.", |now, _| {
-        now.all().is_empty() || now.roster.clients().next().is_none()
-    }),
+    ("Select a node to see its state and actions.", |now, _| now.all().is_empty() || now.commits()),
 ];

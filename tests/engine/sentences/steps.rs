@@ -123,15 +123,15 @@ pub(crate) const STEPS: &[Judgement] = &[
         let was = event.was().unwrap();
         event.did(gaps, |node| Fault::Crash { node }) && leads(was) && was.current_term.0 == gaps.number(1)
     }),
-    ("{node} was restarted: it has what its disk kept.", |event, gaps| {
+    ("{node} was restarted: it has only what was on disk.", |event, gaps| {
         event.did(gaps, |node| Fault::Restart { node })
     }),
     ("{node} was paused.", |event, gaps| event.did(gaps, |node| Fault::Pause { node })),
-    ("{node} goes on after its pause.", |event, gaps| event.did(gaps, |node| Fault::Resume { node })),
+    ("{node} was resumed.", |event, gaps| event.did(gaps, |node| Fault::Resume { node })),
     ("{node} was cut off from all others.", |event, gaps| event.did(gaps, |node| Fault::Isolate { node })),
-    ("{node}'s disk was stopped.", |event, gaps| event.did(gaps, |node| Fault::Stall { node })),
-    ("{node}'s disk goes on.", |event, gaps| event.did(gaps, |node| Fault::Unstall { node })),
-    ("{node}'s election timer was made to run out.", |event, gaps| {
+    ("{node}'s disk stalled.", |event, gaps| event.did(gaps, |node| Fault::Stall { node })),
+    ("{node}'s disk resumed.", |event, gaps| event.did(gaps, |node| Fault::Unstall { node })),
+    ("Forced an election timeout on {node}.", |event, gaps| {
         matches!(event.fault(), Some(Fault::Fire { .. })) && event.at(gaps)
     }),
     ("The network healed.", |event, _| !event.is_idle && event.fault() == Some(&Fault::Heal)),
@@ -144,13 +144,13 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("Nothing changed: {so} already.", |event, _| event.is_idle && event.fault().is_some()),
     ("{message} from {from} to {to} was held back.", |event, _| is_held(event)),
     ("{message} from {from} to {to} were held back.", |event, _| is_held(event)),
-    ("{node} was asked to “{operation}”.", |event, gaps| event.is_called(gaps)),
+    ("{node} sends “{operation}”.", |event, gaps| event.is_called(gaps)),
     ("{node} was asked to hand leadership to {other}.", |event, gaps| event.asked_a_leader(gaps, true)),
-    ("{node} was asked to hand leadership to {other}, but only a leader does that.", |event, gaps| {
+    ("{node} was asked to hand leadership to {other}, but only the leader can do that.", |event, gaps| {
         event.asked_a_leader(gaps, false)
     }),
     (
-        "{node} was asked to hand leadership to {other}, but that is no other member of the cluster.",
+        "{node} was asked to hand leadership to {other}, but the target must be another member.",
         |event, gaps| {
             let to = gaps.node(event.now, 1).unwrap();
             event.asked_a_leader(gaps, true)
@@ -161,7 +161,7 @@ pub(crate) const STEPS: &[Judgement] = &[
         event.asked_a_leader(gaps, true)
     }),
     (
-        "{node} was asked to make {others} the members of the cluster, but only a leader does that.",
+        "{node} was asked to make {others} the members of the cluster, but only the leader can do that.",
         |event, gaps| event.asked_a_leader(gaps, false),
     ),
     ("{node} was asked to make {others} the members of the cluster, but {reason}.", |event, gaps| {
@@ -172,19 +172,17 @@ pub(crate) const STEPS: &[Judgement] = &[
     }),
     ("{manager} began a transaction: it asks for votes.", |event, gaps| event.is_called(gaps)),
     // Elections.
-    ("{node} heard from no leader for too long, so it asks for votes in term {term}.", |event, gaps| {
+    ("{node} timed out waiting for a leader, so it asks for votes in term {term}.", |event, gaps| {
         event.is_alarm() && event.stands(gaps, 1)
     }),
-    ("{node} heard from no leader for too long, so it asks who would vote for it.", |event, gaps| {
+    ("{node} timed out waiting for a leader, so it starts a pre-vote.", |event, gaps| {
         event.is_alarm() && event.at(gaps) && event.is().unwrap().canvassed.is_some()
     }),
-    ("{node} still hears no leader, so it asks again who would vote for it.", |event, gaps| {
-        event.is_alarm() && event.at(gaps)
-    }),
+    ("{node} timed out again, and repeats its pre-vote.", |event, gaps| event.is_alarm() && event.at(gaps)),
     ("A majority would vote for {node}, so it asks for votes in term {term}.", |event, gaps| {
         event.stands(gaps, 1)
     }),
-    ("{node} takes over as {other} asks: it stands for election in term {term}.", |event, gaps| {
+    ("{node} takes over at {other}'s request: it starts an election for term {term}.", |event, gaps| {
         event.heard(gaps, 1) && event.stands(gaps, 2)
     }),
     ("{node} has {votes} of {all} votes, a majority: it leads term {term}.", |event, gaps| {
@@ -207,7 +205,7 @@ pub(crate) const STEPS: &[Judgement] = &[
             && was.log.last_index() + 1 == gaps.number(3)
             && (entry.term.0, &entry.content) == (gaps.number(2), &raft::Content::NoOp)
     }),
-    ("{node} heard from no leader and leads term {term} alone.", |event, gaps| {
+    ("{node} timed out and, as the only voter, leads term {term}.", |event, gaps| {
         event.at(gaps) && leads(event.is().unwrap())
     }),
     ("{node} learned that {other} would vote for it.", |event, gaps| event.at(gaps) && event.heard(gaps, 1)),
@@ -219,7 +217,7 @@ pub(crate) const STEPS: &[Judgement] = &[
         event.at(gaps) && is.leader == gaps.node(event.now, 1) && is.current_term.0 == gaps.number(2)
     }),
     (
-        "{node} learned of term {term} from {other}: no longer leader of term {old}, it follows.",
+        "{node} learned of term {term} from {other}, so it steps down as leader of term {old}.",
         |event, gaps| {
             let (was, is) = (event.was().unwrap(), event.is().unwrap());
             let terms = (was.current_term.0, is.current_term.0);
@@ -230,32 +228,29 @@ pub(crate) const STEPS: &[Judgement] = &[
                 && terms == (gaps.number(3), gaps.number(1))
         },
     ),
-    ("{node} found that {leader} leads term {term}: no longer candidate, it follows.", |event, gaps| {
+    ("{node} found that {leader} leads term {term}, so it steps down as candidate.", |event, gaps| {
         let is = event.is().unwrap();
         event.at(gaps)
             && matches!((&event.was().unwrap().role, &is.role), (Role::Candidate { .. }, Role::Follower))
             && (is.leader, is.current_term.0) == (gaps.node(event.now, 1), gaps.number(2))
     }),
-    ("No majority has answered {node} for too long, so it steps down.", |event, gaps| {
+    ("{node} has not heard from a majority in time, so it steps down.", |event, gaps| {
         event.at(gaps) && leads(event.was().unwrap()) && !leads(event.is().unwrap())
     }),
     ("No server has taken over from {node} in time, so it remains the leader.", |event, gaps| {
         event.at(gaps) && leads(event.is().unwrap()) && event.is().unwrap().transfer.is_none()
     }),
-    ("{node} is no member of the cluster any more, and that is committed. It steps down.", |event, gaps| {
+    ("{node} is no longer a member. The change is committed, so it steps down.", |event, gaps| {
         event.at(gaps)
             && leads(event.was().unwrap())
             && !event.is().unwrap().log.members().unwrap().contain(event.step.node().unwrap())
     }),
-    (
-        "{node} hears no leader. But it is no member of the cluster, so it asks for no votes.",
-        |event, gaps| {
-            event.is_alarm() && event.at(gaps) && !event.now.all().contains(&event.step.node().unwrap())
-        },
-    ),
+    ("{node} timed out, but it is not a member, so it does not start an election.", |event, gaps| {
+        event.is_alarm() && event.at(gaps) && !event.now.all().contains(&event.step.node().unwrap())
+    }),
     // Members.
     (
-        "{node} begins to replace the members {old} by {new}. Until this is committed, it needs a majority of both.",
+        "{node} starts changing the membership from {old} to {new}. Until this is committed, it needs a majority of both.",
         |event, gaps| event.at(gaps) && event.is().unwrap().log.members().unwrap().next.is_some(),
     ),
     ("{node} makes {others} the only members.", |event, gaps| {
@@ -288,7 +283,7 @@ pub(crate) const STEPS: &[Judgement] = &[
             && event.is().unwrap().log.last_index() == gaps.number(1)
             && event.applied(gaps, 3)
     }),
-    ("{node} refused what {leader} sent: its log ends before them.", |event, gaps| {
+    ("{node} rejected {leader}'s AppendEntries: its log is too short.", |event, gaps| {
         let Cause::Arrival { body: Message::Kv(kv::Message::Raft(message)), .. } = &event.step.cause else {
             return false;
         };
@@ -306,6 +301,7 @@ pub(crate) const STEPS: &[Judgement] = &[
             && event.heard(gaps, 1)
             && matches!(message, raft::Message::AppendReply { outcome, .. } if *outcome == told)
     }),
+    ("{node} considers entry {index} committed.", |event, gaps| event.applied(gaps, 1)),
     ("{node} applied entry {index}.", |event, gaps| event.applied(gaps, 1)),
     ("{node} applied entries {first} to {last}.", |event, gaps| event.applied(gaps, 2)),
     (
@@ -327,7 +323,7 @@ pub(crate) const STEPS: &[Judgement] = &[
         "{entries} committed, and {others} are now the members: with {node}, {some} of {all} servers hold {them}.",
         |event, gaps| leads(event.is().unwrap()) && gaps.number(3) * 2 > gaps.number(4),
     ),
-    ("{node}'s election timer ran out. But it hears a leader, so it does not stand.", |event, gaps| {
+    ("{node}'s election timer fired, but the leader's lease rules out an election.", |event, gaps| {
         event.is_alarm() && event.at(gaps) && event.step.change.is_none()
     }),
     // Clients, and the manager of transactions.
@@ -338,16 +334,16 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{manager} has waited long enough: transaction {number} aborts.", |event, gaps| {
         event.is_alarm() && event.at(gaps)
     }),
-    ("{client} had no answer, so it asks {server}: “{operation}”, attempt {attempt}.", |event, gaps| {
+    ("{client} got no reply, so it tries {server}: “{operation}”, attempt {attempt}.", |event, gaps| {
         event.is_alarm() && event.at(gaps)
     }),
-    ("{client} has paused and asks {server}: “{operation}”, attempt {attempt}.", |event, gaps| {
+    ("{client} has backed off, and tries {server}: “{operation}”, attempt {attempt}.", |event, gaps| {
         event.is_alarm() && event.at(gaps)
     }),
-    ("{client} has asked every server without success, and pauses.", |event, gaps| {
+    ("{client} has tried every server without success, and backs off.", |event, gaps| {
         event.is_alarm() && event.at(gaps)
     }),
-    ("{server} could not help {client}.", |event, gaps| event.heard(gaps, 0)),
+    ("{server} told {client} to try another server.", |event, gaps| event.heard(gaps, 0)),
     ("{server} redirected {client} to {other}.", |event, gaps| event.heard(gaps, 0)),
     // Jobs.
     ("{worker} begins {task}, attempt {attempt}.", |event, gaps| event.is_of_job() && event.at(gaps)),
@@ -362,7 +358,7 @@ pub(crate) const STEPS: &[Judgement] = &[
         "The coordinator counts {task} as completed by {worker}. That was the last one: the job is done.",
         |event, gaps| event.heard(gaps, 1),
     ),
-    ("{worker} reported {task}, attempt {attempt}, which was complete already.", |event, gaps| {
+    ("{worker} reported {task}, attempt {attempt}, which was already complete.", |event, gaps| {
         event.heard(gaps, 0)
     }),
     ("The storage renamed {worker}'s {count} files atomically.", |event, gaps| event.heard(gaps, 0)),

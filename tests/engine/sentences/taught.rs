@@ -54,7 +54,10 @@ impl Lab {
         let said = lab.play(2_000);
         assert_eq!(
             (&*said.text, &*said.hint),
-            ("The workers wait for a job.", "Try this: run a job, and crash a worker while it has a task.")
+            (
+                "The workers are waiting for a job.",
+                "Try this: run a job, and crash a worker while it has a task."
+            )
         );
         let inputs = (0..6).map(|i| Input::new(&format!("text-{i}"), &"some words ".repeat(10_000)));
         lab.act(Act::Submit { job: Job::new(Program::WordCount, 2, inputs) });
@@ -87,7 +90,7 @@ fn an_isolated_leader_only_thinks_that_it_leads_and_the_others_need_no_help() {
     lab.act(Fault::Isolate { node });
     assert_eq!(lab.play(1).hint, "Wait: the others will elect a leader.");
     let said = lab.play(260);
-    assert!(said.text.ends_with("still thinks that it leads, but it reaches no majority."), "{said:?}");
+    assert!(said.text.ends_with("still thinks it is leader, but cannot reach a majority."), "{said:?}");
 }
 
 #[test]
@@ -99,7 +102,7 @@ fn after_all_servers_restarted_what_was_committed_is_said_to_be() {
     (0..5).map(NodeId).for_each(|node| lab.act(Fault::Restart { node }));
     let said = lab.play(3_000);
     assert!(said.text.starts_with("“put x 1” is committed, but S"), "{said:?}");
-    assert!(said.hint.ends_with("Let a client put a key."), "{said:?}");
+    assert!(said.hint.ends_with("Put a key to see it."), "{said:?}");
     lab.put("y");
     let said = lab.play(1_000);
     assert!(said.text.contains("Its heartbeats keep the others"), "{said:?}");
@@ -111,12 +114,12 @@ fn an_action_without_effect_says_why() {
     let node = NodeId((leader.0 + 1) % 5);
     lab.act(Fault::Fire { node, timer: "election".into() });
     let said = lab.play(1).text;
-    assert!(said.ends_with("election timer ran out. But it hears a leader, so it does not stand."), "{said}");
+    assert!(said.ends_with("election timer fired, but the leader's lease rules out an election."), "{said}");
     lab.play(500);
     lab.act(Fault::Heal);
     assert_eq!(lab.play(1).text, "Nothing changed: every link is open already.");
     lab.act(Act::Transfer { node, to: leader });
-    assert!(lab.play(1).text.ends_with(", but only a leader does that."));
+    assert!(lab.play(1).text.ends_with(", but only the leader can do that."));
 }
 
 #[test]
@@ -137,7 +140,7 @@ fn a_split_vote_is_told_as_soon_as_nobody_can_win() {
 fn a_cluster_without_servers_lacks_no_majority() {
     let others = [("participant".into(), 3)].into();
     let (mut lab, _) = Lab::open(Config { servers: 0, clients: 0, others, ..Config::default() });
-    assert_eq!(lab.play(1_000).text, "Nothing happens at this moment.");
+    assert_eq!(lab.play(1_000).text, "Nothing is happening right now.");
 }
 
 #[test]
@@ -149,7 +152,9 @@ fn while_the_members_change_both_majorities_are_named() {
     lab.act(Fault::Quality { from, to, latency, loss, duplication, reordering });
     lab.act(Act::Members { node, voters: [5, 6, 7].map(NodeId).to_vec(), single: false });
     let mut said = (0..200).map(|_| lab.play(10).text);
-    assert!(said.any(|text| text.starts_with("The members change: ") && text.ends_with("and with 2 of S6 S7 S8.")));
+    assert!(
+        said.any(|text| text.starts_with("Membership is changing: ") && text.ends_with("and 2 of S6 S7 S8."))
+    );
 }
 
 #[test]
@@ -228,7 +233,7 @@ fn a_deposed_leader_cannot_answer_a_read_unless_it_reads_locally_and_then_the_re
                 "A stale read: C1's “get x” returned 1, which was already out of date.",
                 HeadlineKind::Violation,
             ),
-            _ => ("cannot answer C1's “get x”: it reaches no majority.", HeadlineKind::Decisive),
+            _ => ("cannot answer C1's “get x”: it cannot reach a majority.", HeadlineKind::Decisive),
         };
         assert!(has(&said, text, kind), "{reads:?}: {said:#?}");
     }
@@ -242,9 +247,25 @@ fn under_a_load_the_headline_stands_still() {
     lab.play(500);
     let said = lab.watch(2_000);
     assert!(
-        said.len() == 1 && has(&said, ", and serves the steady load of C1.", HeadlineKind::State),
+        said.len() == 1 && has(&said, " and is serving steady traffic from C1.", HeadlineKind::State),
         "{said:#?}"
     );
+}
+
+#[test]
+fn a_suggestion_goes_away_once_it_is_followed() {
+    let hint = |lab: &Lab| headline_for(lab.0.world(), lab.0.subject(), Some(Focus::Raft)).0.hint;
+    let (mut lab, node) = Lab::open(Config::default());
+    assert!(hint(&lab).contains("put a key"));
+    lab.put("x");
+    assert!(hint(&lab).starts_with("An entry is committed once"));
+    lab.play(1_000);
+    assert!(hint(&lab).ends_with("watch an election."));
+    lab.act(Fault::Crash { node });
+    lab.act(Fault::Restart { node });
+    lab.put("y");
+    lab.play(5_000);
+    assert!(!hint(&lab).contains("Try this"));
 }
 
 #[test]
@@ -295,8 +316,8 @@ fn a_task_that_runs_again_is_told_with_its_reason() {
     lab.play_until("Map phase: 3 of 6");
     lab.play(100);
     lab.act(Fault::Crash { node: lab.named("W1") });
-    let said = lab.play_until("After a time-out, W");
-    assert!(!said.text.contains("W1") && said.hint.ends_with("So nothing is counted twice."), "{said:?}");
+    let said = lab.play_until("After a timeout, W");
+    assert!(!said.text.contains("W1") && said.hint.ends_with("so nothing is counted twice."), "{said:?}");
     assert!(lab.play_until("Shuffle and reduce phase").hint.starts_with("In the shuffle"));
     lab.play_until("The job is done.");
     let (said, _) = headline_for(lab.0.world(), lab.0.subject(), Some(Focus::MapReduce));

@@ -34,8 +34,28 @@ export function list(names: readonly string[], word: "and" | "or" = "and"): stri
 /** Returns the text with its first letter in upper case. */
 const capital = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
+/** The names on screen of the rules and properties whose identifiers do not read well. The identifiers are released, and stay. */
+const TITLES = new Map(
+  Object.entries({
+    "one-vote-a-term": "One vote per term",
+    "single-vote": "One vote per term",
+    "random-election-timeout": "Random election timeouts",
+    "reset-timer-only-when": "No extra timer resets",
+    "stand-again": "Retry elections",
+    "removed-disturb-nobody": "Ignore removed servers",
+    "lease-lasts-to-next-look": "Lease outlasts the next check",
+    "reads-confirmed": "Check leadership before reads",
+    "reads-through-the-log": "Confirm reads with a majority",
+    "duplicate-detection": "Detect duplicates",
+    "versions-checked": "Check versions",
+    "reissue-after-timeout": "Reassign after a timeout",
+    "counters-once": "Count each task once",
+    "kept-before-counted": "Store before counting",
+  }),
+);
+
 /** A name of the engine's in words: `leader-append-only` is `Leader append only`. */
-export const inWords = (name: string): string => capital(name.replaceAll(/[-_]/g, " "));
+export const inWords = (name: string): string => TITLES.get(name) ?? capital(name.replaceAll(/[-_]/g, " "));
 
 /** A message of the engine's as a sentence: it begins with a capital and ends with a full stop. */
 export const sentence = (message: string): string => `${capital(message)}${/[.!?]$/.test(message) ? "" : "."}`;

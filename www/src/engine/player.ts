@@ -24,6 +24,8 @@ const MIN_STRIDE = 10_000;
 const MAX_STRIDE = 320_000;
 /** Playing to a moment becomes faster and faster. After this much real time it has twice its speed. */
 const TWICE_AS_FAST_MS = 6_000;
+/** Playing stops this many microseconds after a violation of Figure 3, so that the votes in flight arrive and all leaders show. */
+const AFTER_VIOLATION = 20_000;
 
 /**
  * Sets the pace while it stages something in the run. It gets a whole view in each animation frame, and returns the virtual microseconds
@@ -45,6 +47,8 @@ export class Player {
   #target: { at: Micros; step: number | undefined; since: number } | null = null;
   /** Whether playing has met a job that had not ended. It rests at the end of that job. */
   #awaitsJob = false;
+  /** Whether Figure 3 held in the last animation frame of this playback. */
+  #wasSafe = false;
   #lastTick = 0;
   #panelsRefreshedAt = 0;
 
@@ -62,6 +66,7 @@ export class Player {
     if (this.playing) return;
     this.playing = true;
     this.#awaitsJob = false;
+    this.#wasSafe = false;
     this.notices.dropInfo();
     this.#lastTick = performance.now();
     this.#animationFrame = requestAnimationFrame(this.#onAnimationFrame);
@@ -136,6 +141,7 @@ export class Player {
       this.#lastTick = at;
       return;
     }
+    this.#stopAtViolation(this.store.view);
     const directed = this.director?.(this.store.view) ?? null;
     if (directed !== null) {
       this.#lastTick = at;
@@ -160,6 +166,13 @@ export class Player {
     }
     this.#advance(to, this.#panelsAreDue(at));
   };
+
+  /** Makes a new violation of Figure 3 the target. A story or a demonstration stops where it has planned to. */
+  #stopAtViolation({ frame: { worst } }: View): void {
+    if (worst?.isInFigure3 && this.#wasSafe && !this.director)
+      this.#target ??= { at: worst.at + AFTER_VIOLATION, step: undefined, since: performance.now() };
+    this.#wasSafe = !worst?.isInFigure3;
+  }
 
   /** A run with clients has more to show after a job, unless the job is its picture. */
   #hasJobJustEnded(view: View): boolean {
@@ -217,6 +230,8 @@ export class Player {
   /** Within a task of the queue: goes to a moment. After 200 ms it shows a progress bar named `label`, and the user can cancel. */
   async seekNow(at: Micros, step: number | undefined, label: string): Promise<void> {
     this.queue.cancelled = false;
+    // A jump past a violation must not be pulled back to it.
+    this.#wasSafe = false;
     const started = performance.now();
     for (;;) {
       const answer = await this.queue.engine.call(

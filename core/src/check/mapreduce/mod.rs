@@ -221,7 +221,7 @@ impl Checker {
                 None => "no such file".into(),
             };
             format!(
-                "{} changed after {task} of {} was completed: it was {} and is {}",
+                "the file {} changed after {task} of {} was completed: it was {} and is {}",
                 name.file,
                 name.job,
                 describe_size(was),

@@ -126,8 +126,7 @@ fn report_mismatch<C: Command>(
         let index = first_difference(past, theirs, log).min(link.index);
         let (here, there) = describe_entries(log, theirs, index);
         format!(
-            "{} has an entry of term {term} at index {}, as others have, but at index {index} it holds {here} and they \
-             hold {there}.",
+            "{} shares index {} and term {term} with another log, but at index {index} it has {here} where that log has {there}.",
             Server(server),
             link.index
         )
@@ -161,7 +160,7 @@ pub(super) fn nothing_lost<C: Command>(
         verdicts.broken(Property::CommittedStays, &[server], || {
             let (was, is) = describe_entries(&before.log, &after.log, index);
             format!(
-                "{} knew that all up to index {} is committed, but where it had {was}, at index {index}, it now has \
+                "{} knew that entries up to index {} were committed, but where it had {was}, at index {index}, it now has \
                  {is}.",
                 Server(server),
                 before.commit_index

@@ -101,7 +101,7 @@ impl Promises {
                 let held = logs::chain_at(past, durable.log, index);
                 if durable.current_term == term && held != Some(chain) {
                     report_not_durable(from, verdicts, || {
-                        format!("it has a snapshot of all up to index {index}, but that is not on its disk")
+                        format!("it has a snapshot up to index {index}, but that is not on its disk")
                     });
                 }
             }

@@ -150,7 +150,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
                 }
                 let (old_role, new_role) = (role_name(&before.role), role_name(&after.role));
                 format!(
-                    "went from {old_role} in term {old_term} to {new_role} in term {new_term}, which nothing allows"
+                    "went from {old_role} in term {old_term} to {new_role} in term {new_term}, which Figure 4 does not allow"
                 )
             });
         }
@@ -189,7 +189,9 @@ impl<C: Command> TurnChecker<'_, '_, C> {
             if self.hears_leader() || self.turn.granted {
                 let term = self.turn.after.current_term;
                 self.broken(Property::TimerResets, || {
-                    format!("heard its leader or voted in term {term}, and let its election timer run on")
+                    format!(
+                        "heard from its leader or voted in term {term}, but did not reset its election timer"
+                    )
                 });
             }
             return;
@@ -207,9 +209,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         if !allowed {
             self.broken(Property::TimerResets, || {
                 let term = self.turn.after.current_term;
-                format!(
-                    "started its election timer anew in term {term} without having heard its leader or voted"
-                )
+                format!("reset its election timer in term {term} without hearing from its leader or voting")
             });
         }
     }
@@ -248,7 +248,10 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         };
         if effective_term.is_some_and(|term| term < before.current_term) && !self.only_compacted(before) {
             self.broken(Property::StaleChangesNothing, || {
-                format!("is in term {}, and a message from before that term changed it", before.current_term)
+                format!(
+                    "is in term {}, but a message from an earlier term changed its state",
+                    before.current_term
+                )
             });
         }
     }
@@ -312,7 +315,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
             self.broken(Property::CommitsOwnTerm, || {
                 let (own, commit) = (after.current_term, after.commit_index);
                 format!(
-                    "leads term {own} and committed up to index {commit}, where the entry is of another term"
+                    "leads term {own} and committed up to index {commit}, whose entry is from a different term"
                 )
             });
         }

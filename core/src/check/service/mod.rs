@@ -244,7 +244,7 @@ impl Checker {
         } else {
             verdicts.broken(Property::TrueSnapshots, &[server], || {
                 format!(
-                    "{} has a snapshot of all up to index {}, but it does not hold the state as it was there.",
+                    "{} has a snapshot up to index {}, but it does not hold the state as it was there.",
                     Server(server),
                     new.index
                 )
@@ -267,7 +267,7 @@ impl Checker {
             Some((other, _)) if other == server => {
                 verdicts.broken(Property::SameState, &[server], || {
                     format!(
-                        "{} holds another state at index {index} than the one it held there before.",
+                        "{} has a different state at index {index} than it had there before.",
                         Server(server)
                     )
                 });
@@ -342,7 +342,7 @@ impl Checker {
             if !is_allowed_reply(&executed.reply, reply) {
                 verdicts.broken(Property::ExactlyOnce, &[clerk], || {
                     format!(
-                        "the client was told of {}: {}; when it was executed, the answer was: {}.",
+                        "the client was told that {} returned “{}”, but its real result was “{}”.",
                         pending.op.describe(shorten),
                         describe_reply(reply),
                         describe_reply(&executed.reply)

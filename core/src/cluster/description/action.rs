@@ -39,7 +39,7 @@ pub(super) fn sentence(
                     ": its memory and its timers are gone"
                 }
                 Fault::Wipe { node } if roster.kind(*node) == Some(Kind::Scripted) => "",
-                Fault::Wipe { .. } => ": Raft does not survive that",
+                Fault::Wipe { .. } => ": Raft assumes that this never happens",
                 _ => "",
             };
             format!(
@@ -78,7 +78,7 @@ fn describe_no_change(fault: &Fault, names: Names<'_>) -> String {
         }
         Fault::Heal => "every link is open".into(),
         Fault::Isolate { node } => format!("{} is cut off from all others", names.of(*node)),
-        Fault::Stall { node } => format!("{}'s disk is stopped", names.of(*node)),
+        Fault::Stall { node } => format!("{}'s disk is stalled", names.of(*node)),
         Fault::Unstall { node } => format!("{}'s disk works", names.of(*node)),
         // The only other fault that can change nothing is a partition.
         _ => "the network is split like this".into(),

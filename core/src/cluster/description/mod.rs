@@ -5,7 +5,7 @@
 
 mod action;
 
-use super::member::phrases::{Names, Sentence, Topic, one, upper};
+use super::member::phrases::{Names, Sentence, Topic, join_with_and, one, upper};
 use super::member::{Kind, Member, changes};
 use super::protocol;
 use super::roster::Roster;
@@ -82,7 +82,7 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
             let why = match why {
                 Missed::Cut => format!("the link to {to} is cut"),
                 Missed::Down => format!("{to} is down"),
-                Missed::Corrupt => format!("{to} found its checksum wrong"),
+                Missed::Corrupt => format!("{to} found a bad checksum"),
             };
             return Sentence::quiet(format!("{what} from {from} was lost: {why}."));
         }
@@ -90,7 +90,8 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
         Cause::Alarm { node, .. } => by_node(*node),
         Cause::Arrival { to, .. } => by_node(*to),
     };
-    description.unwrap_or_else(|| Sentence::quiet("A node ignored what was meant for another kind.".into()))
+    description
+        .unwrap_or_else(|| Sentence::quiet("A node ignored input meant for another kind of node.".into()))
 }
 
 /// Describes the first start of a node, or a restart. `incarnation` counts the node's starts, from 1.
@@ -99,7 +100,7 @@ fn describe_start(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence 
     if incarnation == 1 {
         return Sentence::quiet(format!("{name} started."));
     }
-    Sentence::plain(Topic::Fault, format!("{name} runs again, for the {} time.", ordinal(incarnation)))
+    Sentence::plain(Topic::Fault, format!("{name} is back up."))
 }
 
 /// Describes a write that became durable, and the messages that had waited for it.
@@ -114,11 +115,16 @@ fn describe_durable_write(step: &Step<Member>, roster: Roster, names: Names<'_>,
     let text = match &sent[..] {
         [] => format!("{name} has saved its state."),
         [(_, what), others @ ..] if others.iter().all(|(_, other)| other == what) => {
-            let to: Vec<String> = sent.iter().map(|&(to, _)| names.of(to)).collect();
-            format!("{name} has saved its state, and now sends {what} to {}.", to.join(" "))
+            let mut to = Vec::new();
+            for name in sent.iter().map(|&(to, _)| names.of(to)) {
+                if !to.contains(&name) {
+                    to.push(name);
+                }
+            }
+            format!("{name} has saved its state, and now sends {what} to {}.", join_with_and(&to))
         }
         all => format!(
-            "{name} has saved its state, and now sends the {} messages that waited for it.",
+            "{name} has saved its state, and now sends the {} messages that were waiting on the write.",
             all.len()
         ),
     };
@@ -126,17 +132,5 @@ fn describe_durable_write(step: &Step<Member>, roster: Roster, names: Names<'_>,
         // Figure 2 of the Raft paper requires a server to save its state before it answers.
         Some(Kind::Server) => Sentence::new(Topic::Disk, "Figure 2", text),
         _ => Sentence::quiet(text),
-    }
-}
-
-/// Formats the ordinal of a number from 2 on: `second`, `third`, `4th`.
-fn ordinal(n: u64) -> String {
-    match n {
-        2 => "second".into(),
-        3 => "third".into(),
-        n if n % 100 / 10 != 1 && (1..=3).contains(&(n % 10)) => {
-            format!("{n}{}", ["st", "nd", "rd"][n as usize % 10 - 1])
-        }
-        n => format!("{n}th"),
     }
 }

@@ -85,14 +85,14 @@ impl Part for Clerk {
         config.clients
     }
 
-    /// Returns the client's settings. Its retry times come from the cluster's election time-out and heartbeat.
+    /// Returns the client's settings. Its retry times come from the cluster's election timeout and heartbeat.
     fn config(id: NodeId, setup: &Setup<'_>) -> ClerkConfig {
         // Long enough for a round through the log, short enough to find a new leader soon.
         let retry_after = setup.config.election_timeout.0;
         ClerkConfig {
             id,
             servers: setup.all::<Server>(),
-            // The shortest and the longest time-out of a request.
+            // The shortest and the longest timeout of a request.
             retry: (retry_after, retry_after + retry_after),
             pause: setup.config.heartbeat,
             rules: setup.rules(),
@@ -178,9 +178,9 @@ fn describe_guest(turn: &Turn<'_, Clerk>, names: Names<'_>, cause: &str) -> Sent
 /// Explains why a put with a version did nothing, or may have done nothing. The text has the name that MIT's labs give to the error.
 fn explain_refusal(answer: &Reply) -> String {
     match answer {
-        Reply::NotEqual => "did nothing: the key has another version (ErrVersion)".into(),
+        Reply::NotEqual => "did nothing: the key has a different version (ErrVersion)".into(),
         Reply::Value(None) => "did nothing: there is no such key (ErrNoKey)".into(),
-        Reply::Maybe => "was sent again and refused, so it may be done, or not (ErrMaybe)".into(),
+        Reply::Maybe => "was rejected on retry, so it may or may not have taken effect (ErrMaybe)".into(),
         _ => format!("did nothing: {}", reply(answer)),
     }
 }
@@ -206,11 +206,11 @@ pub fn locked(lock: &Lock) -> &'static str {
 
 fn describe_request(name: &str, request: &Request) -> String {
     match request {
-        Request::Lock { key } => format!("{name} was asked to take the lock “{}”.", short(key.as_str())),
+        Request::Lock { key } => format!("{name} requests the lock “{}”.", short(key.as_str())),
         Request::Unlock { key } => {
-            format!("{name} was asked to release the lock “{}”.", short(key.as_str()))
+            format!("{name} releases the lock “{}”.", short(key.as_str()))
         }
-        Request::Do(asked) => format!("{name} was asked to “{}”.", op(asked)),
+        Request::Do(asked) => format!("{name} sends “{}”.", op(asked)),
         Request::Load { every, mix } => {
             format!("{name} starts a steady load: an operation over {} keys every {every}.", mix.key_count())
         }
@@ -224,18 +224,18 @@ fn describe_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sen
     let before = turn.before.and_then(|view| view.pending.as_ref());
     let is_new = |pending: &Pending| before.is_none_or(|before| before.number != pending.number);
     match (timer, waiting_for) {
-        // `Retry` ends a request's time-out, or a pause. The client is `pausing` after it has asked every server without success.
+        // `Retry` ends a request's timeout, or a pause. The client is `pausing` after it has asked every server without success.
         (Timer::Retry, Some(pending)) if !pending.pausing => {
             let (to, attempt) = (names.of(pending.to), pending.attempt);
             let paused = before.is_some_and(|pending| pending.pausing);
-            let why = if paused { "has paused and asks" } else { "had no answer, so it asks" };
+            let why = if paused { "has backed off, and tries" } else { "got no reply, so it tries" };
             let text = format!("{name} {why} {to}: “{}”, attempt {attempt}.", op(&pending.op));
             Sentence::new(Topic::Client, "§8", text)
         }
         (Timer::Retry, Some(_)) => Sentence::new(
             Topic::Client,
             "§8",
-            format!("{name} has asked every server without success, and pauses."),
+            format!("{name} has tried every server without success, and backs off."),
         ),
         // `Load` begins the client's next random operation. `Lock` makes it read again whether another client still has a lock.
         (Timer::Load | Timer::Lock, Some(pending)) if is_new(pending) => {
@@ -246,7 +246,7 @@ fn describe_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sen
             let text = format!("{name} will ask who has the lock when its operation is done.");
             Sentence::quiet(text)
         }
-        _ => Sentence::quiet(format!("{name}'s timer ran out, and nothing waits for it.")),
+        _ => Sentence::quiet(format!("{name}'s timer fired, with nothing to do.")),
     }
 }
 
@@ -285,7 +285,9 @@ fn describe_reply(
         (Outcome::NotLeader { leader: Some(leader) }, Some(_)) => {
             format!("{server} redirected {client} to {}.", names.of(*leader))
         }
-        (Outcome::NotLeader { leader: None }, Some(_)) => format!("{server} could not help {client}."),
+        (Outcome::NotLeader { leader: None }, Some(_)) => {
+            format!("{server} told {client} to try another server.")
+        }
         _ => {
             let text = format!("{client} ignored an answer from {server}: it is no longer waiting for it.");
             return Sentence::new(Topic::Quiet, "§8", text);

@@ -50,7 +50,7 @@ impl Phrase for Message {
 }
 
 pub(super) fn describe_retry(name: &str) -> Sentence {
-    Sentence::quiet(format!("{name} had no answer and asks again."))
+    Sentence::quiet(format!("{name} got no reply, so it retries."))
 }
 
 /// Describes what the node named `to` did with a file request of the node named `from`. The two are the same if a worker uses its own disk.

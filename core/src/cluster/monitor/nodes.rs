@@ -70,7 +70,7 @@ impl Nodes {
         let (node, what) = match *fault {
             Fault::Pause { node } => (node, " was paused".into()),
             Fault::Slow { node, by } if by > Span::ZERO => {
-                (node, format!(" was slowed down by {by} a message"))
+                (node, format!(" was slowed down by {by} per message"))
             }
             Fault::Stall { node } => (node, "'s disk stalled".into()),
             Fault::Disk { node, latency: (_, longest) } if longest > self.longest_write => {

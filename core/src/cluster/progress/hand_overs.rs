@@ -13,7 +13,7 @@ use alloc::format;
 /// Follows the hand-overs of a run, also under faults. It counts heartbeats instead of time, because a leader can be paused.
 #[derive(Clone, Debug)]
 pub(crate) struct HandOvers {
-    /// The heartbeats in three of the longest election time-outs. A hand-over is given up after one.
+    /// The heartbeats in three of the longest election timeouts. A hand-over is given up after one.
     most_heartbeats: u64,
     /// The heartbeats of each leader since it was asked to hand over.
     heartbeats: BTreeMap<NodeId, u64>,
@@ -21,7 +21,7 @@ pub(crate) struct HandOvers {
 }
 
 impl HandOvers {
-    /// Creates the checker, which allows a hand-over as many heartbeats as fit into three of the longest election time-outs.
+    /// Creates the checker, which allows a hand-over as many heartbeats as fit into three of the longest election timeouts.
     pub(crate) fn new(config: &Config) -> HandOvers {
         let most_heartbeats = 3 * config.election_timeout.1.0.div_ceil(config.heartbeat.0);
         HandOvers { most_heartbeats, heartbeats: BTreeMap::new(), roster: config.roster() }

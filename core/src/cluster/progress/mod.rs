@@ -152,7 +152,7 @@ impl Recovery {
     }
 }
 
-/// Creates the checker of stable leaders. A majority must have heard the leader for two election time-outs.
+/// Creates the checker of stable leaders. A majority must have heard the leader for two election timeouts.
 fn stays(config: &Config) -> PreVoteStability {
     let (shortest, longest) = config.election_timeout;
     PreVoteStability::new(config.roster().servers(), shortest, longest + longest)

@@ -87,7 +87,7 @@ pub(super) fn breach_marks(step: &Step<Member>, breaches: &Breaches) -> impl Ite
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Highlighted {
     pub(crate) what: Highlight,
-    /// The server or the coordinator; for a lost reply and a time-out, the client.
+    /// The server or the coordinator; for a lost reply and a timeout, the client.
     pub(crate) node: NodeId,
     /// The request that it is about, with the event on its path.
     pub(crate) request: Option<(RequestId, PathEvent)>,

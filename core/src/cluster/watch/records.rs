@@ -69,6 +69,10 @@ impl Records {
         };
         self.attempts.observe(world);
         marks::append(world.last_step(), roster, violations, marks);
+        // The marks of violations come last. Side effects of a more serious violation are no news.
+        let is_news = violations.is_empty() || checkers.verdicts.serious_in(world.steps()).is_some();
+        let news = first..marks.len() - if is_news { 0 } else { violations.len() };
+        self.news.count_rivals(&marks[first..], violations);
         let mut is_notable = answered;
         if let Some(monitor) = checkers.monitor.as_ref().filter(|_| scripted::is_used()) {
             for mark in highlight::breach_marks(world.last_step(), &monitor.breaches) {
@@ -76,7 +80,7 @@ impl Records {
                 marks.extend(self.marks_highlights.then_some(mark));
             }
         }
-        self.news.observe_with(world, roster, &marks[first..], is_notable, &highlights, &self.operations);
+        self.news.observe_with(world, roster, &marks[news], is_notable, &highlights, &self.operations);
         // The log of a guest is not known, and what a user's program does is no achievement of the user.
         if config.program.is_none() && config.protocol.is_none() {
             self.losses.observe(world);

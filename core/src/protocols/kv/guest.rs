@@ -50,7 +50,7 @@ pub trait Guest: Debug {
     fn take_reply(&mut self, _op: &Op) -> Option<Reply> {
         None
     }
-    /// Switches off the time-outs of the guest's calls. A call without a reply then ends only by [`fail_call`](Guest::fail_call).
+    /// Switches off the timeouts of the guest's calls. A call without a reply then ends only by [`fail_call`](Guest::fail_call).
     fn wait_for_replies(&mut self, _at: Time, _out: &mut Vec<Effect<Raft<Command>>>) {}
     /// Lets the guest's call with this number return false.
     fn fail_call(&mut self, _at: Time, _number: u64, _out: &mut Vec<Effect<Raft<Command>>>) {}

@@ -4,11 +4,11 @@ use crate::protocols::raft;
 
 crate::base::notes::notes! {
     + Raft(raft::Note);
-    AnsweredBefore "Answered from the session table: this command has been executed already (§8).";
+    AnsweredBefore "Answered from the session table: this command was already executed (§8).";
     AlreadyWaiting "Nothing to do: the command is in the log, and its client will be answered when it is applied.";
-    RequestOutlived "Ignored: the client has gone on to a later command, so it has its answer (§8).";
-    SkippedDuplicate "Skipped: this command has been executed already, under the same number (§8).";
-    TurnedAwayAtIndex "The client is redirected: another command was applied at the index of its own.";
+    RequestOutlived "Ignored: the client has moved on to a later command, so it has its answer (§8).";
+    SkippedDuplicate "Skipped: this command was already executed, under the same number (§8).";
+    TurnedAwayAtIndex "The client is redirected: a different command was applied at its index.";
     TurnedAwayFromTerm "The client is redirected: this server no longer leads the term in which it took the command.";
     TurnedAwayBySnapshot "The client is redirected: a snapshot replaced its command's index before this server applied it.";
     SnapshotUnreadable "The state stays as it is: these bytes are not a snapshot of it.";
@@ -18,7 +18,7 @@ crate::base::notes::notes! {
     RedirectOutlived "Ignored: this clerk is no longer waiting for that server.";
     ReplyFromStranger "Ignored: the answer comes from a node that is not one of the servers.";
     NotForClerk "Ignored: a clerk executes nothing and has no Raft.";
-    NobodyToAsk "Nothing can be asked: this clerk knows no servers.";
-    TimerOutOfPlace "Ignored: nothing waits for this timer.";
-    NoSuchLock "Ignored: this clerk has no such lock to give back.";
+    NobodyToAsk "Cannot send: this clerk knows no servers.";
+    TimerOutOfPlace "Ignored: this timer is no longer needed.";
+    NoSuchLock "Ignored: this clerk does not hold that lock.";
 }

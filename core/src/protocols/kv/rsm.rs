@@ -209,7 +209,7 @@ impl Executor {
         let Reader { session, number, key, .. } = Rc::make_mut(&mut self.readers).remove(position);
         let outcome = match is_confirmed {
             true => Outcome::Done(self.machine.store.read(&key)),
-            // Without this rule the client gets no answer, and must wait for its time-out.
+            // Without this rule the client gets no answer, and must wait for its timeout.
             false if self.rules.has(Rule::ReleaseWaiters) => Outcome::NotLeader { leader: None },
             false => return,
         };

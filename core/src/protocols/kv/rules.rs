@@ -10,7 +10,7 @@ crate::base::rules::rules! {
     AnswerInSession "answer-in-session" Safety "§8"
         "The session table has the answer as well as the number: a retry gets the result of its first execution.";
     RetryKeepsNumber "retry-keeps-number" Safety "§8"
-        "A clerk repeats a request under the number that it first had.";
+        "A clerk retries a request with its original sequence number.";
     ReadsThroughTheLog "reads-through-the-log" Safety "§8"
         "A read is a command like any other: no server answers it from its own store alone.";
     AnswerAfterApply "answer-after-apply" Safety "§5.3"
@@ -18,19 +18,19 @@ crate::base::rules::rules! {
     AnswerOnlyOwnOperation "answer-only-own-operation" Safety "§8"
         "A waiting client is answered only if its own command is applied at the index and term that it was given. Otherwise it is redirected.";
     SessionsInSnapshot "sessions-in-snapshot" Safety "§8"
-        "A snapshot holds the session table too, so a retry is recognised after the log that had it first is gone.";
+        "A snapshot holds the session table too, so a retry is recognised even after the log is compacted.";
     RestoreBeforeDelivery "restore-before-delivery" Safety "§7"
         "A restarted server restores its state from the snapshot before it executes the commands that follow it.";
     NewSessionAfterCrash "new-session-after-crash" Liveness "§8"
         "A restarted clerk begins a new session, so that its new requests are not mistaken for retries.";
     RetryUntilAnswered "retry-until-answered" Liveness "§8"
-        "A clerk that hears nothing asks the next server, for as long as it takes.";
+        "A clerk that gets no reply tries the next server, for as long as it takes.";
     ReleaseWaiters "release-waiters" Cost "§8"
         "A server that can no longer answer its waiting clients redirects them, instead of letting them time out.";
     AskLastLeader "ask-last-leader" Cost "§8"
-        "A clerk asks first the server that answered it last.";
+        "A clerk starts with the server that answered it last.";
     PauseBetweenRounds "pause-between-rounds" Cost "§8"
-        "A clerk that has asked every server in vain pauses before it asks them again.";
+        "A clerk that has tried every server backs off before the next round.";
     SnapshotNearLimit "snapshot-near-limit" Cost "§7"
         "A server whose Raft state nears the limit takes a snapshot, so that its log does not grow for ever.";
     VersionsChecked "versions-checked" Safety "6.5840 Lab 2"

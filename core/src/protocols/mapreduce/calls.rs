@@ -115,7 +115,7 @@ impl Calls {
                 out.send(open.question.addressee(config, coordinator), open.question.message(call));
             }
             open.timeouts += 1;
-            // `config.store` is the shared file system, whose reads are never given up. `patience` is a number of time-outs.
+            // `config.store` is the shared file system, whose reads are never given up. `patience` is a number of timeouts.
             if let Question::File(from, request @ FileRequest::Read { .. }) = &open.question
                 && *from != config.store
                 && open.timeouts > config.patience

@@ -38,7 +38,7 @@ pub struct Config {
     pub patience: u32,
     /// How long a worker waits before it asks for a task again, after the coordinator had none: at least and at most.
     pub poll: (Span, Span),
-    /// Time-out after which an unanswered request is sent again: at least and at most.
+    /// Timeout after which an unanswered request is sent again: at least and at most.
     pub retry: (Span, Span),
     /// The largest number of requests that a node has open at once; at least one.
     pub window: u32,
@@ -83,7 +83,7 @@ pub enum Disks {
 
 impl Config {
     /// Returns the default configuration for a cluster with this one coordinator and this shared file system; `id` is the coordinator's. It
-    /// has MIT's ten-second time-out, and times that suit a network with a few milliseconds of delay.
+    /// has MIT's ten-second timeout, and times that suit a network with a few milliseconds of delay.
     pub fn new(coordinator: NodeId, store: NodeId) -> Config {
         Config {
             id: coordinator,
@@ -134,7 +134,7 @@ impl Config {
 pub enum Timer {
     /// Coordinator and worker: send unanswered requests again.
     Retry,
-    /// Coordinator: the oldest attempt in progress has reached its time-out.
+    /// Coordinator: the oldest attempt in progress has reached its timeout.
     Overdue,
     /// Worker: ask for a task again.
     Poll,

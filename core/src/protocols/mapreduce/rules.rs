@@ -14,7 +14,7 @@ crate::base::rules::rules! {
     AtomicRename "atomic-rename" Safety "MapReduce §3.3"
         "An attempt writes private files and gives them their final names all at once when they are complete.";
     ReportAfterRename "report-after-rename" Safety "MapReduce §3.3"
-        "A worker reports a task completed only when it knows that the renaming is done.";
+        "A worker reports a task completed only when it knows that the rename has succeeded.";
     PartitionByHash "partition-by-hash" Safety "MapReduce §2, §3.1"
         "Every map sends a key to the same reduce task: the one that the key's hash names.";
     SortByKey "sort-by-key" Safety "MapReduce §3.1"
@@ -26,9 +26,9 @@ crate::base::rules::rules! {
     RerunLostMaps "rerun-lost-maps" Liveness "MapReduce §3.3"
         "A completed map whose output is lost with its worker's disk runs again.";
     SkipBadRecords "skip-bad-records" Liveness "MapReduce §4.6"
-        "A record in which the program has failed more than once is left out of the next attempt.";
+        "A record on which the program has failed more than once is skipped in the next attempt.";
     BackupTasks "backup-tasks" Cost "MapReduce §3.6"
-        "When no task is left to hand out, an idle worker makes another attempt at one that takes long.";
+        "When no task is left to hand out, an idle worker runs a backup of a slow task.";
     KeptBeforeCounted "kept-before-counted" Safety "MapReduce §3.3"
         "Where coordinators share their state, a task counts as completed, and its worker is told so, only when that state is stored.";
 }

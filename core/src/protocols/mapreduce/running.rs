@@ -1,7 +1,7 @@
 //! A running job with its coordinator's table of tasks (§3.2): which tasks are idle, in progress or completed, and when
-//! attempts reach their time-out.
+//! attempts reach their timeout.
 //!
-//! The coordinator has one timer for all time-outs; this module only records whether it is armed.
+//! The coordinator has one timer for all timeouts; this module only records whether it is armed.
 
 use super::chain;
 use super::config::{Config, Disks};
@@ -29,11 +29,11 @@ pub(super) struct Running {
     /// The idle tasks, maps first.
     idle: Tree<TaskId, ()>,
     in_progress: Tree<TaskId, ()>,
-    /// The time-out, task and number of each attempt, earliest first. An attempt that has already ended is skipped when its turn comes.
+    /// The timeout, task and number of each attempt, earliest first. An attempt that has already ended is skipped when its turn comes.
     deadlines: VecDeque<(Time, TaskId, u32)>,
-    /// True if the timer for the first time-out is armed.
+    /// True if the timer for the first timeout is armed.
     armed: bool,
-    /// The workers of attempts that have passed their time-out. If such an attempt fails, the failure still counts.
+    /// The workers of attempts that have passed their timeout. If such an attempt fails, the failure still counts.
     overdue: Tree<(TaskId, u32), NodeId>,
     /// The tasks whose counters have been added to the job's.
     counted: Tree<TaskId, ()>,
@@ -108,7 +108,7 @@ impl Running {
         }
     }
 
-    /// Returns true if this attempt is in progress and has not passed its time-out.
+    /// Returns true if this attempt is in progress and has not passed its timeout.
     pub(super) fn is_in_progress(&self, id: TaskId, worker: NodeId, attempt: u32) -> bool {
         let mut runs = self.view.task(id).into_iter().flat_map(Task::runs);
         runs.any(|run| run.attempt == attempt && run.worker == worker)
@@ -155,7 +155,7 @@ impl Running {
         without_backup.filter(is_due).min().map(|(_, id)| id)
     }
 
-    /// Starts a new attempt at a task on this worker, records its time-out, and returns the assignment; none if the job has no such task.
+    /// Starts a new attempt at a task on this worker, records its timeout, and returns the assignment; none if the job has no such task.
     /// If the task is in progress already, the new attempt is its backup.
     pub(super) fn hand_out(
         &mut self,
@@ -212,8 +212,8 @@ impl Running {
         other_attempt.is_none()
     }
 
-    /// Handles the time-out of the oldest attempt, and returns true if that attempt was still in progress. Its task then becomes idle,
-    /// unless another attempt runs. Otherwise only drops the time-outs of ended attempts from the front of `deadlines`.
+    /// Handles the timeout of the oldest attempt, and returns true if that attempt was still in progress. Its task then becomes idle,
+    /// unless another attempt runs. Otherwise only drops the timeouts of ended attempts from the front of `deadlines`.
     pub(super) fn expire(&mut self) -> bool {
         let Some((_, id, attempt)) = self.deadlines.pop_front() else { return false };
         if let Some(run) = self.run(id, attempt) {
@@ -232,8 +232,8 @@ impl Running {
         self.view.task(id)?.runs().find(|run| run.attempt == attempt)
     }
 
-    /// Marks the timer as armed and returns the time until the first time-out; none if it was armed already or no attempt
-    /// waits. All attempts have equally long time-outs, so the oldest attempt comes first and one timer is enough.
+    /// Marks the timer as armed and returns the time until the first timeout; none if it was armed already or no attempt
+    /// waits. All attempts have equally long timeouts, so the oldest attempt comes first and one timer is enough.
     pub(super) fn arm(&mut self, at: Time) -> Option<Span> {
         let &(deadline, ..) = self.deadlines.front().filter(|_| !self.armed)?;
         self.armed = true;

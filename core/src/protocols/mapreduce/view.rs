@@ -71,7 +71,7 @@ pub struct JobView {
     pub maps_completed: u32,
     /// How many reduce tasks count as completed.
     pub reduces_completed: u32,
-    /// How many times a task became idle again because of a time-out.
+    /// How many times a task became idle again because of a timeout.
     pub reissued: u32,
     /// How many reports came for tasks that were already completed.
     pub late_reports: u32,

@@ -1,6 +1,6 @@
 //! Pre-votes (dissertation §9.6): a server asks whether it would win an election before it raises its term.
 //!
-//! A server that is cut off from the cluster cannot win an election, but it would raise its term at each time-out. When
+//! A server that is cut off from the cluster cannot win an election, but it would raise its term at each timeout. When
 //! it comes back, its higher term would depose a leader that works well for all other servers. A pre-vote prevents
 //! this. It costs one more round of messages and changes no server's term or vote. The other servers agree only if they
 //! hear no leader themselves.
@@ -38,7 +38,7 @@ impl<C: Command> Raft<C> {
         last: (Term, Index),
         out: &mut impl Outbox<Self>,
     ) {
-        // A follower `hears_a_leader` for the shortest election time-out after a leader's message. A leader hears itself; with leases,
+        // A follower `hears_a_leader` for the shortest election timeout after a leader's message. A leader hears itself; with leases,
         // only while its lease lasts.
         let refusal = if term < self.hard.current_term {
             Some(Note::PreVoteRefusedStaleTerm)

@@ -156,13 +156,13 @@ impl<C: Command> Raft<C> {
     /// Extends the lease, given the time `sent_at` of a round that a majority has answered. Does nothing without that time, or without
     /// leases.
     ///
-    /// "The leader's lease would extend from the start of the round, by the election time-out over the bound on clock drift" (dissertation
-    /// §6.4.1). Each follower refuses to elect another leader for an election time-out after it heard this leader, measured on its own
+    /// "The leader's lease would extend from the start of the round, by the election timeout over the bound on clock drift" (dissertation
+    /// §6.4.1). Each follower refuses to elect another leader for an election timeout after it heard this leader, measured on its own
     /// clock. It heard the leader after the round was sent, so a lease that starts at the send time ends early enough.
     fn renew_lease(&mut self, sent_at: Option<Time>) {
         let (Some(drift), Some(sent_at)) = (self.config.lease_drift, sent_at) else { return };
         let from = if self.keeps(Rule::LeaseFromSendTime) { sent_at } else { self.now };
-        // The shortest election time-out, in microseconds. `drift` is in parts per million.
+        // The shortest election timeout, in microseconds. `drift` is in parts per million.
         let shortest = u128::from(self.config.election_timeout.0.0);
         let safe = shortest * 1_000_000 / (1_000_000 + u128::from(drift));
         let until = from + Span(u64::try_from(safe).unwrap_or(u64::MAX));
@@ -216,7 +216,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Returns true if this server has reason to believe that there is a leader. A follower or candidate believes it
-    /// for the shortest election time-out after it heard a leader, by its own clock. A leader believes it of itself; if
+    /// for the shortest election timeout after it heard a leader, by its own clock. A leader believes it of itself; if
     /// leases are on, only while its lease lasts.
     pub(super) fn hears_a_leader(&self) -> bool {
         match self.role {
@@ -236,7 +236,7 @@ impl<C: Command> Raft<C> {
     /// may not know of its removal, and a new one may not know that its change was never committed. Both keep starting elections, which
     /// must not depose a leader that a majority hears (§6).
     fn is_guarded(&self, candidate: NodeId) -> bool {
-        // True if `at` is less than the shortest election time-out ago.
+        // True if `at` is less than the shortest election timeout ago.
         let recently = |at: Time| self.now.since(at) < self.config.election_timeout.0;
         // True if the cluster has a working leader: this server has recently heard one, or leads and is heard by a majority.
         let is_led = || match self.role {
@@ -253,7 +253,7 @@ impl<C: Command> Raft<C> {
         !is_certain && self.keeps(Rule::RemovedDisturbNobody) && is_led()
     }
 
-    /// Checks that a majority has answered this leader since the last check, one election time-out ago. If not, the
+    /// Checks that a majority has answered this leader since the last check, one election timeout ago. If not, the
     /// leader steps down, so that its clients look for another leader (dissertation §6.2).
     pub(super) fn look_for_quorum(&mut self, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = self.role else {

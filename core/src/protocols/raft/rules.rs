@@ -24,11 +24,11 @@ crate::base::rules::rules! {
     StepDownOnHigherTerm "step-down-on-higher-term" Safety "§5.1"
         "A candidate or leader that learns of a higher term becomes a follower.";
     RandomElectionTimeout "random-election-timeout" Liveness "§5.2"
-        "Election time-outs are drawn at random from a range, so that split votes are rare and soon resolved.";
+        "Election timeouts are drawn at random from a range, so that split votes are rare and soon resolved.";
     ResetTimerOnlyWhen "reset-timer-only-when" Liveness "§5.2"
-        "An election timer starts anew only on hearing the leader, on standing for election and on giving a vote.";
+        "A server resets its election timer only when it hears from the leader, starts an election or grants a vote.";
     StandAgain "stand-again" Liveness "§5.2"
-        "A candidate that is not elected in time stands again.";
+        "A candidate that is not elected in time starts a new election.";
     StaleRequestsRefused "stale-requests-refused" Safety "§5.1"
         "A request from an earlier term is refused and changes nothing.";
     StaleRepliesIgnored "stale-replies-ignored" Safety "§5.1"
@@ -64,23 +64,23 @@ crate::base::rules::rules! {
     KeepTailAfterSnapshot "keep-tail-after-snapshot" Safety "Figure 13"
         "A follower that holds the snapshot's last entry keeps what follows it: that may have been counted.";
     ChunkAtItsOffset "chunk-at-its-offset" Safety "Figure 13"
-        "A follower puts each chunk of a snapshot at its offset, so one that comes twice is taken once.";
+        "A follower puts each chunk of a snapshot at its offset, so a duplicate chunk does no harm.";
     PreVoteNeedsSilence "pre-vote-needs-silence" Liveness "dissertation §9.6"
-        "A server that hears a leader refuses pre-votes.";
+        "A server that has recently heard from a leader refuses pre-votes.";
     ReadsConfirmed "reads-confirmed" Safety "§8"
         "A leader serves a read only when a majority has answered it since the read arrived, or under a lease.";
     ReadAfterOwnCommit "read-after-own-commit" Safety "§8"
         "A leader serves no read before it has committed an entry of its own term.";
     LeaseRefusesVotes "lease-refuses-votes" Safety "dissertation §6.4.1"
-        "Where leaders hold leases, a server that hears a leader elects no other.";
+        "With leases, a server that has recently heard from a leader refuses to vote.";
     LeaseFromSendTime "lease-from-send-time" Safety "dissertation §6.4.1"
         "A lease runs from when the round that earned it was sent, not from when it was answered.";
     LeaseEndsAtTransfer "lease-ends-at-transfer" Safety "dissertation §6.4.1"
-        "A leader that hands over gives up its lease: the other need not wait for that to end.";
+        "A leader that hands over gives up its lease: its successor does not wait for the lease to expire.";
     BothMajorities "both-majorities" Safety "§6"
         "While the members change, a decision needs a majority of the old members and a majority of the new ones.";
     OneChangeAtATime "one-change-at-a-time" Safety "§6"
-        "A leader begins no change of the members before the last one is committed.";
+        "A leader does not start a membership change until the previous one is committed.";
     ChangeAfterOwnCommit "change-after-own-commit" Safety "dissertation §4.1"
         "A leader changes the members only after it has committed an entry of its own term.";
     MembersInSnapshot "members-in-snapshot" Safety "§7"
@@ -94,7 +94,7 @@ crate::base::rules::rules! {
     JointChangeEnds "joint-change-ends" Liveness "§6"
         "When the entry with the old and the new members is committed, a leader adds one with the new members alone.";
     HandOverEnds "hand-over-ends" Liveness "dissertation §3.10"
-        "A leader gives a hand-over up after an election time-out, and takes commands again.";
+        "A leader aborts a leadership transfer after an election timeout, and accepts commands again.";
     VoteOutlivesStepDown "vote-outlives-step-down" Safety "§5.2"
         "A server that becomes a follower again within a term keeps the vote that it gave in that term.";
     HeartbeatAnswerDurable "heartbeat-answer-durable" Safety "Figure 2"
@@ -102,11 +102,11 @@ crate::base::rules::rules! {
     ReadNeedsOwnRound "read-needs-own-round" Safety "§8"
         "Replies to a round of heartbeats that began before a read arrived do not count for that read.";
     PreVoteAcrossTerms "pre-vote-across-terms" Liveness "dissertation §9.6"
-        "The answer to a pre-vote is heard whatever its term, so a server that is behind learns the newer term.";
+        "A pre-vote reply is processed whatever its term, so a server that is behind learns the newer term.";
     MembersAfterSnapshot "members-after-snapshot" Safety "§7"
-        "After a snapshot the members are the snapshot's until the next change, also if the discarded log had a change.";
+        "After a snapshot the members are the snapshot's until the next change, even if the discarded log had a change.";
     BatchesMoveOn "batches-move-on" Liveness "§5.3"
-        "A follower says how far the logs agree, also if a message brought nothing new, so that the next message begins there.";
+        "A follower says how far the logs agree, even if a message brought nothing new, so that the next message begins there.";
     LeaseLastsToNextLook "lease-lasts-to-next-look" Safety "dissertation §6.4.1"
         "A leader that checks its lease periodically trusts it only if it lasts until the next check.";
 }

@@ -1,7 +1,7 @@
 //! Leadership transfer (dissertation §3.10): a leader hands leadership to a server that the host chooses.
 //!
 //! The leader refuses new commands and sends the chosen server all missing entries. Then it tells that server to start
-//! an election at once. If the server has not taken over within an election time-out, the leader accepts commands
+//! an election at once. If the server has not taken over within an election timeout, the leader accepts commands
 //! again.
 //!
 //! A parameter `position` is the index of a follower in the leader's `progress` list.

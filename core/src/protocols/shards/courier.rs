@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 /// The configuration of a user or a controller.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Config {
-    /// The configuration of its client of the store. Requests to groups have the same time-out and pause.
+    /// The configuration of its client of the store. Requests to groups have the same timeout and pause.
     pub clerk: clerk::Config,
     /// The replicas of all groups, group by group.
     pub replicas: Rc<[NodeId]>,

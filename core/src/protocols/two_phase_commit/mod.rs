@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 /// A transaction's number, from 1.
 pub type Transaction = u64;
 
-/// Time-out after which a node asks again, and the manager gives up on missing votes.
+/// Timeout after which a node asks again, and the manager gives up on missing votes.
 const RETRY_TIMEOUT: (Span, Span) = (Span::millis(400), Span::millis(600));
 
 /// A participant remembers this many ended transactions, so that a late copy of a message finds them ended.
@@ -125,7 +125,7 @@ pub struct Manager {
     pub(crate) ledger: Ledger,
     /// The participants that have answered, for each open transaction: with a yes before the decision, with a receipt after it.
     pub(crate) answered: BTreeMap<Transaction, BTreeSet<NodeId>>,
-    /// The last transaction whose missing votes count as no at the next time-out.
+    /// The last transaction whose missing votes count as no at the next timeout.
     overdue: Transaction,
 }
 
@@ -197,7 +197,7 @@ impl Manager {
                 Some(commit) => self.send_to_unanswered(Message::Decision(transaction, commit), out),
             }
         }
-        // Every transaction that has begun by now aborts at the next time-out if it still lacks votes.
+        // Every transaction that has begun by now aborts at the next timeout if it still lacks votes.
         self.overdue = self.ledger.begun;
         if !self.ledger.open.is_empty() {
             out.set_timer(Retry, RETRY_TIMEOUT);
@@ -303,7 +303,7 @@ impl Node for Participant {
         Participant { config: config.clone(), records, refuses: false }
     }
 
-    /// Handles one input. At a start or a time-out, the participant asks for the decision on each prepared transaction. A user's request
+    /// Handles one input. At a start or a timeout, the participant asks for the decision on each prepared transaction. A user's request
     /// (`Call`) makes it vote no next time.
     fn handle(&mut self, _: Time, input: Input<Participant>, out: &mut impl Outbox<Participant>) {
         match input {

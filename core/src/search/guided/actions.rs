@@ -104,7 +104,7 @@ fn draw_member_change(play: &Play, rng: &mut Rng) -> Option<Act> {
 }
 
 /// Draws a fault for a message in flight; none if no message is in flight. Each kind of message is equally likely. `election` is the
-/// election time-out, which sets the length of a delay.
+/// election timeout, which sets the length of a delay.
 fn draw_message_fault(world: &World<Member>, rng: &mut Rng, election: Span) -> Option<Act> {
     let mut kinds: Vec<&'static str> = world.flights().map(|flight| flight.body.kind().name).collect();
     kinds.sort_unstable();

@@ -216,7 +216,7 @@ impl GuidedSearch {
         }
     }
 
-    /// Runs the cluster from the search's starting moment under random faults, for 40 election time-outs, and records a violation if any.
+    /// Runs the cluster from the search's starting moment under random faults, for 40 election timeouts, and records a violation if any.
     fn try_random_run(&mut self) {
         let options = self.options();
         // The seed's low 24 bits number the random run.
@@ -288,7 +288,7 @@ impl GuidedSearch {
 
     /// Draws the longest time to run after an action, and whether to stop earlier at an interesting event, such as an election.
     fn draw_run_time(&mut self, config: &Config) -> (Span, bool) {
-        // The longest time of a message plus a write, and the longest election time-out.
+        // The longest time of a message plus a write, and the longest election timeout.
         let (message, election) = (config.latency.1 + config.disk_latency.1, config.election_timeout.1);
         let longest = Span(election.0 * 4);
         if self.focus.contains(&Focus::Progress) && self.rng.happens(100) {

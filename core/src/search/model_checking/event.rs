@@ -55,7 +55,7 @@ pub struct Limits {
 }
 
 impl Default for Limits {
-    /// Returns limits that allow no losses and no crashes, so that only the order of messages and time-outs is searched.
+    /// Returns limits that allow no losses and no crashes, so that only the order of messages and timeouts is searched.
     fn default() -> Limits {
         Limits { depth: 8, states: 4_000_000, alarms: None, losses: Some(0), crashes: Some(0) }
     }

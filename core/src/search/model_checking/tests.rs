@@ -109,7 +109,7 @@ fn it_finds_as_many_states_as_there_are_in_plain_worlds() {
 
 #[test]
 fn what_is_limited_happens_so_often_and_no_more() {
-    // Without time-outs and messages, three servers can only crash and restart.
+    // Without timeouts and messages, three servers can only crash and restart.
     let world = still(three());
     for (crashes, states) in [(0, 1), (1, 1 + 4), (2, 1 + 4 + 7)] {
         let limits = Limits { depth: 99, alarms: Some(0), crashes: Some(crashes), ..Limits::default() };

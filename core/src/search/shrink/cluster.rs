@@ -66,12 +66,12 @@ fn fewer_servers(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option
     Some(case.without(node, Config { servers: case.config.servers - 1, ..case.config.clone() }))
 }
 
-/// Lets messages, writes and time-outs take the usual time, and scales the times of the actions as the election time-out changes.
+/// Lets messages, writes and timeouts take the usual time, and scales the times of the actions as the election timeout changes.
 /// None if the times are the usual ones already, or `position` is not 0.
 fn reset_timing(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let Config { latency, disk_latency, heartbeat, election_timeout, .. } = Config::default();
     let (default_timeout, old_timeout) = (election_timeout.0.0, case.config.election_timeout.0.0);
-    // Scales a time by the ratio of the usual election time-out to the old one.
+    // Scales a time by the ratio of the usual election timeout to the old one.
     let rescale = |at: Time| Time(at.0 * default_timeout / old_timeout.max(1));
     let config = Config { latency, disk_latency, heartbeat, election_timeout, ..case.config.clone() };
     let is_new = config != case.config;
@@ -166,7 +166,7 @@ impl Case<Watch> {
     /// time, so that they begin right after the first election.
     fn with_last_acts(&self, kept: usize) -> Self {
         let (before, last_acts) = self.acts.split_at(self.acts.len() - kept);
-        // The longest plus the shortest election time-out: by then the first leader is usually elected.
+        // The longest plus the shortest election timeout: by then the first leader is usually elected.
         let election = Time::ZERO + self.config.election_timeout.1 + self.config.election_timeout.0;
         let shift = last_acts[0].at.since(election).0;
         let mut acts: Vec<Planned<Act>> =

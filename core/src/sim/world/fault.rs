@@ -144,7 +144,7 @@ faults! {
             _ => Err(ActionError::AlreadyUp(*node)),
         },
         does(world) world.restart(*node),
-        describe(name) format!("{} was restarted: it has what its disk kept", name(*node));
+        describe(name) format!("{} was restarted: it has only what was on disk", name(*node));
     /// The process stops taking inputs, and keeps them for later.
     Pause "pause" { node: NodeId }
         needs(world) match world.running(*node).map(|()| world.status(*node))? {
@@ -160,14 +160,14 @@ faults! {
             _ => Err(ActionError::NotPaused(*node)),
         },
         does(world) world.resume(*node),
-        describe(name) format!("{} goes on after its pause", name(*node));
+        describe(name) format!("{} was resumed", name(*node));
     /// The node takes this much longer over each message; zero for the normal pace.
     Slow "slow" { node: NodeId, by: Span }
         needs(world) world.known(*node).and(in_range((Span::ZERO, *by))),
         does(world) world.nodes[node.index()].slow = *by,
         describe(name) match by.0 {
-            0 => format!("{} works at its normal pace again", name(*node)),
-            _ => format!("{} was slowed down by {by} a message", name(*node)),
+            0 => format!("{} is back to normal speed", name(*node)),
+            _ => format!("{} was slowed down by {by} per message", name(*node)),
         };
     /// The node's clock runs fast (or slow, if negative) by so many parts in a million.
     Drift "drift" { node: NodeId, ppm: i32 }
@@ -176,17 +176,20 @@ faults! {
             _ => world.known(*node).and(Err(ActionError::BadDrift(*ppm))),
         },
         does(world) world.set_drift(*node, *ppm),
-        describe(name) format!("{}'s clock now drifts by {ppm} parts in a million", name(*node));
+        describe(name) format!("{}'s clock now drifts by {ppm} parts per million", name(*node));
     /// A running timer, given by its name, runs out now.
     Fire "fire" { node: NodeId, timer: String }
         needs(world) world.armed(*node, timer).map(drop),
         does(world) world.retime(*node, timer, |now, _| now),
-        describe(name) format!("{}'s {timer} timer was made to run out", name(*node));
+        describe(name) match timer.as_str() {
+            "election" => format!("Forced an election timeout on {}", name(*node)),
+            _ => format!("Forced {}'s {timer} timer to fire", name(*node)),
+        };
     /// A running timer runs out later.
     Postpone "postpone" { node: NodeId, timer: String, by: Span }
         needs(world) in_range((Span::ZERO, *by)).and_then(|()| world.armed(*node, timer).map(drop)),
         does(world) world.retime(*node, timer, |_, due| due + *by),
-        describe(name) format!("{}'s {timer} timer was put off by {by}", name(*node));
+        describe(name) format!("{}'s {timer} timer was postponed by {by}", name(*node));
     /// One direction of a link opens, is cut, or holds what is sent. Opening it releases what it held.
     Link "link" { from: NodeId, to: NodeId, state: Gate }
         needs(world) world.known(*from).and(world.known(*to)),
@@ -293,13 +296,13 @@ faults! {
         needs(world) world.known(*node),
         is(world) world.nodes[node.index()].disk.stalled,
         does(world) world.nodes[node.index()].disk.stall(),
-        describe(name) format!("{}'s disk was stopped", name(*node));
+        describe(name) format!("{}'s disk stalled", name(*node));
     /// The disk goes on.
     Unstall "unstall" { node: NodeId }
         needs(world) world.known(*node),
         is(world) !world.nodes[node.index()].disk.stalled,
         does(world) world.unstall(*node),
-        describe(name) format!("{}'s disk goes on", name(*node));
+        describe(name) format!("{}'s disk resumed", name(*node));
     /// The node crashes and its disk is emptied. Raft does not survive this, because it assumes stable storage.
     Wipe "wipe" { node: NodeId }
         needs(world) world.known(*node),
@@ -309,12 +312,12 @@ faults! {
             world.nodes[node.index()].disk.flush();
             world.nodes[node.index()].disk.files.clear();
         },
-        describe(name) format!("The disk of {} was emptied", name(*node));
+        describe(name) format!("The disk of {} was wiped", name(*node));
     /// The disk calls writes durable that are only in its cache: a crash loses them. Raft does not survive this either.
     Lie "lie" { node: NodeId }
         needs(world) world.known(*node),
         does(world) world.nodes[node.index()].disk.lie(),
-        describe(name) format!("{}'s disk lies from now on: what it calls durable is lost in a crash", name(*node));
+        describe(name) format!("{}'s disk now lies: a crash loses writes it reported as durable", name(*node));
     /// Every disk writes down what is in its cache, and is honest again.
     Flush "flush"
         needs(_world) Ok(()),

@@ -56,10 +56,10 @@ pub struct Profile {
     pub latency: &'static [((u64, u64), u32)],
     /// The shortest and the longest duration of writes, in microseconds, with weights.
     pub disk: &'static [((u64, u64), u32)],
-    /// The election time-outs, with weights. The shortest is given in twentieths of a round of votes, and the longest in
+    /// The election timeouts, with weights. The shortest is given in twentieths of a round of votes, and the longest in
     /// tenths of the shortest.
     pub elections: &'static [((u64, u64), u32)],
-    /// How many heartbeats there are in the shortest election time-out.
+    /// How many heartbeats there are in the shortest election timeout.
     pub heartbeats: (u32, u32),
     /// The pause of a client between two operations, in microseconds.
     pub think: (u64, u64),
@@ -81,10 +81,10 @@ pub struct Profile {
     pub reads: &'static [(Reads, u32)],
     /// The lowest and the highest limit on the entries in one message; none for no limit.
     pub entries_per_message: Option<(u32, u32)>,
-    /// The shortest and the longest interval at which a leader looks at its lease, in hundredths of the shortest election time-out; none if
+    /// The shortest and the longest interval at which a leader looks at its lease, in hundredths of the shortest election timeout; none if
     /// it looks at every read.
     pub lease_look: Option<(u32, u32)>,
-    /// The time-out of a task, in milliseconds.
+    /// The timeout of a task, in milliseconds.
     pub task_timeout: (u64, u64),
     /// In how many of a thousand seeds faults stop before the end, so that progress is checked.
     pub calm: u32,
@@ -154,7 +154,7 @@ pub const ALL: &[&Profile] = &[
     &NO_OPS,
 ];
 
-/// Latencies from those in a rack to those in a city. The election time-outs are proportional to them, so that much
+/// Latencies from those in a rack to those in a city. The election timeouts are proportional to them, so that much
 /// happens in little time.
 const NETWORKS: &[((u64, u64), u32)] =
     &[((200, 1_000), 2), ((500, 3_000), 4), ((1_000, 6_000), 3), ((8_000, 16_000), 1)];
@@ -302,7 +302,7 @@ pub const VOTES: Profile = Profile {
     ..SERVERS
 };
 
-/// Like [`VOTES`], in a cluster whose long time-outs seldom let two servers stand at once: the adversary sees to that.
+/// Like [`VOTES`], in a cluster whose long timeouts seldom let two servers stand at once: the adversary sees to that.
 pub const RIVALS: Profile = Profile {
     name: "rivals",
     moments: &[(Trigger::Voted, 6), (Trigger::Stood, 6)],

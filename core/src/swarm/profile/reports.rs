@@ -2,7 +2,7 @@
 
 use super::{Kind, LATE_ANSWERS, MEMBERS, Profile, SERVERS, SERVICE, Trigger, VOTES};
 
-/// Election time-outs that are hardly longer than a heartbeat, so that two candidates share a term and their voters' timers run out too,
+/// Election timeouts that are hardly longer than a heartbeat, so that two candidates share a term and their voters' timers run out too,
 /// while requests for votes are late. Few entries are written.
 pub const FORGETFUL: Profile = Profile {
     name: "forgetful",

@@ -5,7 +5,7 @@ import { inWords, list } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
 import type { Connection } from "../../engine/connection.js";
-import { type Headline, headline } from "../../model/headline.js";
+import { electionAfterFault, type Headline, headline, isDecisive } from "../../model/headline.js";
 import type { View } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
 import { Resized } from "../../ui/dom/resized.js";
@@ -17,7 +17,6 @@ interface Told extends Headline, Sentence {
   readonly hint: string;
 }
 
-const DECISIVE = ["violation", "decisive"];
 /** The values of the attribute `size`, in the order in which they are tried. The last one cuts the text off. */
 const SIZES = ["large", "medium", "small", "cut"];
 const STARTING: Told = { text: "The cluster is starting.", hint: "", step: null, section: null, isDecisive: false };
@@ -57,7 +56,15 @@ export class HeadlineBox extends Styled {
     }
     const { frame } = view;
     const { recorded, subject } = connection;
-    const context = [connection, view.opened, frame.moment.branch, frame.verdict.broken, recorded, subject?.name];
+    const context = [
+      connection,
+      view.opened,
+      frame.moment.branch,
+      frame.verdict.broken,
+      frame.worst?.text,
+      recorded,
+      subject?.name,
+    ];
     const hasChanged = context.some((one, i) => one !== this.#context[i]);
     const playsOn = connection.playing && !hasChanged && frame.moment.step >= this.#step;
     const current: Told = this.instead
@@ -66,8 +73,9 @@ export class HeadlineBox extends Styled {
         ? { ...subject, hint: subject.hint ?? frame.hint, step: null, isDecisive: false }
         : {
             ...headline(view),
+            step: headline(view).step ?? electionAfterFault(view),
             hint: frame.hint,
-            isDecisive: DECISIVE.includes(frame.headlineKind),
+            isDecisive: isDecisive(frame),
             isProgress: frame.headlineKind === "state" && frame.job !== null,
           };
     this.#held = hold(playsOn ? this.#held : null, current, performance.now());

@@ -28,7 +28,7 @@ export function clusterOf({ cluster }: { readonly cluster: Partial<Cluster> }, c
   };
 }
 
-/** Returns `config` changed to `cluster`, for a job whose tasks need the time-out `needed`. All else stays. */
+/** Returns `config` changed to `cluster`, for a job whose tasks need the timeout `needed`. All else stays. */
 export function configFor(config: Config, cluster: Cluster, needed: Micros): Config {
   const { workers, intermediate, coordinator, backupTasks } = cluster;
   const taskTimeout = timeoutFor(config, needed);
@@ -45,7 +45,7 @@ export function configFor(config: Config, cluster: Cluster, needed: Micros): Con
   };
 }
 
-/** A time-out that was chosen for a lesson or a link stays, unless it is too short for a large job, or was stretched for one. */
+/** A timeout that was chosen for a lesson or a link stays, unless it is too short for a large job, or was stretched for one. */
 function timeoutFor({ taskTimeout = USUAL_TIMEOUT }: Config, needed: Micros): Micros {
   const isTooShort = needed > Math.max(taskTimeout, USUAL_TIMEOUT);
   return isTooShort || taskTimeout > 3 * needed ? needed : taskTimeout;

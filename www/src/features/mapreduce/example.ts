@@ -12,7 +12,7 @@ export function openExample(connection: Connection, section: string): Scene {
   const name = section.replace("example/", "");
   const [example, state] = [exampleNamed(name), jobStateOf(connection)];
   const { program, input } = state.draft;
-  if (!example) connection.say(`There is no example “${cut(name, 60)}”. The menu Program lists all of them.`, "error");
+  if (!example) connection.say(`There is no example “${cut(name, 60)}”. The Program menu lists all of them.`, "error");
   // After a reload, the user goes on with their own version.
   else if (program !== "script" || input !== `exercise/${name}`) {
     state.change(inputChange(example.sample, name));

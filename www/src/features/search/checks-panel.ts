@@ -84,7 +84,8 @@ export class Checks extends Panel {
   }
 
   #properties() {
-    const { checks } = this.view;
+    const rank = ({ name, holds }: Check) => (name === this.view.frame.worst?.name ? 0 : holds ? 2 : 1);
+    const checks = [...this.view.checks].sort((a, b) => rank(a) - rank(b));
     return html`<section>
       <h2>Checked after every step, from outside the protocol</h2>
       <ul aria-label="Properties">${checks.map((check) => this.#row(check, inWords(check.name), check.sentence))}</ul>
@@ -125,7 +126,9 @@ export class Checks extends Panel {
   #violation({ name, violation }: Check) {
     if (!violation) return nothing;
     const { at, step, where, why, outside } = violation;
-    return html`<p class="where">${seconds(at)}, ${this.view.frame.protocol ? `step ${step}` : where}: ${why}</p>
+    const { worst, protocol } = this.view.frame;
+    const what = name === worst?.name ? `: ${worst.text}` : `, ${protocol ? `step ${step}` : where}: ${why}`;
+    return html`<p class="where">${seconds(at)}${what}</p>
       ${outside ? html`<p class="where"><b class="hold">Outside the assumptions</b> since ${seconds(outside.at)}: ${outside.why}.</p>` : nothing}
       <button title="Go to step ${step}" @click=${() => this.connection.goTo(at, step)}>Go to the violation</button>
       <sb-smaller .connection=${this.connection} broken=${name}></sb-smaller>`;

@@ -19,14 +19,14 @@ const MAX_DEPTH = 60;
 const KINDS = [
   {
     key: "alarms",
-    label: "Time-outs",
-    title: "How many timers may run out, those of clients too",
+    label: "Timeouts",
+    title: "How many timers may fire, including the clients' timers",
   },
   { key: "losses", label: "Lost messages", title: "How many messages may be lost" },
   {
     key: "crashes",
     label: "Crashes",
-    title: "How many crashes there may be. A crashed node may restart at any time",
+    title: "How many crashes are allowed. A crashed node may restart at any time",
   },
 ] as const;
 
@@ -78,7 +78,7 @@ export class ModelCheckingPanel extends SearchPanel {
       <p>Tries everything that can happen from the moment shown, in every order, and checks each state.
         ${this.view.frame.protocol ? "It checks only the invariants, declared with always(…)." : nothing}</p>
       <div class="fields">
-        <label title="How many things happen one after the other: a message arrives, a timer runs out">Events in a row
+        <label title="The search depth. An event is a message arriving or a timer firing">Events in a row
           <input type="number" min="1" max=${MAX_DEPTH} step="1" .value=${String(this.limits.depth)} ?disabled=${isRunning}
             @change=${(event: Event) => this.#setLimit("depth", Math.max(1, Math.min(MAX_DEPTH, Math.round(Number(textOf(event))) || 1)))} /></label>
         ${KINDS.map(

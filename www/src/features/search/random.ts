@@ -31,8 +31,12 @@ type FaultCategory = Terms["troubles"][number];
 const FAULT_CATEGORIES: readonly { readonly id: FaultCategory; readonly name: string; readonly title: string }[] = [
   { id: "crashes", name: "crashes", title: "Nodes crash, restart, pause and slow down" },
   { id: "partitions", name: "split networks", title: "The network is split, and links are cut or hold what is sent" },
-  { id: "messages", name: "lost and late messages", title: "Messages are lost, copied, damaged, late, or overtake" },
-  { id: "timers", name: "timers and clocks", title: "Timers run out early or late, and clocks drift" },
+  {
+    id: "messages",
+    name: "lost and late messages",
+    title: "Messages are lost, duplicated, corrupted, delayed or reordered",
+  },
+  { id: "timers", name: "timers and clocks", title: "Timers fire early or late, and clocks drift" },
   { id: "disks", name: "slow disks", title: "Writes are slow, or lost in a crash" },
 ];
 
@@ -243,7 +247,7 @@ export class RandomSearchPanel extends SearchPanel {
             html`<label title=${title}><input type="checkbox" .checked=${this.faults.has(id)}
               @change=${(event: Event) => this.#setFault(id, isChecked(event))} />${name}</label>`,
         )}
-        <label title="Every client sends one operation after another. Otherwise clients go on as they do now"
+        <label title="Every client sends one operation after another. Otherwise clients keep doing what they do now"
           ?hidden=${isProtocol}><input type="checkbox" .checked=${this.busy}
           @change=${(event: Event) => {
             this.busy = isChecked(event);

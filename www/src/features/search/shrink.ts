@@ -92,7 +92,7 @@ export class ShrinkView extends Connected {
         ${drawCopyButtons(shrunk, (status) => {
           this.copyStatus = status;
         })}
-        <button title="Looks again, in the run that is open now" @click=${this.#begin}>Again</button>
+        <button title="Search again in the current run" @click=${this.#begin}>Again</button>
       </div>
       <p class="soft" role="status">${this.copyStatus}</p>`;
   }

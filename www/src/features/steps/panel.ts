@@ -6,6 +6,7 @@ import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { ToldStep } from "splitbrain";
 import { Panel } from "../../ui/panel.js";
+import { inBrief } from "./causes.js";
 import { stepRow, stepStyle } from "./step-row.js";
 
 type Kinds = readonly { kind: ToldStep["kind"]; name: string }[];
@@ -60,6 +61,9 @@ export class Steps extends Panel {
       .why {
         background: var(--sunk);
       }
+      .why .extra {
+        display: none;
+      }
       .why li + li {
         border-top: 1px solid var(--line);
       }
@@ -68,10 +72,12 @@ export class Steps extends Panel {
 
   @state() private hiddenKinds = new Set<ToldStep["kind"]>(["quiet"]);
   @state() private causes: readonly ToldStep[] | null = null;
+  @state() private showsAllCauses = false;
 
   /** Shows why a step happened: its cause, the cause of that, and so on. */
   async askWhy(step: number): Promise<void> {
     this.causes = await this.connection.why(step).catch(() => null);
+    this.showsAllCauses = false;
     await this.updateComplete;
     this.renderRoot.querySelector<HTMLElement>(".why")?.scrollIntoView({ block: "nearest" });
   }
@@ -127,17 +133,22 @@ export class Steps extends Panel {
   }
 
   #drawCauses(causes: readonly ToldStep[]) {
-    const rows = causes.map((step) =>
-      stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number), detail: true }),
+    const detail = this.showsAllCauses;
+    const toggle = () => {
+      this.showsAllCauses = !detail;
+    };
+    const rows = (detail ? [...causes].reverse() : inBrief(causes)).map((step) =>
+      stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number), detail }),
     );
     return html`<section class="why" aria-label="Why">
-      <div class="row"><h2>Why? Each line was caused by the one below it.</h2><button aria-label="Close why" title="Close" @click=${() => {
+      <div class="row"><h2>Why it happened</h2><button aria-label="Close why" title="Close" @click=${() => {
         this.causes = null;
       }}>✕</button></div>
       ${
         causes.length === 0
-          ? html`<p class="soft">That step is too long ago: its causes are no longer known. Go back to a time near it and ask again.</p>`
-          : html`<ol class="steps" aria-label="Causes">${rows}</ol>`
+          ? html`<p class="soft">That step was too long ago: its causes are no longer known. Go back to a time near it and ask again.</p>`
+          : html`<ol class="steps" aria-label="Causes">${rows}</ol>
+            <button class="link" @click=${toggle}>${detail ? "Show the summary" : "Show every step"}</button>`
       }</section>`;
   }
 

@@ -26,7 +26,7 @@ fn different_commands_at_one_index_and_term_break_log_matching() {
     run.sees(S1, leader(1, &log(&[1, 1, 1]), 0)).sees(S2, follower(1, &other, 0));
     let violation = run.breaks(Property::LogMatching, &[S2, S1]);
     assert!(
-        violation.why.contains("at index 2 it holds an entry of term 1 and they hold another"),
+        violation.why.contains("at index 2 it has an entry of term 1 where that log has another"),
         "{violation}"
     );
 }
@@ -38,7 +38,7 @@ fn the_same_entry_after_a_different_past_breaks_log_matching() {
     run.sees(S1, leader(3, &log(&[1, 3]), 0)).sees(S2, follower(3, &log(&[2, 3]), 0));
     let violation = run.breaks(Property::LogMatching, &[S2, S1]);
     assert!(
-        violation.why.contains("at index 1 it holds an entry of term 2 and they hold one of term 1."),
+        violation.why.contains("at index 1 it has an entry of term 2 where that log has one of term 1."),
         "{violation}"
     );
 }

@@ -310,7 +310,7 @@ fn a_write_must_be_told_what_came_of_it_when_it_was_executed() {
     wrongly.breaks(Property::ExactlyOnce, &[C1]);
     let why = wrongly.verdicts.of(Property::ExactlyOnce).map(|violation| violation.why.clone());
     let words =
-        "the client was told of cas x nothing 1: not equal; when it was executed, the answer was: done.";
+        "the client was told that cas x nothing 1 returned “not equal”, but its real result was “done”.";
     assert!(why.as_ref().is_some_and(|why| why.contains(words)), "{why:?}");
 }
 

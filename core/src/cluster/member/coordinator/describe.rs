@@ -88,7 +88,7 @@ impl Part for Coordinator {
 fn describe_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
     match timer {
         mapreduce::Timer::Overdue if turn.noted(Note::Overdue.into()) => {
-            let text = format!("{name} has waited too long for a task: another worker will get it.");
+            let text = format!("{name} timed out a task: another worker will get it.");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
         mapreduce::Timer::Overdue => Sentence::quiet(format!("{name} looked for overdue tasks.")),
@@ -127,9 +127,8 @@ fn describe_message(
             describe_report(turn, &sender, name, *task, *attempt)
         }
         mapreduce::Message::Alive { .. } if noted(Note::NotInCharge) => {
-            let text = format!(
-                "{name} refuses the job that waited with it, as {sender} is in charge: submit it again."
-            );
+            let text =
+                format!("{name} rejects its queued job, because {sender} is in charge: submit it again.");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
         mapreduce::Message::Alive { .. } => {
@@ -149,7 +148,7 @@ fn describe_report(
 ) -> Sentence {
     let noted = |note: Note| turn.noted(note.into());
     if noted(Note::ReportLate) {
-        let text = format!("{worker} reported {task}, attempt {attempt}, which was complete already.");
+        let text = format!("{worker} reported {task}, attempt {attempt}, which was already complete.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
     }
     if noted(Note::NotInCharge) {

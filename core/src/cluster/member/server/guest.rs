@@ -45,7 +45,7 @@ fn describe_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
         (_, Role::Candidate { .. }) if !same_term || !matches!(old.role, Role::Candidate { .. }) => (
             Topic::Election,
             "§5.2",
-            format!("{name} heard from no leader for too long, so it asks for votes in term {term}."),
+            format!("{name} timed out waiting for a leader, so it asks for votes in term {term}."),
         ),
         _ => match describe_delivered(old.last_applied, new.last_applied) {
             Some(what) => (Topic::Replication, "§5.3", format!("{name} delivered {what}.")),

@@ -35,7 +35,7 @@ pub(super) fn describe_new_members(turn: &Turn<'_, Server>, names: Names<'_>) ->
     let (name, old) = (names.of(turn.node), old.members().map(|old| &**old));
     let text = match &members.next {
         Some(next) => format!(
-            "{name} begins to replace the members {} by {}. Until this is committed, it needs a majority of both.",
+            "{name} starts changing the membership from {} to {}. Until this is committed, it needs a majority of both.",
             list(&members.voters, names),
             list(next, names)
         ),

@@ -114,14 +114,17 @@ fn describe_client_request(
     let note = turn.notes.first().copied();
     let text = match (reply, note) {
         (Some(Outcome::NotLeader { leader: Some(leader) }), _) => {
-            format!("{server} does not lead, so it redirects {client} to {}: “{asked}”.", names.of(*leader))
+            format!(
+                "{server} is not the leader, so it redirects {client} to {}: “{asked}”.",
+                names.of(*leader)
+            )
         }
         (Some(Outcome::NotLeader { leader: None }), _) => {
-            format!("{server} does not lead and knows no leader: {client} must ask another server.")
+            format!("{server} is not the leader and does not know who is: {client} must ask another server.")
         }
         (_, Some(Note::AnsweredBefore)) => {
             format!(
-                "{server} has executed {client}'s request {number} before: it answers again, and does nothing."
+                "{server} has already executed {client}'s request {number}, so it just repeats the reply."
             )
         }
         (_, Some(Note::RequestOutlived)) => {
@@ -130,10 +133,12 @@ fn describe_client_request(
             )
         }
         (_, Some(Note::AlreadyWaiting)) => {
-            format!("{server} has {client}'s request {number} in its log already.")
+            format!("{server} already has {client}'s request {number} in its log.")
         }
         // A read that bypasses the log waits until a majority has confirmed the leader.
-        (None, _) => format!("{server} asks whether it still leads, before it answers {client}'s “{asked}”."),
+        (None, _) => {
+            format!("{server} confirms that it is still leader before answering {client}'s “{asked}”.")
+        }
         _ => format!("{server} answered {client}'s “{asked}”."),
     };
     Sentence::new(Topic::Client, "§8", text)
@@ -144,7 +149,7 @@ fn describe_request(turn: &Turn<'_, Server>, names: Names<'_>, request: &Request
     let name = names.of(turn.node);
     let asked = match request {
         Request::Propose(command) => format!("put “{}” into its log", op(&command.op)),
-        Request::Snapshot { index, .. } => format!("replace its entries up to {index} by a snapshot"),
+        Request::Snapshot { index, .. } => format!("replace its entries up to {index} with a snapshot"),
         Request::Transfer { to } => format!("hand leadership to {}", names.of(*to)),
         Request::Change { voters, .. } => {
             format!("make {} the members of the cluster", members::list(voters, names))
@@ -164,10 +169,10 @@ fn refusal_reason(note: raft::Note) -> Option<&'static str> {
         Note::ProposalWithoutLeading
         | Note::TransferWithoutLeading
         | Note::ChangeWithoutLeading
-        | Note::ReadWithoutLeading => "only a leader does that",
+        | Note::ReadWithoutLeading => "only the leader can do that",
         Note::ProposalWhileHandingOver => "it is handing over its leadership",
-        Note::TransferToNobody => "that is no other member of the cluster",
-        Note::ChangeOfNothing => "nothing would change by that",
+        Note::TransferToNobody => "the target must be another member",
+        Note::ChangeOfNothing => "that would change nothing",
         Note::ChangeTooLarge => "one server at a time can be added or removed",
         Note::ChangeUnderWay => "another change is not committed yet",
         Note::ChangeWaitsForCommit => "it must commit an entry of its own term first",

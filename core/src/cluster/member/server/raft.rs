@@ -20,13 +20,13 @@ pub fn describe(message: &Message<Command>) -> String {
         }
         Message::RequestPreVote { term, last_log_index, last_log_term } => {
             format!(
-                "pre-vote asked for, term {term}: my log ends at {last_log_index} with term {last_log_term}"
+                "pre-vote request, term {term}: my log ends at {last_log_index} with term {last_log_term}"
             )
         }
         Message::PreVoteReply { term, granted, .. } => {
             format!("pre-vote {}, term {term}", if *granted { "granted" } else { "refused" })
         }
-        Message::TimeoutNow { term } => format!("TimeoutNow, term {term}: stand for election at once"),
+        Message::TimeoutNow { term } => format!("TimeoutNow, term {term}: start an election now"),
         Message::VoteReply { term, granted } => {
             format!("vote {}, term {term}", if *granted { "granted" } else { "refused" })
         }
@@ -44,7 +44,7 @@ pub fn describe(message: &Message<Command>) -> String {
             Appended::Match(index) => format!("acknowledged up to {index}, term {term}"),
             Appended::TooShort { last_index } => format!("refused, term {term}: my log ends at {last_index}"),
             Appended::Conflict { term: other, first_index } => {
-                format!("refused, term {term}: I hold term {other} there, from {first_index}")
+                format!("refused, term {term}: conflict with term {other}, which starts at {first_index}")
             }
             Appended::Stale => format!("refused: this is term {term}"),
         },
@@ -56,11 +56,11 @@ pub fn describe(message: &Message<Command>) -> String {
             } else {
                 format!("bytes {offset} to {end}{last}")
             };
-            format!("InstallSnapshot, term {term}: all up to {last_included_index}, {part}")
+            format!("InstallSnapshot, term {term}: up to index {last_included_index}, {part}")
         }
         Message::Guest(call) => call.describe(),
         Message::SnapshotReply { term, last_included_index, outcome, .. } => match outcome {
-            Received::Installed => format!("holds all up to {last_included_index}, term {term}"),
+            Received::Installed => format!("installed up to index {last_included_index}, term {term}"),
             Received::Upto(bytes) => {
                 format!("has {bytes} bytes of the snapshot to {last_included_index}, term {term}")
             }
@@ -73,43 +73,41 @@ pub(super) fn describe_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer
     let name = names.of(turn.node);
     match (timer, turn.after) {
         (Timer::Election, _) if note(turn) == Some(Note::StandsNotOutside) => {
-            let text = format!(
-                "{name} hears no leader. But it is no member of the cluster, so it asks for no votes."
-            );
+            let text = format!("{name} timed out, but it is not a member, so it does not start an election.");
             Sentence::new(Topic::Quiet, "§6", text)
         }
         (Timer::Election, _) if note(turn) == Some(Note::StandsNotYet) => {
             let text =
-                format!("{name}'s election timer ran out. But it hears a leader, so it does not stand.");
+                format!("{name}'s election timer fired, but the leader's lease rules out an election.");
             Sentence::new(Topic::Election, "dissertation §6.4.1", text)
         }
         // `canvassed` is set while the server collects pre-votes.
         (Timer::Election, Some(view)) if view.raft.canvassed.is_some() => {
-            let text = format!("{name} heard from no leader for too long, so it asks who would vote for it.");
+            let text = format!("{name} timed out waiting for a leader, so it starts a pre-vote.");
             Sentence::new(Topic::Election, "dissertation §9.6", text)
         }
         (Timer::Election, Some(view)) => {
             let term = view.raft.current_term;
             let text = match view.raft.role {
-                Role::Leader { .. } => format!("{name} heard from no leader and leads term {term} alone."),
+                Role::Leader { .. } => format!("{name} timed out and, as the only voter, leads term {term}."),
                 _ => {
-                    format!("{name} heard from no leader for too long, so it asks for votes in term {term}.")
+                    format!("{name} timed out waiting for a leader, so it asks for votes in term {term}.")
                 }
             };
             Sentence::new(Topic::Election, "§5.2", text)
         }
         // Only a repeated round of pre-votes sends messages without changing the view.
         (Timer::Election, None) if !turn.sent.is_empty() => {
-            let text = format!("{name} still hears no leader, so it asks again who would vote for it.");
+            let text = format!("{name} timed out again, and repeats its pre-vote.");
             Sentence::new(Topic::Election, "dissertation §9.6", text)
         }
         (Timer::Election, None) => Sentence::quiet(format!("{name}'s election timer ran out.")),
         (Timer::Quorum, Some(view)) if matches!(view.raft.role, Role::Follower) => {
-            let text = format!("No majority has answered {name} for too long, so it steps down.");
+            let text = format!("{name} has not heard from a majority in time, so it steps down.");
             Sentence::new(Topic::Election, "dissertation §6.2", text)
         }
         (Timer::Quorum, _) => {
-            let text = format!("{name} checked that a majority still answers it.");
+            let text = format!("{name} checked that it can still reach a majority.");
             Sentence::new(Topic::Quiet, "dissertation §6.2", text)
         }
         (Timer::Transfer, _) => {
@@ -119,14 +117,12 @@ pub(super) fn describe_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer
         // Only a guest has this timer, which lets its program go on.
         (Timer::Wake, _) => guest::describe_wake_up(turn, names),
         (Timer::Heartbeat, _) if note(turn) == Some(Note::RemovedFromCluster) => {
-            let text =
-                format!("{name} is no member of the cluster any more, and that is committed. It steps down.");
+            let text = format!("{name} is no longer a member. The change is committed, so it steps down.");
             Sentence::new(Topic::Election, "§6", text)
         }
         // A leader may append a membership entry on a heartbeat. Then that is described instead.
-        (Timer::Heartbeat, _) => members::describe_new_members(turn, names).unwrap_or_else(|| {
-            Sentence::new(Topic::Quiet, "§5.2", format!("{name} leads and sends heartbeats."))
-        }),
+        (Timer::Heartbeat, _) => members::describe_new_members(turn, names)
+            .unwrap_or_else(|| Sentence::new(Topic::Quiet, "§5.2", format!("{name} sends heartbeats."))),
     }
 }
 
@@ -146,7 +142,7 @@ pub(super) fn describe_message(
         Message::VoteReply { granted, .. } => describe_vote_reply(turn, &from, &to, *granted),
         Message::RequestPreVote { .. } => {
             let why = match note(turn) {
-                Some(Note::PreVoteRefusedLeaderHeard) => ": it hears a leader",
+                Some(Note::PreVoteRefusedLeaderHeard) => ": it has a live leader",
                 Some(Note::PreVoteRefusedLogBehind) => ": that log is less up to date",
                 Some(Note::PreVoteRefusedStaleTerm) => ": that term is over",
                 _ => "",
@@ -171,7 +167,7 @@ pub(super) fn describe_message(
             let text = match turn.after {
                 Some(view) => {
                     let term = view.raft.current_term;
-                    format!("{to} takes over as {from} asks: it stands for election in term {term}.")
+                    format!("{to} takes over at {from}'s request: it starts an election for term {term}.")
                 }
                 None => format!("{to} did not take over from {from}, which no longer leads."),
             };
@@ -225,12 +221,12 @@ fn describe_vote_request(turn: &Turn<'_, Server>, from: &str, to: &str, term: u6
     }
     let (why, section) = match note(turn) {
         Some(Note::VoteRefusedLogBehind) => (format!("{from}'s log is less up to date"), "§5.4.1"),
-        Some(Note::VoteRefusedAlreadyVoted) => ("it has voted in this term".into(), "§5.2"),
-        Some(Note::VoteRefusedLeaderHeard) => ("it hears a leader".into(), "§6"),
+        Some(Note::VoteRefusedAlreadyVoted) => ("it has already voted in this term".into(), "§5.2"),
+        Some(Note::VoteRefusedLeaderHeard) => ("it has a live leader".into(), "§6"),
         Some(Note::VoteRefusedStaleTerm) => (format!("term {term} is over"), "§5.1"),
-        _ => ("the request is of no use".into(), "§5.2"),
+        _ => ("the request is not valid".into(), "§5.2"),
     };
-    Sentence::new(Topic::Election, section, format!("{to} refused {from} its vote for term {term}: {why}."))
+    Sentence::new(Topic::Election, section, format!("{to} refused to vote for {from} in term {term}: {why}."))
 }
 
 fn describe_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -> Sentence {
@@ -278,23 +274,27 @@ fn describe_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: b
             let text = format!("{from}'s refusal reached {to} after the election.");
             return Sentence::new(Topic::Quiet, "§5.2", text);
         }
-        (Some(_), false) => format!("{to} learned that {from} does not vote for it."),
+        (Some(_), false) => format!("{to} did not get {from}'s vote."),
     };
     Sentence::new(Topic::Election, "§5.2", text)
 }
 
 fn describe_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     let refused = match note(turn) {
-        Some(Note::EntriesRefusedTooShort) => Some(("its log ends before them", "§5.3")),
+        Some(Note::EntriesRefusedTooShort) => Some(("its log is too short", "§5.3")),
         Some(Note::EntriesRefusedConflict) => Some(("the preceding entry does not match", "§5.3")),
-        Some(Note::EntriesRefusedStaleTerm) => Some(("their sender's term is over", "§5.1")),
+        Some(Note::EntriesRefusedStaleTerm) => Some(("the sender's term is out of date", "§5.1")),
         _ => None,
     };
     if let Some((why, section)) = refused {
-        return Sentence::new(Topic::Replication, section, format!("{to} refused what {from} sent: {why}."));
+        return Sentence::new(
+            Topic::Replication,
+            section,
+            format!("{to} rejected {from}'s AppendEntries: {why}."),
+        );
     }
     if note(turn) == Some(Note::EntriesFromSecondLeader) {
-        let text = format!("{to} ignored what {from} sent: it leads this term itself.");
+        let text = format!("{to} ignored {from}'s AppendEntries: both are leaders of this term.");
         return Sentence::new(Topic::Election, "§5.2", text);
     }
     // The sentence for a message that changes neither the log, nor the commit index, nor the leader.
@@ -335,11 +335,11 @@ fn describe_install_snapshot(turn: &Turn<'_, Server>, from: &str, to: &str, inde
     if let Some((before, after)) = turn.both() {
         // The server installed a snapshot that is older than its own state, which correct Raft never does.
         if after.raft.last_applied < before.raft.last_applied {
-            let text = format!("{to} went back to what {from}'s snapshot up to {index} holds.");
+            let text = format!("{to} rolled its state back to {from}'s snapshot at index {index}.");
             return Sentence::new(Topic::Replication, "§7", text);
         }
         if after.raft.log.base_index() > before.raft.log.base_index() {
-            let text = format!("{to} installed {from}'s snapshot in place of all entries up to {index}.");
+            let text = format!("{to} installed {from}'s snapshot, which replaces all entries up to {index}.");
             return Sentence::new(Topic::Replication, "§7", text);
         }
         // `receiving` is set while a snapshot arrives in chunks and is not complete.
@@ -356,9 +356,9 @@ fn describe_install_snapshot(turn: &Turn<'_, Server>, from: &str, to: &str, inde
             (format!("{to} refused {from}'s snapshot: the term is over."), "§5.1")
         }
         Some(Note::ChunkOutOfPlace) => {
-            (format!("{to} did not take a part of {from}'s snapshot: its offset does not match."), "§7")
+            (format!("{to} rejected a chunk of {from}'s snapshot: its offset does not match."), "§7")
         }
-        _ => (format!("{to} holds all that {from}'s snapshot up to {index} replaces."), "§7"),
+        _ => (format!("{to} already has everything in {from}'s snapshot up to {index}."), "§7"),
     };
     Sentence::new(Topic::Replication, section, text)
 }
@@ -380,20 +380,20 @@ fn describe_snapshot_reply(
         Received::Upto(bytes) => {
             format!("{to} knows that {from} has {bytes} bytes of the snapshot up to {index}.")
         }
-        Received::Stale => format!("{to} was told by {from} that its term is over."),
+        Received::Stale => format!("{to} learned from {from} that its term is over."),
     };
     Sentence::new(Topic::Quiet, "§7", text)
 }
 
 /// Returns the sentence for a reply that the server ignored. The step's note gives the reason.
 fn describe_ignored_reply(from: &str, to: &str) -> Sentence {
-    Sentence::new(Topic::Quiet, "§5.1", format!("{to} did not use what {from} answered."))
+    Sentence::new(Topic::Quiet, "§5.1", format!("{to} ignored {from}'s reply."))
 }
 
 fn describe_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appended) -> Sentence {
     match note(turn) {
         Some(Note::RefusalSettled) => {
-            let text = format!("Another refusal by {from} reached {to}, which is backing up already.");
+            let text = format!("Another rejection from {from} reached {to}, which is already backing up.");
             return Sentence::new(Topic::Quiet, "§5.3", text);
         }
         Some(
@@ -415,10 +415,10 @@ fn describe_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome:
         Appended::Conflict { term, first_index } => (
             Topic::Replication,
             format!(
-                "{to} learned that {from} has entries of term {term} there, from {first_index} on, and backs up."
+                "{to} learned that {from} has conflicting entries from term {term}, starting at {first_index}, and backs up."
             ),
         ),
-        Appended::Stale => (Topic::Quiet, format!("{to} was told by {from} that its term is over.")),
+        Appended::Stale => (Topic::Quiet, format!("{to} learned from {from} that its term is over.")),
     };
     Sentence::new(topic, "§5.3", text)
 }
@@ -460,9 +460,9 @@ fn describe_step_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<S
     let was = if matches!(before.raft.role, Role::Leader { .. }) { "leader" } else { "candidate" };
     let (old, new) = (before.raft.current_term, after.raft.current_term);
     let text = if new > old {
-        format!("{to} learned of term {new} from {from}: no longer {was} of term {old}, it follows.")
+        format!("{to} learned of term {new} from {from}, so it steps down as {was} of term {old}.")
     } else {
-        format!("{to} found that {from} leads term {new}: no longer {was}, it follows.")
+        format!("{to} found that {from} leads term {new}, so it steps down as {was}.")
     };
     Some(Sentence::new(Topic::Election, "§5.1", text))
 }

@@ -93,13 +93,13 @@ fn describe_task(turn: &Turn<'_, Controller>, name: &str, before: Task, after: T
     Some(match (before, after) {
         (Task::Save(change, _), _) if turn.noted(Note::ChangeLost) => {
             format!(
-                "{name}'s put of configuration {} met a later version, so it reads the configurations again.",
+                "{name}'s put of configuration {} found a newer version, so it reads the configurations again.",
                 change.to.number
             )
         }
         (Task::Save(change, _), Task::Reread(..)) => {
             format!(
-                "{name}'s put of configuration {} met a later version, which it will overwrite.",
+                "{name}'s put of configuration {} found a newer version, which it will overwrite.",
                 change.to.number
             )
         }
@@ -122,7 +122,7 @@ fn describe_task(turn: &Turn<'_, Controller>, name: &str, before: Task, after: T
         }
         (Task::ReadNext(..), Task::Move(change, shard, _)) => {
             format!(
-                "{name} takes up the change to configuration {}, beginning with shard {shard}.",
+                "{name} resumes the change to configuration {}, beginning with shard {shard}.",
                 change.to.number
             )
         }

@@ -57,8 +57,8 @@ impl Phrase for Message {
                 Outcome::Done => "done".into(),
                 Outcome::DoneBefore => "done before".into(),
                 Outcome::Outdated => "refused: there is a later configuration".into(),
-                Outcome::NotLeader(_) => "I do not lead".into(),
-                Outcome::Unknown => "I no longer lead, and the request may still be executed".into(),
+                Outcome::NotLeader(_) => "not the leader".into(),
+                Outcome::Unknown => "no longer the leader; the request may still be executed".into(),
             },
         }
     }

@@ -136,7 +136,7 @@ fn describe_answer(turn: &Turn<'_, Replica>, names: Names<'_>) -> Option<Sentenc
             format!("{name} refused {to}'s request: its group has seen a later configuration."),
         ),
         Outcome::NotLeader(_) | Outcome::Unknown => {
-            (Topic::Replication, format!("{name} does not lead, so {to} must ask another replica."))
+            (Topic::Replication, format!("{name} is not the leader, so {to} must ask another replica."))
         }
         Outcome::Reply(_) | Outcome::Frozen(_) | Outcome::Done => {
             (Topic::Replication, format!("{name} executed {to}'s request, and answers."))

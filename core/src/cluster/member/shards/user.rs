@@ -66,7 +66,7 @@ impl Part for User {
         let name = names.of(turn.node);
         let text = match &turn.input {
             Input::Call { request: Request::Do(asked), .. } => {
-                format!("{name} was asked to “{}”.", op(asked))
+                format!("{name} sends “{}”.", op(asked))
             }
             Input::Call { request: Request::Load { mix, .. }, .. } => {
                 format!("{name} starts a steady load over {} keys.", mix.key_count())
@@ -108,7 +108,7 @@ fn describe_returned(name: &str, last: &Returned) -> String {
         (Op::Get { key }, answer) => format!("{name} read {}: {}.", short(key.as_str()), reply(answer)),
         (put, Reply::Done) => format!("{name}'s “{}” is done.", op(put)),
         (put, Reply::Maybe) => format!(
-            "{name}'s “{}” was sent again and refused, so it may be done, or not (ErrMaybe).",
+            "{name}'s “{}” was rejected on retry, so it may or may not have taken effect (ErrMaybe).",
             op(put)
         ),
         (put, _) => format!("{name}'s “{}” did nothing: the key does not have that version.", op(put)),

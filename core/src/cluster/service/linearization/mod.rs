@@ -29,7 +29,7 @@ use ring::Ring;
 /// The number of operations that are kept of each client.
 const KEPT: usize = 2_048;
 
-/// The number of time-outs that are kept of each operation.
+/// The number of timeouts that are kept of each operation.
 const MAX_RETRIES: usize = 8;
 
 /// The number of searches in one run. With some rules off, a run has unexplained answers without end.
@@ -49,7 +49,7 @@ pub struct Interval {
     pub asked: bool,
     /// The moment of its call.
     pub called: StepTime,
-    /// The times of its first time-outs.
+    /// The times of its first timeouts.
     pub retries: Vec<Time>,
     /// The reply that the client accepted, and when.
     pub returned: Option<(Reply, StepTime)>,

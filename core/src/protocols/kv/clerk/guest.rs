@@ -53,7 +53,7 @@ impl Clerk {
                     self.count_attempt(to);
                     out.send(to, Message::Raft(body));
                 }
-                // The guest has its own time-outs, so the timer `Retry` is free to wake it.
+                // The guest has its own timeouts, so the timer `Retry` is free to wake it.
                 Effect::SetTimer { within, .. } => out.set_timer(Timer::Retry, within),
                 Effect::CancelTimer(_) => out.cancel_timer(Timer::Retry),
                 Effect::Halt(why) => out.effect(Effect::Halt(why)),

@@ -69,7 +69,7 @@ pub struct Config {
     pub id: NodeId,
     /// The servers, in the order in which the client tries them.
     pub servers: Rc<[NodeId]>,
-    /// The shortest and the longest time-out of a request. After a random time in this range the client asks the next
+    /// The shortest and the longest timeout of a request. After a random time in this range the client asks the next
     /// server.
     pub retry: (Span, Span),
     /// The pause after it has asked every server without success.

@@ -234,7 +234,7 @@ impl Cluster {
         match index.checked_sub(3) {
             None => {
                 let armed = self.servers[index].armed.first().copied();
-                // The election timer rarely runs out here, because its time-out is longer than those of the other
+                // The election timer rarely runs out here, because its timeout is longer than those of the other
                 // timers.
                 let patient = armed == Some(raft::Timer::Election)
                     && rng.key(2).happens(Ratio::per_mille(if rough { 900 } else { 980 }));

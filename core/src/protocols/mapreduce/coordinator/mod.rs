@@ -324,7 +324,7 @@ impl Coordinator {
         Answer::Run(assignment)
     }
 
-    /// Handles the time-out of a task (§3.3; ten seconds in MIT's lab): the task becomes idle again. The slow worker may still
+    /// Handles the timeout of a task (§3.3; ten seconds in MIT's lab): the task becomes idle again. The slow worker may still
     /// finish; the first attempt that finishes completes the task.
     fn handle_task_timeout(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = &mut self.job else { return };
@@ -334,7 +334,7 @@ impl Coordinator {
             return;
         }
         // The timer decides, not the clock: a user can make the timer run out early, and then the oldest attempt loses its
-        // task. If the next attempt has also reached its time-out, the timer is armed with a delay of zero.
+        // task. If the next attempt has also reached its timeout, the timer is armed with a delay of zero.
         // `expire` ends the oldest attempt, and returns false if that attempt had ended already.
         if job.expire() {
             out.note(Note::Overdue);
@@ -342,7 +342,7 @@ impl Coordinator {
         set_task_timer(job, at, self.config.rules, out);
     }
 
-    /// Switches to a new configuration. If it turns time-outs on, the timer is also set for the tasks that are in progress already.
+    /// Switches to a new configuration. If it turns timeouts on, the timer is also set for the tasks that are in progress already.
     fn configure(&mut self, at: Time, config: Config, out: &mut impl Outbox<Coordinator>) {
         self.config = config;
         if let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) {
@@ -351,11 +351,11 @@ impl Coordinator {
     }
 }
 
-/// Sets the timer for the time-out of the oldest attempt. Does nothing if the timer is set already, if no attempt is in progress, or if the
+/// Sets the timer for the timeout of the oldest attempt. Does nothing if the timer is set already, if no attempt is in progress, or if the
 /// rule `reissue-after-timeout` is off.
 fn set_task_timer(job: &mut Running, at: Time, rules: Rules, out: &mut impl Outbox<Coordinator>) {
     if rules.has(Rule::ReissueAfterTimeout)
-        // `arm` records that the timer is set, and returns the time until the oldest attempt's time-out.
+        // `arm` records that the timer is set, and returns the time until the oldest attempt's timeout.
         && let Some(left) = job.arm(at)
     {
         out.set_timer(Timer::Overdue, (left, left));

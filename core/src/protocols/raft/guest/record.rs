@@ -41,7 +41,7 @@ pub(super) mod event {
     pub(crate) const BOOT_CLERK: u8 = 8;
     /// Call the clerk's method number `a`, with the version `b`. The data is the key, `c` bytes long, and then the value.
     pub(crate) const ASK: u8 = 9;
-    /// Calls have no time-out from now on. Programs of the first two releases ignore this.
+    /// Calls have no timeout from now on. Programs of the first two releases ignore this.
     pub(crate) const WAIT_FOR_REPLIES: u8 = 10;
     /// For the Go runtime, before the start: the date is `a` microseconds ahead, snapshots come between two commands if `b` is 1,
     /// and busy waits are parked if `c` is 1. Goroutines are delayed if the data is the byte 1.

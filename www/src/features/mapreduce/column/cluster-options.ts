@@ -55,7 +55,7 @@ export function drawCluster(state: JobState, { config }: View) {
         )}
         ${drawSwitch(
           "Skip bad records",
-          "A record on which the program has failed twice is left out, and the job goes on (§4.6)",
+          "A record on which the program has failed twice is skipped, and the job continues (§4.6)",
           draft.skipBadRecords,
           (skipBadRecords) => state.change({ skipBadRecords }),
         )}

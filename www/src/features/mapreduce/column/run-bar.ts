@@ -21,7 +21,7 @@ export function drawRunBar(connection: Connection, view: View, latest: Job | nul
   const isStale = isPreparing || keyOf(view) !== keyOf(connection.view ?? view);
   const isRunning = isUnderWay(view) || awaitsStandby(view);
   const isEarlier = !isStale && jobStateOf(connection).changedSince(job) !== null;
-  const title = isRunning ? "Give this job up, and start the one above" : "Submit the job to the coordinator";
+  const title = isRunning ? "Cancel this job, and start the one above" : "Submit the job to the coordinator";
   return html`<div class="bar ${job && !isRunning && !isEarlier ? "ended" : ""}">
     <div class="buttons">
       <button class="primary" title=${title} aria-disabled=${isPreparing} @click=${() => void runDraft(connection, { spreads: true })}
@@ -46,9 +46,9 @@ export function drawRunBar(connection: Connection, view: View, latest: Job | nul
 }
 
 const drawRunning = (connection: Connection, view: View) =>
-  html`<button title="Go to the result as fast as this machine can" ?disabled=${breakdownOf(view) !== null}
+  html`<button title="Skip ahead to the result" ?disabled=${breakdownOf(view) !== null}
     @click=${() => void runToEnd(connection)}>Run to the end</button>
-    <button title="Give this job up. “my run” brings it back" @click=${() => void cancelJob(connection)}>Cancel</button>`;
+    <button title="Cancel this job. “my run” brings it back" @click=${() => void cancelJob(connection)}>Cancel</button>`;
 
 function drawProgress(job: Job) {
   const { maps, reduces, reissued, backups, lost } = job;
@@ -81,7 +81,7 @@ export function drawNotes(view: View) {
 
 function waitOf(view: View): string | null {
   const breakdown = (isUnderWay(view) || awaitsStandby(view)) && breakdownOf(view);
-  if (breakdown) return `The job waits, because ${breakdown}. Repair that, and it continues. Or run it again.`;
+  if (breakdown) return `The job is stuck because ${breakdown}. Fix that and it will continue, or run it again.`;
   if (isClaiming(view.frame))
     return "The job gets its number when the coordinator has put it into the servers' log. Until then a crash loses it.";
   return awaitsStandby(view)

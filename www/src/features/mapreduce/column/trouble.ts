@@ -139,7 +139,7 @@ export class Trouble extends Panel {
     const { input, files, skipHeader } = state.draft;
     if (!record || input !== "own" || skipHeader) return nothing;
     if (!isFromHeader(record, [...files, ...pastedFiles(state.pasted.text)])) return nothing;
-    return html`<button class="primary" title="This record comes from the names of the columns. Leave out the first line of each file"
+    return html`<button class="primary" title="This record is the header row. Skip the first line of each file"
       @click=${() => state.change({ skipHeader: true })}>Skip the header</button>`;
   }
 

@@ -58,6 +58,6 @@ export const standby: Demonstration = {
     const kept = staging.job.mapsDone;
     if (staging.scene.frame.verdict.broken > 0)
       return `The coordinator had counted ${count(done, "map")} as done before Raft stored that, so the standby has forgotten completed work.`;
-    return `Raft had stored each completed task. The standby goes on with ${kept} of ${count(staging.flow.maps.length, "map")} done, and hands out only what is left.`;
+    return `Raft had stored each completed task. The standby resumes with ${kept} of ${count(staging.flow.maps.length, "map")} done, and hands out only what is left.`;
   },
 };

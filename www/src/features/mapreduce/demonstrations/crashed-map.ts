@@ -8,10 +8,10 @@ export const crashedMap: Demonstration = {
   steps: [
     "A map task writes temporary files",
     "Its worker crashes before the rename",
-    "The coordinator waits for its time-out",
+    "The coordinator waits for its timeout",
     "The job needs that task’s output",
   ],
-  // A backup would take the task over before its time-out.
+  // A backup would take the task over before its timeout.
   cluster: { backupTasks: false, intermediate: "shared" },
   rule: () => "reissue-after-timeout",
 

@@ -1,5 +1,6 @@
 // The demonstrations of jobs in the column. Each runs the user's present program and input, and brings one event about.
 
+import { inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { Runner } from "../../../engine/demonstrations/runner.js";
@@ -16,14 +17,6 @@ import type { Demonstration, JobStaging } from "./staging.js";
 import { straggler } from "./straggler.js";
 
 const OFFERED = [crashedMap, straggler, lateReport, lostOutput, loneCoordinator, withCombiner];
-
-const RULES: Readonly<Record<string, string>> = {
-  "reissue-after-timeout": "Reassign after a time-out",
-  "backup-tasks": "Backup tasks",
-  "counters-once": "Count each task once",
-  "rerun-lost-maps": "Rerun lost maps",
-  "kept-before-counted": "Store before counting",
-};
 
 @customElement("sb-job-show-me")
 export class JobShowMe extends ShowMe<JobStaging> {
@@ -61,13 +54,13 @@ export class JobShowMe extends ShowMe<JobStaging> {
   }
 
   protected labelOf(rule: string) {
-    return RULES[rule];
+    return inWords(rule);
   }
 
   protected drawCardEnd({ counterpart }: Demonstration) {
     const without = this.staging?.without;
     const [label, other] = (this.conclusion && counterpart?.()) || [];
-    return html`${without ? html`<p class="warning hold">“${RULES[without]}” is off until this demonstration ends.</p>` : nothing}
+    return html`${without ? html`<p class="warning hold">“${inWords(without)}” is off until this demonstration ends.</p>` : nothing}
       ${other ? html`<div class="without small"><button @click=${() => void this.runner.goOnWith(other)}>${label}</button></div>` : nothing}`;
   }
 }

@@ -23,7 +23,7 @@ export const lostOutput: Demonstration = {
       () => staging.nearLastMap(isCommitting() ? 1 : 3),
     );
     yield* staging.stepDone();
-    // A worker that is about to get a reduce task would add a time-out, which is another demonstration.
+    // A worker that is about to get a reduce task would add a timeout, which is another demonstration.
     const { flights } = staging.scene.frame;
     const holders = staging.flow.maps.flatMap(({ output }) => (output ? [output.at] : []));
     const victim = holders.find((id) => !flights.some(({ from }) => from === id)) ?? (holders[0] as number);

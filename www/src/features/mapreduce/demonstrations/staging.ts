@@ -1,4 +1,4 @@
-// Stages a demonstration in a job that has just been submitted. It plays slowly while workers are busy, and quickly through time-outs.
+// Stages a demonstration in a job that has just been submitted. It plays slowly while workers are busy, and quickly through timeouts.
 
 import type { Micros } from "splitbrain";
 import { CannotStage, type Found, type Outline, type Script, Staging } from "../../../engine/demonstrations/staging.js";
@@ -23,9 +23,9 @@ export type MapAttempt = FlowAttempt & { readonly map: number };
 
 /** The virtual microseconds for a real millisecond while workers are busy: a small task takes about a second. */
 const BUSY_PACE = 150;
-/** The real milliseconds for a whole time-out. */
+/** The real milliseconds for a whole timeout. */
 const TIME_OUT_MS = 2_500;
-/** A wait is given up after this many time-outs, and one more for each task. */
+/** A wait is given up after this many timeouts, and one more for each task. */
 const MAX_TIME_OUTS = 5;
 
 export class JobStaging extends Staging<Demonstration, Scene> {
@@ -117,7 +117,7 @@ export class JobStaging extends Staging<Demonstration, Scene> {
     const followed = realMs * BUSY_PACE * Math.max(1, tasks.length / flow.workers.length / 2);
     if (flow.workers.some(({ status, doing }) => status === "up" && doing !== "idle" && doing !== "computing"))
       return followed;
-    // No stride passes a time-out or the end of a computation, and a task that a worker is about to get is seen from its beginning.
+    // No stride passes a timeout or the end of a computation, and a task that a worker is about to get is seen from its beginning.
     const due = tasks
       .flatMap(({ attempts }) => attempts.flatMap(({ deadline, activity }) => [deadline, activity?.until]))
       .flatMap((at) => (at && at > now ? [at - now] : []));

@@ -37,12 +37,12 @@ export const straggler: Demonstration = {
     );
     const { now } = staging.scene;
     if (staging.without) {
-      const until = winner.attempt === slow.attempt ? "" : " before its time-out";
+      const until = winner.attempt === slow.attempt ? "" : " before its timeout";
       return `No worker was allowed to help ${worker}${until}, so the whole job waited ${span(now - waitsSince)} for ${map}.`;
     }
     if (!winner.backup) throw new CannotStage(`${map} was completed without a backup`);
     const left = (staging.latest(slow).activity?.until ?? now) - now;
     const lead = left > 0 ? `, while ${worker} must still compute for ${span(left)}` : ` before ${worker}`;
-    return `${staging.name(winner.worker)} was idle, and ran a backup of ${map}. It finished${lead}. The first attempt to finish counts, so the job goes on.`;
+    return `${staging.name(winner.worker)} was idle, and ran a backup of ${map}. It finished${lead}. The first attempt to finish counts, so the job moves on.`;
   },
 };

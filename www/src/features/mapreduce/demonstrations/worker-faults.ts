@@ -100,7 +100,7 @@ function describe(fault: WorkerFault, worker: FlowWorker, view: View): string {
   if (fault === "slow-worker") {
     const help = job?.backupAfter
       ? "An idle worker may run a backup."
-      : "Backup tasks are off, so the job waits for it or for its time-out.";
+      : "Backup tasks are off, so the job waits for it or for its timeout.";
     return `${name} now computes ${100 / SLOW} times slower${during ? `, beginning with ${during}. ${help}` : "."}`;
   }
   const files = hasWritten(view, worker) ? " Its temporary files are never renamed, so nothing reads them." : "";

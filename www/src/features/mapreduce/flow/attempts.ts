@@ -1,20 +1,20 @@
-// The lines in the box of a task: what became of each attempt, how far a running one is, and the time-out that the coordinator waits for.
+// The lines in the box of a task: what became of each attempt, how far a running one is, and the timeout that the coordinator waits for.
 
 import { html, nothing, svg } from "lit";
 import type { Activity, Flow, FlowAttempt, FlowTask } from "../../../model/job.js";
 
 export interface AttemptLine {
-  readonly look: "waiting" | "running" | "good" | "fault" | "discarded" | "time-out";
+  readonly look: "waiting" | "running" | "good" | "fault" | "discarded" | "timeout";
   readonly worker: string;
   readonly text: string;
   /** What a narrow box says instead. */
   readonly short: string;
-  /** The part of the attempt that is done, or of the time-out that is left, from 0 to 1. */
+  /** The part of the attempt that is done, or of the timeout that is left, from 0 to 1. */
   readonly fraction?: number;
 }
 
 const STEPS: readonly Activity["doing"][] = ["reading", "computing", "writing", "renaming", "reporting"];
-/** A healthy attempt of a small job ends before its time-out is worth a line, in microseconds. */
+/** A healthy attempt of a small job ends before its timeout is worth a line, in microseconds. */
 const QUIET = 400_000;
 
 /** Returns what a worker does in one word. For a reduce task, reading is the shuffle. */
@@ -37,7 +37,7 @@ export function attemptLines(flow: Flow | null, task: FlowTask | null, now: numb
     const short = `${(left / 1e6).toFixed(1)} s`;
     return [
       line,
-      { look: "time-out", worker: "", text: `time-out in ${short}`, short, fraction: Math.min(1, left / taskTimeout) },
+      { look: "timeout", worker: "", text: `timeout in ${short}`, short, fraction: Math.min(1, left / taskTimeout) },
     ];
   });
   if (task.state !== "idle") return lines.length > 0 ? lines : [waiting(task.state === "done" ? "done" : "assigned")];
@@ -87,8 +87,8 @@ export function drawAttemptLine(line: AttemptLine, isTight: boolean) {
   const { look, worker, fraction } = line;
   const text = isTight ? line.short : line.text;
   const percent = Math.round((fraction ?? 0) * 100);
-  if (look === "time-out")
-    return html`<div class="attempt time-out"><svg class="ring" viewBox="0 0 12 12">${svg`<circle cx="6" cy="6" r="4.5" />
+  if (look === "timeout")
+    return html`<div class="attempt timeout"><svg class="ring" viewBox="0 0 12 12">${svg`<circle cx="6" cy="6" r="4.5" />
       <circle class="left" cx="6" cy="6" r="4.5" pathLength="100" stroke-dasharray="${percent} 100" />`}</svg><span>${text}</span></div>`;
   return html`<div class="attempt ${look}">${worker ? html`<b>${worker}</b>` : nothing}<span>${text}</span>${
     fraction === undefined ? nothing : html`<progress max="100" .value=${percent}></progress>`

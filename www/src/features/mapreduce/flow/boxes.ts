@@ -98,9 +98,9 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
 export function linesThatFit(lines: readonly AttemptLine[], { cells }: TaskContents, box: Box, row: number) {
   const room = box.height - HEIGHT.task - HEIGHT.foot - Math.min(2, cells.length) * row;
   const most = Math.max(1, Math.floor((room + 1) / HEIGHT.attempt));
-  // A race between two attempts matters more than their time-outs.
+  // A race between two attempts matters more than their timeouts.
   const isSpare = ({ look }: AttemptLine, i: number) =>
-    lines.length > most && look === "time-out" && lines[i - 1]?.look === "running";
+    lines.length > most && look === "timeout" && lines[i - 1]?.look === "running";
   return lines.filter((line, i) => !isSpare(line, i)).slice(-most);
 }
 

@@ -211,10 +211,10 @@ export class DataFlow extends Connected {
     const fit = this.#fitIn(room, shape);
     if (!fit) return nothing;
     const size = { width: Math.floor(room.width / fit.scale), height: Math.floor(room.height / fit.scale) };
-    // A time-out that runs down would answer the question of a lesson.
+    // A timeout that runs down would answer the question of a lesson.
     const asks = !!this.connection.story?.asked(view);
     const attemptsOf = ({ task }: TaskContents) =>
-      attemptLines(view.flow, task, view.now).filter(({ look }) => !asks || look !== "time-out");
+      attemptLines(view.flow, task, view.now).filter(({ look }) => !asks || look !== "timeout");
     const measure = this.#widthOf;
     const needs = needsOf(contents, { attemptsOf, measure });
     const row = isNarrow() || matchMedia("(pointer: coarse)").matches ? ROW.finger : ROW.mouse;

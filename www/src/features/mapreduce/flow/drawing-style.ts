@@ -221,7 +221,7 @@ export const drawingStyle = css`
   .attempt.discarded b {
     text-decoration: line-through;
   }
-  .attempt:is(.fault, .time-out) {
+  .attempt:is(.fault, .timeout) {
     color: var(--hold);
   }
   .attempt progress {

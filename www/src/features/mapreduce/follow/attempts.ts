@@ -35,7 +35,7 @@ function setback({ frame }: View, task: FlowTask, attempt: FlowAttempt): string 
       return `The program failed in ${name} on ${worker}, so that attempt has no output.`;
     case "lost":
       return task.phase === "map"
-        ? `The output of ${name} on ${worker} was lost. ${winner ? `It was made again by ${winner}.` : outcome}`
+        ? `The output of ${name} on ${worker} was lost. ${winner ? `It was recomputed by ${winner}.` : outcome}`
         : `${worker} gave up ${name}, because it could not fetch a map's output. ${outcome}`;
     case "running":
       return winner ? `${worker} is too slow with ${name}. ${outcome}` : null;

@@ -87,7 +87,7 @@ export class FollowKey extends Panel {
     if (!value)
       return html`<progress class="status" aria-label="Looking for the key" value=${progress ?? 0}></progress>`;
     if (value.found || value.mapsPending > 0) return this.#drawSteps(value, job);
-    return html`<p class="fine status" role="status">No map task emitted ${quoted(key)}. A key must match exactly, also in its capitals.</p>
+    return html`<p class="fine status" role="status">No map task emitted ${quoted(key)}. A key must match exactly, including case.</p>
       ${this.#drawKeys(value.near.length > 0 ? value.near : this.suggested)}`;
   }
 
@@ -102,7 +102,7 @@ export class FollowKey extends Panel {
     const { reduce } = lineage.partition;
     const hue = (i: number) => (i >= FIRST_STEP_OF_PARTITION && reduce !== null ? `h${partitionHue(reduce)}` : "");
     const steps = stepsOf(lineage, job, this.view);
-    return html`<ol aria-label="The way of ${quoted(lineage.key)}">${steps.map((step, i) => drawStep(step, hue(i)))}</ol>`;
+    return html`<ol aria-label="The path of ${quoted(lineage.key)}">${steps.map((step, i) => drawStep(step, hue(i)))}</ol>`;
   }
 
   #onInput(event: Event) {

@@ -39,7 +39,7 @@ function sentenceOf({ key, found, mapsPending, mapCount, emitted, written, reduc
   // The output of a map can be lost after a reduce task has read it.
   if (line && mapsPending > 0) return `Reduce ${reduce.reduce} has written ${line}.`;
   if (!found) return mapsPending > 0 ? `No finished map task has emitted ${word} yet.` : `No map task emitted ${word}.`;
-  if (!reduce) return `The ${word} pairs are dealt out in turn, so they may not meet in one reduce task.`;
+  if (!reduce) return `The ${word} pairs are assigned round-robin, so they may not meet in one reduce task.`;
   const task = `reduce ${reduce.reduce}`;
   if (mapsPending > 0)
     return `So far, ${count(mapCount, "map task has", "map tasks have")} emitted ${count(emitted, `${word} pair`)} for ${task}.`;

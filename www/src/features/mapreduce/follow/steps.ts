@@ -141,7 +141,7 @@ function pairsOf(key: string, { emitted, emittedCount, written, writtenCount }: 
 
 function combinerText({ emitted, written, mapCount }: Lineage, { pairsCombined }: FlowJob): string | undefined {
   if (written < emitted)
-    return `The combiner merged each task's pairs (→), so the shuffle moves ${count(written, "pair")} in place of ${number(emitted)}.`;
+    return `The combiner merged each task's pairs (→), so the shuffle moves ${count(written, "pair")} instead of ${number(emitted)}.`;
   if (pairsCombined !== null) return "No task emitted it twice, so the combiner saved nothing here.";
   if (emitted === mapCount) return undefined;
   return `A combiner would leave ${number(mapCount)}: one per task.`;
@@ -153,9 +153,10 @@ function partition({ key, found, partition }: Lineage): Step {
   if (by === "in-turn")
     return {
       ...step,
-      text: "The rule “Partition by hash” is off. Pairs are dealt out in turn, so this key may reach several reduce tasks.",
+      text: "The rule “Partition by hash” is off. Pairs are assigned round-robin, so this key may reach several reduce tasks.",
     };
-  if (reduce === null) return { ...step, text: "The program's partition function has given no number for this key." };
+  if (reduce === null)
+    return { ...step, text: "The program's partition function did not return a number for this key." };
   return {
     ...step,
     text: `${PARTITIONS[by]} picks one of ${count(partition.reduces, "reduce task")}.`,

@@ -22,7 +22,7 @@ const MISSING: Record<WithRecords["kind"], string> = {
   emitted: "This map task has no output at this moment.",
   intermediate: "This file does not exist at this moment. It appears when an attempt of its map task renames it.",
   temporary: "This temporary file does not exist at this moment. It was renamed or removed, or is not written yet.",
-  groups: "This reduce task has fetched nothing at this moment.",
+  groups: "This reduce task has not fetched anything yet.",
   output: "This file does not exist at this moment. It appears when an attempt of its reduce task renames it.",
 };
 
@@ -149,7 +149,7 @@ export class JobDetails extends Panel {
       <div class="content" tabindex="0" role="group" aria-label="Details of ${nameOf(part)}">${
         exists(part, flow)
           ? this.#drawPart(part, flow)
-          : html`<p class="empty">${flow.job ? "The job at this moment has no such part." : "No job has been submitted at this moment."}</p>`
+          : html`<p class="empty">${flow.job ? "The job at this moment has no such part." : "No job has been submitted yet."}</p>`
       }</div></div>`;
   }
 

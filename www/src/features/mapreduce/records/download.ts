@@ -15,7 +15,7 @@ const BYTE_ORDER_MARK = "\ufeff";
 export async function downloadOutput(connection: Connection, format: Format = "text"): Promise<void> {
   try {
     const output = await connection.jobOutput();
-    if (!output) return connection.say("The job is not done at this moment, so there is no output to download.");
+    if (!output) return connection.say("The job is not done yet, so there is no output to download.");
     if (format === "files") return download(`${NAME}.zip`, [await zipped(output.files)], "application/zip");
     const source = { kind: "output", reduce: null } as const;
     const { rows = [] } =

@@ -108,7 +108,7 @@ export class JobRecords extends Panel {
   override render() {
     const page = this.#page.value;
     const isBare = page !== null && (!page.exists || page.total === 0);
-    return html`<div class="row small"><input type="search" aria-label=${this.searchLabel} title="Finds a text in keys and values" placeholder="Search"
+    return html`<div class="row small"><input type="search" aria-label=${this.searchLabel} title="Search keys and values" placeholder="Search"
         ?hidden=${isBare} .value=${this.search} @input=${(event: Event) => this.#show({ search: textOf(event) })} /><slot></slot></div>
       ${
         page === null

@@ -30,7 +30,7 @@ export class JobTask extends PartView {
     return html`<h3>Attempts</h3>
       ${
         task.attempts.length === 0
-          ? html`<p class="soft">${task.state === "idle" ? "No worker has got this task yet." : "The engine keeps only the latest attempts of so large a job."}</p>`
+          ? html`<p class="soft">${task.state === "idle" ? "This task has not been assigned yet." : "For a job this large, only the latest attempts are kept."}</p>`
           : html`<table class="attempts" aria-label="Attempts"><tbody>${task.attempts.map((attempt) => this.#drawAttempt(attempt))}</tbody></table>`
       }
       ${task.attempts.length > 1 && this.view.frame.rulesOff.length === 0 ? html`<p class="soft">${WHY_ONCE}</p>` : nothing}
@@ -46,7 +46,7 @@ export class JobTask extends PartView {
     const parts = (temporary?.parts ?? []).flatMap((size, part) => (size > 0 ? [{ size, part }] : []));
     return html`<tr><th scope="row">${attempt.ordinal}</th>
       <td><b>${nameIn(view.frame, attempt.worker)}</b>${attempt.backup ? ", backup" : ""} ·
-        <button class="link" title="Go to the moment at which this attempt began" @click=${() => this.connection.goTo(attempt.from)}>${timesOf(attempt)}</button>
+        <button class="link" title="Go to the start of this attempt" @click=${() => this.connection.goTo(attempt.from)}>${timesOf(attempt)}</button>
         <div class=${colour}>${outcomeOf(task, attempt, view.now)}</div>
         ${
           parts.length > 0

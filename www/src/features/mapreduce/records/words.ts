@@ -68,7 +68,7 @@ export function whyIncomplete(job: FlowJob | null, maps: number, reduces: readon
   const files = written === 0 ? "no output file" : `${written} of ${count(reduces.length, "output file")}`;
   if (job.phase === "failed") return `The job failed. It wrote ${files}.`;
   if (job.control === "aborted") return `The job died with its coordinator. It wrote ${files}.`;
-  if (job.mapsDone === maps || written > 0) return `The job has not ended. It has written ${files} so far.`;
+  if (job.mapsDone === maps || written > 0) return `The job is still running. It has written ${files} so far.`;
   return `No output yet: reduce tasks start after the last map task, and ${job.mapsDone.toLocaleString("en")} of ${maps.toLocaleString("en")} are done.`;
 }
 

@@ -11,7 +11,7 @@ const MIN_CARD_WIDTH = 44;
 /** The width of the stripe that gives a reduce task its partition's colour. */
 const STRIPE = 5;
 
-/** A running task with a smaller tile is drawn solid, without the ring of its time-out. */
+/** A running task with a smaller tile is drawn solid, without the ring of its timeout. */
 export const hasRing = ({ width, height }: Box): boolean => Math.min(width, height) >= 8;
 
 export function drawTasks(pen: Pen, scene: Scene): void {

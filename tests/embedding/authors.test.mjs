@@ -63,7 +63,7 @@ test("a cluster fills its column, and what is opened in it stays inside, in a tr
 
     await leader(cluster).click();
     const inspector = cluster.locator("sb-inspector");
-    await cluster.getByRole("group", { name: /^Do to S/ }).waitFor();
+    await cluster.getByRole("group", { name: /^Actions for S/ }).waitFor();
     const part = await box(cluster.locator(".side"));
     assert.ok(
       part.left > around.left - 1 && part.right < around.right + 1,

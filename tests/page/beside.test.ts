@@ -81,7 +81,7 @@ for (const size of EVERY_SIZE) {
     await ours.getByRole("button", { name: `${name}, leader` }).waitFor();
     const crashed = theirs.getByRole("button", { name: `${name}, crashed` });
     await crashed.press("Enter");
-    await page.getByText("The other branch is only shown.").waitFor();
+    await page.getByText("The other branch is read-only.").waitFor();
   });
 }
 
@@ -111,5 +111,5 @@ test("two-phase commit and Raft go on beside each other by one clock", async ({ 
     "as much time has passed on both sides",
   );
   await raft.getByRole("button", { name: "S5, leader" }).press("Enter");
-  await page.getByText("The story beside your run is only shown.").waitFor();
+  await page.getByText("This story is read-only here.").waitFor();
 });

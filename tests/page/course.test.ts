@@ -63,9 +63,9 @@ for (const size of ["laptop", "phone"] satisfies Size[]) {
 
     // What the task allows is the only thing to do to a server, and stands in sight.
     await lab.server("S3").click();
-    const actions = page.getByRole("group", { name: "Do to S3" }).getByRole("button");
+    const actions = page.getByRole("group", { name: "Actions for S3" }).getByRole("button");
     await actions.first().waitFor();
-    expect(await actions.allTextContents()).toEqual([expect.stringMatching(/^Let its election timer run out/)]);
+    expect(await actions.allTextContents()).toEqual([expect.stringMatching(/^Fire election timer/)]);
     await comesIntoSight(actions, "the action that the task allows");
     // A key that would end the attempt does nothing, and the page says why.
     await page.keyboard.press("c");
@@ -110,7 +110,7 @@ for (const size of PHONE_IN_PROOFS)
     await lab.settled();
     // The run stays paused meanwhile: on a slow machine another server would time out between the clicks.
     await lab.server("S5").click();
-    const fire = page.getByRole("group", { name: "Do to S5" }).getByRole("button", { name: /^Let its election/ });
+    const fire = page.getByRole("group", { name: "Actions for S5" }).getByRole("button", { name: /^Fire election/ });
     await fire.click();
     await lab.button("Step").click();
     await page.getByRole("button", { name: /^S5, candidate/ }).waitFor();
@@ -137,9 +137,11 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
     await page.getByRole("button", { name: new RegExp(`^${name}, crashed`) }).waitFor();
   };
   // A partition is not among the allowed acts: it is not done, and the attempt goes on.
-  await lab.button("Cut off the leader").click();
+  expect(await lab.button("Cut off the leader").count()).toBe(0);
+  await lab.server("S1").click();
+  await page.keyboard.press("i");
   await page.getByText("This task does not let you isolate a node. You may crash a node.").waitFor();
-  expect(await page.getByText(/Messages are stopped in/).count()).toBe(0);
+  expect(await page.getByText(/^Partition: /).count()).toBe(0);
   await lab.play();
   await task.getByRole("alert").getByText("The 30 s are over. Still to do: no server may lead.").waitFor();
   await task.getByRole("button", { name: "Try again" }).click();

@@ -68,7 +68,7 @@ const TO_A_NODE: readonly ActionButton[] = [
     "a slow node",
     /S1 was slowed down by 100 ms/,
     async (at) => {
-      await at.hand.press(at.inspector.getByText("More to do to S1"));
+      await at.hand.press(at.inspector.getByText("More actions"));
       await at.hand.choose(at.select("Handling delay of S1"), "100 ms");
     },
   ],
@@ -89,7 +89,7 @@ const TO_A_NODE: readonly ActionButton[] = [
   [
     "a timer forced",
     /S1's election timer was made to run out/,
-    (at) => at.hand.press(at.button(/^Let its election timer run out/)),
+    (at) => at.hand.press(at.button(/^Fire election timer/)),
   ],
   ["a slow disk", /S1's writes now take 100 ms/, (at) => at.hand.choose(at.select("Disk of S1"), "100–200 ms")],
   ["a stalled disk", /S1's disk was stopped/, (at) => at.hand.press(at.button("Stall its disk"))],
@@ -100,7 +100,7 @@ const TO_A_NODE: readonly ActionButton[] = [
     "a link cut one way",
     /The link from S1 to S2 was cut/,
     async (at) => {
-      await at.hand.press(at.inspector.getByText(/^Links, each direction/));
+      await at.hand.press(at.inspector.getByText(/^Links/));
       await at.hand.choose(at.select("Link S1 to S2"), "cut");
     },
   ],
@@ -274,7 +274,7 @@ test("a message says what it is while the pointer is over it, and a click takes 
   const leader = (await lab.leader()).name;
   // Messages that are held stay where a pointer finds them: a little way out from the leader.
   await lab.doBreak("Hold the leader's messages");
-  await page.getByText(/Messages are stopped in/).waitFor();
+  await page.getByText(/^Messages from S\d to .* are held/).waitFor();
   const tip = page.locator(".tip");
   const centre = async (name: string) => {
     const box = await lab.server(name).locator("circle.body").boundingBox();

@@ -89,7 +89,7 @@ async function message(lab: Lab): Promise<{ from: string; to: string }> {
 /** The fate of the selected message, and when it arrives in microseconds. */
 async function fate(lab: Lab): Promise<string> {
   const inspector = lab.page.getByRole("region", { name: "Inspector" });
-  const fate = inspector.locator("dt", { hasText: "fate" }).locator("+ dd");
+  const fate = inspector.locator("dt", { hasText: "status" }).locator("+ dd");
   // The message may arrive between two questions, so there is only one.
   return (await fate.allTextContents())[0] ?? "gone";
 }
@@ -276,7 +276,7 @@ test("keys move and remove a fault, and a shared link has it where it was put", 
 test("the inspector does to a message what a hand does, and a shared link repeats it", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
   const { from, to } = await message(lab);
-  const buttons = lab.page.getByRole("group", { name: "Do to this message" });
+  const buttons = lab.page.getByRole("group", { name: "Actions for this message" });
   const before = await fate(lab);
   await buttons.getByRole("button", { name: /sooner$/ }).click();
   await fates(lab, (now) => now !== before, "it arrives sooner");

@@ -22,7 +22,7 @@ const vote = (lab: Lab, servers: readonly string[]) =>
   until(
     async () =>
       (await lab.servers())
-        .filter(({ role }) => !["stands by", "joins", "leaves"].includes(role))
+        .filter(({ role }) => !["spare", "joining", "leaving"].includes(role))
         .map(({ name }) => name),
     (names) => servers.every((name) => names.includes(name)),
     `${servers.join(" ")} are the members`,

@@ -185,7 +185,7 @@ test("the three searches violate the property, and the counterexample opens with
   await broken.getByText(/s, step \d+: /).waitFor();
   await lab.button("Step back").click();
   await broken.waitFor({ state: "detached" });
-  await page.getByRole("combobox", { name: "Jump to" }).selectOption("violation");
+  await lab.jumpTo("violation");
   await lab.button("Next violation").click();
   await broken.waitFor();
 
@@ -246,7 +246,7 @@ until N2 cache.value is 5`;
   await lab.server("N1").click();
   const inspector = page.getByRole("region", { name: "Inspector" });
   await inspector.getByRole("textbox", { name: "Value" }).fill("5");
-  expect(await inspector.getByText(/nothing can be done|^Crash/).count()).toBe(0);
+  expect(await inspector.getByText(/allows no action|^Crash/).count()).toBe(0);
   await inspector.getByRole("button", { name: "Ask" }).click();
   await inspector.waitFor({ state: "detached" });
   await lab.play();

@@ -24,7 +24,9 @@ for (const size of EVERY_SIZE) {
     const time = page.getByRole("slider", { name: "Time" });
     const [now, known] = ((await time.getAttribute("aria-valuetext")) ?? "").split(" of ");
     expect(known).toBe(now);
-    expect(await page.getByRole("button", { name: "Next event", disabled: false }).count()).toBe(0);
+    expect(await page.getByRole("button", { name: "Next event", disabled: false, includeHidden: true }).count()).toBe(
+      0,
+    );
     // The end of the axis is a moment that the story has not reached, and the timeline does not lead there.
     await time.press("PageUp");
     await lab.settled();

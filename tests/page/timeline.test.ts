@@ -250,7 +250,7 @@ for (const size of EVERY_SIZE) {
       lab.playButton("Play"),
       lab.button("Step"),
       lab.speed,
-      lab.button("Next event"),
+      lab.button(/^More faults/),
     ];
     const boxes = () => Promise.all(fixed.map((one) => one.boundingBox()));
     const before = await boxes();

@@ -34,7 +34,7 @@ describe("a key that does nothing", () => {
   });
   test("belongs to a button that is there all the same, with that reason", () => {
     const [waiting] = nodeButtons(all, all.nodes[1] as Node).filter(({ name }) => name.includes("timer"));
-    expect(waiting).toMatchObject({ name: "Let its election timer run out", why: whyNothing(all, 1, "fire") });
+    expect(waiting).toMatchObject({ name: "Fire election timer", why: whyNothing(all, 1, "fire") });
   });
   test("is the election timer's, even if another one stands first", () => {
     const both = frame(node(0, { timers: [{ name: "heartbeat" }, { name: "election" }] }));

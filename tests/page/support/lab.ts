@@ -112,9 +112,14 @@ export class Lab {
     return found as Server;
   }
 
+  /** The timeline's slider, which is hidden during a question. */
+  get time(): Locator {
+    return this.page.getByRole("slider", { name: "Time", includeHidden: true });
+  }
+
   /** The moment shown, in microseconds. */
   async now(): Promise<number> {
-    return Number(await this.page.getByRole("slider", { name: "Time" }).inputValue());
+    return Number(await this.time.inputValue());
   }
 
   /** The number of the current step, which the steps panel marks once routine steps are listed too. */
@@ -178,10 +183,11 @@ export class Lab {
 
   /** Unfolds a detail of the column. */
   async show(name: Detail) {
-    const button = this.column
-      .getByRole("group", { name: "Details", exact: true })
-      .getByRole("button", { name, exact: true });
-    if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
+    const row = this.column.getByRole("group", { name: "Details", exact: true });
+    for (const label of ["Details", name]) {
+      const button = row.getByRole("button", { name: label, exact: true });
+      if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
+    }
   }
 
   /** Opens a story by its address. */
@@ -214,7 +220,7 @@ export class Lab {
       button.focus();
       button.click();
     });
-    await this.playButton("Play").waitFor();
+    await this.playButton("Play").waitFor({ state: "attached" });
     await this.settled();
   }
 
@@ -257,13 +263,12 @@ export class Lab {
       }
       return true;
     };
-    const time = this.page.getByRole("slider", { name: "Time" });
-    await until(() => time.evaluate(staysStill), Boolean, "the page comes to rest");
+    await until(() => this.time.evaluate(staysStill), Boolean, "the page comes to rest");
   }
 
   /** Moves the slider of a paused run to a moment in microseconds. */
   async goTo(at: number) {
-    await this.page.getByRole("slider", { name: "Time" }).fill(String(at));
+    await this.time.fill(String(at));
     await this.settled();
     expect(await this.now()).toBe(at);
   }
@@ -335,8 +340,16 @@ export class Lab {
     );
   }
 
+  /** Unfolds a timeline that shows only its axis. The jump buttons come with its lanes. */
+  async showLanes() {
+    const button = this.button(/^Larger timeline/);
+    if (await button.textContent().then((text) => text?.includes("Timeline"))) await button.click();
+    await this.page.getByRole("group", { name: "Jump" }).waitFor();
+  }
+
   /** Chooses the kind of event for the jump buttons. A phone has no room for that choice, so there it is made unseen. */
   async jumpTo(goal: string) {
+    await this.showLanes();
     await this.page.getByRole("combobox", { name: "Jump to", includeHidden: true }).selectOption(goal, { force: true });
   }
 
@@ -344,7 +357,7 @@ export class Lab {
   async back(button: string): Promise<number> {
     const from = await this.now();
     const [, goal] = /^Previous (\w+)$/.exec(button) ?? [];
-    if (goal && goal !== "event") await this.jumpTo(goal);
+    if (goal) await this.jumpTo(goal);
     await this.button(button).click();
     await until(
       () => this.now(),

@@ -86,7 +86,7 @@ async function raft(lab: Lab, look: Look) {
     await lab.show(detail);
     await lab.section(detail).waitFor();
     await look(`the detail ${detail}`);
-    await lab.button(`Fold ${detail}`).click();
+    await lab.button("Details").click();
   }
 }
 
@@ -114,7 +114,7 @@ async function keyValue(lab: Lab, look: Look) {
   await lab.show("History");
   await page.getByRole("region", { name: "Verdict" }).waitFor();
   await look("the history of the run");
-  await lab.button("Fold History").click();
+  await lab.button("Details").click();
 
   await lab.button(/lost reply/i).click();
   await page.getByRole("group", { name: "Demonstration" }).getByRole("button", { name: "Continue" }).waitFor();

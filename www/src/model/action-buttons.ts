@@ -23,7 +23,7 @@ const crashedReason = (name: string) => `${name} has crashed. Restart it first.`
 
 /** Returns why a node cannot take the request `what` now; null if it can. */
 function whyNotAsked({ status, name, server }: Node, what: string): string | null {
-  if (status !== "up") return `${name} does not run at this moment.`;
+  if (status !== "up") return `${name} is not running.`;
   const hasNothingNew = what === "snapshot" && server && server.lastApplied <= server.base;
   return hasNothingNew
     ? `${name} has applied no entry that a snapshot could replace. Replicate a command first.`
@@ -40,7 +40,7 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
   const whyNoTimer = whyNothing(frame, id, "fire");
   /** Returns the button that fires the timer with this name at once. `key` is its keyboard shortcut, if it has one. */
   const fire = (timer: string, key?: string): ActionButton => ({
-    name: `Let its ${timer} timer run out`,
+    name: `Fire ${timer} timer`,
     title: timer === "election" && node.server ? "It then asks the others for their votes" : "The timer fires now",
     ...(key ? { key } : {}),
     actions: [{ do: "fire", node: id, timer }],
@@ -77,7 +77,7 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
         }
       : {
           name: `Pause ${name}`,
-          title: "Its process stops, and messages to it wait. The others go on",
+          title: "Its process stops, and messages to it wait. The others keep running",
           actions: [{ do: "pause", node: id }],
           why: isDown ? crashedReason(name) : null,
         },
@@ -90,9 +90,9 @@ export function moreNodeButtons(node: Node): ActionButton[] {
   const { id, kind, stalled, status, name } = node;
   const timers = timersOf(node).map((timer) => ({
     name: `Postpone its ${timer.name} timer by ${span(POSTPONE_BY)}`,
-    title: "It runs out that much later",
+    title: "It fires that much later",
     actions: [{ do: "postpone" as const, node: id, timer: timer.name, by: POSTPONE_BY }],
-    why: status === "up" ? null : `${name} does not run at this moment.`,
+    why: status === "up" ? null : `${name} is not running.`,
   }));
   if (kind === "client" || kind === "caller") return timers;
   return [
@@ -108,7 +108,11 @@ export function moreNodeButtons(node: Node): ActionButton[] {
           title: "Writes begin but never complete",
           actions: [{ do: "stall", node: id }],
         },
-    { name: "Let its disk lie", title: "It reports a write before it is made", actions: [{ do: "lie", node: id }] },
+    {
+      name: "Make its disk lie",
+      title: "It acknowledges writes before they are durable",
+      actions: [{ do: "lie", node: id }],
+    },
   ];
 }
 
@@ -128,9 +132,9 @@ export function flightButtons(frame: Frame, now: number, flight: Flight): Action
   const atArrival = retimed(flight, now, HOLD_PART);
   return [
     button("Deliver now", "It arrives at once", "deliver"),
-    button("Drop", "Lose it", "drop"),
+    button("Drop", "It never arrives", "drop"),
     held
-      ? button("Release", "Let it go on", "release")
+      ? button("Release", "It continues to its receiver", "release")
       : button("Hold", "Keep it where it is until it is released", "hold"),
     button("Duplicate", "It arrives twice", "duplicate"),
     button("Delay 100 ms", "It arrives that much later", { delay: 100_000 }),

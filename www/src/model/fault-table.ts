@@ -125,7 +125,7 @@ const perNode = (frame: Frame, verb: string, hint: string, action: "crash" | "is
       inBar: i === 0 ? ["protocol"] : [],
     }));
 
-const STOPS = "It stops at once. Its disk stays";
+const STOPS = "It stops immediately, but keeps its disk";
 const CUTS = "Cuts all its links";
 
 // biome-ignore format: a row for each fault reads as a table.
@@ -133,7 +133,7 @@ const table = (frame: Frame): Record<string, readonly Fault[]> => ({
   Crash: [
     fault("Crash the leader", STOPS, hasRaft, to(leader, "crash"), "raft", "kv"),
     fault("Crash a follower", STOPS, hasFollowers, to(follower, "crash")),
-    ...perNode(frame, "Crash", "Its memory is lost, and its disk stays", "crash"),
+    ...perNode(frame, "Crash", "It loses its memory, but keeps its disk", "crash"),
     fault("Crash a group's leader", STOPS, hasShards, to(groupLeader, "crash"), "shards"),
     fault("Crash the controller", "A change of groups stays unfinished", hasShards, to(firstRunning("controller"), "crash")),
     fault("Crash the store's leader", "The store keeps the configurations", hasShards, to(leader, "crash")),
@@ -147,7 +147,7 @@ const table = (frame: Frame): Record<string, readonly Fault[]> => ({
   Job: [
     fault("Crash a worker", "It stops in the middle of a task. If no job runs, one is started", has("worker"), ifAny(worker, "crash-worker"), "mapreduce"),
     fault("Slow one down", "A worker becomes a straggler. If no job runs, one is started", has("worker"), ifAny(fastWorker, "slow-worker"), "mapreduce"),
-    fault("Cut off a worker", "It works on, and cannot report", has("worker"), to(worker, "isolate")),
+    fault("Cut off a worker", "It keeps working, but cannot report back", has("worker"), to(worker, "isolate")),
     fault("Pause a worker", "It does nothing until you resume it", has("worker"), to(worker, "pause")),
     fault("Crash the coordinator", STOPS, has("coordinator"), to(firstRunning("coordinator"), "crash")),
   ],
@@ -170,7 +170,7 @@ const table = (frame: Frame): Record<string, readonly Fault[]> => ({
   "Disks and clocks": [
     fault("Stall the leader's disk", "Its writes do not complete", hasRaft, to(leader, "stall")),
     fault("Slow the leader's disk", "Every write takes 100 to 200 ms", hasRaft, on(leader, (node) => ({ do: "disk", node, latency: [100_000, 200_000] }))),
-    fault("Let a follower's disk lie", "It reports a write before it is made", hasFollowers, to(follower, "lie")),
+    fault("Make a follower's disk lie", "It acknowledges writes before they are durable", hasFollowers, to(follower, "lie")),
     fault("Wipe a follower's disk", "It crashes, and its disk is erased", hasFollowers, to(follower, "wipe")),
     fault("Speed up a follower's clock", "It runs twice as fast", hasFollowers, on(follower, (node) => ({ do: "drift", node, ppm: 1_000_000 }))),
   ],

@@ -1,6 +1,6 @@
 // The ways to end faults, and the words for what is broken in the network.
 
-import { count } from "@splitbrain/shared/format.js";
+import { count, list } from "@splitbrain/shared/format.js";
 import type { Action, Frame, Node, NodeId } from "splitbrain";
 import { setClock } from "./clock.js";
 import type { Offer } from "./fault-table.js";
@@ -34,7 +34,7 @@ export function heal(run: Run): Offer {
     ...(links.length > 0 ? [{ do: "heal" as const }] : []),
   ];
   return effect.length > 0
-    ? { group, label: "Heal", hint: "Ends all faults of the network", effect }
+    ? { group, label: "Heal", hint: "Repairs every link", effect }
     : { group, label: "Heal", hint: "The network has no fault", effect: null };
 }
 
@@ -85,11 +85,26 @@ function repairsOfNode(
   return repairs.filter(([isNeeded]) => isNeeded).map(([, action]) => action);
 }
 
+/** Names the node that all blocked links share, if there is one: `S3 is cut off from S1 and S5`. */
+function linksInWords(frame: Frame): string {
+  const { links, nodes } = frame;
+  const hub = nodes.find(({ id }) => links.every(({ from, to }) => from === id || to === id));
+  const names = (ids: NodeId[]) => list(ids.sort((a, b) => a - b).map((id) => nameIn(frame, id)));
+  const receivers = names(links.filter(({ from }) => from === hub?.id).map(({ to }) => to));
+  const senders = names(links.filter(({ to }) => to === hub?.id).map(({ from }) => from));
+  const fate = links.every(({ state }) => state === "hold") ? "held" : "blocked";
+  if (hub && receivers === senders && fate === "blocked") return `${hub.name} is cut off from ${senders}`;
+  if (hub && !(receivers && senders))
+    return `Messages from ${senders || hub.name} to ${receivers || hub.name} are ${fate}`;
+  const pairs = new Set(links.map(({ from, to }) => [from, to].sort().join()));
+  return `Messages are ${fate} on ${count(pairs.size, "link")}`;
+}
+
 /** Describes the faults of the network: the partition, the stopped directions, or the unreliable links. It is empty if there are none. */
 export function networkInWords(frame: Frame): string {
   const sides = groups(frame);
   const names = (ids: readonly NodeId[]) => ids.map((id) => nameIn(frame, id)).join(" ");
   if (sides.length > 1) return `Partition: ${sides.map(names).join(" | ")}`;
-  if (frame.links.length > 0) return `Messages are stopped in ${count(frame.links.length, "direction")}`;
+  if (frame.links.length > 0) return linksInWords(frame);
   return frame.qualities.length > 0 ? "Links are slow or unreliable" : "";
 }

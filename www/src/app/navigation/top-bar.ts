@@ -71,7 +71,7 @@ export class TopBar extends Styled {
     return html`<header @keydown=${this.#onKey} @click=${this.#onClick}>
       <a class="logo" href="#" title="Home (0)" aria-current=${this.place === "home" ? "page" : nothing}
         ><span>s<i>plit</i><b>/</b>b<i>rain</i></span></a>
-      <nav class="systems" aria-label="Systems">${SYSTEMS.map((id) => this.#link(id))}</nav>
+      <nav class="systems" aria-label="Systems">${SYSTEMS.map((id) => this.#link(id))}${this.#link("learn")}</nav>
       ${searchButton("icon more", openPalette)}
       ${this.#opener("Menu", "icon more", BARS)}
       <div class="rest ${this.open === "Menu" ? "open" : ""}">
@@ -81,7 +81,7 @@ export class TopBar extends Styled {
           <button title=${hasRun ? "Share, save or open a run (s)" : "This page has no run to share"} ?disabled=${!hasRun}
             @click=${() => void page.workspace?.openDialog("sb-share")}>Share</button>
           <div class="menu settings">${this.#opener("Settings", "icon", SLIDERS)} ${this.#drawSettings()}</div>
-          <button class="icon help" aria-label="Help" title="Keys and signs (?)" @click=${() => void page.showHelp()}><span>?</span></button>
+          <button class="icon help" aria-label="Help" title="Shortcuts and legend (?)" @click=${() => void page.showHelp()}><span>?</span></button>
         </div>
       </div>
     </header>`;

@@ -1,8 +1,7 @@
-// The column beside the picture: a story's card, the inspector, the place's tools, and the details that unfold.
+// The column beside the picture: a story's card, the place's tools, and a dock with the inspector and the details.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
-import { repeat } from "lit/directives/repeat.js";
 import { TABS } from "../../model/parts.js";
 import { PLACES, type PlaceId, type RunPlace } from "../../model/places.js";
 import type { Section } from "../../model/sections.js";
@@ -22,12 +21,18 @@ export function drawColumn(workspace: Workspace, theme: Theme) {
     ? html`<sb-narrator part="story" .connection=${connection} .view=${connection.view} ?embedded=${!place}></sb-narrator>`
     : nothing;
   const inspector = selection.selected
-    ? html`<sb-inspector part=${place ? nothing : "panel"} .connection=${connection} .view=${view} .selected=${selection.selected} .playing=${connection.playing}></sb-inspector>`
+    ? html`<sb-inspector part=${place ? nothing : "panel"} .connection=${connection} .view=${view} .selected=${selection.selected} .playing=${connection.playing}
+        .scene=${place && !workspace.presenter.isOn ? workspace.scenes.shown : null} ?readonly=${workspace.asks}></sb-inspector>`
     : nothing;
   const editor = workshop.layout?.tools(view) ?? nothing;
-  const sections = place ? drawSections(workspace, view, theme) : drawTabs(workspace, view, theme);
-  if ([card, inspector, editor, sections].every((part) => part === nothing)) return nothing;
-  return html`${place && !workspace.story ? drawHead(workspace, place) : nothing} ${card} ${inspector} ${editor} ${sections}`;
+  if (!place) {
+    const parts = [card, inspector, editor, drawTabs(workspace, view, theme)];
+    return parts.every((part) => part === nothing) ? nothing : parts;
+  }
+  const { tools } = panels;
+  return html`${workspace.story ? nothing : drawHead(workspace, place)} ${card} ${editor}
+    ${tools ? html`<div class="tools" part="panel" id="section-${tools}">${drawSection(tools, workspace, view, theme)}</div>` : nothing}
+    <div class="dock">${inspector}${drawDetails(workspace, view, theme)}</div>`;
 }
 
 const SIBLINGS: readonly PlaceId[] = ["kv", "shards"];
@@ -46,14 +51,14 @@ function drawHead(workspace: Workspace, place: RunPlace) {
   return html`<div class="head small">${name}
     ${
       left
-        ? html`<button title="Go on with your own run, which you left at ${seconds(left.at)}"
+        ? html`<button title="Return to your own run, which you left at ${seconds(left.at)}"
             @click=${() => void connection.takeBack()}>◂<span class="hidden-text">Back to</span> my run</button>`
         : nothing
     }
     ${
       system === "protocol"
         ? nothing
-        : html`<button class="new-run" aria-description=${size || nothing} title="Choose the nodes, the network and the disks of a new run (n)" ?disabled=${!connection.view}
+        : html`<button class="new-run" aria-description=${size || nothing} title="Start over with different nodes, network or disks (n)" ?disabled=${!connection.view}
             @click=${() => workspace.openDialog("sb-new-run")}>${size ? html`<small aria-hidden="true">${size}</small>` : nothing}New run</button>`
     }</div>`;
 }
@@ -64,22 +69,18 @@ function sizeOf({ config, frame }: View): string {
   return config.servers > 0 ? count(config.servers, "server") : count(config.workers, "worker");
 }
 
-function drawSections(workspace: Workspace, view: View, theme: Theme) {
-  const { panels } = workspace;
-  const { tools, details, unfolded } = panels;
-  return html`${tools ? html`<div class="tools" part="panel" id="section-${tools}">${drawSection(tools, workspace, view, theme)}</div>` : nothing}
-    ${repeat(
-      details.filter(({ id }) => unfolded.includes(id)),
-      ({ id }) => id,
-      ({ id, name }) =>
-        html`<div class="detail" part="panel" id="section-${id}" role="group" aria-label=${name}>
-          <div class="fold"><h2>${name}</h2><button aria-label="Fold ${name}" title="Fold (Escape)" @click=${() => panels.fold(id)}>✕</button></div>
-          ${drawSection(id, workspace, view, theme)}</div>`,
-    )}
-    <div class="details" role="group" aria-label="Details">${details.map(
-      ({ id, name, about }) =>
-        html`<button aria-expanded=${unfolded.includes(id)} title=${about} @click=${() => panels.toggle(id)}>${name}</button>`,
-    )}</div>`;
+/** Draws one button or, once that is pressed, a row of all details above the open one. */
+function drawDetails(workspace: Workspace, view: View, theme: Theme) {
+  const { panels, story } = workspace;
+  const { details } = panels;
+  const open = details.find(({ id }) => id === panels.detail);
+  if (workspace.asks && (!open || open.id === story?.panel)) return nothing;
+  return html`<div class="details" role="group" aria-label="Details">${(open ? details : []).map(
+    ({ id, name, about }) =>
+      html`<button aria-expanded=${id === open?.id} title=${about} @click=${() => void panels.open(id)}>${name}</button>`,
+  )}<button aria-label="Details" aria-expanded=${!!open} title=${open ? "Close (Escape)" : details.map(({ name }) => name).join(", ")}
+      @click=${() => panels.toggle(open?.id ?? "steps")}>${open ? "✕" : html`▴ Details <span class="soft" aria-hidden="true">steps, checks and more</span>`}</button></div>
+    ${open ? html`<div class="detail" part="panel" id="section-${open.id}" role="group" aria-label=${open.name} tabindex="0">${drawSection(open.id, workspace, view, theme)}</div>` : nothing}`;
 }
 
 /** Draws the panels of an embedded cluster: those of its author, and one that a link such as “Why?” has opened. */

@@ -1,6 +1,5 @@
 import { html, nothing } from "lit";
 import type { Workspace } from "../workspace.js";
-import "../../features/headline/headline.js";
 
 export function drawHeadline({ connection, place, scenes, workshop }: Workspace) {
   const { view } = connection;

@@ -26,31 +26,32 @@ const ELSEWHERE: Partial<Record<Tab | Section, string>> = {
 };
 
 export class Panels extends Controller {
-  /** The details that are unfolded. An embedded cluster shows one at a time, under its tab. */
-  @redraws unfolded: readonly Section[] = [];
+  /** The detail that is open. An embedded cluster shows it under its tab. */
+  @redraws detail: Section | null = null;
   @redraws view: View | null = null;
   /** When `view` was set, on the clock of `performance.now`. */
   #viewAt = 0;
   /** The story that was open at the last change of the connection. */
   #story: OpenStory | null = null;
   #wasPlaying = false;
-  #wasTask = false;
 
   /** The section that is always open in this place. */
   get tools(): Section | null {
     const { system, place, story } = this.workspace;
-    return place && toolsOf(system, place, story !== null);
+    const needsConsole = system === "kv" && this.view && story?.isTask(this.view) && story.usesConsole;
+    return place && (needsConsole ? "kv" : toolsOf(system, place, story !== null));
   }
 
   /** The sections that the run has besides the tools. */
   get details() {
     const { tools, view } = this;
-    return DETAILS.filter(({ id, fits }) => view && id !== tools && fits(view.config));
+    const allowed = view && this.workspace.story?.allowed(view);
+    return DETAILS.filter(({ id, fits }) => view && id !== tools && fits(view.config) && !allowed?.hides(id));
   }
 
   /** The panel of an embedded cluster: the one that was chosen last, or the author's first. */
   get tab(): Section | null {
-    return this.unfolded.at(-1) ?? (this.workspace.parts.panels[0] as Section | undefined) ?? null;
+    return this.detail ?? (this.workspace.parts.panels[0] as Section | undefined) ?? null;
   }
 
   /** Follows a change of the connection. Returns the new view of the panels; null if they keep theirs. */
@@ -66,38 +67,32 @@ export class Panels extends Controller {
     return view;
   }
 
-  /** Unfolds what a story is about, and the console for its task. When it plays on, the inspector and the causes make room. */
+  /** Opens the detail that a story is about. When it plays on, the inspector and the causes make room. */
   #followStory(playsOn: boolean): void {
-    const { story, connection, selection, system } = this.workspace;
-    if (story && story !== this.#story) this.unfolded = story.panel === "checks" ? ["checks"] : [];
+    const { story, selection } = this.workspace;
+    if (story && story !== this.#story) this.detail = story.panel === "checks" ? "checks" : null;
     this.#story = story;
-    const isTask = Boolean(connection.view && story?.isTask(connection.view));
-    if (isTask && !this.#wasTask && system === "kv") this.#unfold("kv");
-    this.#wasTask = isTask;
     if (!story || !playsOn) return;
     selection.selected = null;
     this.fold("steps");
   }
 
-  #unfold(section: Section): void {
-    const others = this.workspace.place ? this.unfolded.filter((one) => one !== section) : [];
-    this.unfolded = [...others, section];
-  }
-
   fold(section: Section): void {
-    if (this.unfolded.includes(section)) this.unfolded = this.unfolded.filter((one) => one !== section);
+    if (this.detail !== section) return;
+    this.detail = null;
+    this.workspace.scrollColumnTo("*");
   }
 
   toggle(section: Section): void {
-    if (this.unfolded.includes(section)) this.fold(section);
+    if (this.detail === section) this.fold(section);
     else void this.open(section);
   }
 
-  /** Folds the detail that was unfolded last. A panel that an author has chosen stays. */
+  /** Closes the detail. A panel that an author has chosen stays. */
   close(): void {
     const { place, parts } = this.workspace;
-    const last = this.unfolded.at(-1);
-    if (last && (place || !parts.panels.includes(last as Tab))) this.fold(last);
+    const { detail } = this;
+    if (detail && (place || !parts.panels.includes(detail as Tab))) this.fold(detail);
   }
 
   /**
@@ -115,12 +110,14 @@ export class Panels extends Controller {
       return;
     }
     workspace.leaveHome();
-    if (section !== this.tools) this.#unfold(section);
+    if (section !== this.tools) this.detail = section;
     if (!(await loadLater())) return workspace.connection.say(DOWNLOAD_FAILED, "error");
     await workspace.updateComplete;
     // A section gets its height when its element has drawn itself.
     await new Promise(requestAnimationFrame);
+    workspace.renderRoot.querySelector(".detail")?.scrollTo(0, 0);
     if (place) workspace.scrollColumnTo(`#section-${section}`);
+    if (section === this.detail) workspace.scrollColumnTo(".details");
     if (section === "kv" && focus) workspace.renderRoot.querySelector<KeyValue>("sb-key-value")?.focus();
   }
 

@@ -4,6 +4,7 @@ import { followedWay, type Highlight, highlightOf, type OperationRef } from "../
 import type { Selection } from "../../model/selection.js";
 import { toggles, whyNothing } from "../../model/toggles.js";
 import type { View } from "../../model/view.js";
+import { isNarrow } from "../../ui/dom/dom.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { Controller, redraws } from "./controller.js";
 import { loadLater } from "./load-later.js";
@@ -25,6 +26,7 @@ export class SelectionState extends Controller {
 
   select(selection: Selection): void {
     const { connection } = this.workspace;
+    if (this.selected && !selection && isNarrow()) this.workspace.scrollColumnTo("*");
     this.selected = selection;
     if (!selection) return;
     this.workspace.leaveHome();

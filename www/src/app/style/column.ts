@@ -1,4 +1,4 @@
-// The column beside the picture, which scrolls as a whole. Messages stay at its foot.
+// The column beside the picture, whose tools scroll behind the dock with the inspector and the details. Messages stay at its foot.
 
 import { css } from "lit";
 
@@ -20,17 +20,15 @@ export const columnStyle = css`
     overflow: hidden auto;
     overscroll-behavior: contain;
     scrollbar-width: thin;
-    scroll-padding-block: 36px 40px;
+    /* The height of the dock, above which a tool can stay in sight. */
+    --column-foot: 0px;
+    scroll-padding-bottom: var(--column-foot);
     /* Text for screen readers is positioned relative to the column, so that it does not make the page scroll. */
     position: relative;
   }
   /* A job's buttons stick to either edge. */
   .column:has(sb-mapreduce) {
-    scroll-padding-block: 56px 94px;
-  }
-  /* The height of the details, above which a tool can stay in sight. */
-  .column > :is(.tools, .detail) {
-    --column-foot: 37px;
+    scroll-padding-block: 56px calc(var(--column-foot) + 56px);
   }
   .column:focus-visible {
     outline-offset: -2px;
@@ -47,7 +45,7 @@ export const columnStyle = css`
     align-items: center;
     gap: 6px;
     min-height: 44px;
-    padding: 0 12px 0 18px;
+    padding: 0 12px 0 16px;
     border-bottom: 1px solid var(--line);
   }
   .head > :first-child {
@@ -87,64 +85,69 @@ export const columnStyle = css`
     font-weight: 600;
     box-shadow: inset 0 -2px var(--accent);
   }
-  /* The column scrolls to a detail before its content has arrived from the engine. */
-  .detail {
-    min-height: min(360px, 100%);
-  }
-  .fold {
-    position: sticky;
-    top: 0;
-    z-index: 2;
+  .column > .dock {
     display: flex;
-    align-items: center;
-    justify-content: space-between;
-    padding: 0 8px 0 18px;
-    border-block: 1px solid var(--line);
-    background: var(--ground);
+    flex-direction: column;
+    margin-top: auto;
+    background: var(--card);
   }
-  .fold h2 {
-    margin: 0;
-    font-size: 13px;
-    color: var(--ink);
+  .dock > * {
+    --column-foot: 0px;
+    position: relative;
+    border-top: 1px solid var(--line);
   }
-  :is(.fold, .details) button {
-    border: 0;
-    background: none;
-    outline-offset: -2px;
-  }
-  /* The details stay in sight, however long the tools are. */
   .details {
-    position: sticky;
-    bottom: 0;
-    z-index: 3;
     display: flex;
     flex-wrap: wrap;
-    margin-top: auto;
-    padding: 2px 6px;
-    border-top: 1px solid var(--line);
-    background: var(--card);
+    padding-inline: 4px;
   }
   .details button {
     flex: auto;
-    max-width: 110px;
-    gap: 5px;
+    min-height: max(36px, var(--touch));
     padding: 0 2px;
-    font-size: 12.5px;
+    border: 0;
+    border-radius: 0;
+    font-size: 12px;
+    outline-offset: -2px;
   }
-  .details button::before {
-    content: "";
-    width: 5px;
-    height: 5px;
-    border: solid var(--soft);
-    border-width: 0 1.5px 1.5px 0;
-    rotate: -45deg;
+  .details :only-child {
+    justify-content: start;
+    padding-left: 12px;
   }
-  .details [aria-expanded="true"] {
+  .details [aria-expanded="true"]:not(:last-child) {
     color: var(--accent);
+    box-shadow: inset 0 -2px;
   }
-  .details [aria-expanded="true"]::before {
-    border-color: currentColor;
-    rotate: 225deg;
+  @container (min-width: 821px) {
+    .column:has(.details) {
+      --column-foot: 37px;
+    }
+    .column:has(.dock > :is(.detail, sb-inspector)) {
+      --column-foot: 54dvh;
+    }
+    .told .column:has(.dock > :is(.detail, sb-inspector)) {
+      --column-foot: 40dvh;
+    }
+    /* Otherwise the tools would scroll when a control of the dock gets the focus. */
+    .column:has(.dock:is(:hover, :focus-within)) {
+      scroll-padding: 0;
+    }
+    .dock {
+      position: sticky;
+      bottom: 0;
+      z-index: 3;
+      max-height: var(--column-foot);
+    }
+    .dock:has(.detail, sb-inspector) {
+      box-shadow: 0 -4px 12px rgb(0 0 0 / 0.12);
+    }
+    .dock > :is(.detail, sb-inspector) {
+      overflow: hidden auto;
+      scrollbar-width: thin;
+    }
+    .detail {
+      height: 54dvh;
+    }
   }
   :host([home]) .side {
     border: 0;
@@ -157,21 +160,14 @@ export const columnStyle = css`
       border-top: 1px solid var(--line);
     }
     .head {
-      padding: 4px 8px 4px 14px;
+      padding: 4px 8px 4px 12px;
     }
-    /* A phone has no room for rows that stay. */
-    .details,
-    .fold {
-      position: static;
-    }
-    .column {
-      scroll-padding: 0;
+    /* The column scrolls to a detail before its content has arrived from the engine. */
+    .detail {
+      min-height: 40dvh;
     }
     .column:has(sb-mapreduce) {
       scroll-padding-block: 62px;
-    }
-    .column > :is(.tools, .detail) {
-      --column-foot: 0px;
     }
     :host([home]) .side {
       min-height: auto;

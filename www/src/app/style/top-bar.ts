@@ -16,7 +16,7 @@ export const topBarStyle = css`
   }
   header {
     height: 50px;
-    padding: 0 16px 0 18px;
+    padding: 0 16px 0 16px;
     border-bottom: 1px solid var(--line);
     background: var(--card);
   }
@@ -36,8 +36,8 @@ export const topBarStyle = css`
   .logo {
     display: flex;
     align-items: center;
-    margin-right: 22px;
-    font-size: 17px;
+    margin-right: 24px;
+    font-size: 16px;
     font-weight: 700;
     letter-spacing: -0.02em;
     outline-offset: -2px;
@@ -58,7 +58,7 @@ export const topBarStyle = css`
     padding: 0 12px;
     border: 0;
     border-radius: 0;
-    font-size: 14.5px;
+    font-size: 14px;
     color: var(--soft);
     white-space: nowrap;
     outline-offset: -2px;
@@ -94,7 +94,7 @@ export const topBarStyle = css`
   }
   .rest::before {
     content: "";
-    margin: 15px 8px;
+    margin: 16px 8px;
     border-left: 1px solid var(--line);
   }
   .actions {
@@ -134,7 +134,7 @@ export const topBarStyle = css`
     font-weight: 600;
   }
   .list span {
-    font-size: 12.5px;
+    font-size: 12px;
     color: var(--soft);
   }
   .themes,
@@ -145,13 +145,14 @@ export const topBarStyle = css`
     min-height: max(32px, var(--touch));
   }
   .themes {
-    gap: 14px;
+    gap: 12px;
   }
   .themes > span {
     margin-right: auto;
   }
-  @container (min-width: 961px) {
+  @container (min-width: 1001px) {
     .more,
+    .systems [data-name="Learn"],
     [aria-expanded="false"] + .list {
       display: none;
     }
@@ -169,12 +170,12 @@ export const topBarStyle = css`
       top: calc(100% + 12px);
       right: 0;
       gap: 8px;
-      padding: 10px 14px 14px;
+      padding: 8px 12px 12px;
     }
   }
-  @container (max-width: 960px) {
+  @container (max-width: 1000px) {
     header {
-      padding: 0 4px 0 14px;
+      padding: 0 4px 0 12px;
     }
     .systems {
       flex: 1;
@@ -191,7 +192,7 @@ export const topBarStyle = css`
       inset: 100% 0 auto auto;
       width: min(100%, 420px);
       max-height: calc(100dvh - 50px);
-      padding: 6px 8px 14px;
+      padding: 6px 8px 12px;
       overflow: auto;
       border-bottom: 1px solid var(--line);
       background: var(--card);
@@ -221,7 +222,7 @@ export const topBarStyle = css`
     }
     nav .list::before {
       content: attr(aria-label);
-      padding: 10px 12px 0;
+      padding: 8px 12px 0;
       border-top: 1px solid var(--line);
       font-size: 12px;
       color: var(--soft);
@@ -246,7 +247,16 @@ export const topBarStyle = css`
       content: attr(aria-label);
     }
   }
+  /* Learn stays in the bar as long as it has room there. */
+  @container (min-width: 521px) and (max-width: 1000px) {
+    .rest [data-name="Learn"] {
+      display: none;
+    }
+  }
   @container (max-width: 520px) {
+    .systems [data-name="Learn"] {
+      display: none;
+    }
     header {
       padding: 0 2px;
     }

@@ -1,4 +1,4 @@
-// The one layout: the column on the left, the picture beside it, and time below both. In a narrow window the picture is above the column,
+// The one layout: the column on the left, and the picture beside it, with time below it. In a narrow window the picture is above the column,
 // and only the column scrolls.
 
 import { css } from "lit";
@@ -17,14 +17,14 @@ export const workspaceStyle = css`
   .layout {
     --column: 340px;
     display: grid;
-    grid-template: "side main" minmax(0, 1fr) "time time" auto / auto minmax(0, 1fr);
+    grid-template: "side main" minmax(0, 1fr) "side time" auto / auto minmax(0, 1fr);
     height: 100%;
   }
   .layout:has(sb-labs) {
     --column: clamp(340px, 37cqw, 520px);
   }
   /* These are about the run, which is not shown. */
-  .layout:has(sb-failed-test) :is(.detail, .details) {
+  .layout:has(sb-failed-test) .dock {
     display: none;
   }
   .layout.told {
@@ -38,6 +38,9 @@ export const workspaceStyle = css`
     min-height: 0;
     position: relative;
   }
+  sb-headline:not(:defined) {
+    visibility: hidden;
+  }
   .scenes {
     display: flex;
     margin: -4px 0 0 16px;
@@ -49,9 +52,9 @@ export const workspaceStyle = css`
     display: grid;
     place-content: center;
     min-height: 24px;
-    padding: 0 10px;
+    padding: 0 8px;
     border-radius: 6px;
-    font-size: 12.5px;
+    font-size: 12px;
     color: color-mix(in oklab, var(--soft), var(--ink) 25%);
     text-decoration: none;
   }
@@ -69,7 +72,7 @@ export const workspaceStyle = css`
     position: relative;
     height: 44px;
     margin: -4px -8px 0 0;
-    padding: 4px 18px 20px 6px;
+    padding: 4px 16px 16px 6px;
     border: 0;
     /* The browser would draw its arrow in the middle of the height. */
     appearance: none;
@@ -98,8 +101,16 @@ export const workspaceStyle = css`
     background: var(--card);
   }
 
+  footer:has([slim]:not([unfolded])) {
+    --jumps: none;
+  }
+  /* These keep their room, so that the picture stays in place when the question is answered. */
+  .asks :is(sb-fault-bar, footer, .scenes, .scene-choice) {
+    visibility: hidden;
+  }
   :host([home]) .layout {
     --column: clamp(380px, 42cqw, 600px);
+    grid-template-areas: "side main" "time time";
   }
   :host([home]) .picture {
     margin: 24px 24px 0 0;
@@ -135,6 +146,14 @@ export const workspaceStyle = css`
     .layout.told {
       grid-template-rows: minmax(0, 56fr) minmax(0, 44fr) auto;
     }
+    .layout.asks {
+      grid-template-rows: minmax(38%, 1fr) minmax(0, auto) 0;
+    }
+    .asks :is(sb-fault-bar, footer) {
+      height: 0;
+      border: 0;
+      overflow: hidden;
+    }
     .scenes {
       display: none;
     }
@@ -150,8 +169,8 @@ export const workspaceStyle = css`
     }
     .caption {
       height: 44px;
-      padding: 0 14px;
-      font-size: 12.5px;
+      padding: 0 12px;
+      font-size: 12px;
     }
   }
 `;

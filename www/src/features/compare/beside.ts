@@ -74,8 +74,8 @@ export class Beside extends Panel {
     this.#companion = new Companion(() =>
       this.connection.say(
         this.comparedStory
-          ? "The story beside your run is only shown. Open it in Learn to do something there."
-          : "The other branch is only shown. Swap the two to do something there.",
+          ? "This story is read-only here. Open it in Learn to change it."
+          : "The other branch is read-only. Click Swap to change it.",
       ),
     );
     this.#otherRun = { name: "", isOpen: false };
@@ -293,13 +293,9 @@ export class Beside extends Panel {
     return html`
       <div class="row small bar">
         ${this.#drawChoice()}
-        <button title="Go on with the other branch, and show this one beside it" @click=${this.#swap}>⇄ Swap</button>
+        <button title="Switch to the other branch, and compare it with this one" @click=${this.#swap}>⇄ Swap</button>
         ${showsJob(here) ? nothing : html`<button title="Start a branch with new random numbers from this moment on" @click=${this.#branchWithNewSeed}>Reseed from here</button>`}
-      </div>
-      ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
-      <div class="body"><div class="both ${here.frame.protocol ? "protocol" : ""}">
-        ${this.#drawSide("This run", here, this.connection, what("here", here))}
-        <div class="between">${
+        <div class="row difference">${
           start
             ? html`<button
                 class=${here.now >= start.at ? "since" : ""}
@@ -308,7 +304,11 @@ export class Beside extends Panel {
               ><b aria-hidden="true">≠</b> ${seconds(start.at)}</button>`
             : html`<span class="soft">${this.difference === null ? "no difference" : "comparing…"}</span>`
         }
-        ${pair && pair.highlight.nodes.length > 0 && !hasJob(pair.here) ? html`<small class="soft">ringed: another ${differs}</small>` : nothing}</div>
+        ${pair && pair.highlight.nodes.length > 0 && !hasJob(pair.here) ? html`<small class="soft">circled: different ${differs}</small>` : nothing}</div>
+      </div>
+      ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
+      <div class="body"><div class="both ${here.frame.protocol ? "protocol" : ""}">
+        ${this.#drawSide("This run", here, this.connection, what("here", here))}
         ${this.#drawSide("The other branch", there, this.#companion, what("there", there))}
       </div>
       ${
@@ -336,7 +336,6 @@ export class Beside extends Panel {
       ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
       <div class="both">
         ${this.#drawSide("This run", here, this.connection, html`<b>${headline(here).text}</b>`)}
-        <div class="between"><span class="soft">one clock</span></div>
         ${this.#drawSide(
           title,
           there,
@@ -353,7 +352,7 @@ export class Beside extends Panel {
     const option = (value: string, text: string) =>
       html`<option value=${value} .selected=${value === shown}>${cut(text, 60)}</option>`;
     const branches = this.view.branches.filter(({ current }) => !current);
-    return html`<label>Beside it <select aria-label="Beside this run" @change=${(event: Event) => {
+    return html`<label>Compare with <select aria-label="Compare with" @change=${(event: Event) => {
       this.chosen = textOf(event);
     }}>
       ${shown === "" ? option("", "choose a story…") : nothing}
@@ -362,7 +361,10 @@ export class Beside extends Panel {
     </select></label>`;
   }
 
-  /** Draws one of the two runs: the heading `name`, the description `what`, and the cluster. `view` is null while it loads. */
+  /**
+   * Draws one of the two runs: the heading `name`, the description `what`, and the cluster. `view` is null while it loads.
+   * The other side has no `connection` in an update that was still pending when this element left the page.
+   */
   #drawSide(name: string, view: View | null, connection: Connection | null, what: unknown) {
     // Beside a story each side has its headline.
     const isCompared = !this.#story;
@@ -375,11 +377,11 @@ export class Beside extends Panel {
           : nothing
       }</h2>
       <p class="what ${isCompared ? "" : "told"}">${what}</p>
-      ${view ? this.#drawCluster(view, connection) : html`<p class="soft" role="status">Replaying it…</p>`}
+      ${view && connection ? this.#drawCluster(view, connection) : html`<p class="soft" role="status">Replaying…</p>`}
     </section>`;
   }
 
-  #drawCluster(view: View, connection: Connection | null) {
+  #drawCluster(view: View, connection: Connection) {
     // This listener blocks clicks and keys on the other run's picture, which is read-only.
     const refuseInput = connection === this.connection ? nothing : this.#companion?.refuseInput;
     if (showsJob(view))

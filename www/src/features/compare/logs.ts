@@ -63,6 +63,7 @@ export const logsStyle = css`
     line-height: 15px;
   }
   caption {
+    white-space: nowrap;
     text-align: left;
     color: var(--soft);
     font-size: 12px;
@@ -71,7 +72,7 @@ export const logsStyle = css`
   }
   td,
   th {
-    padding: 0 3px 1px 0;
+    padding: 0 2px 1px 0;
   }
   thead th {
     text-align: center;

@@ -8,7 +8,7 @@ export const besideStyle = css`
     flex-direction: column;
     gap: 6px;
     min-height: 0;
-    padding: 0 20px;
+    padding: 0 16px;
     overflow: auto;
     position: relative;
   }
@@ -21,15 +21,15 @@ export const besideStyle = css`
   .body {
     flex: 1;
     display: flex;
-    gap: 14px;
+    gap: 12px;
     min-height: 230px;
   }
   .both {
     flex: 1;
     min-width: 0;
     display: grid;
-    grid-template: auto auto minmax(0, 1fr) / minmax(0, 1fr) auto minmax(0, 1fr);
-    gap: 0 4px;
+    grid-template: auto auto minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);
+    gap: 0 16px;
     min-height: 0;
   }
   section,
@@ -49,7 +49,7 @@ export const besideStyle = css`
   }
   section h2 > * {
     display: inline-block;
-    margin-left: 10px;
+    margin-left: 8px;
     color: var(--soft);
     font-weight: 400;
   }
@@ -59,7 +59,7 @@ export const besideStyle = css`
   }
   .what {
     margin: 0;
-    min-height: 66px;
+    min-height: 50px;
     font-size: 12px;
     line-height: 1.35;
   }
@@ -67,7 +67,7 @@ export const besideStyle = css`
   .what.told {
     height: 70px;
     overflow: auto;
-    font-size: 12.5px;
+    font-size: 12px;
   }
   .what b,
   .what > span {
@@ -77,32 +77,10 @@ export const besideStyle = css`
     color: var(--soft);
     font-variant-numeric: tabular-nums;
   }
-  .between {
-    grid-row: span 3;
-    display: grid;
-    align-content: center;
-    justify-items: center;
-    gap: 6px;
-    position: relative;
-    width: 84px;
-  }
-  .between::before {
-    content: "";
-    position: absolute;
-    inset: 0 50%;
-    border-left: 1px solid var(--line);
-  }
-  .between > * {
-    position: relative;
-    background: var(--ground);
-    padding: 2px 8px;
+  .difference {
     font-size: 12px;
   }
-  .between small {
-    text-align: center;
-    font-size: 11px;
-  }
-  .between .since {
+  .since {
     border-color: var(--hold);
   }
   .problem {
@@ -121,7 +99,7 @@ export const besideStyle = css`
     justify-content: center;
   }
   /* Without room beside the clusters, the logs follow below them. */
-  @container (max-width: 1150px) {
+  @container (max-width: 1100px) {
     .body {
       flex: 1 0 auto;
       flex-direction: column;
@@ -130,7 +108,7 @@ export const besideStyle = css`
       min-height: 290px;
     }
   }
-  @container (max-width: 760px) {
+  @container (max-width: 820px) {
     :host {
       padding: 0 8px;
     }
@@ -149,15 +127,6 @@ export const besideStyle = css`
     }
     .what {
       min-height: 0;
-    }
-    .between {
-      width: auto;
-      margin: 6px 0;
-    }
-    .between::before {
-      inset: 50% 0;
-      border-left: 0;
-      border-top: 1px solid var(--line);
     }
   }
 `;

@@ -1,5 +1,5 @@
 // The bar at the lower edge of the picture: the state of the network, the main faults of a system, the repairs, and the menu of all faults.
-// Every button keeps its place, whatever is broken.
+// A repair appears when something is broken, and no other button moves for it. A task shows only what it allows.
 
 import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -22,18 +22,18 @@ export class FaultBar extends Connected {
       align-items: center;
       gap: 6px;
       height: max(44px, var(--touch) + 6px);
-      padding: 0 var(--gutter, 20px);
+      padding: 0 var(--gutter, 16px);
     }
     .state {
       flex: 1 1 0;
       min-width: 0;
       display: flex;
       align-items: center;
-      gap: 14px;
+      gap: 12px;
     }
     .state p {
       margin: 0;
-      font-size: 12.5px;
+      font-size: 12px;
       line-height: 1.25;
       max-height: 2.5em;
       overflow: hidden;
@@ -46,7 +46,7 @@ export class FaultBar extends Connected {
       color: var(--accent);
     }
     .repair:disabled {
-      color: var(--ink);
+      visibility: hidden;
     }
     .restart {
       width: 104px;
@@ -61,11 +61,7 @@ export class FaultBar extends Connected {
       overflow: hidden;
       text-overflow: ellipsis;
     }
-    .restart,
-    .more {
-      margin-left: 8px;
-    }
-    @container bar (max-width: 700px) {
+    @container bar (max-width: 620px) {
       .bar {
         gap: 4px;
         padding: 0 8px;
@@ -92,10 +88,6 @@ export class FaultBar extends Connected {
       .restart {
         flex: none;
         width: 66px;
-        margin: 0;
-      }
-      .more {
-        margin: 0;
       }
     }
   `;
@@ -112,6 +104,7 @@ export class FaultBar extends Connected {
   /** Opens the menu of all faults, or closes it if it is open. */
   async show(): Promise<void> {
     if (this.isMenuOpen) return this.menu?.close();
+    if (this.more?.hidden || getComputedStyle(this).visibility === "hidden") return;
     try {
       await import("./fault-menu.js");
     } catch {
@@ -124,17 +117,23 @@ export class FaultBar extends Connected {
     const { view } = this;
     if (!view) return html`<div class="bar"></div>`;
     const chosen = this.system ? faultsOf(view, this.system) : [];
-    const faults = chosen.length > 0 ? chosen : faultsOf(view, mainSystemOf(view.frame));
+    const allowed = this.connection.story?.allowed(view);
+    const isOffered = (offer: Offer) => allowed?.accepts(offer, view.frame) ?? true;
+    const all = faultsOf(view).filter(isOffered);
+    const main = chosen.length > 0 ? chosen : faultsOf(view, mainSystemOf(view.frame));
+    const needsMenu = !allowed || all.length > 2 || allowed.some("flush", "reseed");
+    const faults = needsMenu ? main.filter(isOffered) : all;
+    const repair = (offer: Offer, classes: string) => (isOffered(offer) ? this.#drawButton(offer, classes) : nothing);
     return html`<div class="bar" role="group" aria-label="Break and repair">
       <div class="state"><p class="hold">${view.frame.dropping ? "The next reply will be dropped" : networkInWords(view.frame)}</p></div>
+      ${repair(heal(view), "repair")} ${repair(restart(view), "repair restart")}
       ${faults.slice(0, this.brief ? 1 : undefined).map((fault) => this.#drawButton(fault, "fault"))}
-      ${this.#drawButton(restart(view), "repair restart")} ${this.#drawButton(heal(view), "repair")}
-      <button class="more" ?hidden=${this.brief} aria-haspopup="menu" aria-expanded=${this.isMenuOpen} title="All faults of this run (f)" @click=${this.show}
+      <button class="more" ?hidden=${this.brief || !needsMenu} aria-haspopup="menu" aria-expanded=${this.isMenuOpen} title="All available faults (f)" @click=${this.show}
         ><span>More faults <span aria-hidden="true">▾</span></span></button>
       </div>
       ${
         this.isMenuOpen
-          ? html`<sb-fault-menu .view=${view} .opener=${this.more} .choose=${this.#choose} @sb-close=${this.#onMenuClosed}></sb-fault-menu>`
+          ? html`<sb-fault-menu .view=${view} .isOffered=${isOffered} .opener=${this.more} .choose=${this.#choose} @sb-close=${this.#onMenuClosed}></sb-fault-menu>`
           : nothing
       }`;
   }

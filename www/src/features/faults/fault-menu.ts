@@ -1,4 +1,4 @@
-// The menu of all faults that apply to the run. It opens below its button, over the time controls, so that the cluster stays in sight.
+// The menu of all faults that apply to the run. It opens as low as it can, over the time controls, to cover little of the cluster.
 
 import { css, html } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
@@ -36,14 +36,14 @@ export class FaultMenu extends Styled {
       gap: 6px 4px;
     }
     h3 {
-      margin: 3px 8px 1px;
+      margin: 2px 8px 1px;
     }
     button {
       min-height: max(24px, var(--touch));
       padding: 2px 8px;
       border-color: transparent;
       border-radius: 6px;
-      font-size: 12.5px;
+      font-size: 12px;
       line-height: 1.2;
     }
     button:focus-visible {
@@ -69,6 +69,7 @@ export class FaultMenu extends Styled {
   /** The button from which the menu hangs. */
   @property({ attribute: false }) opener!: HTMLElement;
   @property({ attribute: false }) choose!: (offer: Offer) => void;
+  @property({ attribute: false }) isOffered!: (offer: Offer) => boolean;
   @query(".menu") private menu!: HTMLElement;
 
   /** With `refocus`, the focus goes back to the menu's button. */
@@ -78,14 +79,15 @@ export class FaultMenu extends Styled {
   }
 
   override render() {
-    const faults = faultsOf(this.view);
+    const faults = faultsOf(this.view).filter(this.isOffered);
+    const repairs = [repairAll(this.view), RESEED].filter(this.isOffered);
     const drawGroup = (name: string) =>
       html`<div role="group" aria-label=${name}><h3 class="fine" aria-hidden="true">${name}</h3>${faults
         .filter(({ group }) => group === name)
         .map(this.#drawItem)}</div>`;
     return html`<div class="menu" popover="manual" role="menu" aria-label="More faults" tabindex="-1" @keydown=${this.#onKey} @focusout=${this.#onFocusOut}>
       <div class="faults">${[...new Set(faults.map(({ group }) => group))].map(drawGroup)}
-        <div class="apart" role="group" aria-label="Repair"><h3 class="fine" aria-hidden="true">Repair</h3>${[repairAll(this.view), RESEED].map(this.#drawItem)}</div></div>
+        <div class="apart" ?hidden=${repairs.length === 0} role="group" aria-label="Repair"><h3 class="fine" aria-hidden="true">Repair</h3>${repairs.map(this.#drawItem)}</div></div>
     </div>`;
   }
 

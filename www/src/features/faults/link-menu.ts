@@ -20,7 +20,7 @@ export class LinkMenu extends Panel {
         background: var(--card);
         border: 1px solid var(--line);
         border-radius: 10px;
-        padding: 10px;
+        padding: 8px;
         box-shadow: 0 6px 24px rgb(0 0 0 / 0.18);
         width: min(420px, calc(100% - 16px));
       }
@@ -33,7 +33,7 @@ export class LinkMenu extends Panel {
       }
       .row button {
         flex: 1;
-        padding: 5px 6px;
+        padding: 4px 6px;
       }
       .row.end button {
         flex: none;
@@ -53,7 +53,7 @@ export class LinkMenu extends Panel {
       this.style.left = `${Math.max(8, Math.min(this.at.x - this.offsetWidth / 2, container.clientWidth - this.offsetWidth - 8))}px`;
       this.style.top = `${Math.max(8, Math.min(this.at.y - 20, container.clientHeight - this.offsetHeight - 8))}px`;
     }
-    this.renderRoot.querySelector("button")?.focus();
+    this.renderRoot.querySelector<HTMLElement>("button:not([hidden])")?.focus();
   }
 
   /** Draws the buttons that cut, hold or open both directions at once, and the table of each direction's settings. */
@@ -68,6 +68,9 @@ export class LinkMenu extends Panel {
       this.#close();
       void this.connection.act(...directions.map(([from, to]) => ({ do: "link" as const, from, to, state })));
     };
+    const allowed = this.connection.story?.allowed(view);
+    const button = (state: Gate, verb: string, title: string) =>
+      html`<button title=${title} ?hidden=${allowed && allowed.left(state) <= 0} @click=${() => setLinks(state, there, back)}>${verb} both ways</button>`;
     return html`<div class="menu" role="dialog" aria-label="Link ${a} – ${b}"
       @keydown=${(event: KeyboardEvent) => {
         event.stopPropagation();
@@ -75,11 +78,11 @@ export class LinkMenu extends Panel {
       }}>
       <h3>Link ${a} – ${b}</h3>
       <div class="row">
-        <button title="Nothing passes until it is opened" @click=${() => setLinks("cut", there, back)}>Cut both ways</button>
-        <button title="Messages wait until it is opened" @click=${() => setLinks("hold", there, back)}>Hold both ways</button>
-        <button title="Messages pass again, and those that were held go on" @click=${() => setLinks("open", there, back)}>Open both ways</button>
+        ${button("cut", "Cut", "Nothing passes until it is opened")}
+        ${button("hold", "Hold", "Messages wait until it is opened")}
+        ${button("open", "Open", "Messages pass again, and held ones are released")}
       </div>
-      ${linkTable(view.frame, view.config, pair, (action) => void this.connection.act(action))}
+      ${allowed && !allowed.some("cut", "hold", "open", "links") ? html`<p class="soft">This task allows no action on links.</p>` : linkTable(view.frame, view.config, pair, (action) => void this.connection.act(action), allowed?.some("links"))}
       <div class="row end"><button title="Close (Escape)" @click=${() => this.#close()}>Done</button></div>
     </div>`;
   }

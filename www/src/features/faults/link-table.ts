@@ -9,7 +9,7 @@ import { nameIn } from "../../model/view.js";
 export const linkTableStyle = css`
   .ways td,
   .ways th {
-    padding: 3px 8px 3px 0;
+    padding: 2px 8px 2px 0;
     vertical-align: middle;
   }
   .ways thead th {
@@ -30,7 +30,13 @@ const GATES: readonly Choice<Gate>[] = [
 ];
 
 /** Draws the settings of the link between the nodes `a` and `b`. `act` receives the action for each change. */
-export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (action: Action) => void): TemplateResult {
+export function linkTable(
+  frame: Frame,
+  config: Config,
+  { a, b }: Pair,
+  act: (action: Action) => void,
+  withQuality = true,
+): TemplateResult {
   const directions: readonly [NodeId, NodeId][] = [
     [a, b],
     [b, a],
@@ -53,6 +59,8 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
           (state) => act({ do: "link", from, to, state }),
         ),
       )}
+    </tbody>
+    <tbody ?hidden=${!withQuality}>
       ${row("latency", ([from, to]) => {
         const { latency } = qualityOf(frame, config, from, to);
         // A latency is a pair, the shortest and the longest time. In `LATENCIES`, null is the choice “as configured”.

@@ -1,4 +1,4 @@
-// The inspector: what can be done to the selected node or message, and below that its state.
+// The inspector: what can be done to the selected node or message, and its state. In a wide window a server's main actions appear beside it.
 
 import { span } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type TemplateResult } from "lit";
@@ -8,6 +8,7 @@ import { type ActionButton, flightButtons, moreNodeButtons, nodeButtons } from "
 import { DISKS, DRIFTS, driftName, rangeName, SLOWNESS } from "../../model/faults.js";
 import { toggled, whyNoChange } from "../../model/members.js";
 import { stateOf } from "../../model/network.js";
+import type { Scene } from "../../model/places.js";
 import type { Selection } from "../../model/selection.js";
 import { displayName, nameIn, nodeOf } from "../../model/view.js";
 import { isNarrow, send } from "../../ui/dom/dom.js";
@@ -16,6 +17,7 @@ import { crashInWrite } from "../faults/carry-out.js";
 import { choiceList, linkTable, linkTableStyle } from "../faults/link-table.js";
 import type { Allowed } from "../lessons/allowed-actions.js";
 import { fate } from "../stage/flights.js";
+import { besideNode } from "./beside-node.js";
 import "./guest-node.js";
 import "./node-state.js";
 import { Panel } from "../../ui/panel.js";
@@ -35,40 +37,104 @@ export class Inspector extends Panel {
       section {
         display: grid;
         grid-template-columns: minmax(0, 1fr);
-        gap: 10px;
+        gap: 8px;
+        padding-block: 8px;
       }
       p {
         margin: 0;
         text-wrap: pretty;
       }
       .note {
-        font-size: 12.5px;
+        font-size: 12px;
       }
       .task button {
         min-height: max(36px, var(--touch));
         white-space: normal;
       }
       details > :not(summary) {
-        margin-top: 10px;
+        margin-top: 8px;
       }
       summary {
         color: var(--soft);
-        font-size: 12.5px;
+        font-size: 12px;
       }
       .flights button {
         display: block;
         margin: 4px 0;
         text-align: left;
+        white-space: normal;
+        overflow-wrap: anywhere;
+      }
+      .actions:popover-open {
+        display: grid;
+        gap: 0;
+        inset: auto;
+        width: max-content;
+        margin: 0;
+        padding: 4px;
+        border: 1px solid var(--accent);
+        border-radius: 10px;
+        background: var(--card);
+        box-shadow: 0 4px 16px rgb(0 0 0 / 0.2);
+      }
+      .actions:popover-open button {
+        justify-content: space-between;
+        border-color: var(--card);
       }
     `,
   ];
 
   @property({ attribute: false }) selected: Selection = null;
   @property({ type: Boolean }) playing = false;
+  /** The view that is shown, if actions may appear on it. */
+  @property({ attribute: false }) scene: Scene | null = null;
+  /** Whether only the state is shown, as during a question. */
+  @property({ type: Boolean }) readonly = false;
   /** The node whose link with the selected node is shown. */
   @state() private peer: NodeId | null = null;
 
+  /** The selection that the user has acted on. Its actions leave the picture, so that their effect can be seen. */
+  @state() private actedOn: Selection = null;
   #protocolNodeImport: Promise<unknown> | null = null;
+
+  // The picture lays its nodes out after it has been resized.
+  readonly #pictureObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#placeActions()));
+
+  get #picture() {
+    return (this.getRootNode() as ParentNode).querySelector(".picture");
+  }
+
+  override connectedCallback() {
+    super.connectedCallback();
+    if (this.#picture) this.#pictureObserver.observe(this.#picture);
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#pictureObserver.disconnect();
+  }
+
+  protected override updated() {
+    this.#placeActions();
+  }
+
+  /** Moves the main actions next to the selected server. They stay here if the picture does not show it, or is too small. */
+  #placeActions() {
+    const actions = this.renderRoot.querySelector<HTMLElement>(".actions");
+    if (!actions) return;
+    const picture = this.#picture?.firstElementChild?.shadowRoot;
+    const id = this.selected && "node" in this.selected ? this.selected.node : null;
+    const isBeside =
+      this.scene && this.selected !== this.actedOn && !isNarrow() && nodeOf(this.view.frame, id)?.kind === "server";
+    const server = isBeside && picture?.querySelector(`[data-node="${id}"]`);
+    actions.popover = server ? "manual" : null;
+    if (!server || !picture) return;
+    actions.togglePopover(true);
+    const box = (element: Element) => element.getBoundingClientRect();
+    const nodes = [...picture.querySelectorAll("[data-node], sb-log-grid")].map(box);
+    const { x, y } = besideNode(box(actions), box(server), nodes, box(picture.host));
+    Object.assign(actions.style, { left: `${x}px`, top: `${y}px` });
+  }
 
   /** Draws the inspector of the selected node or message, or says that the selected message is no longer on its way. */
   override render() {
@@ -81,7 +147,7 @@ export class Inspector extends Panel {
         ? this.#flight(flight)
         : this.#drawWithHeading(
             "That message is no longer in flight",
-            html`<p class="soft">It has arrived or is lost. Step back to catch it again, or select something else.</p>`,
+            html`<p class="soft">It was delivered or lost. Step back to catch it again, or select something else.</p>`,
           );
     }
     const node = nodeOf(frame, this.selected.node);
@@ -112,6 +178,7 @@ export class Inspector extends Panel {
     const disabledReason = why ?? this.#allowed?.refusal(actions) ?? null;
     /** Applies the button's actions. During a task in a narrow window, also closes the inspector. */
     const act = () => {
+      this.actedOn = this.selected;
       this.#act(...actions);
       // On a phone the inspector covers the task, which says how to go on.
       if (this.#allowed && isNarrow()) this.#select(null);
@@ -126,7 +193,8 @@ export class Inspector extends Panel {
 
   /** Draws a row of action buttons for the node or message named `targetName`. The buttons of a task are larger. */
   #actionRow(targetName: string, buttons: readonly ActionButton[], look: "small" | "task" = "small") {
-    return html`<div class="row ${look}" role="group" aria-label="Do to ${targetName}">${buttons.map((button) => this.#actionButton(button))}</div>`;
+    if (this.readonly) return nothing;
+    return html`<div class="actions row ${look}" role="group" aria-label="Actions for ${targetName}">${buttons.map((button) => this.#actionButton(button))}</div>`;
   }
 
   /** Draws the buttons that the lesson's task allows, or why there are none. `targetName` names the node or message. */
@@ -137,7 +205,7 @@ export class Inspector extends Panel {
     const hasNothingToDo = allowedButtons.length === 0 && !hasRequestForm;
     const reason = allowedButtons.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
     return html`${allowedButtons.length > 0 ? this.#actionRow(targetName, allowedButtons, "task") : nothing}
-      ${reason || hasNothingToDo ? html`<p class="soft">${reason ?? `In this task nothing can be done to ${targetName}. ${allowed.may()}`}</p>` : nothing}`;
+      ${reason || hasNothingToDo ? html`<p class="soft">${reason ?? `This task allows no action on ${targetName}. ${allowed.may()}`}</p>` : nothing}`;
   }
 
   // ── A node ─────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -152,6 +220,8 @@ export class Inspector extends Panel {
       : [...new Set([displayName(node), !protocol && displayName(node) === node.name && node.kind, state])]
           .filter(Boolean)
           .join(", ");
+    if (this.readonly)
+      return this.#drawWithHeading(title, protocol ? this.#drawProtocolNode(node, false) : this.#facts(node));
     const allowed = this.#allowed;
     /** Returns true if no task is open, or if it allows one of the kinds of action with these keywords. */
     const isAllowed = (...words: string[]) => !allowed || allowed.some(...words);
@@ -198,13 +268,13 @@ export class Inspector extends Panel {
   /** Draws all action buttons for a node, when no lesson's task limits them. */
   #freePlayButtons(node: Node) {
     return html`${this.#actionRow(node.name, nodeButtons(this.view.frame, node))}
-      <details><summary>More to do to ${node.name}</summary>${this.#drawMoreActions(node)}</details>`;
+      <details><summary>More actions</summary>${this.#drawMoreActions(node)}</details>`;
   }
 
   /** Draws the less common actions for a node: timers, disk faults, membership and speeds. */
   #drawMoreActions(node: Node) {
-    const { id, name, kind } = node;
-    return html`<div class="row small" role="group" aria-label="More to do to ${name}">
+    const { id, kind } = node;
+    return html`<div class="row small" role="group" aria-label="More actions">
         ${moreNodeButtons(node).map((button) => this.#actionButton(button))}
         ${
           hasNoDisk(node)
@@ -274,7 +344,7 @@ export class Inspector extends Panel {
       whyNoChange(this.view) ?? (isMember && voters.length === 1 ? "A cluster needs at least one member." : null);
     return html`<button
       ?disabled=${why !== null}
-      title=${why ?? (isMember ? "The others go on without its vote (§6)" : "It gets the log, and then it votes (§6)")}
+      title=${why ?? (isMember ? "The others continue without its vote (§6)" : "It gets the log, and then it votes (§6)")}
       @click=${() => this.#act(...toggled(frame, id))}
     >${isMember ? "Remove from" : "Add to"} the cluster</button>
       <button
@@ -305,7 +375,7 @@ export class Inspector extends Panel {
     const chosen = peers.find((peer) => peer.id === this.peer) ?? unusual[0] ?? peers[0];
     if (!chosen) return nothing;
     return html`<details>
-      <summary>Links, each direction on its own${unusual.length > 0 ? html`: <span class="hold">${unusual.length} changed</span>` : nothing}</summary>
+      <summary>Links${unusual.length > 0 ? html`: <span class="hold">${unusual.length} changed</span>` : nothing}</summary>
       <div class="row small" role="group" aria-label="Link of ${node.name} with">
         ${peers.map(
           (peer) =>
@@ -319,7 +389,7 @@ export class Inspector extends Panel {
             >${peer.name}</button>`,
         )}
       </div>
-      ${linkTable(frame, config, { a: node.id, b: chosen.id }, (action) => this.#act(action))}</details>`;
+      ${linkTable(frame, config, { a: node.id, b: chosen.id }, (action) => this.#act(action), this.#allowed?.some("links"))}</details>`;
   }
 
   /** Draws the list of messages in flight to and from a node. `isOpen` unfolds the list. */
@@ -350,7 +420,7 @@ export class Inspector extends Panel {
           <dt>kind</dt><dd>${flight.kind}</dd>
           ${frame.protocol ? nothing : html`<dt>term</dt><dd>${flight.term ?? "–"}</dd>`}
           <dt>content</dt><dd>${flight.text}</dd>
-          <dt>fate</dt><dd>${fate(flight, now)}</dd></dl>`,
+          <dt>status</dt><dd>${fate(flight, now)}</dd></dl>`,
     );
   }
 }

@@ -4,7 +4,9 @@ import { count, inWords, list } from "@splitbrain/shared/format.js";
 import type { Action, Frame } from "splitbrain";
 import type { Goal } from "splitbrain/extras";
 import { wordOf } from "../../model/action-buttons.js";
+import type { Offer } from "../../model/fault-table.js";
 import { withPlainLoad } from "../../model/load.js";
+import type { Section } from "../../model/sections.js";
 
 /** What an action is done to, or with which part of the page. */
 export type ActionTarget =
@@ -46,10 +48,10 @@ const ACTIONS: ReadonlyMap<string, Kind> = new Map([
     stall: "stall a disk",
     unstall: "resume a stalled disk",
     wipe: "wipe a disk",
-    ask: "ask a node for something",
+    ask: "send a node a request",
     start: "give a server a command",
     snapshot: "take a snapshot",
-    transfer: "transfer the leadership",
+    transfer: "transfer leadership",
     join: "let a group join",
     leave: "let a group leave",
   }),
@@ -72,7 +74,7 @@ const ACTIONS: ReadonlyMap<string, Kind> = new Map([
     deliver: "deliver a message now",
     release: "release a message",
     delay: "delay a message",
-    hurry: "hurry a message",
+    hurry: "speed up a message",
   }),
   ...actionsAt("heal", { heal: "heal the network" }),
   ...actionsAt("partition", { partition: "partition the network" }),
@@ -102,6 +104,16 @@ const isOtherDirection = (previous: Action | undefined, action: Action): boolean
   previous.from === action.to &&
   previous.to === action.from &&
   previous.state === action.state;
+
+/** The keyword of each fault that is not yet a list of actions. */
+const EFFECTS = {
+  partition: "partition",
+  "mid-write": "crash",
+  "next-reply": "drop",
+  reseed: "reseed",
+  "crash-worker": "crash",
+  "slow-worker": "speed",
+} as const;
 
 /** What a task allows at a moment. */
 export class Allowed {
@@ -139,6 +151,19 @@ export class Allowed {
   /** Returns true if the task allows these kinds of action, even if their number is used up. */
   has(actions: readonly Action[]): boolean {
     return actions.every((action) => this.most(wordOf(action)) > 0);
+  }
+
+  /** Returns true if a fault or a repair is possible now, and the task would accept it. */
+  accepts({ effect }: Pick<Offer, "effect">, frame: Pick<Frame, "protocol">): boolean {
+    if (typeof effect === "string") return this.left(EFFECTS[effect]) > 0;
+    return effect !== null && this.refusal(this.fit(effect, frame)) === null;
+  }
+
+  /** Returns true for a section of the column whose controls the task would refuse. */
+  hides(section: Section): boolean {
+    if (section === "raft") return !this.some("anything");
+    const words = [...ACTIONS].filter(([, { at }]) => at === section).map(([word]) => word);
+    return words.length > 0 && !this.some(...words);
   }
 
   /**

@@ -10,7 +10,7 @@ import { Connected } from "../../ui/panel.js";
 import { countDone, drawAnswers, drawGroup, drawTiles } from "./catalogue-parts.js";
 import { catalogueStyle } from "./catalogue-style.js";
 import { addressOf, firstUnfinished, lessons, minutes } from "./contents.js";
-import { type Catalogue, catalogueOf, type Entry, entriesIn, lessonsIn, search } from "./entries.js";
+import { type Catalogue, catalogueOf, type Entry, entriesIn, lessonsIn, PRACTICE, search } from "./entries.js";
 import "./free-play.js";
 import { progress } from "../../ui/progress.js";
 import "./story-editor.js";
@@ -30,11 +30,23 @@ interface Section {
 
 function sectionsOf({ systems, challenges, tutorials, museum, stories }: Catalogue): Section[] {
   return [
+    {
+      id: "tutorials",
+      title: "Tutorials",
+      about: "New to this? Start here. Each explains a system from scratch, next to a live cluster.",
+      content: drawTiles("Tutorials", tutorials),
+    },
     ...systems.map(({ section, title, chapters }) => ({
       id: section,
       title,
       counted: entriesIn(chapters),
-      content: chapters.map((chapter) => drawGroup(chapter, "Lessons")),
+      content: [
+        ...chapters.map((chapter) => drawGroup(chapter, "Lessons")),
+        section === "raft"
+          ? html`<a class="box write" href=${PRACTICE.address}><span class="title">${PRACTICE.title}</span>
+          <span class="about">${PRACTICE.about}</span></a>`
+          : nothing,
+      ],
     })),
     {
       id: "challenges",
@@ -45,15 +57,9 @@ function sectionsOf({ systems, challenges, tutorials, museum, stories }: Catalog
       content: drawTiles("Challenges", challenges),
     },
     {
-      id: "tutorials",
-      title: "Tutorials",
-      about: "Longer texts, beside clusters that follow what you read.",
-      content: drawTiles("Tutorials", tutorials),
-    },
-    {
       id: "museum",
       title: "Museum of real bugs",
-      about: "Bug reports of real systems, replayed on our Raft: the symptom, a run that shows it, and the fix.",
+      about: "Bug reports from real systems, replayed on our Raft: the symptom, a run that shows it, and the fix.",
       counted: museum,
       content: drawTiles("Museum of real bugs", museum),
     },

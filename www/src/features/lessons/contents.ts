@@ -5,6 +5,7 @@ import type { Connection } from "../../engine/connection.js";
 import { extras } from "../../engine/extras.js";
 import { type Chapter, type Listed, type Listing, listing } from "../../engine/stories.js";
 import { isLaboratory, type Progress, saveProgress } from "../../ui/progress.js";
+import type { Entry } from "./entries.js";
 import { OpenStory } from "./open-story.js";
 import { programOf, run as runStory } from "./program.js";
 import { watch } from "./quiz.js";
@@ -19,13 +20,37 @@ export interface Lesson {
   readonly of: number;
 }
 
+/** An experiment is a page of its own, not a story. It stands after the lesson whose question it measures, which is its key here. */
+export const EXPERIMENTS: Readonly<Record<string, Entry>> = {
+  "raft/split-vote": {
+    name: "experiment/election-timeouts",
+    address: "#experiment/election-timeouts",
+    title: "How random must election timeouts be?",
+    label: "Experiment, §9.3",
+    about: "Run the Raft paper's experiment: a thousand elections for each range of timeouts.",
+    minutes: 4,
+    text: "Raft Figure 16",
+  },
+  "mapreduce/backup": {
+    name: "experiment/sort",
+    address: "#experiment/sort",
+    title: "What slows a sort more: a straggler or a crash?",
+    label: "Experiment, §5.3",
+    about: "Run the MapReduce paper's experiment: a sort as it is, without backup tasks, and with killed workers.",
+    minutes: 4,
+    text: "MapReduce Figure 3 TeraSort rates",
+  },
+};
+
 /** The lessons of all chapters in order. */
 export function lessons({ course, stories }: Pick<Listing, "course" | "stories">): Lesson[] {
   const named = new Map(stories.map((story) => [story.name, story]));
   return course.flatMap((chapter) => {
     const all = chapter.lessons.flatMap((name) => named.get(name) ?? []);
     return all.map((story) => {
-      const alike = all.filter((other) => isChallenge(other) === isChallenge(story));
+      const alike = all
+        .filter((other) => isChallenge(other) === isChallenge(story))
+        .flatMap((other) => [other, EXPERIMENTS[other.name] ?? []].flat());
       return { story, chapter, number: alike.indexOf(story) + 1, of: alike.length };
     });
   });

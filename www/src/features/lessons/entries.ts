@@ -3,7 +3,7 @@
 import { inWords } from "@splitbrain/shared/format.js";
 import { EXERCISES } from "@splitbrain/shared/jobs/exercises.js";
 import type { Chapter, Listed, Listing } from "../../engine/stories.js";
-import { addressOf, isChallenge, lessons, minutes, sectionOf } from "./contents.js";
+import { addressOf, EXPERIMENTS, isChallenge, lessons, minutes, sectionOf } from "./contents.js";
 
 export interface Entry {
   /** The name under which its progress is stored. */
@@ -40,26 +40,14 @@ export interface Catalogue {
   readonly stories: readonly Group[];
 }
 
-/** An experiment is a page of its own, and no story. It stands after the lesson whose question it measures, which is its key here. */
-const EXPERIMENTS: Readonly<Record<string, Entry>> = {
-  "raft/split-vote": {
-    name: "experiment/election-timeouts",
-    address: "#experiment/election-timeouts",
-    title: "How random must election time-outs be?",
-    label: "Experiment, §9.3",
-    about: "Run the Raft paper's experiment: a thousand elections for each range of time-outs.",
-    minutes: 4,
-    text: "Raft Figure 16 timeouts",
-  },
-  "mapreduce/backup": {
-    name: "experiment/sort",
-    address: "#experiment/sort",
-    title: "What slows a sort more: a straggler or a crash?",
-    label: "Experiment, §5.3",
-    about: "Run the MapReduce paper's experiment: a sort as it is, without backup tasks, and with killed workers.",
-    minutes: 4,
-    text: "MapReduce Figure 3 TeraSort rates",
-  },
+export const PRACTICE: Entry = {
+  name: "practice/logs",
+  address: "#raft/practice",
+  title: "Practice: read the logs",
+  label: "Exercises, §5.3 and §5.4",
+  about: "Given some logs: who can win an election, which entries are safe, and can this state arise?",
+  minutes: null,
+  text: "Raft quiz exam",
 };
 
 const PROGRAMS_TO_WRITE = Object.entries(EXERCISES).flatMap(([name, { title, about, challenge }]): Entry[] =>
@@ -153,6 +141,7 @@ export function search(catalogue: Catalogue, query: string): Entry[] {
   const found = [
     ...asKind("Lesson", lessonsIn(catalogue)),
     ...asKind("Challenge", challenges),
+    PRACTICE,
     ...tutorials,
     ...asKind("Real bug", museum),
     ...asKind("Story", entriesIn(stories)),

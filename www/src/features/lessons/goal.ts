@@ -12,13 +12,10 @@ import { type ActionTarget, kindOf } from "./allowed-actions.js";
 import type { OpenStory } from "./open-story.js";
 import { cardStyle } from "./style.js";
 
-/** Actions up to this number are drawn one by one. */
-const MAX_DOTS = 6;
-
 /** What to click for an action that is done to a link or a message on the stage. */
 const ON_STAGE: Partial<Record<ActionTarget, string>> = {
   link: "a link",
-  message: "a message on its way",
+  message: "a message in flight",
 };
 
 @customElement("sb-goal")
@@ -27,32 +24,31 @@ export class Goal extends Connected {
     cardStyle,
     css`
       .allowed {
-        margin: 0 0 10px;
-        gap: 2px 14px;
+        margin: 0 0 8px;
+        gap: 2px 12px;
         font-size: 13px;
       }
       .allowed li {
         display: inline-flex;
         align-items: center;
-        gap: 5px;
+        gap: 4px;
         position: relative;
       }
-      .allowed i {
-        width: 10px;
-        height: 10px;
-        border-radius: 50%;
-        border: 1.5px solid var(--accent);
-      }
-      .allowed i.spent {
-        background: var(--accent);
+      .left {
+        padding: 0 6px;
+        border-radius: 9px;
+        background: var(--sunk);
+        color: var(--ink);
+        font-size: 12px;
+        white-space: nowrap;
       }
       .state {
         min-height: 1.45em;
       }
       ol {
         list-style: decimal;
-        margin: 0 0 10px;
-        padding-left: 20px;
+        margin: 0 0 8px;
+        padding-left: 16px;
       }
       li {
         text-wrap: pretty;
@@ -127,11 +123,11 @@ export class Goal extends Connected {
     const noun = frame?.protocol ? "node" : frame?.job ? "worker or the coordinator" : "server";
     const onStage = [...places].flatMap((place) => (place === "node" ? `a ${noun}` : (ON_STAGE[place] ?? [])));
     const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
-    const partitionHint = places.has("partition") ? ` A line drawn through the ring separates ${noun}s.` : "";
+    const partitionHint = places.has("partition") ? ` Drag a line through the ring to partition it.` : "";
     const needsRing = this.story.panel === "kv" && (places.has("link") || places.has("partition"));
-    const viewHint = needsRing ? " The view “Ring” shows the links." : "";
-    const menuHint = places.has("menu") ? " The menu “More faults” has more." : "";
-    return html`<p class="state soft">${where}${viewHint}${partitionHint}${menuHint} You have ${span(goal.within)} of the cluster's time.</p>`;
+    const viewHint = needsRing ? " The Ring view shows the links." : "";
+    const menuHint = places.has("menu") ? " The rest is in the bar below the picture." : "";
+    return html`<p class="state soft">${where}${viewHint}${partitionHint}${menuHint} You have ${span(goal.within)} of simulated time.</p>`;
   }
 
   #drawAllowedActions() {
@@ -142,11 +138,7 @@ export class Goal extends Connected {
         if (most === 0) return nothing;
         // `judged.done` counts the uses of each item of the allowance, in the same order.
         const spent = this.judged?.done[i] ?? 0;
-        const left = most === null ? "as often as you like" : `${most - spent} of ${most} left`;
-        return html`<li title=${left}>${this.#drawActionName(what)}
-        ${most !== null && most <= MAX_DOTS ? Array.from({ length: most }, (_, n) => html`<i class=${n < spent ? "spent" : ""}></i>`) : nothing}
-        ${most === null ? html`<span aria-hidden="true">∞</span>` : nothing}
-        <span class=${most !== null && (most > MAX_DOTS || allowance.length === 1) ? "" : "hidden-text"}>${left}</span></li>`;
+        return html`<li>${this.#drawActionName(what)} <span class="left">${most === null ? "unlimited" : `${most - spent} of ${most} left`}</span></li>`;
       },
     )}${forbidden.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
   }
@@ -170,7 +162,7 @@ export class Goal extends Connected {
       case "kv":
       case "rules":
       case "mapreduce":
-        return link("Show where it is done", () => send(this, "sb-tab", at));
+        return link("Show the controls for this", () => send(this, "sb-tab", at));
       default:
         return name;
     }

@@ -7,7 +7,7 @@ import { isReached } from "../../model/narration.js";
 import { isNarrow, send } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
 import { type Card, cardOf, suggestion } from "./card.js";
-import { addressOf, isChallenge, type Lesson, sectionOf } from "./contents.js";
+import { addressOf, EXPERIMENTS, isChallenge, type Lesson, sectionOf } from "./contents.js";
 import "./goal.js";
 import { finish, progress } from "../../ui/progress.js";
 import { narratorStyle } from "./narrator-style.js";
@@ -32,9 +32,17 @@ function backLink({ lesson, listed }: StoryContext) {
   return html`<a href="#learn/${section}" aria-label="Back to Learn">← Learn</a>`;
 }
 
-function turnLink(which: "Previous" | "Next", lesson: Lesson | null) {
-  if (!lesson) return nothing;
-  return html`<a class="turn" href=${addressOf(lesson.story)} aria-label="${which} lesson" title="${which}: ${lesson.story.title}"
+/** Returns the neighbours of a lesson in the catalogue, where an experiment may come between two stories. */
+function neighbours({ lesson, previous, next }: StoryContext) {
+  const after = (one: Lesson | null) => one && EXPERIMENTS[one.story.name];
+  const linkTo = (one: Lesson | null) => one && { title: one.story.title, address: addressOf(one.story) };
+  return { Previous: after(previous) ?? linkTo(previous), Next: after(lesson) ?? linkTo(next) };
+}
+
+function turnLink(which: "Previous" | "Next", context: StoryContext) {
+  const to = neighbours(context)[which];
+  if (!to) return nothing;
+  return html`<a class="turn" href=${to.address} aria-label="${which} lesson" title="${which}: ${to.title}"
     >${which === "Next" ? "›" : "‹"}</a>`;
 }
 
@@ -64,7 +72,7 @@ export class Narrator extends Panel {
     const page = this.#isEmbedded ? workspace : hostOf(workspace);
     page.addEventListener("keydown", this.#keys, { capture: true, signal: this.signal });
     // A notice, or a picture that arrives late, takes room from the column.
-    if (this.#isEmbedded && this.parentElement) this.#columnObserver.observe(this.parentElement);
+    if (this.parentElement) this.#columnObserver.observe(this.parentElement);
   }
 
   override disconnectedCallback() {
@@ -105,13 +113,13 @@ export class Narrator extends Panel {
     const top = (skipsTitle && this.renderRoot.querySelector("progress")) || this;
     // The elements within the card draw themselves after it.
     requestAnimationFrame(() => {
-      if (!this.#isEmbedded) return top.scrollIntoView({ block: "start" });
-      this.parentElement?.scrollTo({ top: 0 });
+      if (this.#isEmbedded) this.parentElement?.scrollTo({ top: 0 });
+      else top.scrollIntoView({ block: "start" });
       this.#showQuestion();
     });
   }
 
-  /** Scrolls the column of an embedded cluster as little as is needed to show an open question with its buttons, or at least its beginning. */
+  /** Scrolls the column as little as is needed to show an open question with its buttons, or at least its beginning. */
   #showQuestion() {
     const column = this.parentElement;
     const question = this.renderRoot.querySelector<HTMLElement>("sb-question");
@@ -153,7 +161,7 @@ export class Narrator extends Panel {
         return html`<sb-answer .connection=${connection} .given=${card.given}>${
           story.isQuiz
             ? html`<button class="primary" title="Continue the run" @click=${() => this.#leave()}>Play on</button>`
-            : html`<button class="primary" title="Go on with the story (Enter)" @click=${() => story.goOn()}>Continue</button>`
+            : html`<button class="primary" title="Continue the story (Enter)" @click=${() => story.goOn()}>Continue</button>`
         }</sb-answer>`;
       case "task":
         return html`<sb-goal .connection=${connection} .story=${story} .goal=${story.goal} .judged=${story.judged} .hints=${story.hints}
@@ -166,22 +174,22 @@ export class Narrator extends Panel {
 
   /** Draws the way back to the catalogue, the story's place in it, and the ways out of the story. */
   #header({ context, paper, report }: OpenStory) {
-    const { lesson, previous, next } = context;
+    const { lesson } = context;
     return html`<header>${backLink(context)}
       <span>${lesson ? `${isChallenge(lesson.story) ? "Challenge" : lesson.chapter.title} ${lesson.number}/${lesson.of}` : html`${paper}${reportLink(report)}`}</span>
-      <button class="link" title="Keep the run, and play with it as you like" @click=${() => this.connection.endStory()}>Free play</button>
-      ${turnLink("Previous", previous)}${turnLink("Next", next)}</header>`;
+      <button class="link" title="Leave the lesson and experiment with this run" @click=${() => this.connection.endStory()}>Free play</button>
+      ${turnLink("Previous", context)}${turnLink("Next", context)}</header>`;
   }
 
   #beatButtons(story: OpenStory) {
     const { view, connection } = this;
     if (!story.isFollowed(view))
       return html`<span class="soft">You changed this run, so it no longer follows the story.</span>
-        <button title="Go on with the run of the story" @click=${() => void story.resume()}>Back to the story</button>`;
+        <button title="Return to the story's own run" @click=${() => void story.resume()}>Back to the story</button>`;
     // This holds until the run moves past the first scene's moment.
     const isFirst = isReached(story.scenes[0] ?? story.end, view.frame.moment);
     const next = story.next(view);
-    return html`<button ?disabled=${isFirst} aria-label="Back a beat" title="Back to the beginning of this beat, or to the one before"
+    return html`<button ?disabled=${isFirst} aria-label="Back a beat" title="Go back to the previous scene"
         @click=${() => story.back()}>◂ Back</button>
       ${
         next
@@ -189,22 +197,23 @@ export class Narrator extends Panel {
               class="primary"
               ?disabled=${connection.playing}
               aria-label=${connection.playing ? nothing : "Next beat"}
-              title="Play to the next beat (Enter)"
+              title="Play to the next scene (Enter)"
               @click=${() => story.goOn()}
             >${connection.playing ? "Playing…" : "Next ▸"}</button>
-              <button aria-label="Skip to the next beat" title="Go there at once" @click=${() => connection.goTo(next.at, next.step)}>Skip</button>`
+              <button aria-label="Skip to the next beat" title="Jump ahead" @click=${() => connection.goTo(next.at, next.step)}>Skip</button>`
           : nothing
       }`;
   }
 
   /** Draws the end of a story: its takeaway, the next lesson, and something to try on this run. */
-  #ending({ take, context: { next } }: OpenStory) {
+  #ending({ take, context }: OpenStory) {
+    const next = neighbours(context).Next;
     const { frame } = this.view;
     const idea = suggestion(this.view);
     // Two-phase commit waits where Raft goes on, which is best seen side by side.
     const isTwoPhaseCommit = frame.nodes.some(({ kind }) => kind === "participant");
     return html`${take ? html`<p class="take"><span class="label">Takeaway</span>${take}</p>` : nothing}
-      ${next ? html`<div class="way-on"><a class="button" href=${addressOf(next.story)} title="${next.chapter.title} (Enter)">Next: ${next.story.title}</a></div>` : nothing}
+      ${next ? html`<div class="way-on"><a class="button" href=${next.address} title="Next lesson (Enter)">Next: ${next.title}</a></div>` : nothing}
       ${
         idea
           ? html`<p class="try"><button class="next" title="Leave the story and try it on this run"

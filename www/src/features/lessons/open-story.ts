@@ -18,7 +18,7 @@ import {
 import type { Tab } from "../../model/parts.js";
 import type { View } from "../../model/view.js";
 import { finish } from "../../ui/progress.js";
-import { Allowed } from "./allowed-actions.js";
+import { Allowed, kindOf } from "./allowed-actions.js";
 import type { Lesson } from "./contents.js";
 import { checkTask } from "./program.js";
 
@@ -129,6 +129,11 @@ export class OpenStory {
 
   get isQuiz(): boolean {
     return this.context.listed === null;
+  }
+
+  /** Whether the task asks the user to send operations. */
+  get usesConsole(): boolean {
+    return !!this.goal?.allowance.some(({ what, most }) => most !== 0 && kindOf(what).at === "kv");
   }
 
   // ── What a moment shows ────────────────────────────────────────────────────────────────────────────────────────

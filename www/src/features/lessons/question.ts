@@ -19,14 +19,14 @@ export class Question extends Styled {
       label {
         display: grid;
         grid-template-columns: auto minmax(0, 1fr);
-        gap: 10px;
+        gap: 8px;
         align-items: center;
         min-height: max(var(--choice-height, 36px), var(--touch));
-        padding: var(--choice-gap, 6px) 10px;
+        padding: var(--choice-gap, 6px) 8px;
         margin-bottom: var(--choice-gap, 6px);
         border: 1px solid var(--line);
         border-radius: 8px;
-        font-size: 13.5px;
+        font-size: 13px;
         line-height: 1.35;
         position: relative;
         cursor: pointer;
@@ -75,8 +75,8 @@ export class Question extends Styled {
         )}
       </fieldset>
       <div class="row ${picked === null ? "" : "way-on"}">
-        <button class="primary" ?disabled=${picked === null} title="Play on to the answer (Enter)" @click=${() => story.goOn()}>See what happens</button>
-        <button title="Play on without an answer" @click=${() => story.reveal()}>Skip</button>
+        <button class="primary" ?disabled=${picked === null} title="Run to the answer (Enter)" @click=${() => story.goOn()}>See what happens</button>
+        <button title="Continue without answering" @click=${() => story.reveal()}>Skip</button>
       </div></div>`;
   }
 }

@@ -16,7 +16,7 @@ export const cardStyle = css`
     border-left-color: var(--hold);
   }
   h3 {
-    font-size: 15px;
+    font-size: 14px;
     line-height: 1.35;
     margin: 0 0 8px;
     text-wrap: pretty;
@@ -44,7 +44,7 @@ export const cardStyle = css`
   /* The card may be higher than its room. The button that goes on stays in sight. */
   .way-on {
     position: sticky;
-    bottom: 0;
+    bottom: var(--column-foot, 0);
     margin: -6px 0;
     padding: 6px 0;
     background: var(--card);
@@ -53,7 +53,7 @@ export const cardStyle = css`
     display: inline-flex;
     align-items: center;
     min-height: max(32px, var(--touch));
-    padding: 5px 12px;
+    padding: 4px 12px;
     border-radius: 8px;
     font-size: 13px;
     background: var(--accent);

@@ -44,11 +44,11 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
   return serverButton(context, node, "member", replication, face, haloGap);
 }
 
-/** Returns a server's status as two lines, such as `leads` and `term 3`, or `2 of 5` and `needs 3`. */
+/** Returns a server's status as two lines, such as `leader` and `term 3`, or `2 of 5` and `needs 3`. */
 function statusLines(node: Node, replication: OnItsWay | null): string[] {
   if (node.status !== "up") return [node.status === "down" ? "crashed" : "paused"];
   const { role, term } = stateOf(node);
-  if (!replication) return role === "leader" ? ["leads", `term ${term}`] : [`term ${term}`];
+  if (!replication) return role === "leader" ? ["leader", `term ${term}`] : [`term ${term}`];
   const { groups, isOld } = replication;
   const counts = groups.map(({ held, of }) => `${held} of ${of}`);
   if (isOld && groups.every(({ held, needs }) => held >= needs)) return [`${counts.join(" and ")} copies`, "old term"];

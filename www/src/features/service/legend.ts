@@ -6,21 +6,22 @@ import type { Context } from "./context.js";
 /** Each sign has its classes, its text and its meaning. */
 const SIGNS = [
   ["disc filled", "K", "A client sends an operation"],
-  ["filled", "A", "The leader sends entries of its log"],
+  ["filled", "A", "The leader sends log entries"],
   ["filled", "V", "A candidate asks for a vote"],
-  ["", "+", "An answer: yes, or done"],
-  ["", "–", "An answer: no, or refused"],
-  ["plain", "•", "A heartbeat, or any message in a crowd"],
+  ["", "+", "A reply: yes, or done"],
+  ["", "–", "A reply: no, or refused"],
+  ["plain", "•", "A heartbeat, or any message in heavy traffic"],
   ["filled", "put x", "A committed entry. Its colour is its term"],
-  ["open", "put x", "The server does not know it to be committed"],
-  ["plain", "app, del", "append, delete"],
-  ["plain", "C1#3→ok", "Request 3 of client C1, and its answer"],
+  ["open", "put x", "Not committed, as far as this server knows"],
+  ["plain", "x=1 x+1 x~1", "put, append, cas"],
+  ["plain", "x? x−", "get, delete"],
+  ["plain", "C1#3→ok", "Request 3 of client C1, and its reply"],
 ] as const;
 
 export function drawLegend({ layout, followed }: Context) {
   // On a phone the path needs the room, and cards have whole words.
   if (layout.isPhone && layout.density === "card" && followed) return nothing;
-  return html`<button class="opens-legend" popovertarget="legend" aria-label="Legend" title="What the signs of the picture mean">${layout.isPhone ? "?" : "Legend"}</button>
+  return html`<button class="opens-legend" popovertarget="legend" aria-label="Legend" title="What the symbols mean">${layout.isPhone ? "?" : "Legend"}</button>
     <div id="legend" popover role="group" aria-label="Legend of the picture"><dl>${SIGNS.map(
       ([looks, sign, meaning]) => html`<dt class=${looks}>${sign}</dt><dd>${meaning}</dd>`,
     )}</dl></div>`;
@@ -31,12 +32,12 @@ export const legendStyle = css`
     flex: none;
     align-self: center;
     min-height: max(26px, var(--touch));
-    padding: 0 10px;
+    padding: 0 8px;
     font-size: 12px;
   }
   #legend {
     max-width: calc(100vw - 32px);
-    padding: 12px 14px;
+    padding: 12px 12px;
     border: 1px solid var(--faint);
     border-radius: 10px;
     background: var(--card);
@@ -47,12 +48,12 @@ export const legendStyle = css`
     display: grid;
     grid-template-columns: auto 1fr;
     align-items: center;
-    gap: 6px 10px;
+    gap: 6px 8px;
     margin: 0;
   }
   #legend dd {
     margin: 0;
-    font: 12.5px / 1.3 system-ui, sans-serif;
+    font: 12px / 1.3 system-ui, sans-serif;
   }
   #legend dt {
     justify-self: center;

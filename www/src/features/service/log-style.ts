@@ -37,7 +37,7 @@ export const logStyle = css`
     border-radius: 6px;
   }
   .card:not(.phone) :is(.slot, .snapshot) {
-    padding: 3px 3px 1px;
+    padding: 2px 2px 1px;
     border-radius: 9px;
   }
   .card .slot {
@@ -104,7 +104,7 @@ export const logStyle = css`
   }
   .caption {
     height: 15px;
-    font-size: 10.5px;
+    font-size: 10px;
     line-height: 15px;
     text-align: center;
     color: var(--soft);
@@ -112,7 +112,7 @@ export const logStyle = css`
   }
   .phone .caption {
     height: 11px;
-    font-size: 9.5px;
+    font-size: 10px;
     line-height: 12px;
   }
   .lit .caption {
@@ -139,7 +139,7 @@ export const logStyle = css`
     justify-items: center;
     border: 1px solid var(--faint);
     background: var(--sunk);
-    font-size: 10.5px;
+    font-size: 10px;
     white-space: nowrap;
     /* The edges of the folded entries. */
     box-shadow:
@@ -169,7 +169,7 @@ export const logStyle = css`
     font-size: 10px;
   }
   .phone:not(.card) .block.none {
-    font-size: 9px;
+    font-size: 10px;
     line-height: 1;
     white-space: normal;
   }

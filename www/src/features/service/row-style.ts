@@ -31,6 +31,10 @@ export const rowStyle = css`
     border-color: var(--ink);
     box-shadow: 0 0 0 1px var(--ink);
   }
+  .picture .server-row.violates {
+    border-color: var(--broken);
+    box-shadow: 0 0 0 1.5px var(--broken);
+  }
   .server-row.away {
     background: var(--sunk);
   }
@@ -76,21 +80,24 @@ export const rowStyle = css`
     stroke: var(--ink);
     stroke-dasharray: 4 3;
   }
+  .server:not(.leader.up) circle {
+    fill-opacity: 0.16;
+  }
   .server:is(.paused, .spare, .joining) circle {
-    fill-opacity: 0.3;
+    stroke-opacity: 0.5;
   }
   .server.down circle {
     fill: var(--card);
     stroke: var(--hold);
     stroke-dasharray: 2 3;
   }
-  .server:is(.down, .paused, .spare, .joining) text {
+  .server:not(.leader.up) text {
     fill: var(--ink);
   }
   .words {
     position: absolute;
     display: grid;
-    font-size: 10.5px;
+    font-size: 10px;
     line-height: 12px;
     color: var(--soft);
     white-space: nowrap;
@@ -115,7 +122,7 @@ export const rowStyle = css`
     align-content: center;
   }
   .phone .words {
-    font-size: 9.5px;
+    font-size: 10px;
     line-height: 11px;
   }
 `;

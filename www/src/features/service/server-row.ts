@@ -5,6 +5,7 @@ import type { LogRow, Node } from "splitbrain";
 import { partOf } from "../../model/members.js";
 import { isDeposed } from "../../model/service/evidence.js";
 import { nodeOf } from "../../model/view.js";
+import { violators } from "../../model/violators.js";
 import { hue } from "../../ui/style/palette.js";
 import { roleOf, serverInWords, stateOf } from "../stage/server.js";
 import { type Context, classes, isSelected } from "./context.js";
@@ -24,6 +25,7 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
     `h${hue(stateOf(node).term)}`,
     frame.leader === node.id && "leads",
     isAway && "away",
+    violators(context.view).includes(node.name) && "violates",
   );
   return html`<div class=${looks} role="group" aria-label="Server ${node.name}">
     ${drawServer(context, node, position === 0)}

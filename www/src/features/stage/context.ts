@@ -1,6 +1,6 @@
 // What the drawing functions of the stage get, the button that every node is drawn in, and the texts and boxes that they share.
 
-import { type SVGTemplateResult, svg } from "lit";
+import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
 import { n, type Point } from "../../model/geometry/geometry.js";
 import type { Box, Layout, Shape } from "../../model/geometry/layout.js";
@@ -29,6 +29,8 @@ export interface Context {
   readonly layout: Layout;
   readonly selected: Selection;
   readonly highlight: Highlight | null;
+  /** The names of the nodes that a violated property is about. */
+  readonly violators: readonly string[];
   /** The node that Tab reaches. Arrow keys change it. */
   readonly focus: NodeId;
   /** Whether the page is paused. */
@@ -41,10 +43,18 @@ export interface Context {
 }
 
 /** Makes the drawing of a node a button that selects the node. Screen readers get `title` in place of the drawing. */
-export function nodeButton(context: Context, { id, status }: Node, classes: string, title: string, drawing: unknown) {
+export function nodeButton(
+  context: Context,
+  { id, name, status }: Node,
+  classes: string,
+  title: string,
+  drawing: unknown,
+) {
   const isSelected = context.selected !== null && "node" in context.selected && context.selected.node === id;
+  const violates = context.violators.includes(name);
   const marks = `${isSelected ? " selected" : ""}${context.highlight?.nodes.includes(id) ? " highlighted" : ""}`;
-  return svg`<g class="${classes} ${status}${marks}" role="button" tabindex=${context.focus === id ? 0 : -1} data-node=${id}
+  return svg`<g class="${classes} ${status}${marks}${violates ? " violates" : ""}" role="button" tabindex=${context.focus === id ? 0 : -1} data-node=${id}
+    aria-description=${violates ? "involved in the violation" : nothing}
     aria-pressed=${isSelected} @click=${() => context.pick(id)} @keydown=${(event: KeyboardEvent) => context.key(event, id)}>
     <title>${title}</title>
     <g aria-hidden="true">${drawing}</g>

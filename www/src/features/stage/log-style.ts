@@ -85,7 +85,7 @@ export const logStyle = css`
     fill-opacity: 0.35;
   }
   .block text {
-    font-size: 10.5px;
+    font-size: 10px;
     fill: var(--soft);
   }
   .base rect {

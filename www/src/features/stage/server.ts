@@ -1,4 +1,4 @@
-// A server on the stage. Its colour is its term, its outline and text show its role, and the arc around it is the time left on its timer.
+// A server on the stage. Its colour is its term, its fill and text show its role, and the arc around it is the time left on its timer.
 // A thin arc inside is the disk write in progress, and a tag at its lower edge is its snapshot.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
@@ -92,7 +92,7 @@ function drawSnapshot(node: Node, at: Point, r: number) {
   if (base === 0 || r < RADIUS_FOR.one) return nothing;
   const text = r >= 40 ? "snapshot" : r >= RADIUS_FOR.two ? `≤ ${base}` : "≤";
   const width = 7 + text.length * 5.6;
-  return svg`<g class="snapshot"><title>A snapshot has replaced the entries 1 to ${base} (§7)</title>
+  return svg`<g class="snapshot"><title>A snapshot has replaced entries 1 to ${base} (§7)</title>
     <rect x=${n(at.x - width / 2)} y=${n(at.y + r - 6)} width=${n(width)} height="14" rx="4" />
     ${drawText("", at.x, at.y + r + 4.5, 10, text)}</g>`;
 }
@@ -144,7 +144,7 @@ export function serverInWords(node: Node, membership: Part = "member"): string {
   return `${node.name}, ${roleOf(node, server, membership)}, ${state}${base > 0 ? `, snapshot up to ${base}` : ""}`;
 }
 
-const MEMBERSHIP_WORDS = { joining: "joins", leaving: "leaves", spare: "stands by" } as const;
+const MEMBERSHIP_WORDS = { joining: "joining", leaving: "leaving", spare: "spare" } as const;
 
 /** Returns the word for a server's state: crashed, paused or its Raft role. A follower that joins, leaves or is a spare says that. */
 export function roleOf(node: Node, server: Shown, membership: Part) {

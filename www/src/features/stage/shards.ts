@@ -1,5 +1,4 @@
 // Draws a sharded key/value service: the store with its configurations, the controllers and users, and the groups with their shards.
-// A group is known by its box and its number, because a colour means a term.
 
 import { count } from "@splitbrain/shared/format.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
@@ -12,8 +11,8 @@ import { hue } from "../../ui/style/palette.js";
 import { type Context, drawCardBox, nodeButton } from "./context.js";
 import { faultOf, fitted } from "./label.js";
 
-/** The number of greys that tell groups apart at a glance. */
-const SHADES = 3;
+/** The colour class of a group. It skips the colours of the first terms, which the servers of the store usually have. */
+const colourOf = (group: number) => `h${hue(group + 2)}`;
 
 /** Places the nodes of the sharded service in `frame` on a stage of this size. */
 export function layoutOfShards(width: number, height: number, { nodes, shards }: Frame): ShardsLayout {
@@ -50,7 +49,7 @@ function drawConfiguration(
   const label = configuration ? `${name} ${configuration.number}` : name;
   const owners = configuration?.owners.map((owner, shard) => {
     const box = { ...row, x: row.x + labelWidth + shard * step, width: step - 2 };
-    const look = before && before.owners[shard] !== owner ? "moves" : `owned shade-${owner % SHADES}`;
+    const look = before && before.owners[shard] !== owner ? "moves" : `owned ${colourOf(owner)}`;
     return drawTile(
       box,
       look,
@@ -76,9 +75,9 @@ function drawGroup(
   });
   const isMember = shards.current.owners.includes(group) || held.some(({ state }) => state !== "absent");
   const swatch = { x: box.x + PADDING, y: top + 12, width: box.width < 175 ? 0 : 12, height: 12 };
-  return svg`<g class="shade-${group % SHADES}" role="group" aria-label="Group ${group}">
+  return svg`<g class=${colourOf(group)} role="group" aria-label="Group ${group}">
     ${drawCardBox(box, 12, isMember ? "region member" : "region")}
-    ${swatch.width > 0 ? drawTile(swatch, "owned", "", `The shade of group ${group} in the configurations`) : nothing}
+    ${swatch.width > 0 ? drawTile(swatch, "owned", "", `The colour of group ${group} in the configurations`) : nothing}
     <text class="bold" x=${n(swatch.x + swatch.width * 1.5)} y=${n(top + 22)} font-size=${box.width < 140 ? 12 : 13}>Group ${group}
       ${box.width < 260 ? nothing : svg`<tspan class="soft" font-weight="400">· ${isMember ? "its shards" : "has no shards"}</tspan>`}</text>
     ${drawChangeButton(context.frame, shards, group, { ...box, y: top }, act)}${tiles}</g>`;

@@ -12,6 +12,7 @@ import { type Pair, pairs } from "../../model/network.js";
 import type { Highlight } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
 import { nameIn, ringOf, type View } from "../../model/view.js";
+import { violators } from "../../model/violators.js";
 import { send } from "../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../ui/dom/focus.js";
 import { Resized } from "../../ui/dom/resized.js";
@@ -128,6 +129,7 @@ export class Stage extends LitElement {
       layout: this.#layout.value,
       selected: this.selected,
       highlight: this.highlight,
+      violators: violators(view),
       focus: this.focusNode,
       still: !this.playing,
       pulled: this.stroke && !isClick(this.stroke) ? this.stroke : null,

@@ -50,8 +50,18 @@ export const stageStyle = css`
     outline: none;
   }
 
+  /* Only a leader is solid. The others have a tint of their term's colour. */
+  .server {
+    --body: color-mix(in srgb, var(--fill) 16%, var(--card));
+  }
+  .server.leader.up {
+    --body: var(--fill);
+  }
+  .server:not(.leader.up) {
+    --on: var(--ink);
+  }
   .server .body {
-    fill: var(--fill);
+    fill: var(--body);
     stroke: var(--edge);
     stroke-width: 2;
   }
@@ -122,21 +132,10 @@ export const stageStyle = css`
   .server.down text.role {
     fill: var(--soft);
   }
-  .server.paused .body {
-    fill: color-mix(in srgb, var(--fill) 50%, var(--ground));
-  }
   /* A server that does not vote. */
-  .server.spare:not(.down) .body,
-  .server.joining:not(.down) .body {
-    fill: color-mix(in srgb, var(--fill) 35%, var(--ground));
-  }
-  .server.spare text,
-  .server.joining text {
-    fill: var(--ink);
-  }
-  .server.paused text.name,
-  .server.paused text.role {
-    fill: var(--ink);
+  .server:is(.paused, .spare, .joining):not(.down, .leader.up) .body {
+    fill: var(--ground);
+    stroke-opacity: 0.5;
   }
   .server.paused .timer {
     stroke-opacity: 0.35;
@@ -172,6 +171,11 @@ export const stageStyle = css`
     stroke: var(--accent);
     stroke-dasharray: 3 4;
   }
+  .violates :is(.halo, .card) {
+    stroke: var(--broken);
+    stroke-width: 5;
+    stroke-opacity: 1;
+  }
   [role="button"]:focus-visible .halo {
     stroke: var(--accent);
     stroke-dasharray: none;
@@ -196,7 +200,7 @@ export const stageStyle = css`
     stroke-linejoin: round;
   }
   .term.held {
-    font-size: 11.5px;
+    font-size: 11px;
   }
 
   .pip circle {
@@ -260,18 +264,18 @@ export const stageStyle = css`
     position: absolute;
     z-index: 2;
     max-width: min(340px, 80%);
-    padding: 7px 10px;
+    padding: 6px 8px;
     border-radius: 8px;
     background: var(--card);
     border: 1px solid var(--line);
     box-shadow: 0 4px 16px rgb(0 0 0 / 0.16);
-    font-size: 12.5px;
+    font-size: 12px;
     pointer-events: none;
   }
   .tip span {
     display: block;
     color: var(--soft);
-    font-size: 11.5px;
+    font-size: 11px;
   }
   .partition path,
   .drawing {
@@ -328,7 +332,7 @@ export const stageStyle = css`
     fill: var(--accent);
   }
 
-  /* A sharded service: the boxes of its store and groups, its shards, and its Raft servers, of which only leaders are filled. */
+  /* A sharded service: the boxes of its store and groups, and its shards. */
   .region {
     fill: none;
     stroke: var(--line);
@@ -337,18 +341,6 @@ export const stageStyle = css`
   .region.member {
     fill: var(--card);
     stroke: var(--faint);
-  }
-  .shade-1 {
-    --shade: var(--ink);
-    --on-shade: var(--ground);
-  }
-  .shade-2 {
-    --shade: var(--soft);
-    --on-shade: var(--ground);
-  }
-  .shade-0 {
-    --shade: var(--faint);
-    --on-shade: var(--ink);
   }
   .shard text {
     text-anchor: middle;
@@ -359,11 +351,11 @@ export const stageStyle = css`
     fill-opacity: 0.45;
   }
   .shard:is(.served, .owned) rect {
-    fill: var(--shade);
+    fill: var(--fill);
     fill-opacity: 1;
   }
   .shard:is(.served, .owned) text {
-    fill: var(--on-shade);
+    fill: var(--on);
   }
   .shard:is(.frozen, .moves) rect {
     fill: var(--card);
@@ -371,12 +363,6 @@ export const stageStyle = css`
     stroke: var(--ink);
     stroke-width: 1.5;
     stroke-dasharray: 4 3;
-  }
-  .sharded:not(.leader) .body {
-    fill: var(--card);
-  }
-  .sharded.up:not(.leader) text {
-    fill: var(--ink);
   }
   .trouble {
     fill: var(--hold);

@@ -24,12 +24,16 @@ export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void 
   if (!ink) return;
   ink.textBaseline = "middle";
   drawAxis(ink, picture);
-  if (picture.rows.height >= BARE) {
+  const hasLanes = picture.rows.height >= BARE;
+  if (hasLanes) {
     drawNames(ink, picture);
     if (picture.kind === "servers") drawRoles(ink, picture);
     else (picture.draw ?? drawBars)(ink, picture);
-    ink.font = SMALL_FONT;
-    drawMarks(ink, picture);
+  }
+  ink.font = SMALL_FONT;
+  // The first screen has no room above the axis.
+  if (picture.rows.faultsTop > 0) drawMarks(ink, picture);
+  if (hasLanes) {
     drawBranches(ink, picture);
     drawFuture(ink, picture);
   }

@@ -41,8 +41,8 @@ export interface Rows {
 const MAX_LANE_HEIGHT = 60;
 /** A timeline lower than this is a phone's. */
 const LOW = 80;
-/** A timeline lower than this has only its axis. */
-export const BARE = 40;
+/** A timeline lower than this has no lanes. */
+export const BARE = 50;
 
 export function rowsOf(
   height: number,

@@ -10,7 +10,7 @@ export const timeBarStyle = css`
     gap: 6px;
     box-sizing: border-box;
     min-width: 0;
-    padding: 7px 16px 5px;
+    padding: 6px 16px 4px;
     position: relative;
     container-type: inline-size;
   }
@@ -53,9 +53,9 @@ export const timeBarStyle = css`
   .face {
     display: flex;
     align-items: center;
-    gap: 5px;
+    gap: 4px;
     height: 100%;
-    padding: 0 6px 0 10px;
+    padding: 0 6px 0 8px;
     border: 1px solid var(--line);
     border-radius: 8px;
     font-size: 13px;
@@ -90,7 +90,7 @@ export const timeBarStyle = css`
     font-variant-numeric: tabular-nums;
   }
   .jumps {
-    display: flex;
+    display: var(--jumps, flex);
     border-radius: 8px;
     box-shadow: inset 0 0 0 1px var(--line);
   }
@@ -122,7 +122,7 @@ export const timeBarStyle = css`
     padding: 0 8px;
     border-color: transparent;
     background: none;
-    font-size: 13.5px;
+    font-size: 13px;
   }
   .verdict.broken {
     border-color: currentColor;
@@ -134,7 +134,7 @@ export const timeBarStyle = css`
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  @container (max-width: 760px) {
+  @container (max-width: 820px) {
     .word {
       position: absolute;
       width: 1px;
@@ -155,7 +155,7 @@ export const timeBarStyle = css`
     .face {
       gap: 0;
       padding: 0 2px 0 6px;
-      font-size: 12.5px;
+      font-size: 12px;
     }
     .face small,
     .jumps .choice {
@@ -191,17 +191,12 @@ export const timeBarStyle = css`
       display: none;
     }
   }
-  @container (max-width: 339px) {
+  @container (max-width: 370px) {
     .jumps {
       display: none;
     }
   }
-  @container (max-width: 375px) {
-    .jumps:has(+ .branch) {
-      display: none;
-    }
-  }
-  @media (max-width: 760px) {
+  @media (max-width: 820px) {
     :host {
       gap: 2px;
       padding: 4px 6px 2px;

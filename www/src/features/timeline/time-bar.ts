@@ -102,7 +102,7 @@ export class TimeBar extends Styled {
       if (textOf(event) === "auto") connection.setAuto(true);
       else connection.setSpeed(Number(textOf(event)));
     };
-    return html`<span class="speed choice" title="Speed, as a part of real time (, and .). Auto slows down where something happens (a)">
+    return html`<span class="speed choice" title="Speed relative to real time (, and .). Auto slows down when something happens (a)">
       <span class="face" aria-hidden="true">${connection.auto ? html`Auto <small>${label}</small>` : label}${ICONS.open}</span>
       ${this.#drawSelect("Speed", [html`<option value="auto">Auto</option>`, ...SPEEDS], choose)}</span>`;
   }

@@ -15,6 +15,10 @@ export const timelineStyle = css`
   :host([unfolded]) {
     height: max(170px, min(290px, 36vh));
   }
+  :host([slim]:not([unfolded], [bare])) {
+    --button: 84px;
+    height: 44px;
+  }
   :host([bare]) {
     --button: 12px;
     height: 28px;
@@ -27,7 +31,7 @@ export const timelineStyle = css`
       height: 62px;
     }
   }
-  @container (max-width: 760px) {
+  @container (max-width: 820px) {
     :host {
       height: 62px;
       padding-right: 0;
@@ -76,8 +80,9 @@ export const timelineStyle = css`
   .unfold {
     align-self: start;
     width: var(--button);
-    min-height: var(--button);
+    min-height: max(28px, var(--touch));
     padding: 0;
+    font-size: 12px;
     border-color: transparent;
     background: none;
     color: var(--soft);

@@ -19,7 +19,7 @@ import { drawTimeline } from "./draw.js";
 import { boxOf, visibleBars } from "./draw-lanes.js";
 import type { Track } from "./fault-track.js";
 import { type Lanes, LanesModel } from "./lanes-model.js";
-import { isWindowed, type Picture, rowsOf } from "./picture.js";
+import { BARE, isWindowed, type Picture, rowsOf } from "./picture.js";
 import { axisEnd, furthest, linear, type Scale, timeAt, xOf } from "./scale.js";
 import { timelineStyle } from "./timeline-style.js";
 
@@ -47,6 +47,8 @@ export class Timeline extends Connected {
   @property({ type: Boolean, reflect: true }) unfolded = false;
   /** Whether it is only the axis, as on the first screen. */
   @property({ type: Boolean, reflect: true }) bare = false;
+  /** Whether the lanes are left out until it is unfolded. The axis and the faults remain. */
+  @property({ type: Boolean }) slim = false;
   @state() private dragging: Micros | null = null;
   /** The place of the attempt that the keyboard is at. */
   @state() private attempt = 0;
@@ -82,7 +84,7 @@ export class Timeline extends Connected {
     const { width, height } = this.size;
     const story = this.#unfinishedStory(view);
     const known = furthest(view);
-    const left = this.bare ? 24 : namesWidth(view, width < NARROW);
+    const left = height < BARE ? 24 : namesWidth(view, width < NARROW);
     // A story's axis has room for all of it.
     const whole = linear(left, Math.max(left + 1, width - 6), axisEnd(Math.max(known, story?.end.at ?? 0)));
     const lanes = this.#model.lanesFor(view, this.lanes, whole, story !== null);
@@ -100,7 +102,7 @@ export class Timeline extends Connected {
       branches: view.branches,
       now: this.dragging ?? view.now,
       known,
-      hidden: story && `What comes next is not shown ${story.asked(view) ? "before you have answered" : "yet"}.`,
+      hidden: story && `The rest is hidden ${story.asked(view) ? "until you answer" : "for now"}.`,
       isEarned: (at) => !connection.story && !connection.isDemonstrated(at),
       theme,
     };
@@ -110,13 +112,13 @@ export class Timeline extends Connected {
     const { view, unfolded } = this;
     const picture = this.#picture;
     const hasChart = view?.frame.nodes.some(({ kind }) => kind === "client") && !view.frame.protocol;
-    const label = `Larger timeline${hasChart ? ", with the waiting times of clients" : ""}`;
+    const label = `Larger timeline${hasChart ? ", with the latency of clients" : ""}`;
     return html`<div class="plot">
         <canvas aria-hidden="true" @pointerdown=${this.#onPointerDown} @pointermove=${this.#onPointerMove}
           @pointerup=${this.#onPointerUp} @pointercancel=${this.#release}></canvas>
         ${view && picture ? html`${this.#drawSlider(picture)}${this.#drawBarList(view, picture)}${this.#drawFaultTrack(view, picture)}` : nothing}
       </div>
-      <button class="unfold" aria-label=${label} title=${label} aria-expanded=${unfolded} @click=${this.#toggle}>
+      <button class="unfold" aria-label=${label} title=${label} aria-expanded=${unfolded} @click=${this.#toggle}>${this.slim && !unfolded ? "Timeline" : nothing}
         <svg viewBox="0 0 12 12" aria-hidden="true"><path d=${unfolded ? "M2 1l4 3.5L10 1M2 11l4-3.5 4 3.5" : "M2 4.5 6 1l4 3.5M2 7.5 6 11l4-3.5"} /></svg></button>
       ${
         unfolded && hasChart && picture
@@ -157,7 +159,7 @@ export class Timeline extends Connected {
     const room = {
       rows,
       edge: hidden ? xOf(scale, known) : scale.right,
-      maxRows: Math.min(3, Math.floor(rows.height / 48)),
+      maxRows: Math.min(3, Math.floor(rows.height / 48) || 1),
     };
     return html`<sb-fault-track .connection=${this.connection} .view=${view} .scale=${scale} .room=${room} @sb-track=${(
       event: CustomEvent<Track>,

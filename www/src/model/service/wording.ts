@@ -5,12 +5,12 @@ import { shorthand } from "../log-window.js";
 
 const VERBS = ["put", "get", "append", "cas", "delete"];
 
-/** Returns the longest form of a command that has at most `letters` letters: `append x 1`, `append x`, `app x` or `app`. */
+/** Returns the first form of a command that has at most `letters` letters: `append x 1`, `x+1`, `append x`, `app x` or `app`. */
 export function commandIn(text: string, letters: number): string {
   const [verb = "", key = ""] = text.split(" ");
   if (!VERBS.includes(verb)) return shorthand(text);
   const brief = verb.slice(0, 3);
-  return [text, `${verb} ${key}`, `${brief} ${key}`].find((form) => form.length <= letters) ?? brief;
+  return [text, shorthand(text), `${verb} ${key}`, `${brief} ${key}`].find((form) => form.length <= letters) ?? brief;
 }
 
 /** Returns `key: value` in about `letters` letters. */

@@ -1,4 +1,4 @@
-// The lesson that repeats the Raft paper's experiment on election time-outs (§9.3, Figure 16).
+// The lesson that repeats the Raft paper's experiment on election timeouts (§9.3, Figure 16).
 
 import { count } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
@@ -26,7 +26,7 @@ import { electionStyle } from "./style.js";
 import { LATENCIES, Trials } from "./trials.js";
 
 const NAME = "experiment/election-timeouts";
-/** The limits of a time-out in milliseconds. A shorter one could run out before the leader's last heartbeat arrives. */
+/** The limits of a timeout in milliseconds. A shorter one could run out before the leader's last heartbeat arrives. */
 const MIN_TIMEOUT_MS = 12;
 const MAX_TIMEOUT_MS = 5_000;
 const SLOWEST_SHOWN = 3;
@@ -65,10 +65,10 @@ export class ElectionExperiment extends Styled {
   override render() {
     return html`<article>
       <header>
-        <a href="#learn">Learn</a> <span class="soft">· Raft §9.3, Figure 16</span>
-        <h1>How random must election time-outs be?</h1>
+        <a href="#learn">Learn</a> <span class="soft">· Raft §9.3, Figure 16 ·</span> <a href="#story=raft/stale-leader">Next lesson</a>
+        <h1>How random must election timeouts be?</h1>
         <p>The authors of Raft crashed the leader of five servers 1,000 times, and measured how long the cluster had no leader. Each follower
-          draws its election time-out from a range. Repeat their experiment here.</p>
+          draws its election timeout from a range. Repeat their experiment here.</p>
       </header>
       ${this.#drawQuestion()} ${this.#drawResults()} ${this.#drawSettings()} ${DIFFERENCES}
     </article>`;
@@ -89,7 +89,7 @@ export class ElectionExperiment extends Styled {
       <div role="status">${
         verdict
           ? html`<p class="verdict ${verdict.isRight ? "right" : ""}">${verdict.text} Followers that time out together each vote for
-              themselves. Nobody wins that term, and all wait for another time-out.</p>`
+              themselves. Nobody wins that term, and all wait for another timeout.</p>`
           : nothing
       }</div>
     </section>`;
@@ -164,12 +164,12 @@ const DIFFERENCES = html`<section class="differences">
   <ul>
     <li><h3>The same set-up</h3>
       <p>Five servers need 15 ms for a broadcast and its replies. Their logs differ, so only two of the four followers can win. The leader
-        sends one heartbeat to all, and crashes at a uniformly distributed time before its next. The heartbeat interval is half the shortest time-out.</p></li>
+        sends one heartbeat to all, and crashes at a uniformly distributed time before its next. The heartbeat interval is half the shortest timeout.</p></li>
     <li><h3>Narrow ranges depend on the network</h3>
-      <p>The paper does not say how much its delays varied. That variation spreads the time-outs too, and matters when the range is narrower than
+      <p>The paper does not say how much its delays varied. That variation spreads the timeouts too, and matters when the range is narrower than
         a message's delay. Compare 150–155 ms under both delays, and then 150–150 ms: neither delay gives both of the paper's results. The worst of 1,000 trials is a single
         trial, so expect it to differ by a few split votes.</p></li>
-    <li><h3>Short time-outs are slower here</h3>
+    <li><h3>Short timeouts are slower here</h3>
       <p>At 12–24 ms a candidate often times out before its votes arrive, 15 ms later. The paper does not say how its 15 ms divide between
         network and disk. Here nearly all of it is network. No setting was tuned towards the paper's figures.</p></li>
   </ul>

@@ -37,9 +37,9 @@ export class SortExperiment extends Styled {
       .time { font-size: 20px; font-weight: 600; margin-right: 8px; }
       .runs a { white-space: nowrap; }
       .settings { margin-top: 12px; align-items: end; }
-      @container (max-width: 860px) {
+      @container (max-width: 820px) {
         .choices, .runs { grid-template-columns: minmax(0, 1fr); }
-        .runs { row-gap: 20px; }
+        .runs { row-gap: 16px; }
       }
     `,
   ];
@@ -61,7 +61,7 @@ export class SortExperiment extends Styled {
     const verdict = guess && durations && verdictOn(guess, durations);
     return html`<article>
       <header>
-        <a href="#learn">Learn</a> <span class="soft">· MapReduce §5.3 to 5.5, Figure 3</span>
+        <a href="#learn">Learn</a> <span class="soft">· MapReduce §5.3 to 5.5, Figure 3 ·</span> <a href="#story=mapreduce/standby">Next lesson</a>
         <h1>What slows a sort more: a straggler or a crash?</h1>
         <p>The authors of MapReduce sorted a terabyte on 1,800 machines, three times. Here ${WORKERS} workers sort 11 MB, and one of them is slow: a straggler.</p>
       </header>

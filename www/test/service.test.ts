@@ -111,8 +111,9 @@ test("only the second execution of a write counts as applied twice, also if the 
 });
 
 test("commands shrink to words, and the lines of a store have one form", () => {
-  expect([11, 8, 5, 4].map((letters) => commandIn("append v c5", letters))).toEqual([
-    "append v c5",
+  expect([17, 10, 8, 5, 4].map((letters) => commandIn("append v 12345678", letters))).toEqual([
+    "append v 12345678",
+    "v+12345678",
     "append v",
     "app v",
     "app",

@@ -79,7 +79,7 @@ function drawDetails(workspace: Workspace, view: View, theme: Theme) {
     ({ id, name, about }) =>
       html`<button aria-expanded=${id === open?.id} title=${about} @click=${() => void panels.open(id)}>${name}</button>`,
   )}<button aria-label="Details" aria-expanded=${!!open} title=${open ? "Close (Escape)" : details.map(({ name }) => name).join(", ")}
-      @click=${() => panels.toggle(open?.id ?? "steps")}>${open ? "✕" : html`▴ Details <span class="soft" aria-hidden="true">steps, checks and more</span>`}</button></div>
+      @click=${() => panels.toggle(open?.id ?? "steps")}>${open ? "✕" : "▴ Details"}</button></div>
     ${open ? html`<div class="detail" part="panel" id="section-${open.id}" role="group" aria-label=${open.name} tabindex="0">${drawSection(open.id, workspace, view, theme)}</div>` : nothing}`;
 }
 

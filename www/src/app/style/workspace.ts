@@ -147,7 +147,7 @@ export const workspaceStyle = css`
       grid-template-rows: minmax(0, 56fr) minmax(0, 44fr) auto;
     }
     .layout.asks {
-      grid-template-rows: minmax(38%, 1fr) minmax(0, auto) 0;
+      grid-template-rows: minmax(44%, 1fr) minmax(0, auto) 0;
     }
     .asks :is(sb-fault-bar, footer) {
       height: 0;

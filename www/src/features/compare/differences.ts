@@ -125,6 +125,6 @@ export function drawDifference({ here, there }: Difference, side: keyof Differen
   if (!here.step && !there.step) return [line(act), html`<span class="soft">It had no effect.</span>`];
   // Steps with the same text differ only in details that the text omits, such as the latency of their messages.
   if (here.step?.text === there.step?.text)
-    return [line(act), html`<span class="soft">The same happens in both runs, at other times.</span>`];
+    return [line(act), html`<span class="soft">The same things happen in both runs, at different times.</span>`];
   return [line(act), line(step)];
 }

@@ -34,7 +34,7 @@ export class TwoProtocols extends Panel {
       .both {
         flex: none;
         grid-template: auto auto auto / minmax(0, 1fr) minmax(0, 1fr);
-        gap: 0 20px;
+        gap: 0 16px;
       }
       sb-stage {
         height: clamp(250px, 38vh, 440px);
@@ -42,7 +42,7 @@ export class TwoProtocols extends Panel {
       li,
       .spent {
         margin: 0;
-        font-size: 12.5px;
+        font-size: 12px;
         overflow-wrap: anywhere;
       }
       .spent {
@@ -71,7 +71,7 @@ export class TwoProtocols extends Panel {
       thead th {
         border-bottom: 1px solid var(--line);
       }
-      @container (max-width: 760px) {
+      @container (max-width: 820px) {
         .both section {
           margin-bottom: 12px;
         }
@@ -100,7 +100,7 @@ export class TwoProtocols extends Panel {
     super.connectedCallback();
     // Tells the user why a click on the other run does nothing.
     const refuse = () =>
-      this.connection.say(`${this.other.title} is only shown. What you do to ${this.name} is done to it too.`);
+      this.connection.say(`${this.other.title} is read-only. Whatever you do to ${this.name} also happens to it.`);
     this.#engines = { companion: new Companion(refuse), worker: new ExtrasWorker() };
     this.#otherRunSource = null;
   }

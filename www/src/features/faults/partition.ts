@@ -26,7 +26,7 @@ export class PartitionDialog extends Dialog {
     tbody th {
       text-align: left;
       color: var(--ink);
-      padding-right: 18px;
+      padding-right: 16px;
       white-space: nowrap;
     }
     label {
@@ -120,7 +120,7 @@ export class PartitionDialog extends Dialog {
         <button title="No server reaches any other" @click=${() => this.#setSides(this.#servers.map((node) => [node.id]))}>Isolate all</button>
         ${
           this.count < Math.min(LETTERS.length, this.#servers.length)
-            ? html`<button title="One more set of nodes" @click=${() => this.count++}>Add a side</button>`
+            ? html`<button title="Add another side" @click=${() => this.count++}>Add a side</button>`
             : nothing
         }
       </div>

@@ -375,7 +375,7 @@ export class Inspector extends Panel {
     const chosen = peers.find((peer) => peer.id === this.peer) ?? unusual[0] ?? peers[0];
     if (!chosen) return nothing;
     return html`<details>
-      <summary>Links${unusual.length > 0 ? html`: <span class="hold">${unusual.length} changed</span>` : nothing}</summary>
+      <summary>Links to other nodes${unusual.length > 0 ? html`: <span class="hold">${unusual.length} changed</span>` : nothing}</summary>
       <div class="row small" role="group" aria-label="Link of ${node.name} with">
         ${peers.map(
           (peer) =>

@@ -9,7 +9,7 @@ export interface FaqEntry {
 export const ANSWERS: readonly FaqEntry[] = [
   {
     question: "Can two servers lead at the same time?",
-    answer: "Yes, but each in a term of its own. The older leader reaches no majority, so it commits nothing.",
+    answer: "Yes, but in different terms. The old leader cannot reach a majority, so it commits nothing.",
     story: "raft/stale-leader",
   },
   {
@@ -19,7 +19,7 @@ export const ANSWERS: readonly FaqEntry[] = [
     story: "raft/rejoin",
   },
   {
-    question: "A majority has an entry of an earlier term. Is it committed?",
+    question: "A majority has an entry from an earlier term. Is it committed?",
     answer: "Not yet. It can still be overwritten, until the leader has committed an entry of its own term after it.",
     story: "raft/figure-8-d",
   },
@@ -29,16 +29,16 @@ export const ANSWERS: readonly FaqEntry[] = [
     story: "raft/no-majority",
   },
   {
-    question: "A server was cut off for a minute. What does its return do?",
+    question: "A server was cut off for a minute. What happens when it comes back?",
     answer:
-      "Without pre-votes its term has risen with every time-out, so its return makes the leader step down and costs an election. " +
-      "With pre-votes its term has stayed, and it simply follows again.",
+      "Without pre-votes its term has risen with every timeout, so its return makes the leader step down and costs an election. " +
+      "With pre-votes its term is unchanged, and it simply follows again.",
     story: "raft/pre-vote",
   },
   {
-    question: "What if the election time-out is as short as the heartbeat interval?",
+    question: "What if the election timeout is as short as the heartbeat interval?",
     answer:
-      "Servers stand for election before the next heartbeat reaches them. So leaders change all the time, or no leader is elected at all.",
+      "Followers start elections before the next heartbeat reaches them. So leaders change all the time, or no leader is elected at all.",
     story: "raft/slow-network",
   },
   {
@@ -68,7 +68,7 @@ export const ANSWERS: readonly FaqEntry[] = [
   {
     question: "A client's put has timed out. How often can it take effect?",
     answer:
-      "Once at most. The client sends it again with the same number, and the servers do not execute a number twice.",
+      "At most once. The client sends it again with the same number, and the servers do not execute a number twice.",
     story: "kv/retry",
   },
   {

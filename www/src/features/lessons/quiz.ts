@@ -78,19 +78,19 @@ function whoLeads(view: View, ahead: Ahead, leader: NodeId | null): Question {
     : "Its heartbeats still reach a majority, so no other server is elected.";
   const whyLoser = nextElection
     ? "Election timeouts are random: another server asked for votes first, or has entries that this one lacks."
-    : "As long as the leader's heartbeats arrive, no other timer runs out.";
+    : "As long as the leader's heartbeats arrive, no follower times out.";
   return buildQuestion(view, "Who will lead next?", nextElection ?? endOfLookAhead(ahead), [
     ...servers.map(({ id, name }) => ({
       text: id === leader ? `${name}: it goes on` : name,
       right: id === winner,
-      why: id === winner ? whyWinner : winner === null ? "It cannot get the votes of a majority." : whyLoser,
+      why: id === winner ? whyWinner : winner === null ? "It cannot get a majority of the votes." : whyLoser,
     })),
     {
       text: "No server: none can win an election",
       right: winner === null,
       why:
         winner === null
-          ? "No server got the votes of a majority."
+          ? "No server got a majority of the votes."
           : "A majority is up and connected, and that is enough.",
     },
   ]);
@@ -107,16 +107,14 @@ function canCommit(view: View, ahead: Ahead, client: string): Question {
       {
         text: "Yes: a majority can still agree",
         right: commit !== undefined,
-        why: commit
-          ? "The entry is on a majority of the disks."
-          : "The entry does not get onto a majority of the disks.",
+        why: commit ? "The entry is stored on a majority." : "The entry never reaches a majority.",
       },
       {
         text: "No: too few servers can reach each other",
         right: commit === undefined,
         why: commit
           ? "Some servers are missing, but the others are a majority."
-          : "The entry does not get onto a majority of the disks.",
+          : "The entry never reaches a majority.",
       },
     ],
   );

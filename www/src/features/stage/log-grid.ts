@@ -93,7 +93,7 @@ export class LogGrid extends Panel {
         <svg viewBox="0 0 ${width} ${n(bottom)}" height=${n(bottom)} role="img" aria-label=${rows.map((row) => rowInWords(grid, row)).join(". ")}>
           ${indexes.map((index) => (index % every ? nothing : svg`<text class="head" x=${n(columnX(grid, index) + grid.columnWidth / 2 - 1.5)} y="7">${index}</text>`))}
           ${rows.map((row, i) => drawRow(grid, row, INDEXES_HEIGHT + i * grid.rowHeight))}
-          ${view.logs.longest === 0 && !hasFoot ? svg`<text class="head" x=${n(width / 2)} y=${n(INDEXES_HEIGHT + Math.floor(rows.length / 2) * grid.rowHeight + grid.entryHeight / 2)}>The logs are empty</text>` : nothing}
+          ${view.logs.longest === 0 && !hasFoot ? svg`<text class="head" x=${n((width + grid.left) / 2)} y=${n(INDEXES_HEIGHT + Math.floor(rows.length / 2) * grid.rowHeight + grid.entryHeight / 2)}>No entries yet</text>` : nothing}
           ${commitX === null ? nothing : svg`<line class="commit" x1=${commitX} x2=${commitX} y1=${INDEXES_HEIGHT - 4} y2=${n(bottom - 1)} />`}
         </svg><span class="hidden-text" aria-live="polite">${this.#underCursor}</span></div>
       ${hasFoot ? html`<div class="foot">${losses ? html`<p>${losses}</p>` : this.#drawLegend(grid)}</div>` : html`<p class="hidden-text">${losses}</p>`}

@@ -135,7 +135,7 @@ export class FaultTrack extends LitElement {
     return html`<div class="menu small" role="dialog" aria-label=${chosen.text} @keydown=${this.#menuKey} @focusout=${this.#closeOnFocusOut}>
       <p>${chosen.text}, ${times(chosen)}</p>
       <div class="row">
-        <button title="Show the moment at which it began" @click=${() => this.connection.goTo(chosen.at)}>Go there</button>
+        <button title="Go to when it began" @click=${() => this.connection.goTo(chosen.at)}>Go there</button>
         <button title="The same run without it, as a new branch (Delete)" @click=${() => this.#branchWithChange(chosen, null)}>Remove</button>
         <button title="Close (Escape)" @click=${() => this.#closeMenu()}>Done</button>
       </div></div>`;
@@ -339,7 +339,7 @@ export class FaultTrack extends LitElement {
       if (droppedActions > 0)
         this.connection.say(
           `What you did to ${count(droppedActions, "message")} after ${seconds(from)} is left out: other messages are in flight now. ` +
-            "The run as it was is still among the branches.",
+            "The original run is kept as a branch.",
         );
       // The page announces this sentence to screen readers.
       send(this, "sb-told", `${description}. The run diverges from ${seconds(from)}, as a new branch`);

@@ -108,7 +108,7 @@ export class ElectionExperiment extends Styled {
       ></sb-downtime-chart>
       <div class="status">${trials.isRunning || trials.problem ? statusOf(trials, { label: "Trials" }) : shown ? this.#drawSlowest(shown) : nothing}</div>
       <table aria-label="Time without a leader">
-        <thead><tr><th>Time-outs</th><th class="number mean">Trials</th><th class="number">Median</th><th class="number mean">Mean</th>
+        <thead><tr><th>Timeouts</th><th class="number mean">Trials</th><th class="number">Median</th><th class="number mean">Mean</th>
           <th class="number">Worst</th><th>The paper</th></tr></thead>
         <tbody>${[...PAPER.map(({ range }) => range), ...own].map(drawRow)}</tbody>
       </table>

@@ -77,7 +77,7 @@ function barOf(attempt: FlowAttempt, task: FlowTask, job: FlowJob): AttemptBar {
 
 function waitAfter(attempt: FlowAttempt, { attempts }: FlowTask, job: FlowJob): AttemptBar["wait"] {
   if (attempt.to === null) return null;
-  const timeOut = `${span(job.taskTimeout)} time-out`;
+  const timeOut = `${span(job.taskTimeout)} timeout`;
   const labels = [`the coordinator waits for its ${timeOut}`, `waits for the ${timeOut}`, timeOut];
   if (attempt.deadline !== null) return { from: attempt.to, to: null, labels };
   // The wait also ends when another attempt completes the task.

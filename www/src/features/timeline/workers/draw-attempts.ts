@@ -1,4 +1,4 @@
-// Paints the workers' lanes: each attempt in the colour of its end, and the dashed wait for a time-out.
+// Paints the workers' lanes: each attempt in the colour of its end, and the dashed wait for a timeout.
 
 import { FONT } from "../../../ui/dom/canvas.js";
 import { type PLAIN, plain } from "../../../ui/style/palette.js";
@@ -32,7 +32,7 @@ const MIN_OUTLINED_HEIGHT = 6;
 /** An attempt that did not commit is drawn at least this wide and high, so that it stands out among a thousand others. */
 const MIN_FAULT_SIZE = 4;
 
-/** The coordinator gives an attempt up at its time-out, and when a standby takes over. */
+/** The coordinator gives an attempt up at its timeout, and when a standby takes over. */
 const GIVEN_UP = "given up";
 
 /** `isLit` says whether an attempt counted for the followed key. */

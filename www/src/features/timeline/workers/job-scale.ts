@@ -1,5 +1,5 @@
 // A scale that fits a job. It is linear while workers begin and end tasks. A long stretch in which nothing changes is shortened, because
-// a time-out of ten seconds would turn tasks of 150 ms into slivers.
+// a timeout of ten seconds would turn tasks of 150 ms into slivers.
 
 import { ticks } from "@splitbrain/shared/format.js";
 import type { Micros } from "splitbrain";

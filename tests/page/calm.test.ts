@@ -1,0 +1,73 @@
+// What matters is in sight on a small laptop and on a phone, and little else.
+
+import type { Locator } from "playwright-core";
+import { expect } from "vitest";
+import { coveredNodes } from "./support/covered.js";
+import { Lab } from "./support/lab.js";
+import { comesIntoSight } from "./support/sight.js";
+import { test } from "./support/visit.js";
+
+const LAPTOP = { width: 1366, height: 680 };
+const PHONE = { width: 390, height: 750 };
+
+async function skipTo(lab: Lab, wanted: Locator) {
+  await lab.story.waitFor();
+  for (await lab.fast(); (await wanted.count()) === 0; await lab.settled())
+    await lab.story.getByRole("button", { name: /^(Skip|Continue)/ }).click();
+}
+
+test("a question shows the picture and all its answers, and a task only what it allows", async ({ arrive }) => {
+  const lab = new Lab(await arrive({ hash: "#story=kv/retry" }));
+  const { page, story } = lab;
+  const question = story.getByRole("group", { name: "Question" });
+  await skipTo(lab, question);
+  for (const size of [PHONE, LAPTOP]) {
+    await page.setViewportSize(size);
+    for (const part of await question.locator("h3, label, button").all()) await comesIntoSight(part, "the question");
+    await expect.poll(() => coveredNodes(page)).toEqual({ count: 4, faults: [] });
+    expect(await lab.button(/^(Play|Details|More faults|Crash)/).count()).toBe(0);
+  }
+  await skipTo(lab, story.getByRole("group", { name: "Task" }));
+  await comesIntoSight(page.getByRole("textbox", { name: "Operation" }), "the console");
+  expect(await page.locator("sb-fault-bar").getByRole("button").allInnerTexts()).toEqual(["Drop the next reply"]);
+});
+
+test("a server's actions appear beside it, and neither they nor a detail push the tools away", async ({ arrive }) => {
+  const lab = await Lab.paused(await arrive());
+  await lab.page.setViewportSize(LAPTOP);
+  expect(await lab.button(/^(Heal|Restart|Next event|Checks)$/).count()).toBe(0);
+  const fills = await lab.stage.locator(".body").evaluateAll((all) => all.map((one) => getComputedStyle(one).fill));
+  expect(new Set(fills).size, "the leader has its own fill").toBe(2);
+  await lab.server("S1").click();
+  const menu = lab.page.locator("sb-inspector :popover-open");
+  await comesIntoSight(menu, "the menu");
+  expect((await coveredNodes(lab.page)).faults).toEqual([]);
+  await menu.getByRole("button", { name: "Crash" }).click();
+  await menu.waitFor({ state: "detached" });
+  await lab.button("Restart S1").waitFor();
+  await lab.page.keyboard.press("5");
+  await comesIntoSight(lab.section("Checks"), "the detail");
+  await comesIntoSight(lab.button("New run"), "the top of the column");
+});
+
+test("the servers of a violation are marked", async ({ arrive }) => {
+  const lab = new Lab(await arrive({ hash: "#learn" }));
+  const { stories } = await lab.listing();
+  await lab.openStory(
+    stories.find(({ text }) => /^breaks .*election-safety/m.test(text) && !/^goal /m.test(text))?.title ?? "",
+  );
+  expect(await lab.stage.locator(".violates").count()).toBe(0);
+  await skipTo(lab, lab.stage.locator(".violates.leader").nth(1));
+});
+
+test("Compare can be left while it has an update pending", async ({ arrive }) => {
+  const lab = new Lab(await arrive({ hash: "#raft/compare" }));
+  await lab.button("Reseed from here").click();
+  await lab.page.getByRole("group", { name: "The other branch" }).locator("[data-node]").first().waitFor();
+  // The visit fails on any error of the page.
+  await lab.page.locator("sb-beside").evaluate(async (beside: HTMLElement & { requestUpdate(): void }) => {
+    beside.requestUpdate();
+    beside.remove();
+    await new Promise(requestAnimationFrame);
+  });
+});

@@ -117,7 +117,10 @@ test("a lesson has its own run and address, and Back returns to it where it was"
   await lab.openStory(first.title);
   await lab.settled();
   const begin = await lab.now();
-  await lab.button("Step").click();
+  await lab.fast();
+  await lab.button("Skip").click();
+  await lab.button("Continue").waitFor();
+  await lab.rests();
   const stepped = await until(
     () => lab.now(),
     (now) => now > begin,
@@ -199,11 +202,14 @@ for (const [size, width] of [
     await page.setViewportSize({ width, height: 720 });
     const lab = new Lab(page);
     const boxes = new Set<string>();
-    for (const address of ["#raft", "#kv", "#shards", "#mapreduce", "#story=raft/election", "#your-raft"]) {
+    for (const address of ["#raft", "#kv", "#shards", "#mapreduce", "#story=challenges/no-leader", "#your-raft"]) {
       await page.goto(new URL(address, page.url()).href);
       await page.getByRole("group", { name: "Break and repair" }).waitFor();
       await lab.pause();
-      boxes.add(JSON.stringify([await lab.playButton("Play").boundingBox(), await lab.button("Step").boundingBox()]));
+      // The controls are below the picture, which begins where the place's column ends.
+      const left = (await page.getByRole("group", { name: "Cluster", exact: true }).first().boundingBox())?.x ?? 0;
+      const own = [await lab.playButton("Play").boundingBox(), await lab.button("Step").boundingBox()];
+      boxes.add(JSON.stringify(own.map((box) => box && { ...box, x: Math.round(box.x - left) })));
       for (const part of [page.locator("html"), page.getByRole("banner"), lab.column])
         expect(await part.evaluate((one) => one.scrollWidth - one.clientWidth), address).toBe(0);
       expect(await page.evaluate(() => document.documentElement.scrollHeight), address).toBe(720);

@@ -1,4 +1,4 @@
-// The content of the footer: the time bar, and the timeline below it.
+// The content of the footer: the time bar and the timeline.
 
 import { html, nothing } from "lit";
 import type { Control } from "../../model/parts.js";

@@ -101,6 +101,11 @@ export const workspaceStyle = css`
     background: var(--card);
   }
 
+  /* Play stays at the bottom, however tall the timeline is. */
+  :host(:not([embedded], [home])) footer {
+    flex-direction: column-reverse;
+    padding-block: 2px;
+  }
   footer:has([slim]:not([unfolded])) {
     --jumps: none;
   }
@@ -149,8 +154,9 @@ export const workspaceStyle = css`
     .layout.asks {
       grid-template-rows: minmax(44%, 1fr) minmax(0, auto) 0;
     }
-    .asks :is(sb-fault-bar, footer) {
+    .layout.asks :is(sb-fault-bar, footer) {
       height: 0;
+      padding: 0;
       border: 0;
       overflow: hidden;
     }

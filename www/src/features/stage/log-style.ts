@@ -75,7 +75,7 @@ export const logStyle = css`
     fill: var(--ink);
   }
   .down > :not(.server) {
-    opacity: 0.6;
+    opacity: 0.7;
   }
   .down .server {
     text-decoration: line-through;

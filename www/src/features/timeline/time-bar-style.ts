@@ -135,6 +135,12 @@ export const timeBarStyle = css`
     text-overflow: ellipsis;
   }
   @container (max-width: 820px) {
+    .time:has(~ .branch),
+    .jumps:has(+ .branch) .choice {
+      display: none;
+    }
+  }
+  @container (max-width: 620px) {
     .word {
       position: absolute;
       width: 1px;

@@ -59,7 +59,7 @@ export class TimeBar extends Styled {
   @property({ attribute: false, hasChanged: () => true }) connection!: Connection;
   @property({ attribute: false }) view: View | null = null;
   @property({ attribute: false }) controls: ReadonlySet<Control> = ALL.controls;
-  /** What the timeline below shows. */
+  /** What the timeline shows. */
   @property() lanes: "servers" | "clients" = "servers";
   @state() private goal: Goal = "event";
 

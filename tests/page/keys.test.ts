@@ -220,7 +220,7 @@ for (const size of EVERY_SIZE) {
       /^faults: More/,
       /^stage: Link/,
       /^stage: S\d/,
-      /^panels: Checks/,
+      /^panels: Details/,
       /^time: Time/,
     ]) {
       expect(

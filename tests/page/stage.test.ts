@@ -13,7 +13,7 @@ for (const size of ["laptop", "phone"] as const) {
     const bar = page.getByRole("group", { name: "Break and repair" });
     const places = async () => [
       await lab.server("S1").locator("circle.track").boundingBox(),
-      ...(await bar.getByRole("button").evaluateAll((all) => all.map((one) => one.getBoundingClientRect().x))),
+      ...(await bar.locator("button").evaluateAll((all) => all.map((one) => one.getBoundingClientRect().x))),
     ];
     const before = await places();
     await lab.fast();

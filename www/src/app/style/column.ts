@@ -123,7 +123,7 @@ export const columnStyle = css`
       --column-foot: 37px;
     }
     .column:has(.dock > :is(.detail, sb-inspector)) {
-      --column-foot: 54dvh;
+      --column-foot: min(54dvh, 480px);
     }
     .told .column:has(.dock > :is(.detail, sb-inspector)) {
       --column-foot: 40dvh;

@@ -1,4 +1,4 @@
-// The menu of all faults that apply to the run. It opens as low as it can, over the time controls, to cover little of the cluster.
+// The menu of all faults that apply to the run. It opens below its button, over the time controls, so that the cluster stays in sight.
 
 import { css, html } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
@@ -13,6 +13,7 @@ const MARGIN = 6;
 /** If less room than this is below the button, the menu also takes room above it. */
 const MIN_HEIGHT = 290;
 const COLUMN_WIDTH = 216;
+const ROWS_WIDTH = 1180;
 
 @customElement("sb-fault-menu")
 export class FaultMenu extends Styled {
@@ -59,6 +60,26 @@ export class FaultMenu extends Styled {
     .apart {
       padding-left: 4px;
       border-left: 1px solid var(--line);
+    }
+    /* With a row for each group, the menu is low enough for a folded timeline. */
+    .rows {
+      padding-block: 2px;
+    }
+    .rows .faults {
+      display: block;
+    }
+    .rows [role="group"] {
+      display: grid;
+      grid-template-columns: 130px repeat(5, 1fr);
+      align-items: center;
+      padding: 0;
+      border: 0;
+    }
+    .rows [role="group"]:nth-child(even) {
+      box-shadow: 0 1px var(--line), 0 -1px var(--line);
+    }
+    .rows button:nth-of-type(5n + 1) {
+      grid-column: 2;
     }
     .apart button {
       color: var(--accent);
@@ -112,7 +133,9 @@ export class FaultMenu extends Styled {
     const [left, right] = [Math.max(page.left, 0) + MARGIN, Math.min(page.right, innerWidth) - MARGIN];
     const [top, bottom] = [Math.max(page.top, 0) + MARGIN, Math.min(page.bottom, innerHeight) - MARGIN];
     const { style } = this.menu;
-    const width = Math.min(right - left, COLUMN_WIDTH * Math.max(1.5, this.menu.querySelectorAll("h3").length));
+    const groups = this.menu.querySelectorAll("h3").length;
+    const hasRows = this.menu.classList.toggle("rows", groups > 2 && right - left >= ROWS_WIDTH);
+    const width = hasRows ? ROWS_WIDTH : Math.min(right - left, COLUMN_WIDTH * Math.max(1.5, groups));
     style.width = `${width}px`;
     style.maxHeight = `${Math.min(bottom - top, Math.max(MIN_HEIGHT, bottom - button.bottom - MARGIN))}px`;
     style.left = `${scrollX + Math.max(left, Math.min(right, button.right) - width)}px`;
@@ -126,7 +149,7 @@ export class FaultMenu extends Styled {
   #onKey(event: KeyboardEvent) {
     const items = this.#items;
     const at = items.indexOf((this.renderRoot as ShadowRoot).activeElement as HTMLElement);
-    const to = indexAfterKey(event.key, at, items.length, { ArrowDown: 1, ArrowUp: -1 });
+    const to = indexAfterKey(event.key, at, items.length, { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 });
     event.stopPropagation();
     if (event.key === "Escape") this.close();
     else if (to !== null) {

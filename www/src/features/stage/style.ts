@@ -50,7 +50,7 @@ export const stageStyle = css`
     outline: none;
   }
 
-  /* Only a leader is solid. The others have a tint of their term's colour. */
+  /* Only a leader is solid. Other nodes have a tint of their term's colour. */
   .server {
     --body: color-mix(in srgb, var(--fill) 16%, var(--card));
   }

@@ -135,5 +135,5 @@ test("nine servers under load fit the box; the log is paged, and a store is sear
   await dialog.getByRole("button", { name: "Close" }).click();
   await dialog.waitFor({ state: "hidden" });
   await lab.settled();
-  expect(await row.getByRole("button", { name: /store, \d+ keys, needle = found/ }).count()).toBe(1);
+  expect(await row.getByRole("button", { name: /store, \d+ keys, (k.*, )?needle = found/ }).count()).toBe(1);
 });

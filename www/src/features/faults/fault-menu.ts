@@ -13,7 +13,7 @@ const MARGIN = 6;
 /** If less room than this is below the button, the menu also takes room above it. */
 const MIN_HEIGHT = 290;
 const COLUMN_WIDTH = 216;
-const ROWS_WIDTH = 1180;
+const ROWS_WIDTH = 1120;
 
 @customElement("sb-fault-menu")
 export class FaultMenu extends Styled {
@@ -75,9 +75,6 @@ export class FaultMenu extends Styled {
       padding: 0;
       border: 0;
     }
-    .rows [role="group"]:nth-child(even) {
-      box-shadow: 0 1px var(--line), 0 -1px var(--line);
-    }
     .rows button:nth-of-type(5n + 1) {
       grid-column: 2;
     }
@@ -134,11 +131,12 @@ export class FaultMenu extends Styled {
     const [top, bottom] = [Math.max(page.top, 0) + MARGIN, Math.min(page.bottom, innerHeight) - MARGIN];
     const { style } = this.menu;
     const groups = this.menu.querySelectorAll("h3").length;
-    const hasRows = this.menu.classList.toggle("rows", groups > 2 && right - left >= ROWS_WIDTH);
+    const hasRows = this.menu.classList.toggle("rows", groups > 2 && button.left - left >= ROWS_WIDTH);
     const width = hasRows ? ROWS_WIDTH : Math.min(right - left, COLUMN_WIDTH * Math.max(1.5, groups));
     style.width = `${width}px`;
     style.maxHeight = `${Math.min(bottom - top, Math.max(MIN_HEIGHT, bottom - button.bottom - MARGIN))}px`;
-    style.left = `${scrollX + Math.max(left, Math.min(right, button.right) - width)}px`;
+    // The rows are level with the button, and must leave it free for the click that closes them.
+    style.left = `${scrollX + Math.max(left, Math.min(right, hasRows ? button.left : button.right) - width)}px`;
     style.top = `${scrollY + Math.min(button.bottom + MARGIN, bottom - this.menu.offsetHeight)}px`;
   };
 

@@ -212,7 +212,7 @@ function drawNames(
     const right = scale.down ? scale.width : arrow.arrives ? present : to[0];
     // The names of the lanes cover what is left of the time in view.
     const left = scale.down ? 0 : along(scale, scale.from);
-    if (!scale.down && (event.way.sent > scale.to || to[0] < left)) continue;
+    if (event.way.sent > scale.to || (!scale.down && to[0] < left)) continue;
     const spotAt = (part: number) => ({
       x: Math.max(left + halfWidth + 4, Math.min(from[0] + (to[0] - from[0]) * part, right - halfWidth - 6)),
       y: from[1] + (to[1] - from[1]) * part,

@@ -15,7 +15,7 @@ export const faultTrackStyle = css`
     white-space: nowrap;
     min-width: 7px;
     height: calc(var(--row) - 2px);
-    padding: 0 0 0 5px;
+    padding: 0 0 0 4px;
     font-size: 11px;
     line-height: 1;
     border: 1px dashed var(--hold);
@@ -65,19 +65,19 @@ export const faultTrackStyle = css`
     position: absolute;
     bottom: calc(100% + 6px);
     z-index: 4;
-    padding: 6px 10px;
+    padding: 6px 8px;
     border-radius: 8px;
     background: var(--card);
     border: 1px solid var(--line);
     box-shadow: 0 4px 16px rgb(0 0 0 / 0.16);
-    font-size: 12.5px;
+    font-size: 12px;
     white-space: nowrap;
   }
   .menu p {
     margin: 0 0 6px;
     white-space: normal;
   }
-  @container (max-width: 760px) {
+  @container (max-width: 620px) {
     .fault::after {
       inset: -6px -8px;
     }

@@ -31,7 +31,7 @@ export const timelineStyle = css`
       height: 62px;
     }
   }
-  @container (max-width: 820px) {
+  @container (max-width: 620px) {
     :host {
       height: 62px;
       padding-right: 0;

@@ -13,6 +13,7 @@ const MARGIN = 6;
 /** If less room than this is below the button, the menu also takes room above it. */
 const MIN_HEIGHT = 290;
 const COLUMN_WIDTH = 216;
+const ROWS_WIDTH = 1120;
 
 @customElement("sb-fault-menu")
 export class FaultMenu extends Styled {
@@ -36,14 +37,14 @@ export class FaultMenu extends Styled {
       gap: 6px 4px;
     }
     h3 {
-      margin: 3px 8px 1px;
+      margin: 2px 8px 1px;
     }
     button {
       min-height: max(24px, var(--touch));
       padding: 2px 8px;
       border-color: transparent;
       border-radius: 6px;
-      font-size: 12.5px;
+      font-size: 12px;
       line-height: 1.2;
     }
     button:focus-visible {
@@ -60,6 +61,23 @@ export class FaultMenu extends Styled {
       padding-left: 4px;
       border-left: 1px solid var(--line);
     }
+    /* With a row for each group, the menu is low enough for a folded timeline. */
+    .rows {
+      padding-block: 2px;
+    }
+    .rows .faults {
+      display: block;
+    }
+    .rows [role="group"] {
+      display: grid;
+      grid-template-columns: 130px repeat(5, 1fr);
+      align-items: center;
+      padding: 0;
+      border: 0;
+    }
+    .rows button:nth-of-type(5n + 1) {
+      grid-column: 2;
+    }
     .apart button {
       color: var(--accent);
     }
@@ -69,6 +87,7 @@ export class FaultMenu extends Styled {
   /** The button from which the menu hangs. */
   @property({ attribute: false }) opener!: HTMLElement;
   @property({ attribute: false }) choose!: (offer: Offer) => void;
+  @property({ attribute: false }) isOffered!: (offer: Offer) => boolean;
   @query(".menu") private menu!: HTMLElement;
 
   /** With `refocus`, the focus goes back to the menu's button. */
@@ -78,14 +97,15 @@ export class FaultMenu extends Styled {
   }
 
   override render() {
-    const faults = faultsOf(this.view);
+    const faults = faultsOf(this.view).filter(this.isOffered);
+    const repairs = [repairAll(this.view), RESEED].filter(this.isOffered);
     const drawGroup = (name: string) =>
       html`<div role="group" aria-label=${name}><h3 class="fine" aria-hidden="true">${name}</h3>${faults
         .filter(({ group }) => group === name)
         .map(this.#drawItem)}</div>`;
     return html`<div class="menu" popover="manual" role="menu" aria-label="More faults" tabindex="-1" @keydown=${this.#onKey} @focusout=${this.#onFocusOut}>
       <div class="faults">${[...new Set(faults.map(({ group }) => group))].map(drawGroup)}
-        <div class="apart" role="group" aria-label="Repair"><h3 class="fine" aria-hidden="true">Repair</h3>${[repairAll(this.view), RESEED].map(this.#drawItem)}</div></div>
+        <div class="apart" ?hidden=${repairs.length === 0} role="group" aria-label="Repair"><h3 class="fine" aria-hidden="true">Repair</h3>${repairs.map(this.#drawItem)}</div></div>
     </div>`;
   }
 
@@ -110,10 +130,13 @@ export class FaultMenu extends Styled {
     const [left, right] = [Math.max(page.left, 0) + MARGIN, Math.min(page.right, innerWidth) - MARGIN];
     const [top, bottom] = [Math.max(page.top, 0) + MARGIN, Math.min(page.bottom, innerHeight) - MARGIN];
     const { style } = this.menu;
-    const width = Math.min(right - left, COLUMN_WIDTH * Math.max(1.5, this.menu.querySelectorAll("h3").length));
+    const groups = this.menu.querySelectorAll("h3").length;
+    const hasRows = this.menu.classList.toggle("rows", groups > 2 && button.left - left >= ROWS_WIDTH);
+    const width = hasRows ? ROWS_WIDTH : Math.min(right - left, COLUMN_WIDTH * Math.max(1.5, groups));
     style.width = `${width}px`;
     style.maxHeight = `${Math.min(bottom - top, Math.max(MIN_HEIGHT, bottom - button.bottom - MARGIN))}px`;
-    style.left = `${scrollX + Math.max(left, Math.min(right, button.right) - width)}px`;
+    // The rows are level with the button, and must leave it free for the click that closes them.
+    style.left = `${scrollX + Math.max(left, Math.min(right, hasRows ? button.left : button.right) - width)}px`;
     style.top = `${scrollY + Math.min(button.bottom + MARGIN, bottom - this.menu.offsetHeight)}px`;
   };
 
@@ -124,7 +147,7 @@ export class FaultMenu extends Styled {
   #onKey(event: KeyboardEvent) {
     const items = this.#items;
     const at = items.indexOf((this.renderRoot as ShadowRoot).activeElement as HTMLElement);
-    const to = indexAfterKey(event.key, at, items.length, { ArrowDown: 1, ArrowUp: -1 });
+    const to = indexAfterKey(event.key, at, items.length, { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 });
     event.stopPropagation();
     if (event.key === "Escape") this.close();
     else if (to !== null) {

@@ -105,7 +105,7 @@ $(GO): $(GO_EXAMPLE)
 	@node tests/go/build.mjs
 	@touch $@
 
-$(DIST): $(WASM) $(EXAMPLE) $(NODE) $(PAGE_SOURCES) $(call files,www/learn www/*.html www/offline.js www/vite.config.ts tests/logs/samples/etcd-zap)
+$(DIST): $(WASM) $(EXAMPLE) $(NODE) $(PAGE_SOURCES) $(call files,docs www/learn www/*.html www/offline.js www/vite.config.ts tests/logs/samples/etcd-zap)
 	@echo "▸ the page"
 	@$(BIN)/vite build www
 	@touch $@

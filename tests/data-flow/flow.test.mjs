@@ -22,7 +22,7 @@ test("the sizes in the flow are those of the files, and the bytes add up", () =>
   assert.equal(lab.records({ kind: "emitted", map: 0 }).bytes, plain.maps[0].output.bytes);
 });
 
-test("a crashed attempt leaves a temporary file, and its time-out runs on", () => {
+test("a crashed attempt leaves a temporary file, and its timeout runs on", () => {
   const lab = new Lab(WORDS);
   const [{ worker, deadline }] = lab.until(({ maps }) => maps[1].attempts[0]?.temporary?.bytes > 0, 500).maps[1]
     .attempts;
@@ -39,7 +39,7 @@ test("a crashed attempt leaves a temporary file, and its time-out runs on", () =
   assert.deepEqual([done.attempts[0].overdueAt, done.attempts[0].deadline, done.counted], [deadline, null, 2]);
 });
 
-test("a time-out is in the run's time, also if the coordinator's clock runs fast", () => {
+test("a timeout is in the run's time, also if the coordinator's clock runs fast", () => {
   const lab = new Lab(WORDS);
   lab.run.act({ do: "drift", node: lab.flow.coordinators[0].id, ppm: 500_000 });
   const [{ worker, deadline }] = lab.until(({ maps }) => maps[0].attempts[0]?.activity).maps[0].attempts;

@@ -36,7 +36,7 @@ test("a notebook of JupyterLab, where links and Python steer the cluster", async
   // JupyterLab does not run a cell before it has its kernel.
   await tab.getByText("Python 3 (ipykernel) | Idle").waitFor();
   await run("import anywidget");
-  await tab.getByText("In term 1 all of them have got").waitFor();
+  await tab.getByText("In term 1 all of them received").waitFor();
   await tab.getByRole("button", { name: "Next beat", exact: true }).click();
   const beat = (number) => tab.locator(`progress[title^="Beat ${number} of"]`).waitFor({ state: "attached" });
   await beat(2);

@@ -189,7 +189,7 @@ test("the panel History shows the history of this run, and nothing of files", as
   const { tab, wrong } = await visit("history.html", `<split-brain panel="history"></split-brain>`);
   const cluster = tab.locator("split-brain");
   await leader(cluster).waitFor();
-  await cluster.getByText("No client has asked the servers for anything yet").waitFor();
+  await cluster.getByText("No client has sent a request yet").waitFor();
   await cluster.evaluate((one) => one.do("put C1 x 1"));
   await cluster.getByText("Linearizable.").waitFor();
   await cluster.getByRole("button", { name: "As a table" }).or(cluster.getByText("As a table")).first().click();

@@ -49,7 +49,7 @@ test("two elements and a frame of another origin are independent, under a strict
 
   const framed = tab.frameLocator("iframe");
   await tab.locator("iframe").scrollIntoViewIfNeeded();
-  await framed.getByText("In term 1 all of them have got").waitFor();
+  await framed.getByText("In term 1 all of them received").waitFor();
   await tab.getByRole("link", { name: "in the frame" }).click();
   await framed.locator('progress[title^="Beat 4 of"]').waitFor({ state: "attached" });
   await tab.getByRole("button", { name: "crash there" }).click();

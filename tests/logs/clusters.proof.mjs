@@ -8,7 +8,7 @@ import { runWithFaults, runWithOneSurvivor } from "./clusters/faults.mjs";
 import { RUNS, saveRecording } from "./clusters/runs.mjs";
 import { read } from "./support/logs.mjs";
 
-// The clusters mostly wait for time-outs, so several run at once.
+// The clusters mostly wait for timeouts, so several run at once.
 describe("the logs tell the leaders and outages of", { concurrency: 3 }, () => {
   for (const [name, run] of Object.entries(RUNS)) {
     // An installation blocks this process, so it has to end before any server is watched.

@@ -14,7 +14,7 @@ for (const [name, run] of Object.entries(RUNS)) {
     const recording = loadRecording(name);
     for (const { fault, cause, milliseconds, reported } of compare(recording, run)) {
       assert.ok(cause !== "unknown" || UNTOLD[name]?.includes(fault), `the cause of the ${fault}`);
-      // A recording has no chance in it, so the shortest time-out is enough.
+      // A recording has no chance in it, so the shortest timeout is enough.
       const isNear = Math.abs(reported - milliseconds) <= recording.truth.electionTimeout[0];
       assert.ok(isNear, `${fault}: ${reported} ms instead of ${milliseconds} ms`);
     }

@@ -41,7 +41,7 @@ test("an achievement covers no part of the picture, and goes when it has faded",
   const lab = await Lab.at(await arrive({ size: "laptop" }));
   await lab.fast();
   const column = await lab.column.boundingBox();
-  await lab.button("Split the vote").click();
+  await lab.button("Cut off the leader").click();
   const card = lab.page.getByRole("region", { name: "Achievement" });
   await card.waitFor();
   await lab.pause();

@@ -15,7 +15,7 @@ for (const size of EVERY_SIZE) {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
     await lab.fast();
-    await lab.button("Replicate a command").click();
+    await lab.button("Send a command").click();
     await lab.leader(({ committed }) => committed > 0);
     await lab.pause();
     const { name } = await lab.leader();
@@ -43,7 +43,7 @@ for (const size of EVERY_SIZE) {
     };
     for (let i = 0; i < 40; i++) await look();
     await until(look, (moments) => moments > 5, "the clocks go on");
-    await lab.button("Replicate a command").click();
+    await lab.button("Send a command").click();
     await ours.getByRole("button", { name: /leader, .* committed 2/ }).waitFor();
     await lab.pause();
     const time = page.getByRole("slider", { name: "Time" });

@@ -29,7 +29,7 @@ for (const size of ["laptop", "phone"] satisfies Size[]) {
     await answer.getByRole("button", { name: "Show its causes" }).click();
     const [, at] =
       /([\d.]+) s/.exec(
-        (await page.getByRole("list", { name: "Causes" }).getByRole("listitem").first().textContent()) ?? "",
+        (await page.getByRole("list", { name: "Causes" }).getByRole("listitem").last().textContent()) ?? "",
       ) ?? [];
     await until(
       () => lab.now(),
@@ -55,7 +55,7 @@ for (const size of ["laptop", "phone"] satisfies Size[]) {
     await task.getByRole("button", { name: "Watch a solution" }).click();
     // In words, and not in the language of stories.
     const solution = task.getByRole("list", { name: "Solution" });
-    await solution.getByText("S3's election timer was made to run out.").waitFor();
+    await solution.getByText("Forced an election timeout on S3.").waitFor();
     await lab.rests();
     await task.getByRole("button", { name: "Try it yourself" }).click();
     await task.getByRole("button", { name: "Watch a solution" }).waitFor();
@@ -74,10 +74,10 @@ for (const size of ["laptop", "phone"] satisfies Size[]) {
     await lab.play();
     await task.getByText("Well done.").waitFor();
     await comesIntoSight(story.locator("p.take"), "the takeaway");
-    const next = story.getByRole("link", { name: "Next: One vote a term" });
+    const next = story.getByRole("link", { name: "Next: One vote per term" });
     await comesIntoSight(next, "the way on");
     await next.click();
-    await story.getByRole("heading", { name: "One vote a term" }).waitFor();
+    await story.getByRole("heading", { name: "One vote per term" }).waitFor();
     expect(new URL(page.url()).hash).toBe("#story=raft/one-vote");
     await story.getByRole("link", { name: "Previous lesson" }).click();
     await question.getByText("Which server will lead?").waitFor();
@@ -216,7 +216,7 @@ test("two more challenges are solved, with a line through the network and with f
   for (const { name } of followers) {
     await lab.server(name).click();
     await page.keyboard.press("t");
-    await page.getByRole("heading", { name: `${name}'s election timer was made to run out` }).waitFor();
+    await page.getByRole("heading", { name: `Forced an election timeout on ${name}` }).waitFor();
   }
   // Time stands still, so a second press would only cost another of the allowed acts.
   await page.keyboard.press("t");
@@ -231,7 +231,7 @@ test("a visitor who returns is offered the next lesson, and damaged progress doe
   await page.evaluate(() => localStorage.setItem("splitbrain.course", '{"done":[["raft/election",null]],"last":null}'));
   await page.reload();
   await lab.leader();
-  await page.getByRole("link", { name: "One vote a term" }).waitFor();
+  await page.getByRole("link", { name: "One vote per term" }).waitFor();
   await page.evaluate(() => localStorage.setItem("splitbrain.course", '{"done":[7,["raft/election","x"]'));
   await page.reload();
   await lab.leader();

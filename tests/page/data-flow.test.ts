@@ -65,13 +65,13 @@ test("the keys reach a word and a task", async ({ arrive }) => {
   await page.locator("sb-job-details").getByRole("heading", { name: /map 1/i }).waitFor();
 });
 
-test("a crashed attempt leaves a temporary file while its time-out runs down, and another attempt counts", async ({
+test("a crashed attempt leaves a temporary file while its timeout runs down, and another attempt counts", async ({
   arrive,
 }) => {
   const run = new JobRun().until(({ maps }) => maps[1]?.attempts[0]?.temporary?.parts.every((bytes) => bytes > 0));
   const { id, name } = run.workerOf(1);
   const page = await arrive({ hash: await run.act({ do: "crash", node: id }).wait(4_000).link() });
-  await part(page, new RegExp(`^map 1, ${name} crashed, time-out in 5\\.\\d s`)).waitFor();
+  await part(page, new RegExp(`^map 1, ${name} crashed, timeout in 5\\.\\d s`)).waitFor();
   await box(page, "temporary").getByRole("button", { name: "sings 1" }).waitFor();
   expect(await part(page, /^temporary, never renamed/).count()).toBe(2);
   await new Lab(page).stage.getByRole("button", { name: `${name}, worker, crashed` }).click();

@@ -18,7 +18,7 @@ test("pasted logs are answered, edited, played and kept", async ({ arrive }) => 
   await page.getByText("Term 3: S2 is elected by S3 and S4").waitFor();
   await page.getByRole("button", { name: /^Play the loss of index 3.* of term 2/ }).click();
   await heading(page, "How entry 3 of term 2 can be lost");
-  await page.goBack();
+  await page.getByRole("link", { name: "Back to the logs" }).click();
   await page.getByLabel("S2, index 5").fill("2");
   await page.getByText("Terms never decrease").waitFor();
   await page.reload();

@@ -63,7 +63,7 @@ const TO_A_NODE: readonly ActionButton[] = [
   ["a crash", /S1.* crashed/, (at) => at.hand.press(at.button("Crash"))],
   ["a restart", /S1 was restarted/, (at) => at.hand.press(at.button("Restart"))],
   ["a pause", /S1 was paused/, (at) => at.hand.press(at.button("Pause S1"))],
-  ["a resume", /S1 goes on after its pause/, (at) => at.hand.press(at.button("Resume S1"))],
+  ["a resume", /S1 was resumed/, (at) => at.hand.press(at.button("Resume S1"))],
   [
     "a slow node",
     /S1 was slowed down by 100 ms/,
@@ -79,21 +79,17 @@ const TO_A_NODE: readonly ActionButton[] = [
   ],
   [
     "a timer put off",
-    /S1's election timer was put off/,
+    /S1's election timer was postponed/,
     async (at) => {
       // A server that was just restarted has yet to take its first step.
       for (let i = 0; i < 40 && (await at.button(/^Postpone its election timer/).count()) === 0; i++) await step(at);
       await at.hand.press(at.button(/^Postpone its election timer/));
     },
   ],
-  [
-    "a timer forced",
-    /S1's election timer was made to run out/,
-    (at) => at.hand.press(at.button(/^Fire election timer/)),
-  ],
+  ["a timer forced", /Forced an election timeout on S1/, (at) => at.hand.press(at.button(/^Fire election timer/))],
   ["a slow disk", /S1's writes now take 100 ms/, (at) => at.hand.choose(at.select("Disk of S1"), "100–200 ms")],
-  ["a stalled disk", /S1's disk was stopped/, (at) => at.hand.press(at.button("Stall its disk"))],
-  ["a disk that goes on", /S1's disk goes on/, (at) => at.hand.press(at.button("Resume its disk"))],
+  ["a stalled disk", /S1's disk stalled/, (at) => at.hand.press(at.button("Stall its disk"))],
+  ["a disk that goes on", /S1's disk resumed/, (at) => at.hand.press(at.button("Resume its disk"))],
   ["isolation", /S1 was cut off from all others/, (at) => at.hand.press(at.button(/^Isolate/))],
   ["reconnection", /The link from (.* to S1|S1 to .*) was opened/, (at) => at.hand.press(at.button(/^Reconnect/))],
   [
@@ -141,7 +137,7 @@ const TO_A_NODE: readonly ActionButton[] = [
   ],
   [
     "a wiped disk",
-    /The disk of S1.* was emptied: Raft does not survive that/,
+    /The disk of S1.* was wiped: Raft assumes that this never happens/,
     async (at) => {
       await at.hand.press(at.inspector.getByText("Wipe its disk…"));
       await at.inspector.getByText(/it may vote twice in a term/).waitFor();
@@ -361,7 +357,7 @@ test("a follower that lost its disk stays behind, and the page says why", async 
   const lab = await Lab.at(await arrive());
   const { page } = lab;
   await lab.fast();
-  await lab.button("Replicate a command").click();
+  await lab.button("Send a command").click();
   await until(
     () => lab.servers(),
     (all) => all.every((one) => one.committed >= 1),

@@ -14,7 +14,7 @@ const VERSIONS = { "Key/value service": "versions" };
 
 /** The rules as the page names them, with the settings that use each. */
 const RULES: readonly (readonly [rule: string, settings?: Record<string, string>])[] = [
-  ["One vote a term"],
+  ["One vote per term"],
   ["Term persisted"],
   ["Vote persisted"],
   ["Majority to win"],
@@ -38,7 +38,7 @@ const RULES: readonly (readonly [rule: string, settings?: Record<string, string>
   ["Snapshot monotone", SNAPSHOTS],
   ["Keep tail after snapshot", { ...SNAPSHOTS, ...BUSY }],
   ["Chunk at its offset", { ...SNAPSHOTS, "Snapshot chunk, bytes": "64" }],
-  ["Reads confirmed", { Reads: "read-index" }],
+  ["Check leadership before reads", { Reads: "read-index" }],
   ["Read after own commit", { Reads: "read-index" }],
   ["Lease refuses votes", { Reads: "lease", ...BUSY, "Heartbeat every, ms": "140" }],
   ["Lease from send time", { Reads: "lease", ...BUSY }],
@@ -47,16 +47,16 @@ const RULES: readonly (readonly [rule: string, settings?: Record<string, string>
   ["One change at a time", MEMBERS],
   ["Change after own commit", MEMBERS],
   ["Members in snapshot", { ...SNAPSHOTS, ...MEMBERS }],
-  ["Duplicate detection"],
+  ["Detect duplicates"],
   ["Sessions on every replica"],
   ["Answer in session"],
   ["Retry keeps number"],
-  ["Reads through the log"],
+  ["Confirm reads with a majority"],
   ["Answer after apply"],
   ["Answer only own operation"],
   ["Sessions in snapshot", SNAPSHOTS],
   ["Restore before delivery", SNAPSHOTS],
-  ["Versions checked", VERSIONS],
+  ["Check versions", VERSIONS],
   ["Maybe after retry", VERSIONS],
   ["Lock read after maybe", VERSIONS],
 ];

@@ -85,7 +85,7 @@ test("a typed key is told in five steps and in the headline", async ({ arrive })
   await page.locator("sb-follow-key").getByRole("button", { name: "Follow whale" }).click();
   const headline = page.getByRole("heading", { name: "All 4 “whale” pairs meet in reduce 0, which writes “whale 4”." });
   await headline.waitFor();
-  const steps = page.getByRole("list", { name: "The way of “whale”" }).getByRole("listitem");
+  const steps = page.getByRole("list", { name: "The path of “whale”" }).getByRole("listitem");
   await comesIntoSight(steps.getByText("4 lines in 3 splits."), "the first step");
   await steps.nth(2).getByText("1728053750 mod 2 = 0").waitFor();
   await steps.nth(4).getByText("whale 4").waitFor();

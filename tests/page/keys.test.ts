@@ -40,7 +40,7 @@ test("space plays and pauses, arrows step, and letters open what they name", asy
   );
   for (const [key, name] of [
     ["s", "Share this run"],
-    ["?", "Keys"],
+    ["?", "Shortcuts and legend"],
     ["n", "New run"],
     ["p", "Partition the servers"],
   ] as const) {

@@ -17,7 +17,7 @@ test("every order of a few events is safe, and with a rule off the shortest way 
   await checker.getByText(/All safe: [\d,]+ states from [\d.]+ s, every order of 6 events/).waitFor();
 
   await lab.show("Rules");
-  await page.getByRole("switch", { name: "One vote a term" }).click();
+  await page.getByRole("switch", { name: "One vote per term" }).click();
   await lab.show("Checks");
   await lab.button("Searches").click();
   await checker.getByRole("spinbutton", { name: "Events in a row" }).fill("12");

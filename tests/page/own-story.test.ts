@@ -61,7 +61,7 @@ for (const size of PHONE_IN_PROOFS) {
 
 test("a link opens a story of the page, or brings its own", async ({ arrive }) => {
   const lab = new Lab(await arrive({ hash: "#story=raft/one-vote" }));
-  await lab.story.getByRole("heading", { name: "One vote a term" }).waitFor();
+  await lab.story.getByRole("heading", { name: "One vote per term" }).waitFor();
 
   const { page } = lab;
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);

@@ -20,7 +20,7 @@ for (const size of ["laptop", "phone"] as const) {
     const old = await lab.leader();
     await lab.button("Crash the leader").click();
     const { name } = await lab.leader(({ term }) => term > old.term);
-    await lab.button("Replicate a command").click();
+    await lab.button("Send a command").click();
     await lab.leader(({ committed }) => committed > 0);
     await lab.pause();
 
@@ -57,7 +57,7 @@ test("a dropped reply makes the client send its request again", async ({ arrive 
   await lab.doBreak("Drop the next reply");
   await lab.page.getByText("The next reply will be dropped").waitFor();
   await lab.realTime();
-  await lab.button("Replicate a command").click();
+  await lab.button("Send a command").click();
   await lab.page.getByText("The next reply will be dropped").waitFor({ state: "detached" });
   await lab.show("Steps");
   await lab

@@ -70,7 +70,7 @@ test("a story without one of the rules opens on a paused page, and the page says
     ({ text }) => /^breaks .*leader-completeness/m.test(text) && !/^goal /m.test(text),
   );
   await lab.openStory(breaking?.title ?? "");
-  const broken = page.getByRole("main").getByText(/^This property was violated: /);
+  const broken = page.getByRole("main").getByText(/^(This property was violated:|Violation at) /);
   expect(await broken.count()).toBe(0);
 
   while ((await broken.count()) === 0) {

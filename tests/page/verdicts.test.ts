@@ -53,7 +53,7 @@ test("a lesson about a snapshot shows the service, and stops where the snapshot 
 test("the lesson about a retry stops at the duplicate, and follows that operation", async ({ arrive }) => {
   const { lab, answer } = await guessWrong(arrive, "kv/retry");
   await answer.getByRole("button", { name: "Show me where and why" }).click();
-  await comesIntoSight(answer.getByText("S2 has executed C1's request 2 before"), "the deciding step");
+  await comesIntoSight(answer.getByText("S2 has already executed C1's request 2"), "the deciding step");
   const followed = () => lab.page.locator("sb-service").evaluate((picture) => Reflect.get(picture, "followed"));
   await expect.poll(followed).toMatchObject({ number: 2 });
 });

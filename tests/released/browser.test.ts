@@ -59,7 +59,7 @@ keepsWorking(
       await page.goto(`${site.address}page.html`);
       const [element, framed] = [page.locator("#told"), page.frameLocator("iframe").locator("split-brain")];
       for (const cluster of [element, framed]) {
-        await cluster.getByText("In term 1 all of them have got").waitFor();
+        await cluster.getByText("In term 1 all of them received").waitFor();
         await cluster.getByRole("button", { name: "Step back" }).waitFor();
         await cluster.locator("sb-logs").waitFor();
         expect(await cluster.locator("sb-stage").evaluate((one) => getComputedStyle(one).colorScheme), "theme").toBe(

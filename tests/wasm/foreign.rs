@@ -98,7 +98,7 @@ fn absurd_sizes_of_a_cluster_are_refused_and_the_largest_ones_run() {
         (r#"{"latency":[0,1e30]}"#, "this is not a config"),
         (r#"{"latency":[0,100000000000]}"#, "60 s"),
         (r#"{"heartbeat":0}"#, "heartbeat"),
-        (r#"{"electionTimeout":[0,0]}"#, "election time-out"),
+        (r#"{"electionTimeout":[0,0]}"#, "election timeout"),
         (r#"{"__proto__":{}}"#, "unknown field `__proto__`"),
     ] {
         let error = refusal(Playground::open(&js(config)));

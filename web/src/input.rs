@@ -39,7 +39,7 @@ export interface Config {
     diskLatency: [Micros, Micros];
     /** How often an idle leader sends heartbeats. */
     heartbeat: Micros;
-    /** The shortest and the longest election time-out. */
+    /** The shortest and the longest election timeout. */
     electionTimeout: [Micros, Micros];
     /** The size of a server's Raft state, in bytes, near which it takes a snapshot; null if it never does. */
     maxRaftState?: number | null;

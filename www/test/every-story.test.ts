@@ -140,8 +140,8 @@ test("a challenge says which crash did not count", SLOW, () => {
 });
 
 test.for([
-  ["kv/retry", /^S2 has executed C1's request 2 before/],
-  ["kv/retry-after-snapshot", /^S3 has executed C1's request 2 before/],
+  ["kv/retry", /^S2 has already executed C1's request 2/],
+  ["kv/retry-after-snapshot", /^S3 has already executed C1's request 2/],
   ["raft/snapshot-to-laggard", /^S3 installed S1's snapshot/],
   ["raft/snapshot-stale", /^S3 .*snapshot/],
 ] as const)("“Show me where and why” in %s stops at the decisive step", SLOW, ([name, sentence]) => {
@@ -150,7 +150,10 @@ test.for([
 });
 
 test.for([
-  ["mapreduce/reduce-after-maps", "The rule “Reduce after all maps” was switched off."],
+  [
+    "mapreduce/reduce-after-maps",
+    "This rule was switched off: no reduce task is handed out before every map task is completed.",
+  ],
   ["mapreduce/backup", "W1 now works at 100 % of its usual speed."],
 ] as const)("the solution of %s says which setting it changes", SLOW, ([name, action]) => {
   expect(engine.story(named(name).text).goal?.deeds).toEqual([action]);

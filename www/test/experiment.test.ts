@@ -1,4 +1,4 @@
-// The experiment on election time-outs, on the real engine.
+// The experiment on election timeouts, on the real engine.
 
 import init, { Playground } from "splitbrain";
 import { beforeAll, expect, test } from "vitest";

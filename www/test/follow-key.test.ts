@@ -61,7 +61,7 @@ test("a word goes from its lines to its output line", () => {
       ],
     ]
   `);
-  expect(steps[1]?.conclusion).toContain("3 pairs in place of 4");
+  expect(steps[1]?.conclusion).toContain("3 pairs instead of 4");
   expect(job.about("ship").steps[1]?.conclusion).toContain("saved nothing");
   expect(job.about("Whale").headline?.text).toBe("No map task emitted “Whale”.");
 });

@@ -49,7 +49,7 @@ test.each([
   [60, 10, 10],
   [30, 10, 30],
   [2, 10, 2],
-])("with a time-out of %d s, a job that needs %d s gets %d s", (present, needed, expected) => {
+])("with a timeout of %d s, a job that needs %d s gets %d s", (present, needed, expected) => {
   const config = { ...CONFIG, taskTimeout: present * SECOND };
   expect(configFor(config, clusterOf(FIRST_DRAFT, config), needed * SECOND).taskTimeout).toBe(expected * SECOND);
 });

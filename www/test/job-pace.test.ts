@@ -43,7 +43,7 @@ test.each([1, 2, 3, 4])(
   },
 );
 
-test("the time-out of a crashed worker's task passes quickly, but is seen", () => {
+test("the timeout of a crashed worker's task passes quickly, but is seen", () => {
   const { seen } = play(1, FIRST, ({ maps, workers }, run) => {
     const attempt = maps[0]?.attempts[0];
     if (attempt?.activity) run.act({ do: "crash", node: attempt.worker });

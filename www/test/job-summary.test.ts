@@ -125,7 +125,7 @@ test("missing output has its true reason", () => {
     }) as FlowJob;
   const reduces = [task("done", [], "available"), task("idle", [])];
   expect(whyIncomplete(job({}), 3, reduces.slice(1))).toMatch(/^No output yet.*2 of 3 are done/);
-  expect(whyIncomplete(job({ phase: "reduce" }), 2, reduces)).toMatch(/not ended.*1 of 2 output files/);
+  expect(whyIncomplete(job({ phase: "reduce" }), 2, reduces)).toMatch(/still running.*1 of 2 output files/);
   expect(whyIncomplete(job({ phase: "failed" }), 2, reduces)).toMatch(/^The job failed/);
   expect(whyIncomplete(job({ control: "aborted" }), 2, reduces)).toMatch(/died with its coordinator/);
   expect(whyIncomplete(job({ phase: "done" }), 2, reduces)).toBeNull();

@@ -63,7 +63,7 @@ test("a retry after a lost reply is told without what the next stop implies, and
   expect(stops(...first, ...second).map(({ step }) => step)).toEqual([0, 2, 4, 6, 8, 9, 10]);
 });
 
-test("an entry that was never committed, and a time-out are told, and a redirection only until the next attempt", () => {
+test("an entry that was never committed, and a timeout are told, and a redirection only until the next attempt", () => {
   expect(told(["sent", 0], ["logged", 0, 7], ["timed-out", 0], ["sent", 1], ["redirected", 1], ["sent", 2])).toBe(
     "sent to S1 → logged at 7 → no reply from S1 → sent again, to S3",
   );

@@ -48,7 +48,7 @@ describe("the pace by events", () => {
     expect(slowStretches(marks)).toHaveLength(1);
   });
 
-  test("a duplicate, a snapshot and a time-out are followed slowly, also in a steady load", () => {
+  test("a duplicate, a snapshot and a timeout are followed slowly, also in a steady load", () => {
     for (const kind of ["duplicate", "snapshot", "install", "retry", "task-timeout"] as const) {
       const marks = [mark("commit", 400_000), mark("commit", 470_000), mark(kind, 500_000), mark("commit", 530_000)];
       const [seen = 0, over = 0] = clock(marks, [500_000, 520_000]);

@@ -42,7 +42,7 @@ test("a short job fills the axis, however long the run is before and after it", 
   expect(scale.times).toEqual([...new Set(scale.times)].sort((a, b) => a - b));
 });
 
-test("the axis has round labels, also around a time-out", () => {
+test("the axis has round labels, also around a timeout", () => {
   const run = runWith((node) => [{ do: "crash", node }]);
   run.playUntil(({ job }) => job?.doneAt, 50_000);
   const { labelled } = lanesOf(run);
@@ -62,7 +62,7 @@ test.each([1, 2, 3, 4, 5])(
   },
 );
 
-test("after a crash the wait lasts until the time-out, and leaves the tasks room for their labels", () => {
+test("after a crash the wait lasts until the timeout, and leaves the tasks room for their labels", () => {
   const run = runWith((node) => [{ do: "crash", node }]);
   run.play(4_000_000);
   expect(lanesOf(run).bars.find(({ end }) => end === "crashed")?.wait?.to).toBeNull();

@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 /// The time after which a client gives up a request.
 const GIVE_UP_AFTER: Duration = Duration::from_secs(15);
 
-/// The time-out for a single answer. The election of a new leader takes less time.
+/// The timeout for a single answer. The election of a new leader takes less time.
 const ANSWER_TIMEOUT: Duration = Duration::from_millis(1_000);
 
 pub(crate) struct Client {

@@ -33,7 +33,7 @@ pub(crate) struct Host {
     /// The start of this process. The server's clock counts from here.
     began: Instant,
     timers: BTreeMap<Timer, Instant>,
-    /// The source of random time-outs. `draws` counts them, so that each gets another random number.
+    /// The source of random timeouts. `draws` counts them, so that each gets another random number.
     rng: KeyedRng,
     draws: u64,
     store: Store,

@@ -91,7 +91,7 @@ pub(crate) struct Peers {
 /// The maximum number of messages that wait for one peer.
 const QUEUE: usize = 256;
 
-/// The time-out for opening a connection and for writing a frame.
+/// The timeout for opening a connection and for writing a frame.
 pub(crate) const TIMEOUT: Duration = Duration::from_millis(200);
 
 impl Peers {

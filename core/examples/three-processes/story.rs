@@ -19,7 +19,7 @@ use std::{env, fs, process, thread};
 /// The demonstration is stopped after this time. The servers exit when the process that started them ends.
 const DEADLINE: Duration = Duration::from_secs(60);
 
-/// The time-out for the election of a leader, and for all servers to apply equal commands.
+/// The timeout for the election of a leader, and for all servers to apply equal commands.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Runs the demonstration in a temporary folder, which is kept only if the demonstration fails.
@@ -275,7 +275,7 @@ fn put(
     Ok(())
 }
 
-/// Calls `poll` again and again until it returns a value. Fails after a time-out.
+/// Calls `poll` again and again until it returns a value. Fails after a timeout.
 fn poll_until<T>(what: &str, mut poll: impl FnMut() -> Option<T>) -> Result<T, Failure> {
     let began = Instant::now();
     while began.elapsed() < WAIT_TIMEOUT {

@@ -201,7 +201,7 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<(
     t.check(client, "1", "16")
 }
 
-/// Heals the partition and waits one election time-out. Both clients of the minority must then be answered within `timeout`.
+/// Heals the partition and waits one election timeout. Both clients of the minority must then be answered within `timeout`.
 pub(super) fn heal(t: &mut ServiceTester, timeout: Span) -> Try<()> {
     t.begins_here();
     t.connect_all()?;

@@ -1,6 +1,6 @@
 //! Calls that end as they do in MIT's `labrpc`, for the run that confirms the verdict on a user's program.
 //!
-//! In other runs a guest's `Call` returns false after a time-out of its own. In `labrpc` it has none: it waits for the handler, and returns
+//! In other runs a guest's `Call` returns false after a timeout of its own. In `labrpc` it has none: it waits for the handler, and returns
 //! false when the network has lost the request or the reply. The simulated world does not tell a sender about a loss. So the tester follows
 //! each call here, and tells the caller through a mailbox beside the world. Such a run cannot be saved or rewound.
 
@@ -193,7 +193,7 @@ impl Program for CallerProgram {
     }
 }
 
-/// A guest whose calls have no time-out, and fail when the mailbox says so.
+/// A guest whose calls have no timeout, and fail when the mailbox says so.
 #[derive(Clone, Debug)]
 struct Caller {
     guest: Box<dyn Guest>,

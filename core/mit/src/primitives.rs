@@ -12,7 +12,7 @@ use splitbrain::check::Property;
 use splitbrain::protocols::kv::Text;
 use splitbrain::protocols::raft::log::{Index, Term};
 
-/// The election time-out that the tests assume. It is not a setting of the servers.
+/// The election timeout that the tests assume. It is not a setting of the servers.
 pub(super) const RAFT_ELECTION_TIMEOUT: Span = Span::millis(1_000);
 
 /// The values of the argument `retry` of [`Tester::one`]: whether a command that a leader accepted but did

@@ -48,7 +48,7 @@ pub struct Config {
     pub disk_latency: (Span, Span),
     /// The interval between the heartbeats of an idle leader.
     pub heartbeat: Span,
-    /// The shortest and the longest election time-out.
+    /// The shortest and the longest election timeout.
     pub election_timeout: (Span, Span),
     /// The size of a server's Raft state, in bytes, near which it takes a snapshot; `null` if it never does.
     pub max_raft_state: Option<u64>,
@@ -72,7 +72,7 @@ pub struct Config {
     /// The interval at which a leader looks whether its lease has ended; left out if it looks at every read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lease_look: Option<Span>,
-    /// The time-out after which a MapReduce task is given to another worker.
+    /// The timeout after which a MapReduce task is given to another worker.
     pub task_timeout: Span,
     /// The time after which an idle worker may begin a backup attempt at a running task; `null` for no backups.
     pub backup_after: Option<Span>,
@@ -245,7 +245,7 @@ impl Config {
         let ranges = [
             ("latency", self.latency),
             ("disk latency", self.disk_latency),
-            ("election time-out", self.election_timeout),
+            ("election timeout", self.election_timeout),
         ];
         for (what, (from, to)) in ranges {
             if from > to || to > Span::secs(60) {
@@ -255,7 +255,7 @@ impl Config {
             }
         }
         for (what, span) in
-            [("heartbeat", self.heartbeat), ("shortest election time-out", self.election_timeout.0)]
+            [("heartbeat", self.heartbeat), ("shortest election timeout", self.election_timeout.0)]
         {
             if span < Span::millis(1) || span > Span::secs(60) {
                 return Err(format!("the {what} is {span}: use 1 ms to 60 s"));
@@ -321,7 +321,7 @@ impl Config {
         }
         self.judged.iter().try_for_each(|name| super::progress::named(name).map(drop))?;
         if self.task_timeout < Span::millis(1) || self.task_timeout > Span::secs(3_600) {
-            return Err(format!("the task time-out is {}: use 1 ms to an hour", self.task_timeout));
+            return Err(format!("the task timeout is {}: use 1 ms to an hour", self.task_timeout));
         }
         Ok(())
     }

@@ -56,9 +56,9 @@ export async function open(address) {
 /** Reads the story, uses a button, and steers from the text. `shown` is where the cluster is: the page itself, or a frame in it. */
 export async function read(tab, shown = tab) {
   const story = shown.getByRole("region", { name: "Story" });
-  await story.getByText("In term 1 all of them have got").waitFor();
+  await story.getByText("In term 1 all of them received").waitFor();
   await story.getByRole("button", { name: "Next beat", exact: true }).click();
-  await story.getByText("In term 1 all of them have got").waitFor({ state: "detached" });
+  await story.getByText("In term 1 all of them received").waitFor({ state: "detached" });
   await tab.getByRole("link", { name: "its fourth beat" }).click();
   await shown.locator('progress[title^="Beat 4 of"]').waitFor({ state: "attached" });
   await tab.getByRole("button", { name: "crash it" }).click();

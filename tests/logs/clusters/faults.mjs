@@ -13,7 +13,7 @@ import { truthOf, watch } from "./watch.mjs";
  * @typedef {{ name: string, folder: string, peer: string, http: string, client: string }} Server
  * @typedef {object} System
  * @property {string} program
- * @property {[number, number]} electionTimeout The range from which a server draws its time-out, in milliseconds.
+ * @property {[number, number]} electionTimeout The range from which a server draws its timeout, in milliseconds.
  * @property {(server: Server, servers: Server[]) => string[]} configure Returns the program's arguments.
  * @property {(server: Server, servers: Server[]) => Promise<void>} [join] What an operator does after each start.
  * @property {(leader: Server) => Promise<unknown>} [fill] Creates data, once.
@@ -72,7 +72,7 @@ export const runWithFaults = (system, folder) =>
     return { electionTimeout: system.electionTimeout, starts, ...truthOf(reigns.slice(setUp)) };
   });
 
-/** Kills all servers but the leader, or all but a follower. Returns the logs from a few election time-outs later. */
+/** Kills all servers but the leader, or all but a follower. Returns the logs from a few election timeouts later. */
 export const runWithOneSurvivor = (system, folder, survivor) =>
   withCluster(system, folder, async ({ servers, steadyLeader }) => {
     const leader = await steadyLeader();

@@ -11,7 +11,7 @@ const DIALOGS = [
   ["s", "Share this run"],
   ["n", "New run"],
   ["m", "Members of the cluster"],
-  ["?", /^(Keys|Help)/],
+  ["?", "Shortcuts and legend"],
   ["ControlOrMeta+k", "Search or run a command"],
 ] as const;
 

@@ -95,7 +95,7 @@ impl Report {
             format!("{}.{:02}", hundredths / 100, hundredths % 100)
         });
         line("elected after faults", grouped(sums.led_after(1_000).0 as u64));
-        line("after 50/90/99/100 %", format!("{} time-outs", led.join(" / ")));
+        line("after 50/90/99/100 %", format!("{} timeouts", led.join(" / ")));
         line("faults that changed an outcome", String::new());
         for kind in self.kinds() {
             line(&format!("  {}", kind.name()), grouped(sums.faults.of(kind)));
@@ -112,7 +112,7 @@ impl Report {
             let (runs, slow) = sums.slower_than(P99_ELECTION_TIME);
             let _ = writeln!(
                 text,
-                "too slow: {slow} of {runs} clusters had no leader within {P99_ELECTION_TIME} hundredths of a time-out; 1 in 100 may"
+                "too slow: {slow} of {runs} clusters had no leader within {P99_ELECTION_TIME} hundredths of a timeout; 1 in 100 may"
             );
         }
         for name in self.never() {

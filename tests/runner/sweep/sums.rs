@@ -15,7 +15,7 @@ pub(super) struct Sums {
     paces: Vec<u64>,
     pub(super) tally: Tally,
     pub(super) faults: Counts,
-    /// The time until there was a leader after the faults, in hundredths of the longest election time-out, for each run
+    /// The time until there was a leader after the faults, in hundredths of the longest election timeout, for each run
     /// whose faults stopped.
     pub(super) led_after: Vec<u64>,
     pub(super) violations: Vec<SeedViolation>,

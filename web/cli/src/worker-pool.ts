@@ -36,7 +36,7 @@ export async function askAll<Request, Answer extends object>(
   const queue = requests[Symbol.iterator]();
   const finished = new AbortController();
   const stop = signal ? AbortSignal.any([signal, finished.signal]) : finished.signal;
-  // Keeps one worker busy until the queue is empty, and replaces it after a crash or a time-out.
+  // Keeps one worker busy until the queue is empty, and replaces it after a crash or a timeout.
   const keepWorkerBusy = async () => {
     let worker: Worker | null = null;
     try {

@@ -1,10 +1,10 @@
-// Chooses the time-out of a job's tasks. With one that is shorter than a task, the coordinator gives every task out again and again.
+// Chooses the timeout of a job's tasks. With one that is shorter than a task, the coordinator gives every task out again and again.
 
 import type { JobInput, Micros } from "splitbrain";
 
-/** The time-out of MIT's lab, and the step in which a longer one grows. */
+/** The timeout of MIT's lab, and the step in which a longer one grows. */
 export const USUAL_TIMEOUT: Micros = 10_000_000;
-/** The longest time-out that the engine accepts. */
+/** The longest timeout that the engine accepts. */
 const LONGEST: Micros = 3_600_000_000;
 
 /** A worker computes for 2 ms on each KiB that it reads, and a piece of 16 KiB takes a round trip of up to 32 ms. */
@@ -21,7 +21,7 @@ const SKEWED_GROWTH = 1.25;
 /** Returns how long a task runs before an idle worker makes a backup attempt. */
 export const backupAfterFor = (taskTimeout: Micros): Micros => Math.round(taskTimeout / 20);
 
-/** Returns a time-out that the tasks of this job meet on healthy workers. */
+/** Returns a timeout that the tasks of this job meet on healthy workers. */
 export function taskTimeoutFor({ inputs, reduceTasks }: Pick<JobInput, "inputs" | "reduceTasks">): Micros {
   const sizes = inputs.map(({ text }) => text.length);
   const largest = sizes.reduce((most, size) => Math.max(most, size), 0);

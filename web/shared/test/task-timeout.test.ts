@@ -1,4 +1,4 @@
-// The time-out that is chosen for a job is long enough for its tasks in the engine.
+// The timeout that is chosen for a job is long enough for its tasks in the engine.
 
 import init, { Playground } from "splitbrain";
 import { expect, test } from "vitest";

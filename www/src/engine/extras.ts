@@ -14,12 +14,12 @@ import { type Call, type Extras, type Handle, isHandle, type Remote } from "./wo
 const handles = new WeakMap<object, Handle>();
 let handleCount = 0;
 
-/** A worker that runs the extras. It starts at the first call. After a trap or a time-out the next call starts another one. */
+/** A worker that runs the extras. It starts at the first call. After a trap or a timeout the next call starts another one. */
 export class ExtrasWorker {
   readonly engine = new Engine();
   readonly extras = this.#makeProxy(null, []) as Extras;
 
-  /** `timeout` is the time-out of each call in milliseconds. */
+  /** `timeout` is the timeout of each call in milliseconds. */
   constructor(readonly timeout = 60_000) {}
 
   /** Returns a proxy that forwards calls to the worker. `path` lists the property names from `target`, or from the module if null. */
@@ -35,7 +35,7 @@ export class ExtrasWorker {
 
   /**
    * Calls a function of the extras in the worker. `args` are the arguments: plain data, remote objects of this worker, or callbacks that
-   * return nothing. After a trap or a time-out the worker is discarded, and the error is thrown.
+   * return nothing. After a trap or a timeout the worker is discarded, and the error is thrown.
    */
   async #call(call: Omit<Call, "result">, args: readonly unknown[]): Promise<unknown> {
     let hasAnswered = false;

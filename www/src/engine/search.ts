@@ -24,7 +24,7 @@ export abstract class Search {
 
   /** The maximum number of workers. There are never more than cores. */
   protected readonly maxWorkers: number = 1;
-  /** The time-out of a call in milliseconds. It is long, because a user's Raft is much slower than the built-in one. */
+  /** The timeout of a call in milliseconds. It is long, because a user's Raft is much slower than the built-in one. */
   protected readonly timeoutMs: number = 120_000;
   /** Whether the workers and their objects stay for the next work. Otherwise they end, which frees all their memory. */
   protected readonly keepsWorkers: boolean = false;

@@ -16,6 +16,8 @@ export interface Listed {
   readonly goal: string;
   /** The text of the scenario, which the engine runs. */
   readonly text: string;
+  /** The address of the question that a generated story answers. */
+  readonly askedAt?: string;
   /** If this is set, the story's protocol runs without a question. `code` is a program from outside, and `nodes` run it. */
   readonly program?: { readonly code?: string; readonly nodes?: number };
 }

@@ -16,7 +16,7 @@ export class Trapped extends EngineLost {}
 /** The user cancelled a call, and the engine was stopped for that. */
 export class Cancelled extends EngineLost {}
 
-/** The time-out of an ordinary call. Most calls take milliseconds, but a busy machine can keep a worker waiting for seconds. */
+/** The timeout of an ordinary call. Most calls take milliseconds, but a busy machine can keep a worker waiting for seconds. */
 const DEFAULT_TIMEOUT_MS = 30_000;
 
 export class Engine {
@@ -33,7 +33,7 @@ export class Engine {
   isOver = false;
 
   /**
-   * Runs `useWorker` with a time-out of `timeout` milliseconds. It first starts the worker if needed, and sends it the user's own Raft
+   * Runs `useWorker` with a timeout of `timeout` milliseconds. It first starts the worker if needed, and sends it the user's own Raft
    * (the guest) if that has changed. Rejects with `EngineLost` if the worker must be replaced, else with the engine's own error.
    */
   async call<T>(useWorker: (host: Remote<WorkerHost>) => Promise<T>, timeout: number = DEFAULT_TIMEOUT_MS): Promise<T> {

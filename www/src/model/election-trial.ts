@@ -1,4 +1,4 @@
-// One trial of the Raft paper's experiment on election time-outs (§9.3): a leader crashes, and the time until the next one is measured.
+// One trial of the Raft paper's experiment on election timeouts (§9.3): a leader crashes, and the time until the next one is measured.
 // A trial is an ordinary run with recorded actions, so the page can replay it.
 
 import type { Config, Micros, Playground } from "splitbrain";
@@ -27,7 +27,7 @@ const LEADER = 0;
 const FOLLOWERS = [1, 2, 3, 4];
 /** With messages of 7 ms, a round trip and the follower's write take the paper's broadcast time of 15 ms. */
 const DISK_LATENCY: [Micros, Micros] = [400, 600];
-/** The first election and the logs are made on a fast network, where they succeed with any time-out. */
+/** The first election and the logs are made on a fast network, where they succeed with any timeout. */
 const SET_UP_LATENCY: [Micros, Micros] = [50, 50];
 const SET_UP_PHASE: Micros = 2_000;
 /** In real milliseconds; no trial needs so long. */

@@ -9,7 +9,7 @@ const WATCHED = 1 / 26;
 const UNSEEN = 1 / 10;
 /** The same while the workers wait for a task. */
 const WAITING = 1;
-/** The same while a job only waits for the time-out of a task, which is ten seconds long. */
+/** The same while a job only waits for the timeout of a task, which is ten seconds long. */
 const STALLED = 3;
 const FASTEST = 10;
 /** A large job should play for about this many real seconds. */

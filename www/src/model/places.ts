@@ -59,7 +59,7 @@ export const PLACES = {
   lesson: { address: "#story", name: "Lesson", about: "The lesson that was opened last", config: { workers: 0 } },
   experiment: {
     address: "#experiment/election-timeouts",
-    name: "Election time-outs",
+    name: "Election timeouts",
     about: "Repeat the experiment of the Raft paper",
   },
   sort: { address: "#experiment/sort", name: "Sort", about: "Repeat the experiment of the MapReduce paper" },

@@ -121,7 +121,7 @@ impl Written {
         *disk = Disk { saved: found, ..Disk::default() };
         if !possible || loaded != found {
             verdicts.broken(Property::RestartsFromDisk, &[server], || {
-                let what = if possible { "what is on its disk" } else { "what it can have saved before" };
+                let what = if possible { "what is on its disk" } else { "anything it could have saved" };
                 format!(
                     "{} restarts in term {} with a log up to index {}, which is not {what}.",
                     Server(server),
@@ -158,7 +158,7 @@ impl Written {
         if !is_majority(members, &holders) {
             verdicts.broken(Property::DurableMajority, &[server], || {
                 format!(
-                    "{} counts all up to index {index} as committed, but that is on the disks of {} of \
+                    "{} counts entries up to index {index} as committed, but that is on the disks of {} of \
                      {count} servers only.",
                     Server(server),
                     holders.len()

@@ -307,7 +307,7 @@ impl<C: Command> Checker<C> {
         if applied.last_index() < after.last_applied {
             verdicts.broken(Property::TrueSnapshots, &[server], || {
                 format!(
-                    "{} has a snapshot of all up to index {}, but nobody has applied more than {} entries.",
+                    "{} has a snapshot up to index {}, but nobody has applied more than {} entries.",
                     Server(server),
                     after.log.base_index(),
                     self.applied.last_index()
@@ -356,7 +356,7 @@ fn check_view_is_consistent<C: Command>(server: NodeId, after: &View<C>, verdict
     if applied > commit || commit > last {
         verdicts.broken(Property::InOrder, &[server], || {
             format!(
-                "{} has applied up to {applied}, knows up to {commit} committed and holds entries up to {last}.",
+                "{} has applied up to {applied}, but its commit index is {commit} and its log ends at {last}.",
                 Server(server)
             )
         });
@@ -366,7 +366,7 @@ fn check_view_is_consistent<C: Command>(server: NodeId, after: &View<C>, verdict
     if after.log.base_index() > applied || snapshot != after.log.base_index() {
         verdicts.broken(Property::TrueSnapshots, &[server], || {
             format!(
-                "{} has a snapshot of all up to index {snapshot} in place of the entries up to {}, and has applied up to \
+                "{} has a snapshot up to index {snapshot} in place of the entries up to {}, and has applied up to \
                  {applied}.",
                 Server(server),
                 after.log.base_index()

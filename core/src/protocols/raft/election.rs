@@ -14,7 +14,7 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 
 impl<C: Command> Raft<C> {
-    /// Restarts the election timer with a new random time-out (§5.2). A server restarts it when it hears the current
+    /// Restarts the election timer with a new random timeout (§5.2). A server restarts it when it hears the current
     /// leader, when it starts an election and when it grants a vote. A vote request that it refuses must not restart
     /// the timer, because that would delay this server's own election.
     pub(super) fn reset_election_timer(&self, out: &mut impl Outbox<Self>) {

@@ -18,9 +18,9 @@ pub struct Config {
     pub id: NodeId,
     /// The members of the cluster at its beginning, in a fixed order. This server need not be one of them.
     pub peers: Rc<[NodeId]>,
-    /// The interval between a leader's heartbeats. It must be well below the election time-out (§5.6).
+    /// The interval between a leader's heartbeats. It must be well below the election timeout (§5.6).
     pub heartbeat: Span,
-    /// The shortest and the longest election time-out. A server that hears no leader for a random time in this range
+    /// The shortest and the longest election timeout. A server that hears no leader for a random time in this range
     /// starts an election (§5.2).
     pub election_timeout: (Span, Span),
     /// The largest number of snapshot bytes in one message; none if a snapshot is sent whole (§7).
@@ -62,7 +62,7 @@ pub struct Config {
 
 impl Config {
     /// Returns a configuration with all rules on and with the course's times: a heartbeat every 100 ms, and an election
-    /// time-out of 300 to 600 ms.
+    /// timeout of 300 to 600 ms.
     pub fn new(id: NodeId, peers: Rc<[NodeId]>) -> Config {
         Config {
             id,

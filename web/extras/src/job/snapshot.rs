@@ -171,7 +171,7 @@ impl Snapshot {
         Time(u64::try_from(i128::from(now.0) + ahead).unwrap_or(0))
     }
 
-    /// Returns when an attempt times out that began at this reading of the coordinator's clock; none if no time-out runs now.
+    /// Returns when an attempt times out that began at this reading of the coordinator's clock; none if no timeout runs now.
     pub(super) fn deadline(&self, since: Time) -> Option<Time> {
         let runs =
             self.is_controlled && self.view.is_running() && self.rules().has(Rule::ReissueAfterTimeout);

@@ -37,7 +37,7 @@ pub(super) struct FlowTask {
     #[tsify(type = "\"map\" | \"reduce\"")]
     phase: Phase,
     number: u32,
-    /// What the coordinator believes: a task whose worker has crashed is running until its time-out.
+    /// What the coordinator believes: a task whose worker has crashed is running until its timeout.
     #[tsify(type = "\"idle\" | \"running\" | \"done\"")]
     state: &'static str,
     /// Oldest first. A run remembers the last 4,096 attempts of a job.
@@ -75,7 +75,7 @@ struct FlowAttempt {
     end: End,
     /// The reason for its end, if there is more to say.
     note: String,
-    /// The time of its time-out, as long as the coordinator waits for it.
+    /// The time of its timeout, as long as the coordinator waits for it.
     deadline: Option<Micros>,
     /// The time at which it timed out.
     overdue_at: Option<Micros>,

@@ -21,7 +21,7 @@ export interface OrderLimits {
     depth: number;
     /** The maximum number of states. A million take about 100 MB. */
     states: number;
-    /** The maximum numbers of time-outs, lost messages and crashes in one order of events; null for no limit. */
+    /** The maximum numbers of timeouts, lost messages and crashes in one order of events; null for no limit. */
     alarms: number | null;
     losses: number | null;
     crashes: number | null;

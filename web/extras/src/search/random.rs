@@ -21,7 +21,7 @@ export interface Terms {
     lasts: number;
     /** The fault categories to inject. Without any, the runs differ only in their random timing. */
     troubles: ("crashes" | "partitions" | "messages" | "timers" | "disks")[];
-    /** Whether every client sends one operation after another. Otherwise clients go on as they do now. */
+    /** Whether every client sends one operation after another. Otherwise clients keep doing what they do now. */
     busy: boolean;
 }
 

@@ -94,7 +94,7 @@ async function waitUntilRun(workshop: Workshop): Promise<void> {
   if (workshop.mistake?.where === "loading") throw refusal(workshop.mistake);
 }
 
-/** Resolves as soon as `condition` returns true. It is asked at once and after each change of the workshop, with no time-out. */
+/** Resolves as soon as `condition` returns true. It is asked at once and after each change of the workshop, with no timeout. */
 function waitUntil(workshop: Workshop, condition: () => boolean): Promise<void> {
   return new Promise((done) => {
     if (condition()) return done();

@@ -14,6 +14,8 @@ const SYSTEMS: readonly PlaceId[] = ["raft", "kv", "mapreduce"];
 const MENUS = { "Your code": ["labs", "protocol"], Analyze: ["logs", "histories"] } as const;
 /** The link that is marked for a place without one of its own. */
 const PARENTS: Partial<Record<PlaceId, PlaceId>> = {
+  drawing: "raft",
+  practice: "learn",
   shards: "kv",
   lesson: "learn",
   experiment: "learn",

@@ -66,7 +66,7 @@ function drawHead(workspace: Workspace, place: RunPlace) {
 /** Counts the nodes that a user would want more of. */
 function sizeOf({ config, frame }: View): string {
   if (frame.shards) return count(frame.shards.groups.length, "group");
-  return config.servers > 0 ? count(config.servers, "server") : count(config.workers, "worker");
+  return config.servers > 0 ? count(frame.members.voters.length, "server") : count(config.workers, "worker");
 }
 
 /** Draws one button or, once that is pressed, a row of all details above the open one. */

@@ -1,4 +1,4 @@
-// Plays trials of the experiment on election time-outs. A batch is one call, because a trial takes about a millisecond.
+// Plays trials of the experiment on election timeouts. A batch is one call, because a trial takes about a millisecond.
 
 import { Playground } from "splitbrain";
 import { playTrial, type Trial, type TrialSettings, trialConfig } from "../../model/election-trial.js";

@@ -14,6 +14,11 @@ export interface Answers extends DrawingAnswers {
   readonly reachability?: Reachability;
 }
 
+interface Asker {
+  readonly connection: Connection;
+  readonly address: string;
+}
+
 /** A longer history would push the other answers out of sight. */
 const MAX_OPEN_STEPS = 4;
 const SAFETY = { safe: "Safe", "can-be-lost": "Can be lost", unknown: "Cannot tell" };
@@ -21,15 +26,15 @@ const SAFETY = { safe: "Safe", "can-be-lost": "Can be lost", unknown: "Cannot te
 export const indexOf = ({ indexes }: Drawing, column: number): number =>
   indexes[column] ?? (indexes.at(-1) ?? 0) + column + 1 - indexes.length;
 
-function playButton(connection: Connection, what: string, story: () => string | Promise<string>) {
-  const play = async () => openStory(connection, listedAs(await story()));
-  return html`<button class="link play" aria-label="Play ${what}" title="Plays ${what}. Back returns here"
+function playButton({ connection, address }: Asker, what: string, story: () => string | Promise<string>) {
+  const play = async () => openStory(connection, { ...listedAs(await story()), askedAt: address });
+  return html`<button class="link play" aria-label="Play ${what}" title="Plays ${what}"
     @click=${() => play().catch((error) => connection.showError(error))}>Play</button>`;
 }
 
 export function drawWinners(
   { rows, drawing: { names }, candidacies, contradictions }: Answers,
-  connection: Connection,
+  page: Asker,
 ) {
   const winners = names.filter((_, row) => candidacies[row]?.wins);
   return html`<section aria-label="Who can win?">
@@ -40,7 +45,7 @@ export function drawWinners(
       return html`<li><details><summary title="Show the reason for each vote"><b class=${wins ? "good" : ""}>${names[row]} ${wins ? "wins" : "loses"}</b>
           with ${voters.length} of ${names.length} votes: ${voters.join(", ")}</summary>
         ${votes.map(({ why }) => html`<p class="soft">${why}</p>`)}</details>
-        ${contradictions.length > 0 ? nothing : playButton(connection, `the election of ${names[row]}`, () => extras.electionStory(rows, row))}</li>`;
+        ${contradictions.length > 0 ? nothing : playButton(page, `the election of ${names[row]}`, () => extras.electionStory(rows, row))}</li>`;
     })}</ul></section>`;
 }
 
@@ -48,7 +53,7 @@ export function drawWinners(
 export const countSafe = ({ entries }: Answers): number =>
   (entries.findLast(({ safety }) => safety === "safe")?.columns[1] ?? -1) + 1;
 
-export function drawSafety(answers: Answers, connection: Connection) {
+export function drawSafety(answers: Answers, page: Asker) {
   const { rows, drawing, entries, contradictions } = answers;
   const nameOf = ({ term, columns }: EntryVerdict) =>
     `index ${[...new Set(columns)].map((column) => indexOf(drawing, column)).join("–")} of term ${term}`;
@@ -60,14 +65,14 @@ export function drawSafety(answers: Answers, connection: Connection) {
     entry: EntryVerdict,
   ) => html`<li><p><b class=${entry === lastSafe ? "good" : "hold"}>${SAFETY[entry.safety]}:</b>
       ${entry === lastSafe ? `${upTo}, and all before it in the same log` : nameOf(entry)}. <span class="soft">${entry.why}</span></p>
-    ${entry.safety === "can-be-lost" ? playButton(connection, `the loss of ${nameOf(entry)}`, () => extras.lossStory(rows, entry.term, entry.columns[0])) : nothing}</li>`;
+    ${entry.safety === "can-be-lost" ? playButton(page, `the loss of ${nameOf(entry)}`, () => extras.lossStory(rows, entry.term, entry.columns[0])) : nothing}</li>`;
   return html`<section aria-label="Which entries are safe?">
     <h2 aria-live="polite">Which entries are safe? <b>${upTo ? `Up to ${upTo}` : none}</b></h2>
     ${contradictions.length > 0 ? html`<p class="soft">Raft guarantees nothing in a state that breaks its rules.</p>` : nothing}
     <ul>${lastSafe ? drawEntry(lastSafe) : nothing}${entries.filter(({ safety }) => safety !== "safe").map(drawEntry)}</ul></section>`;
 }
 
-export function drawReachability({ reachability: found }: Answers, connection: Connection) {
+export function drawReachability({ reachability: found }: Answers, page: Asker) {
   const draw = (
     verdict: string,
     details: unknown,
@@ -86,6 +91,6 @@ export function drawReachability({ reachability: found }: Answers, connection: C
   return draw(
     "Yes",
     steps,
-    playButton(connection, "the run from empty logs", () => found.story),
+    playButton(page, "the run from empty logs", () => found.story),
   );
 }

@@ -145,7 +145,7 @@ export class DrawingPage extends Connected {
           <button class="primary" ?disabled=${Boolean(error) || answers?.contradictions.length !== 0} @click=${this.#start}>Start from these logs</button>
           <button @click=${this.#copyLink}>Copy link</button><span class="fine" role="status">${this.copied}</span></div>
       </section>
-      <div class="answers" ?inert=${answers?.rows !== draft.text}>${answers ? [drawReachability, drawWinners, drawSafety].map((draw) => draw(answers, connection)) : nothing}</div>
+      <div class="answers" ?inert=${answers?.rows !== draft.text}>${answers ? [drawReachability, drawWinners, drawSafety].map((draw) => draw(answers, { connection, address: PLACES.drawing.address })) : nothing}</div>
     </article>`;
   }
 }

@@ -95,7 +95,7 @@ export class Practice extends Connected {
             <a href="${PLACES.practice.address}/${this.#seed + 1}">Next exercise</a></div>
         </form>
       </section>
-      <div class="answers">${answers && isRight !== null ? explain(answers, this.connection) : nothing}</div>
+      <div class="answers">${answers && isRight !== null ? explain(answers, { connection: this.connection, address: `${PLACES.practice.address}/${this.#seed}` }) : nothing}</div>
     </article>`;
   }
 }

@@ -128,7 +128,7 @@ export class KeyValue extends Panel {
       ${keyed(
         // Another run may have another service, which refuses the settings that were chosen for this one.
         view.opened,
-        html`<sb-load .connection=${connection} .clients=${clients} .service=${frame.shards ? "shards" : (config.service ?? "sessions")}
+        html`<sb-load ?hidden=${connection.story?.allowed(view)?.some("load", "quiet") === false} .connection=${connection} .clients=${clients} .service=${frame.shards ? "shards" : (config.service ?? "sessions")}
           .isSuspended=${isStaging && !frame.shards}>${
             isFreePlay && !frame.shards
               ? html`<span class="small"><button ?disabled=${snapshots.length === 0} @click=${() => act(...snapshots)}

@@ -1,6 +1,6 @@
 // The switches of the rules on which the demonstrations depend, and the warning that a run is no longer a clean one.
 
-import { count } from "@splitbrain/shared/format.js";
+import { count, inWords } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import type { Action, Config } from "splitbrain";
@@ -8,15 +8,10 @@ import type { View } from "../../model/view.js";
 import { isChecked } from "../../ui/dom/dom.js";
 
 /** Returns the rules by name, each with its label. */
-export function rulesOf({ service, reads }: Config): Record<string, string> {
-  const skipsLog = reads === "read-index" || reads === "lease";
-  return {
-    ...(service === "versions"
-      ? { "versions-checked": "Check versions" }
-      : { "duplicate-detection": "Detect duplicates" }),
-    // Without this rule any server answers from its store, however reads are configured.
-    "reads-through-the-log": skipsLog ? "Confirm reads with a majority" : "Read through the log",
-  };
+export function rulesOf({ service }: Config): Record<string, string> {
+  // Without the second rule any server answers from its store, however reads are configured.
+  const names = [service === "versions" ? "versions-checked" : "duplicate-detection", "reads-through-the-log"];
+  return Object.fromEntries(names.map((name) => [name, inWords(name)]));
 }
 
 /** Draws nothing if all rules are on and `isViolated` is false. `label` and `startClean` belong to its button. */

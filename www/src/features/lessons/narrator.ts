@@ -27,6 +27,7 @@ function reportLink(report: string | null) {
 /** Draws the link to the section of the catalogue that lists a story, or to the editor if the story is the user's draft. */
 function backLink({ lesson, listed }: StoryContext) {
   if (listed?.text === ownStory.text) return html`<a href="#learn/write">← Edit the story</a>`;
+  if (listed?.askedAt) return html`<a href=${listed.askedAt}>← Back to the logs</a>`;
   const other = listed?.name.startsWith("museum/") ? "museum" : "stories";
   const section = !lesson ? other : isChallenge(lesson.story) ? "challenges" : sectionOf(lesson.chapter.system);
   return html`<a href="#learn/${section}" aria-label="Back to Learn">← Learn</a>`;

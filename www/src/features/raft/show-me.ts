@@ -1,17 +1,18 @@
 // The demonstrations that Raft offers, and the rules that change how they end.
 
+import { inWords } from "@splitbrain/shared/format.js";
 import { css, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import { ShowMe } from "../../ui/show-me/show-me.js";
 import type { ServiceStaging } from "../key-value/demonstrations/staging.js";
 import { handOver, replication, splitVote, twoLeaders } from "./demonstrations.js";
 
-/** The rules that have a switch among the tools, by their names, with a label and what to try without them. */
-export const WHAT_IF: Readonly<Record<string, readonly [label: string, advice: string]>> = {
-  "one-vote-a-term": ["One vote per term", "Now split the vote: a server can vote for several candidates."],
-  "election-restriction": ["Election restriction", "A server that is missing committed entries can now win."],
-  "random-election-timeout": ["Random election timeouts", "Now split the vote: the candidates time out together."],
-  "majority-to-commit": ["Majority to commit", "Now make two leaders: both can commit."],
+/** The rules that have a switch among the tools, by their names, with what to try without them. */
+export const WHAT_IF: Readonly<Record<string, string>> = {
+  "one-vote-a-term": "Now split the vote: a server can vote for several candidates.",
+  "election-restriction": "A server that is missing committed entries can now win.",
+  "random-election-timeout": "Now split the vote: the candidates time out together.",
+  "majority-to-commit": "Now make two leaders: both can commit.",
 };
 
 @customElement("sb-raft-show-me")
@@ -31,7 +32,7 @@ export class RaftShowMe extends ShowMe<ServiceStaging> {
   protected readonly offered = [replication, splitVote, handOver, twoLeaders];
 
   protected labelOf(rule: string) {
-    return WHAT_IF[rule]?.[0];
+    return inWords(rule);
   }
 
   protected drawCardEnd() {

@@ -1,5 +1,6 @@
 // The tools of the Raft place: the demonstrations, commands and members, switches for the best-known rules, and what just happened.
 
+import { inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
@@ -143,7 +144,8 @@ export class RaftTools extends Panel {
   }
 
   #drawRules() {
-    const drawRule = ([name, [label, advice]]: [string, readonly [string, string]]) => {
+    const drawRule = ([name, advice]: [string, string]) => {
+      const label = inWords(name);
       const rule = this.view.rules.find((one) => one.name === name);
       if (!rule) return nothing;
       const toggle = (event: Event) => void this.connection.act({ do: "rule", rule: name, on: isChecked(event) });

@@ -122,7 +122,7 @@ function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaces: b
   // A high entry has its operation below its term, and a low one beside it.
   const isHigh = height >= 32;
   const letters = Math.floor((free - (isHigh ? 2 : termWidth + 2)) / LETTER);
-  const operation = letters < 3 ? "" : cut(shorthand(entry.text), letters);
+  const operation = letters < 3 ? "" : cut(shorthand(entry.text, entry.key), letters);
   const cell = logCell({
     term: entry.term,
     ...(height < HEIGHT_FOR_TEXT ? { label: "" } : { text: operation }),

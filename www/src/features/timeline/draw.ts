@@ -109,6 +109,8 @@ function drawMarks(ink: Ink, picture: Picture): void {
     ink.strokeText(sign, x, isCovered ? rows.axis : y);
     ink.fillText(sign, x, isCovered ? rows.axis : y);
     ink.textAlign = "left";
+    // Of several violations only the last has room for a label, and it is usually a side effect.
+    if (kind === "violation" && signs[i - 1]?.kind === kind) return;
     if (x + 8 + ink.measureText(mark.label).width < end) ink.fillText(mark.label, x + 8, y);
   });
 }

@@ -11,7 +11,7 @@ export interface Verdict {
   /** The number of properties that hold, or else of those that are violated, in words. */
   readonly tally: string;
   readonly isBroken: boolean;
-  /** The earliest violation, once the view has the checks of this moment. */
+  /** The most serious violation, or a protocol's earliest, once the view has the checks of this moment. */
   readonly violation: Pick<Violation, "at" | "step"> | null;
 }
 
@@ -26,7 +26,7 @@ export function verdictOf({ frame, checks, config, history }: View, lanes: "serv
   const properties = count(broken > 0 ? broken : holds, "property", "properties");
   if (broken > 0) {
     const [first] = checks
-      .filter(({ violation }) => violation)
+      .filter(({ name, violation }) => violation && name === (frame.worst?.name ?? name))
       .sort((a, b) => (a.violation?.step ?? 0) - (b.violation?.step ?? 0));
     const name = first ? (frame.protocol ? first.name : inWords(first.name)) : "a property";
     const text = `Violated${first?.violation?.outside ? " outside the assumptions" : ""}: ${name}${broken > 1 ? `, and ${broken - 1} more` : ""}`;

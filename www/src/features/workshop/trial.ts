@@ -8,7 +8,7 @@ import { ExtrasWorker } from "../../engine/extras.js";
 import { EngineLost } from "../../engine/watchdog.js";
 import type { Extras } from "../../engine/worker/contract.js";
 
-/** The time-out of a trial in milliseconds. The fuel of the interpreter ends a program's endless loop long before. */
+/** The timeout of a trial in milliseconds. The fuel of the interpreter ends a program's endless loop long before. */
 const TIMEOUT_MS = 60_000;
 
 const worker = new ExtrasWorker(TIMEOUT_MS);

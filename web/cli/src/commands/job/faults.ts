@@ -87,7 +87,7 @@ export class Faults {
     for (const action of KINDS[kind].begin(id)) run.act(action);
     const fault = { kind, worker: name, task: `${worker?.task?.phase} ${worker?.task?.number}`, from: now, to: null };
     this.injected.push(fault);
-    // Some faults end before the task's time-out, and some after it.
+    // Some faults end before the task's timeout, and some after it.
     this.#active.push({ fault, node: id, until: now + this.taskTimeout * (0.1 + 1.4 * this.#random()) });
   }
 

@@ -31,7 +31,7 @@ export function summary(name: string, input: InputSize, task: Task, { job, fault
     count(config.workers ?? 0, "worker"),
     config.intermediate === "local" ? "local disks" : "a shared file system",
     ...(config.backupAfter ? ["backup tasks"] : []),
-    `time-out ${span(config.taskTimeout)}`,
+    `timeout ${span(config.taskTimeout)}`,
     `seed ${config.seed}`,
   ];
   const combines = job.counters.some(({ name }) => name === "combine-output-pairs");
@@ -57,7 +57,7 @@ const faultLine = ({ kind, worker, task, from, to }: InjectedFault): string =>
 
 function redone({ reissued, lost, backups }: Result["job"], hadFaults: boolean): string[] {
   const parts = [
-    ...(reissued > 0 ? [`${count(reissued, "task")} after a time-out`] : []),
+    ...(reissued > 0 ? [`${count(reissued, "task")} after a timeout`] : []),
     ...(lost > 0 ? [`${count(lost, "map task")} whose output was lost`] : []),
     ...(backups > 0 ? [count(backups, "backup task")] : []),
   ];

@@ -53,7 +53,7 @@ export type WorkerMessage =
 /** The job is looked at in steps of virtual time that depend only on its size, so that a seed always gives the same faults. */
 const MIN_STRIDE: Micros = 10_000;
 const INPUT_BYTES_PER_STRIDE_MICRO = 100;
-/** A job is given up if no task is completed during so many time-outs. */
+/** A job is given up if no task is completed during so many timeouts. */
 const MAX_IDLE_TIMEOUTS = 50;
 const MIN_IDLE: Micros = 600_000_000;
 

@@ -1,4 +1,4 @@
-// The trials of one range of time-outs, their statistics, and what the paper reports for that range.
+// The trials of one range of timeouts, their statistics, and what the paper reports for that range.
 
 import { span, trim } from "@splitbrain/shared/format.js";
 import type { Micros } from "splitbrain";

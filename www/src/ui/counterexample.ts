@@ -51,7 +51,7 @@ export const drawBeats = (beats: readonly string[]) =>
 export const beatsStyle = css`
   .beats {
     margin: 4px 0 0;
-    padding-left: 26px;
+    padding-left: 24px;
     list-style: decimal;
     font-size: 13px;
     overflow-wrap: anywhere;

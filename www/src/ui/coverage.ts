@@ -17,7 +17,7 @@ export const coverageStyle = css`
   dl.coverage {
     gap: 4px 12px;
     margin-top: 12px;
-    padding-top: 10px;
+    padding-top: 8px;
     border-top: 1px solid var(--line);
     font: inherit;
     font-size: 12px;

@@ -18,18 +18,18 @@ export abstract class Dialog extends Connected {
       zoom: var(--zoom);
     }
     .top {
-      padding: 16px 20px 0;
+      padding: 16px 16px 0;
     }
     .top h2 {
-      font-size: 17px;
+      font-size: 16px;
       letter-spacing: -0.01em;
       color: var(--ink);
       outline: none;
     }
     .inside {
-      padding: 12px 20px 20px;
+      padding: 12px 16px 16px;
       display: grid;
-      gap: 14px;
+      gap: 12px;
     }
     .inside p {
       margin: 0;

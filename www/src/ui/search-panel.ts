@@ -9,7 +9,7 @@ import { Panel } from "./panel.js";
 export const findingStyle = css`
   .finding {
     border-left: 3px solid var(--broken);
-    padding: 2px 0 2px 10px;
+    padding: 2px 0 2px 8px;
     margin: 12px 0 0;
     text-wrap: pretty;
   }

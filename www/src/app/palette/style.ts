@@ -17,8 +17,8 @@ export const paletteStyle = css`
   .query {
     display: flex;
     align-items: center;
-    gap: 10px;
-    padding: 4px 10px 4px 16px;
+    gap: 8px;
+    padding: 4px 8px 4px 16px;
     border-bottom: 1px solid var(--line);
   }
   .query svg {
@@ -46,7 +46,7 @@ export const paletteStyle = css`
     scroll-padding: 34px 0 8px;
   }
   .group {
-    padding: 12px 10px 4px;
+    padding: 12px 8px 4px;
     font-size: 11px;
     font-weight: 600;
     letter-spacing: 0.04em;
@@ -56,9 +56,9 @@ export const paletteStyle = css`
   [role="option"] {
     display: flex;
     align-items: center;
-    gap: 10px;
+    gap: 8px;
     min-height: max(34px, var(--touch));
-    padding: 4px 10px;
+    padding: 4px 8px;
     border-radius: 8px;
     cursor: pointer;
   }
@@ -86,7 +86,7 @@ export const paletteStyle = css`
     font-size: 12px;
   }
   .nothing {
-    padding: 26px 18px 18px;
+    padding: 24px 16px 16px;
     text-align: center;
     overflow-wrap: anywhere;
   }
@@ -96,7 +96,7 @@ export const paletteStyle = css`
   .foot {
     display: flex;
     flex: none;
-    gap: 14px;
+    gap: 12px;
     margin: 0;
     padding: 8px 16px;
     border-top: 1px solid var(--line);
@@ -105,7 +105,7 @@ export const paletteStyle = css`
     flex: 1;
     text-align: right;
   }
-  @media (max-width: 600px) {
+  @media (max-width: 620px) {
     dialog {
       margin-top: 8px;
     }

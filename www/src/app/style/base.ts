@@ -32,7 +32,7 @@ export const baseStyle = css`
   }
   .notice,
   .busy {
-    padding: 10px 12px 10px 16px;
+    padding: 8px 12px 8px 16px;
     border-top: 1px solid var(--line);
     background: var(--card);
   }
@@ -49,7 +49,7 @@ export const baseStyle = css`
   }
   .notice p {
     flex: 1;
-    margin: 5px 0;
+    margin: 4px 0;
     overflow-wrap: anywhere;
   }
   @container (max-width: 820px) {

@@ -50,8 +50,8 @@ export const embeddedStyle = css`
     padding: 4px 8px 0;
   }
   .tabs button {
-    font-size: 12.5px;
-    padding-inline: 5px;
+    font-size: 12px;
+    padding-inline: 4px;
   }
   /* A question needs more width than a panel, or it is higher than the element. */
   :host([embedded]) .layout:where(.told) {

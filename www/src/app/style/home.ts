@@ -6,7 +6,7 @@ export const homeStyle = css`
     padding: 16px 12px 16px clamp(24px, 4.4cqw, 72px);
   }
   h1 {
-    margin: 0 0 clamp(14px, 3dvh, 30px);
+    margin: 0 0 clamp(12px, 3dvh, 32px);
     font-size: clamp(26px, min(2.5cqw, 4.4dvh), 38px);
     line-height: 1.16;
     letter-spacing: -0.022em;
@@ -14,7 +14,7 @@ export const homeStyle = css`
   }
   ul {
     display: grid;
-    gap: 10px;
+    gap: 8px;
   }
   a {
     color: var(--accent);
@@ -29,7 +29,7 @@ export const homeStyle = css`
     grid-template: "sign name go" "sign about go" / auto 1fr auto;
     align-items: center;
     column-gap: 16px;
-    padding: clamp(9px, 1.8dvh, 17px) 18px;
+    padding: clamp(8px, 1.8dvh, 16px) 16px;
     border: 1px solid var(--line);
     border-radius: 12px;
     background: var(--card);
@@ -41,7 +41,7 @@ export const homeStyle = css`
     box-shadow: 0 0 0 1px var(--accent);
   }
   .system b {
-    font-size: 17px;
+    font-size: 16px;
   }
   .system span,
   .learn span {
@@ -72,12 +72,12 @@ export const homeStyle = css`
     padding-left: 1px;
   }
   .learn {
-    margin: clamp(16px, 3dvh, 28px) 0 14px;
-    padding-bottom: 14px;
+    margin: clamp(16px, 3dvh, 24px) 0 12px;
+    padding-bottom: 12px;
     border-bottom: 1px solid var(--line);
   }
   .learn > a {
-    font-size: 17px;
+    font-size: 16px;
     font-weight: 700;
   }
   dl {
@@ -91,11 +91,11 @@ export const homeStyle = css`
   }
   @container (max-width: 820px) {
     :host {
-      padding: 14px 14px 0;
+      padding: 12px 12px 0;
     }
     h1 {
       margin-bottom: 12px;
-      font-size: 22px;
+      font-size: 20px;
     }
     ul {
       gap: 8px;
@@ -105,11 +105,11 @@ export const homeStyle = css`
       padding: 8px 12px;
     }
     .system b {
-      font-size: 15px;
+      font-size: 14px;
     }
     .system span,
     .learn span {
-      font-size: 12.5px;
+      font-size: 12px;
       line-height: 1.3;
     }
     svg {

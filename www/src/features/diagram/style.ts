@@ -5,7 +5,7 @@ export const diagramStyle = css`
     display: flex;
     flex-direction: column;
     min-height: 0;
-    padding: 0 20px;
+    padding: 0 16px;
   }
   .tools {
     display: flex;
@@ -29,7 +29,7 @@ export const diagramStyle = css`
     list-style: decimal;
     min-height: 0;
     margin: 6px 0 0;
-    padding: 0 4px 0 30px;
+    padding: 0 4px 0 32px;
     overflow: auto;
     overflow-wrap: anywhere;
     font-size: 12px;
@@ -56,7 +56,7 @@ export const diagramStyle = css`
   .chain-key b {
     display: inline-block;
     width: 16px;
-    margin-right: 5px;
+    margin-right: 4px;
     border-radius: 50%;
     background: var(--ink);
     color: var(--ground);
@@ -87,7 +87,7 @@ export const diagramStyle = css`
     inset: 40% 0 auto;
     margin: auto;
     width: fit-content;
-    padding: 6px 14px;
+    padding: 6px 12px;
     border-radius: 8px;
     background: var(--card);
     border: 1px solid var(--line);
@@ -95,7 +95,7 @@ export const diagramStyle = css`
   .told {
     display: flex;
     align-items: center;
-    gap: 10px;
+    gap: 8px;
     /* Two lines, so that the diagram does not change its size with the sentence. */
     height: 42px;
     flex: none;
@@ -114,7 +114,7 @@ export const diagramStyle = css`
     row-gap: 0;
     font-size: 12px;
   }
-  @container (max-width: 700px) {
+  @container (max-width: 620px) {
     :host {
       padding: 0 8px;
     }
@@ -122,7 +122,7 @@ export const diagramStyle = css`
       flex-direction: column;
     }
     .tools {
-      gap: 3px;
+      gap: 2px;
     }
     select {
       width: 84px;

@@ -32,10 +32,7 @@ function playButton({ connection, address }: Asker, what: string, story: () => s
     @click=${() => play().catch((error) => connection.showError(error))}>Play</button>`;
 }
 
-export function drawWinners(
-  { rows, drawing: { names }, candidacies, contradictions }: Answers,
-  page: Asker,
-) {
+export function drawWinners({ rows, drawing: { names }, candidacies, contradictions }: Answers, page: Asker) {
   const winners = names.filter((_, row) => candidacies[row]?.wins);
   return html`<section aria-label="Who can win?">
     <h2 aria-live="polite">Who can win? <b>${winners.length > 0 ? list(winners) : "Nobody: too few servers are running"}</b></h2>

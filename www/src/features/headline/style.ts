@@ -26,7 +26,7 @@ export const headlineStyle = css`
     --hint-line: 18px;
   }
   .text {
-    padding: 10px 20px 0;
+    padding: 8px 16px 0;
     overflow-wrap: anywhere;
   }
   ::slotted(*) {
@@ -50,7 +50,7 @@ export const headlineStyle = css`
   }
   .links {
     display: inline-flex;
-    gap: 10px;
+    gap: 8px;
     white-space: nowrap;
     vertical-align: top;
   }
@@ -58,7 +58,7 @@ export const headlineStyle = css`
     position: absolute;
     right: 0;
     bottom: 0;
-    padding: 0 14px 0 32px;
+    padding: 0 12px 0 32px;
     background: linear-gradient(to right, transparent, var(--ground) 26px);
   }
   :host(:not([size="cut"])) .links .more {
@@ -81,7 +81,7 @@ export const headlineStyle = css`
   [popover] {
     inset: auto;
     margin: 0;
-    padding: 10px 12px;
+    padding: 8px 12px;
     border: 1px solid var(--line);
     border-radius: 10px;
     background: var(--card);
@@ -90,7 +90,7 @@ export const headlineStyle = css`
     white-space: pre-line;
     overflow-wrap: anywhere;
   }
-  @container (max-width: 760px) {
+  @container (max-width: 820px) {
     :host {
       --sentence: 16px;
       --sentence-line: 20px;
@@ -131,6 +131,6 @@ export const headlineStyle = css`
     --hint-line: 18px;
   }
   :host([embedded]) .text {
-    padding: 6px 14px 0;
+    padding: 6px 12px 0;
   }
 `;

@@ -24,7 +24,7 @@ export const optionsStyle = css`
     grid-template-columns: auto minmax(0, 200px);
     justify-content: start;
     align-items: center;
-    gap: 6px 10px;
+    gap: 6px 8px;
     margin: 8px 0;
   }
 `;

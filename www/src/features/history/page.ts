@@ -37,7 +37,7 @@ export class HistoriesPage extends Styled {
       .result {
         position: relative;
         overflow: auto;
-        padding: 18px 24px 24px;
+        padding: 16px 24px 24px;
       }
       .result > section {
         padding: 0 0 12px;
@@ -51,7 +51,7 @@ export class HistoriesPage extends Styled {
         overflow-wrap: anywhere;
       }
       .verdict {
-        font-size: 24px;
+        font-size: 26px;
         letter-spacing: -0.02em;
         overflow-wrap: anywhere;
       }
@@ -85,7 +85,7 @@ export class HistoriesPage extends Styled {
       }
       .welcome .drop {
         margin-top: 12px;
-        padding: 22px 24px;
+        padding: 24px 24px;
         border: 2px dashed var(--faint);
         background: var(--card);
       }
@@ -93,7 +93,7 @@ export class HistoriesPage extends Styled {
         font-size: 16px;
       }
       dl {
-        gap: 6px 20px;
+        gap: 6px 16px;
         margin: 12px 0;
         font: inherit;
       }
@@ -121,7 +121,7 @@ export class HistoriesPage extends Styled {
           border-top: 1px solid var(--line);
         }
         .result {
-          padding: 14px;
+          padding: 12px;
         }
         .welcome .drop {
           display: none;

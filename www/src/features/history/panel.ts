@@ -32,7 +32,7 @@ export class HistoryPanel extends Panel {
         display: inline-flex;
         align-items: center;
         min-height: var(--touch);
-        margin-top: 10px;
+        margin-top: 8px;
         color: var(--accent);
       }
     `,

@@ -64,7 +64,7 @@ export class HistorySource extends Styled {
     optionsStyle,
     css`
       summary {
-        margin-top: 10px;
+        margin-top: 8px;
       }
       .choices {
         display: grid;
@@ -77,7 +77,7 @@ export class HistorySource extends Styled {
         display: grid;
         justify-content: start;
         gap: 0;
-        padding: 7px 11px;
+        padding: 6px 12px;
         text-align: left;
         white-space: normal;
       }

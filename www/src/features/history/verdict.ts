@@ -23,7 +23,7 @@ const MODELS_WITHOUT_EDN = ["versions", "etcd", "own"];
 
 export const verdictStyle = css`
   .verdict {
-    font-size: 15px;
+    font-size: 14px;
     font-weight: 600;
     margin: 0 0 4px;
     text-wrap: pretty;

@@ -18,7 +18,7 @@ export class InsideView extends Connected {
     }
     code,
     pre {
-      font: 11.5px/1.5 var(--mono);
+      font: 11px/1.5 var(--mono);
       overflow-wrap: anywhere;
     }
     pre {

@@ -44,7 +44,7 @@ export class Facts extends Panel {
       }
       .scroll .state :is(td, th) {
         width: auto;
-        padding-right: 5px;
+        padding-right: 4px;
       }
       .state thead th {
         font-size: 11px;

@@ -38,8 +38,8 @@ export class ProtocolNode extends Panel {
       font-family: var(--mono);
     }
     h3 {
-      margin: 0 0 3px;
-      font-size: 12.5px;
+      margin: 0 0 2px;
+      font-size: 12px;
     }
     h3 span {
       font-weight: 400;

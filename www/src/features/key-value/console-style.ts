@@ -8,7 +8,7 @@ export const consoleStyle = css`
     border: 1px solid var(--line);
     border-radius: 10px;
     background: var(--ground);
-    font: 12.5px/20px var(--mono);
+    font: 12px/20px var(--mono);
   }
   .terminal:has(input:focus-visible) {
     outline: 2px solid var(--accent);
@@ -91,7 +91,7 @@ export const consoleStyle = css`
   }
   .chips {
     display: flex;
-    gap: 5px;
+    gap: 4px;
     margin-top: 6px;
     flex-wrap: wrap;
   }
@@ -103,7 +103,7 @@ export const consoleStyle = css`
   .remark,
   .help {
     margin: 6px 0 0;
-    font-size: 12.5px;
+    font-size: 12px;
   }
   .help dt {
     color: var(--ink);
@@ -122,7 +122,7 @@ export const consoleStyle = css`
       display: none;
     }
     .chips {
-      margin-top: 5px;
+      margin-top: 4px;
     }
     .transcript {
       margin-top: 0;

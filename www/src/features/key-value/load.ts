@@ -43,12 +43,12 @@ export class LoadSliders extends Connected {
     switches,
     css`
     .row {
-      gap: 10px;
+      gap: 8px;
     }
     .row .link {
       margin-right: auto;
       min-height: var(--touch);
-      font-size: 12.5px;
+      font-size: 12px;
     }
     p {
       margin: 6px 0 0;

@@ -35,7 +35,7 @@ export class KeyValue extends Panel {
         display: grid;
         grid-template-columns: minmax(0, 1fr);
         gap: 8px;
-        padding: 8px 16px 10px;
+        padding: 8px 16px 8px;
         overflow-anchor: none;
       }
       .tools.story {
@@ -59,8 +59,8 @@ export class KeyValue extends Panel {
         .tools,
         .tools.story {
           --transcript: clamp(44px, 38dvh - 277px, 132px);
-          gap: 5px;
-          padding: 5px 12px 8px;
+          gap: 4px;
+          padding: 4px 12px 8px;
         }
         .staging sb-show-me {
           order: -1;

@@ -8,7 +8,7 @@ export const switches = css`
   .switch {
     display: flex;
     align-items: center;
-    gap: 9px;
+    gap: 8px;
     min-height: max(24px, var(--touch));
     cursor: pointer;
   }

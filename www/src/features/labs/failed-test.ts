@@ -23,13 +23,13 @@ export class FailedTest extends Styled {
     .page {
       box-sizing: border-box;
       height: 100%;
-      padding: 16px 20px;
+      padding: 16px 16px;
       overflow: auto;
       outline-offset: -2px;
     }
     h1 {
       margin: 0 0 12px;
-      font-size: 18px;
+      font-size: 16px;
     }
     .page h2 {
       margin: 16px 0 8px;
@@ -41,7 +41,7 @@ export class FailedTest extends Styled {
     td span {
       display: inline-block;
       margin: 2px 4px 2px 0;
-      padding: 3px 8px;
+      padding: 2px 8px;
       border: 1px solid var(--line);
       border-radius: 6px;
       background: var(--card);
@@ -56,7 +56,7 @@ export class FailedTest extends Styled {
       margin-top: 8px;
       max-height: none;
       overflow: visible;
-      font: 11.5px/1.5 var(--mono);
+      font: 11px/1.5 var(--mono);
       white-space: pre-wrap;
       overflow-wrap: anywhere;
     }

@@ -3,7 +3,7 @@ import { css } from "lit";
 export const guestStyle = css`
   ol {
     margin: 0 0 12px;
-    padding-left: 20px;
+    padding-left: 16px;
     list-style: decimal;
   }
   a {
@@ -15,19 +15,19 @@ export const guestStyle = css`
   .drop,
   .going,
   .finding {
-    margin: 10px 0;
+    margin: 8px 0;
   }
   .drop .row + p {
     margin: 8px 0 0;
   }
   div.row + :is(.row, p) {
-    margin-top: 10px;
+    margin-top: 8px;
   }
   code {
     font: 12px/1.5 var(--mono);
     background: var(--sunk);
     border-radius: 4px;
-    padding: 2px 5px;
+    padding: 2px 4px;
     overflow-wrap: anywhere;
   }
   .drop {
@@ -68,12 +68,12 @@ export const guestStyle = css`
     display: grid;
     justify-content: start;
     gap: 0;
-    padding: 7px 11px;
+    padding: 6px 12px;
     text-align: left;
     white-space: normal;
   }
   .drop.first {
-    padding: 14px;
+    padding: 12px;
     border-width: 2px;
     background: var(--ground);
   }
@@ -81,20 +81,20 @@ export const guestStyle = css`
     justify-content: center;
   }
   .drop.first label {
-    padding-inline: 14px;
+    padding-inline: 12px;
     border-color: var(--accent);
     background: var(--accent);
     color: var(--on-accent);
   }
   .drop button {
-    padding-inline: 9px;
+    padding-inline: 8px;
   }
   /* The field for the file looks like the buttons beside it. */
   .drop label {
     display: inline-flex;
     align-items: center;
     min-height: max(32px, var(--touch));
-    padding: 0 9px;
+    padding: 0 8px;
     border: 1px solid var(--line);
     border-radius: 8px;
     font-size: 13px;
@@ -157,7 +157,7 @@ export const guestStyle = css`
   td,
   th {
     vertical-align: top;
-    padding: 5px 6px 5px 0;
+    padding: 4px 6px 4px 0;
     text-align: left;
   }
   thead th {

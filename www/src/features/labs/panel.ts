@@ -40,8 +40,8 @@ export class MitPanel extends Panel {
     controls,
     css`
       .labs {
-        margin: 10px 0;
-        gap: 5px;
+        margin: 8px 0;
+        gap: 4px;
       }
       .labs button {
         padding-inline: 8px;
@@ -52,7 +52,7 @@ export class MitPanel extends Panel {
       .row + label,
       h2 + label,
       .going {
-        margin-top: 10px;
+        margin-top: 8px;
       }
       input[type="number"] {
         width: 110px;
@@ -70,7 +70,7 @@ export class MitPanel extends Panel {
       td,
       th {
         vertical-align: middle;
-        padding: 5px 6px 5px 0;
+        padding: 4px 6px 4px 0;
       }
       tbody tr + tr > * {
         border-top: 1px solid var(--line);
@@ -100,7 +100,7 @@ export class MitPanel extends Panel {
       .why.unlucky {
         color: var(--hold);
       }
-      @container (max-width: 760px) {
+      @container (max-width: 820px) {
         /* The name of a test stands above its figures, since there is no room beside them. */
         tr {
           display: grid;

@@ -27,8 +27,8 @@ export class AchievementCard extends Panel {
         display: flex;
         gap: 8px;
         align-items: center;
-        padding: 2px 2px 2px 10px;
-        font-size: 12.5px;
+        padding: 2px 2px 2px 8px;
+        font-size: 12px;
         line-height: 16px;
         background: var(--card);
         border: 1px solid var(--good);

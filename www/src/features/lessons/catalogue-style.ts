@@ -38,8 +38,8 @@ export const catalogueStyle = css`
     padding: 36px 0 8px;
   }
   h1 {
-    margin: 0 0 10px;
-    font-size: 30px;
+    margin: 0 0 8px;
+    font-size: 26px;
     line-height: 1.15;
     letter-spacing: -0.02em;
     text-wrap: balance;
@@ -47,16 +47,16 @@ export const catalogueStyle = css`
   .opening p,
   section > p {
     margin: 0;
-    font-size: 15px;
+    font-size: 14px;
     color: var(--soft);
     text-wrap: pretty;
   }
   .resume {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
-    gap: 14px;
+    gap: 12px;
     align-items: center;
-    padding: 18px 20px;
+    padding: 16px 16px;
     border-color: var(--accent);
   }
   .resume .title {
@@ -65,7 +65,7 @@ export const catalogueStyle = css`
     line-height: 1.3;
   }
   .start {
-    padding: 12px 18px;
+    padding: 12px 16px;
     border-radius: 8px;
     background: var(--accent);
     color: var(--on-accent);
@@ -89,7 +89,7 @@ export const catalogueStyle = css`
   nav input {
     width: 100%;
     min-height: max(36px, var(--touch));
-    margin-bottom: 14px;
+    margin-bottom: 12px;
   }
   ::placeholder {
     color: var(--soft);
@@ -100,7 +100,7 @@ export const catalogueStyle = css`
     justify-content: space-between;
     gap: 8px;
     min-height: max(34px, var(--touch));
-    padding: 0 10px 0 12px;
+    padding: 0 8px 0 12px;
     border-left: 2px solid var(--line);
     color: var(--ink);
     text-decoration: none;
@@ -115,27 +115,27 @@ export const catalogueStyle = css`
   }
   section,
   section + section {
-    padding: 28px 0 8px;
+    padding: 24px 0 8px;
     border: 0;
   }
   h2 {
     margin-bottom: 12px;
-    font-size: 22px;
+    font-size: 20px;
     letter-spacing: -0.01em;
     color: var(--ink);
   }
   section > p {
-    margin: -8px 0 14px;
+    margin: -8px 0 12px;
   }
   .chapter {
     display: grid;
     grid-template-columns: minmax(0, 1fr) minmax(0, 2.3fr);
     gap: 0 24px;
     margin-bottom: 12px;
-    padding: 10px 10px 10px 20px;
+    padding: 8px 8px 8px 16px;
   }
   .chapter h3 {
-    margin: 7px 0 4px;
+    margin: 6px 0 4px;
     font-size: 16px;
   }
   .chapter p,
@@ -152,14 +152,14 @@ export const catalogueStyle = css`
   }
   .chapter a {
     min-height: max(38px, var(--touch));
-    padding: 4px 10px;
+    padding: 4px 8px;
     border-radius: 8px;
     text-decoration: none;
   }
   .chapter .title {
     flex: 1;
     font-weight: 400;
-    font-size: 14.5px;
+    font-size: 14px;
   }
   a:hover .title {
     color: var(--accent);
@@ -203,8 +203,8 @@ export const catalogueStyle = css`
     display: flex;
     flex-direction: column;
     gap: 4px;
-    padding: 14px 16px 12px;
-    font-size: 15px;
+    padding: 12px 16px 12px;
+    font-size: 14px;
     text-decoration: none;
   }
   a.box:hover {
@@ -232,15 +232,15 @@ export const catalogueStyle = css`
     border-top: 1px solid var(--line);
   }
   .answers summary {
-    padding: 12px 20px;
+    padding: 12px 16px;
     font-size: 14px;
   }
   .answers p {
-    margin: 0 20px 14px 36px;
+    margin: 0 16px 12px 36px;
     color: var(--soft);
   }
   .write {
-    margin-top: 28px;
+    margin-top: 24px;
   }
   @container (max-width: 1100px) {
     .opening {
@@ -261,10 +261,10 @@ export const catalogueStyle = css`
     .opening,
     nav {
       position: static;
-      padding: 20px 0 0;
+      padding: 16px 0 0;
     }
     h1 {
-      font-size: 25px;
+      font-size: 26px;
     }
     nav input {
       margin-bottom: 8px;
@@ -281,7 +281,7 @@ export const catalogueStyle = css`
       padding: 8px 6px;
     }
     .chapter > div {
-      padding: 0 10px;
+      padding: 0 8px;
     }
   }
 `;

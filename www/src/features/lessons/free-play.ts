@@ -15,14 +15,14 @@ export class FreePlay extends Styled {
   static override styles = css`
     label,
     summary {
-      padding: 14px 20px;
+      padding: 12px 16px;
       font-size: 14px;
       font-weight: 600;
     }
     label {
       display: grid;
       grid-template-columns: auto minmax(0, 1fr);
-      gap: 2px 10px;
+      gap: 2px 8px;
       align-items: center;
       border-bottom: 1px solid var(--line);
     }
@@ -31,7 +31,7 @@ export class FreePlay extends Styled {
       font-weight: 400;
     }
     details > :not(summary) {
-      margin: 0 20px 14px;
+      margin: 0 16px 12px;
     }
     .fine {
       white-space: nowrap;

@@ -4,20 +4,20 @@ import { css } from "lit";
 
 export const narratorStyle = css`
   :host {
-    padding: 8px 18px 14px;
+    padding: 8px 16px 12px;
   }
   :host([embedded]) {
     --choice-height: 30px;
     --choice-gap: 4px;
-    padding: 8px 14px 10px;
+    padding: 8px 12px 8px;
   }
   :host([embedded]) h2 {
-    font-size: 15px;
-    margin-bottom: 5px;
+    font-size: 14px;
+    margin-bottom: 4px;
   }
   :host([embedded]) progress,
   :host([embedded]) .words p {
-    margin-bottom: 7px;
+    margin-bottom: 6px;
   }
   :host([embedded][asks]) .words p {
     font-size: 13px;
@@ -28,7 +28,7 @@ export const narratorStyle = css`
     align-items: center;
     gap: 2px 8px;
     min-height: 30px;
-    font-size: 12.5px;
+    font-size: 12px;
     color: var(--soft);
   }
   header span {
@@ -53,7 +53,7 @@ export const narratorStyle = css`
     background: var(--sunk);
   }
   header .turn {
-    font-size: 19px;
+    font-size: 20px;
     line-height: 1;
   }
   header button.link {
@@ -63,15 +63,15 @@ export const narratorStyle = css`
     white-space: nowrap;
   }
   h2 {
-    font-size: 17px;
+    font-size: 16px;
     line-height: 1.3;
     color: var(--ink);
-    margin: 0 0 7px;
+    margin: 0 0 6px;
   }
   progress {
     display: block;
     height: 3px;
-    margin-bottom: 10px;
+    margin-bottom: 8px;
     scroll-margin-top: 4px;
   }
   .words p,
@@ -79,11 +79,11 @@ export const narratorStyle = css`
   .take {
     font-size: 14px;
     line-height: 1.45;
-    margin: 0 0 10px;
+    margin: 0 0 8px;
   }
   .take {
     margin-top: 12px;
-    padding: 10px 12px;
+    padding: 8px 12px;
     border-radius: 8px;
     background: var(--sunk);
     font-weight: 600;

@@ -43,11 +43,11 @@ export class OwnStory extends Connected {
       margin: 0 auto;
     }
     section {
-      padding: 18px clamp(16px, 3vw, 32px);
+      padding: 16px clamp(16px, 3vw, 32px);
     }
     section > * + *,
     .text > * + * {
-      margin-top: 10px;
+      margin-top: 8px;
     }
     a {
       display: inline-flex;
@@ -57,12 +57,12 @@ export class OwnStory extends Connected {
     }
     h1 {
       margin: 2px 0 0;
-      font-size: 24px;
+      font-size: 26px;
     }
     .draft {
       display: flex;
       flex-wrap: wrap;
-      gap: 20px;
+      gap: 16px;
     }
     .text {
       flex: 2 1 520px;
@@ -71,14 +71,14 @@ export class OwnStory extends Connected {
     .reference {
       flex: 1 1 280px;
       max-height: calc(var(--editor-height) + 70px);
-      padding: 14px 16px;
+      padding: 12px 16px;
       overflow: auto;
       border: 1px solid var(--line);
       border-radius: 8px;
       background: var(--card);
     }
     .reference details {
-      padding: 5px 0;
+      padding: 4px 0;
       border-top: 1px solid var(--line);
     }
     textarea {
@@ -87,7 +87,7 @@ export class OwnStory extends Connected {
     }
     dl {
       grid-template-columns: minmax(0, 1fr);
-      margin: 0 0 10px;
+      margin: 0 0 8px;
       font: inherit;
     }
     dt {
@@ -97,7 +97,7 @@ export class OwnStory extends Connected {
     }
     dd {
       margin: 0 0 6px;
-      font-size: 12.5px;
+      font-size: 12px;
       color: var(--soft);
     }
   `;

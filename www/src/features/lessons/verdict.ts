@@ -27,7 +27,7 @@ export class Answer extends Connected {
       .why {
         display: block;
         margin-top: 2px;
-        font-size: 13.5px;
+        font-size: 13px;
         color: var(--soft);
       }
       .decision {
@@ -37,7 +37,7 @@ export class Answer extends Connected {
         scroll-margin-bottom: 64px;
       }
       .card {
-        margin-bottom: 10px;
+        margin-bottom: 8px;
       }
     `,
   ];

@@ -140,7 +140,7 @@ export class Present extends Panel {
         grid-template-columns: minmax(0, 1fr) auto;
         min-height: 0;
       }
-      @media (max-width: 900px) {
+      @media (max-width: 820px) {
         .picture {
           grid-template: minmax(0, 1fr) auto / 1fr;
           justify-items: center;

@@ -15,7 +15,7 @@ export class MembersDialog extends Dialog {
     .servers {
       display: grid;
       grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
-      gap: 4px 14px;
+      gap: 4px 12px;
     }
     .servers label,
     .ways label {

@@ -26,10 +26,10 @@ export class Rules extends Panel {
   static override styles = css`
     .row + .row,
     sb-hunt {
-      margin-top: 10px;
+      margin-top: 8px;
     }
     sb-hunt + .row {
-      margin-top: 14px;
+      margin-top: 12px;
     }
     .row.filters > input {
       flex-basis: 100%;

@@ -52,7 +52,7 @@ export class NewRun extends Dialog {
       font-weight: 600;
     }
     details > fieldset {
-      margin-top: 14px;
+      margin-top: 12px;
     }
   `;
 

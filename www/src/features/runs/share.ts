@@ -20,12 +20,12 @@ export class Share extends Dialog {
     .link {
       display: flex;
       flex-wrap: wrap;
-      gap: 14px;
+      gap: 12px;
     }
     .link > :last-child {
       flex: 1 1 220px;
       display: grid;
-      gap: 10px;
+      gap: 8px;
       align-content: start;
     }
     sb-qr {

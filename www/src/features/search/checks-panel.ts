@@ -21,7 +21,7 @@ export class Checks extends Panel {
     li {
       display: grid;
       grid-template-columns: 22px minmax(0, 1fr);
-      padding: 9px 0;
+      padding: 8px 0;
     }
     li + li {
       border-top: 1px solid var(--line);
@@ -41,13 +41,13 @@ export class Checks extends Panel {
       margin: 0;
     }
     section.row {
-      padding-block: 10px;
+      padding-block: 8px;
     }
     section.row button {
       flex: 1;
     }
     p {
-      font-size: 12.5px;
+      font-size: 12px;
       margin: 2px 0 0;
       color: var(--soft);
     }

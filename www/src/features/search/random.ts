@@ -193,17 +193,17 @@ export class RandomSearchPanel extends SearchPanel {
       min-height: max(24px, var(--touch));
     }
     .row {
-      margin-bottom: 10px;
+      margin-bottom: 8px;
     }
     h3 {
-      margin: 14px 0 4px;
+      margin: 12px 0 4px;
     }
     li {
       display: grid;
       grid-template-columns: minmax(0, 1fr) auto auto;
       gap: 2px 12px;
       align-items: baseline;
-      padding: 5px 0;
+      padding: 4px 0;
       border-top: 1px solid var(--line);
     }
     .why {

@@ -38,7 +38,7 @@ export class LogLines extends ReadingElement {
         border-top: 1px solid var(--line);
       }
       .row {
-        padding: 5px 24px;
+        padding: 4px 24px;
         flex-wrap: nowrap;
       }
       .row .fine {
@@ -87,7 +87,7 @@ export class LogLines extends ReadingElement {
         flex: none;
         box-sizing: content-box;
         width: var(--place);
-        padding: 0 8px 0 10px;
+        padding: 0 8px 0 8px;
         margin-right: 8px;
         text-align: right;
         background: inherit;
@@ -105,7 +105,7 @@ export class LogLines extends ReadingElement {
       }
       @container (max-width: 820px) {
         .row {
-          padding-inline: 14px;
+          padding-inline: 12px;
         }
       }
     `,

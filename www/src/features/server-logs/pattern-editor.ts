@@ -33,9 +33,9 @@ export class PatternEditor extends ReadingElement {
     .verdicts {
       display: flex;
       flex-wrap: wrap;
-      gap: 0 14px;
+      gap: 0 12px;
       margin-bottom: 8px;
-      font-size: 12.5px;
+      font-size: 12px;
     }
     textarea {
       width: 100%;
@@ -49,7 +49,7 @@ export class PatternEditor extends ReadingElement {
       margin-top: 6px;
     }
     .remarks p {
-      font-size: 12.5px;
+      font-size: 12px;
       overflow-wrap: anywhere;
     }
     .known li {

@@ -38,7 +38,7 @@ export class LogsPicture extends ReadingElement {
         align-content: center;
         flex: 1 1 300px;
         margin: 0 0 0 8px;
-        font-size: 11.5px;
+        font-size: 11px;
         line-height: 1.3;
       }
       .told {

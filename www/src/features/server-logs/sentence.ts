@@ -21,7 +21,7 @@ const MAX_PIECE_LENGTH = 160;
 export class Sentence extends Styled {
   static override styles = css`
     :host {
-      padding: 12px 18px;
+      padding: 12px 16px;
       border-top: 1px solid var(--line);
     }
     .line {
@@ -41,7 +41,7 @@ export class Sentence extends Styled {
       white-space: normal;
     }
     .slot small {
-      font: 600 10.5px / 1.3 system-ui, sans-serif;
+      font: 600 10px / 1.3 system-ui, sans-serif;
       color: var(--accent);
     }
     .slot:has(small) {
@@ -55,7 +55,7 @@ export class Sentence extends Styled {
       margin-top: 6px;
     }
     .choices {
-      padding: 6px 10px;
+      padding: 6px 8px;
       margin-bottom: 8px;
       border-radius: 8px;
       background: var(--sunk);

@@ -28,7 +28,7 @@ export const viewStyle = css`
     flex-wrap: wrap;
     align-items: start;
     gap: 4px 16px;
-    padding: 14px 24px 10px;
+    padding: 12px 24px 8px;
   }
   .say {
     display: contents;
@@ -77,10 +77,10 @@ export const viewStyle = css`
   }
   ${tabs}
   .tabs {
-    padding: 8px 10px 0;
+    padding: 8px 8px 0;
   }
   .tabs button {
-    padding: 7px 8px 9px;
+    padding: 6px 8px 8px;
   }
   .panel {
     flex: 1;
@@ -98,7 +98,7 @@ export const viewStyle = css`
     border-bottom: 1px solid var(--line);
   }
   .verdicts > li {
-    padding: 11px 18px 5px;
+    padding: 12px 16px 4px;
     font-size: 13px;
     color: var(--ink);
     font-weight: 400;
@@ -106,7 +106,7 @@ export const viewStyle = css`
   .verdicts h2 {
     display: flex;
     gap: 8px;
-    margin-bottom: 3px;
+    margin-bottom: 2px;
     font-size: 14px;
     color: var(--ink);
   }
@@ -122,11 +122,11 @@ export const viewStyle = css`
     white-space: nowrap;
   }
   .verdicts > li > :is(p, details) {
-    margin: 0 0 8px 20px;
+    margin: 0 0 8px 16px;
   }
   .finding {
-    margin: 6px 0 10px;
-    padding: 2px 0 2px 17px;
+    margin: 6px 0 8px;
+    padding: 2px 0 2px 16px;
     border-left: 3px solid var(--hold);
   }
   .broken .finding {
@@ -158,8 +158,8 @@ export const viewStyle = css`
   .timed {
     display: flex;
     align-items: baseline;
-    gap: 10px;
-    margin-bottom: 5px;
+    gap: 8px;
+    margin-bottom: 4px;
   }
   .timed button.link {
     flex: none;
@@ -172,7 +172,7 @@ export const viewStyle = css`
     border-radius: 6px;
   }
   .outage > summary {
-    padding: 7px 0;
+    padding: 6px 0;
     color: var(--ink);
     font-size: 13px;
   }
@@ -187,11 +187,11 @@ export const viewStyle = css`
     margin: 12px 0 4px;
   }
   .basis {
-    padding: 0 7px 1px;
+    padding: 0 6px 1px;
     border: 1px solid var(--soft);
     border-radius: 9px;
     color: var(--soft);
-    font-size: 11.5px;
+    font-size: 11px;
     font-weight: 400;
     white-space: nowrap;
   }
@@ -200,7 +200,7 @@ export const viewStyle = css`
   }
   :is(.finding, .outage) dl {
     font: inherit;
-    gap: 4px 10px;
+    gap: 4px 8px;
     margin-bottom: 6px;
   }
   :is(.finding, .outage) dd button.link {
@@ -234,7 +234,7 @@ export const viewStyle = css`
     border-color: var(--accent);
   }
   .files li {
-    margin-bottom: 10px;
+    margin-bottom: 8px;
   }
   form {
     gap: 8px;
@@ -242,7 +242,7 @@ export const viewStyle = css`
   .welcome {
     width: min(740px, 100%);
     margin: auto;
-    padding: 20px 16px;
+    padding: 16px 16px;
   }
   .welcome h1 {
     font-size: 26px;
@@ -255,21 +255,21 @@ export const viewStyle = css`
   }
   .welcome .drop {
     margin: 16px 0 12px;
-    padding: 24px 24px 14px;
+    padding: 24px 24px 12px;
     border: 2px dashed var(--faint);
     background: var(--card);
     text-align: center;
     font-size: 16px;
   }
   .welcome .drop .fine {
-    margin-top: 14px;
+    margin-top: 12px;
     text-wrap: balance;
   }
   .welcome sb-draft-status[shown] {
     margin-bottom: 12px;
   }
   .welcome h2 {
-    margin-top: 20px;
+    margin-top: 16px;
   }
   .examples {
     display: grid;
@@ -280,12 +280,12 @@ export const viewStyle = css`
     display: grid;
     justify-content: start;
     gap: 0;
-    padding: 9px 14px;
+    padding: 8px 12px;
     text-align: left;
     white-space: normal;
   }
   .examples b {
-    font-size: 15px;
+    font-size: 14px;
   }
   .message {
     position: fixed;
@@ -294,7 +294,7 @@ export const viewStyle = css`
     bottom: 16px;
     display: flex;
     align-items: start;
-    gap: 14px;
+    gap: 12px;
     max-width: min(560px, calc(100vw - 24px));
     max-height: 50dvh;
     overflow: auto;
@@ -309,7 +309,7 @@ export const viewStyle = css`
   .message.going {
     display: grid;
     align-items: center;
-    gap: 6px 10px;
+    gap: 6px 8px;
     width: 420px;
     padding-bottom: 12px;
     /* Short work shows no progress. */
@@ -324,7 +324,7 @@ export const viewStyle = css`
     border-left-color: var(--hold);
   }
   .message p {
-    margin: 5px 0;
+    margin: 4px 0;
   }
   @container (max-width: 820px) {
     :host {
@@ -336,7 +336,7 @@ export const viewStyle = css`
       flex: none;
     }
     .top {
-      padding-inline: 14px;
+      padding-inline: 12px;
     }
     .say p {
       order: 0;
@@ -364,12 +364,12 @@ export const viewStyle = css`
       overflow: visible;
     }
   }
-  @container (max-width: 760px) {
+  @container (max-width: 820px) {
     h1 {
-      font-size: 17px;
+      font-size: 16px;
     }
     .welcome h1 {
-      font-size: 23px;
+      font-size: 20px;
     }
     .message {
       right: 12px;

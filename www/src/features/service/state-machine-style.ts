@@ -25,10 +25,10 @@ export const stateMachineStyle = css`
     justify-content: center;
     min-width: 0;
     height: calc(100% - 10px);
-    padding: 0 3px;
+    padding: 0 2px;
     border-radius: 7px;
     background: var(--ground);
-    font: 11.5px / var(--lineHeight) var(--mono);
+    font: 11px / var(--lineHeight) var(--mono);
     white-space: nowrap;
   }
   .picture:not(.one-line) .table {
@@ -44,7 +44,7 @@ export const stateMachineStyle = css`
     font-size: 11px;
   }
   .phone :is(.store, .table) {
-    font-size: 10.5px;
+    font-size: 10px;
   }
   .store:hover {
     box-shadow: 0 0 0 1px var(--faint);
@@ -56,7 +56,7 @@ export const stateMachineStyle = css`
     display: flex;
     gap: 4px;
     min-width: 0;
-    padding: 0 3px;
+    padding: 0 2px;
     border-radius: 4px;
   }
   .with-rest {
@@ -89,18 +89,18 @@ export const stateMachineStyle = css`
   .rest,
   .found {
     flex: none;
-    padding: 0 3px;
-    font: 10.5px / var(--lineHeight) system-ui, sans-serif;
+    padding: 0 2px;
+    font: 10px / var(--lineHeight) system-ui, sans-serif;
     color: var(--soft);
   }
   .with-rest .rest {
     padding: 0 0 0 2px;
-    font-size: 9.5px;
+    font-size: 10px;
   }
   .with-rest .badge {
     align-self: center;
     margin-left: 2px;
-    padding: 0 3px;
+    padding: 0 2px;
     border: 1px solid var(--faint);
     border-radius: 7px;
     line-height: 11px;
@@ -121,7 +121,7 @@ export const stateMachineStyle = css`
   .name {
     display: none;
     font-weight: 600;
-    font-size: 9.5px;
+    font-size: 10px;
   }
   .stacked .name {
     display: block;

@@ -30,7 +30,7 @@ export const stopsStyle = css`
   }
   .stops li + li::before {
     content: "→" / "";
-    padding: 0 3px;
+    padding: 0 2px;
     font-size: 11px;
   }
   .stops li button,
@@ -46,7 +46,7 @@ export const stopsStyle = css`
     border: 1px solid var(--line);
     border-radius: 14px;
     background: var(--card);
-    font-size: 11.5px;
+    font-size: 11px;
     white-space: nowrap;
   }
   button:hover .stop {

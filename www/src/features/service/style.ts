@@ -95,15 +95,15 @@ export const serviceStyle = css`
     display: flex;
     align-items: center;
     gap: 8px;
-    padding: 0 10px;
+    padding: 0 8px;
     border: 1px solid var(--line);
     border-radius: 9px;
     background: var(--card);
     white-space: nowrap;
   }
   .phone .client {
-    gap: 5px;
-    padding: 0 7px;
+    gap: 4px;
+    padding: 0 6px;
     font-size: 11px;
   }
   .picture .client.brief {
@@ -189,7 +189,7 @@ export const serviceStyle = css`
   }
   p.path {
     justify-content: center;
-    gap: 10px;
+    gap: 8px;
     font-size: 13px;
   }
   .subject {
@@ -232,7 +232,7 @@ export const serviceStyle = css`
   }
   .pager button {
     min-height: max(26px, var(--touch));
-    padding: 0 10px;
+    padding: 0 8px;
     font-size: 12px;
   }
 `;

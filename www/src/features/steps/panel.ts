@@ -44,7 +44,7 @@ export class Steps extends Panel {
         border-radius: 20px;
       }
       .row.small {
-        gap: 5px;
+        gap: 4px;
       }
       .small button[aria-pressed="true"] {
         background: var(--sunk);

@@ -8,8 +8,8 @@ export const stepStyle = css`
   .steps li {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
-    gap: 1px 10px;
-    padding: 5px 0;
+    gap: 1px 8px;
+    padding: 4px 0;
     font-size: 13px;
     align-items: baseline;
   }
@@ -30,7 +30,7 @@ export const stepStyle = css`
     grid-column: 2;
     display: flex;
     flex-wrap: wrap;
-    gap: 0 10px;
+    gap: 0 8px;
     font-size: 12px;
   }
   .steps .now {

@@ -29,7 +29,7 @@ export class Clients extends LitElement {
     }
     p {
       height: 22px;
-      margin: 0 0 0 10px;
+      margin: 0 0 0 8px;
       overflow: hidden;
       text-align: center;
       font-size: 12px;

@@ -24,7 +24,7 @@ export function drawAssumptions(assumptions: readonly WatchedAssumption[], { con
 
 export const assumptionsStyle = css`
   ul.assumptions {
-    gap: 3px 4px;
+    gap: 2px 4px;
     margin-top: 4px;
   }
   .breached {
@@ -33,11 +33,11 @@ export const assumptionsStyle = css`
   .assumptions > :is(.kept, .label) {
     display: block;
     padding: 1px 4px 1px 0;
-    font-size: 11.5px;
+    font-size: 11px;
     color: var(--soft);
   }
   .assumptions > .kept {
-    padding-inline: 7px;
+    padding-inline: 6px;
     border-radius: 10px;
     background: var(--ground);
     color: var(--ink);

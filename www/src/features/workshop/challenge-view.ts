@@ -115,7 +115,7 @@ export class ChallengeView extends LitElement {
       }
       .row + :is(.going, p, ol),
       .going + ol {
-        margin-top: 10px;
+        margin-top: 8px;
       }
       .level {
         padding: 8px 0;
@@ -146,7 +146,7 @@ export class ChallengeView extends LitElement {
       }
       .hints {
         list-style: decimal;
-        padding-left: 20px;
+        padding-left: 16px;
       }
       .hints li {
         margin-bottom: 8px;

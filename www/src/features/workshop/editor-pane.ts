@@ -64,7 +64,7 @@ export class EditorPane extends LitElement {
         flex: none;
         padding: 6px 12px;
         border-top: 1px solid var(--line);
-        font-size: 12.5px;
+        font-size: 12px;
       }
       .bar > p {
         flex: 1 1 180px;
@@ -78,7 +78,7 @@ export class EditorPane extends LitElement {
         padding: 12px 16px;
         border-top: 1px solid var(--line);
         background: var(--ground);
-        font-size: 12.5px;
+        font-size: 12px;
         outline-offset: -2px;
       }
       sb-draft-status[shown] ~ .reference {

@@ -70,13 +70,13 @@ export class ProtocolCode extends Code {
         overflow-wrap: anywhere;
       }
       .sentence {
-        padding: 5px 10px;
+        padding: 4px 8px;
         background: var(--sunk);
         box-shadow: inset 3px 0 var(--hold);
       }
       .about {
         max-width: min(380px, 80vw);
-        padding: 6px 9px;
+        padding: 6px 8px;
       }
       .cm-completionInfo .about {
         padding: 0;

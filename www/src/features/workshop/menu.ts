@@ -40,7 +40,7 @@ export class ProtocolMenu extends Dialog {
         display: grid;
         place-content: start stretch;
         gap: 1px;
-        padding: 7px 11px;
+        padding: 6px 12px;
         white-space: normal;
         text-align: left;
         overflow-wrap: anywhere;

@@ -60,7 +60,7 @@ export class OwnProtocols extends Styled {
       display: grid;
       justify-content: start;
       gap: 1px;
-      padding: 3px 7px;
+      padding: 2px 6px;
       border: 0;
       white-space: normal;
       text-align: left;

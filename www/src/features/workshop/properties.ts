@@ -36,7 +36,7 @@ export class PropertiesCard extends LitElement {
         display: flex;
         flex-direction: column;
         gap: 6px;
-        padding: 8px 14px 10px;
+        padding: 8px 12px 8px;
         border: 1px solid var(--line);
         border-radius: 12px;
         background: var(--card);
@@ -54,7 +54,7 @@ export class PropertiesCard extends LitElement {
       ul {
         display: flex;
         flex-wrap: wrap;
-        column-gap: 18px;
+        column-gap: 16px;
       }
       li.violated {
         order: -1;
@@ -88,7 +88,7 @@ export class PropertiesCard extends LitElement {
         }
       }
       .row.small > button {
-        padding-inline: 7px;
+        padding-inline: 6px;
       }
       .needs {
         border-color: var(--accent);

@@ -87,7 +87,7 @@ export const layoutStyle = css`
   sb-claims {
     flex: none;
     max-height: 42%;
-    margin: 0 20px;
+    margin: 0 16px;
   }
   /* In a low window the card scrolls, so that the cluster stays readable. */
   :host(:not([embedded])) .main > sb-claims {
@@ -109,10 +109,10 @@ export const layoutStyle = css`
     display: none;
   }
   :host([embedded]) sb-claims {
-    margin: 0 10px 10px;
+    margin: 0 8px 8px;
     padding: 8px 12px;
   }
-  @container (max-width: 899px) {
+  @container (max-width: 820px) {
     /* Code needs the whole width of a column of text. */
     :host([embedded]) .layout.layout.layout:has(sb-desk) {
       --column: 100%;

@@ -33,12 +33,12 @@ export class DraftStatus extends Styled {
     }
     .note {
       gap: 6px 12px;
-      padding: 8px 10px;
+      padding: 8px 8px;
       border: 1px solid var(--line);
       border-radius: 8px;
       background: var(--ground);
       color: var(--ink);
-      font-size: 12.5px;
+      font-size: 12px;
       line-height: 1.4;
       text-align: left;
     }

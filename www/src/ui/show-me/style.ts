@@ -7,14 +7,14 @@ export const PHONE = unsafeCSS("(max-width: 820px)");
 
 export const heading = css`
   h2 {
-    margin: 0 0 5px;
+    margin: 0 0 4px;
   }
 `;
 
 export const warning = css`
   .warning {
     margin: 4px 0 0;
-    font-size: 12.5px;
+    font-size: 12px;
     line-height: 1.35;
   }
   .warning .link {
@@ -44,7 +44,7 @@ export const showMeStyle = css`
   .card {
     border: 1px solid var(--accent);
     border-radius: 10px;
-    padding: 8px 10px 10px;
+    padding: 8px 8px 8px;
     font-size: 13px;
   }
   header {
@@ -67,9 +67,9 @@ export const showMeStyle = css`
   }
   li {
     display: flex;
-    gap: 7px;
+    gap: 6px;
     color: var(--soft);
-    font-size: 12.5px;
+    font-size: 12px;
     line-height: 19px;
   }
   li i {
@@ -106,14 +106,14 @@ export const showMeStyle = css`
   }
   .failure {
     margin: 6px 0 0;
-    font-size: 12.5px;
+    font-size: 12px;
   }
   @container ${PHONE} {
     h2 {
       display: none;
     }
     .card {
-      padding: 4px 4px 8px 10px;
+      padding: 4px 4px 8px 8px;
     }
     header {
       margin: 0;
@@ -121,11 +121,11 @@ export const showMeStyle = css`
     .choices {
       grid-auto-flow: column;
       grid-auto-columns: auto;
-      gap: 5px;
+      gap: 4px;
     }
     .choices button {
-      gap: 5px;
-      padding: 3px 3px 3px 7px;
+      gap: 4px;
+      padding: 2px 2px 2px 6px;
       font-size: 12px;
       line-height: 1.2;
     }

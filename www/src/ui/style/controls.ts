@@ -28,7 +28,7 @@ export const controls = css`
     line-height: 1.4;
     font-weight: 600;
     color: var(--soft);
-    margin: 0 0 9px;
+    margin: 0 0 8px;
   }
   h2.title {
     font-size: 14px;
@@ -52,7 +52,7 @@ export const controls = css`
     background: var(--card);
     border: 1px solid var(--line);
     border-radius: 8px;
-    padding: 5px 11px;
+    padding: 4px 12px;
     min-height: max(32px, var(--touch));
     max-width: 100%;
   }
@@ -62,7 +62,7 @@ export const controls = css`
     display: inline-flex;
     align-items: center;
     justify-content: center;
-    gap: 7px;
+    gap: 6px;
     min-width: var(--touch);
   }
   button:hover:not(:disabled),
@@ -115,7 +115,7 @@ export const controls = css`
   .switch {
     display: flex;
     align-items: center;
-    gap: 9px;
+    gap: 8px;
     min-height: max(26px, var(--touch));
     cursor: pointer;
   }
@@ -220,7 +220,7 @@ export const controls = css`
     min-width: 0;
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(120px, 100%), 1fr));
-    gap: 10px;
+    gap: 8px;
   }
   form {
     display: grid;
@@ -229,7 +229,7 @@ export const controls = css`
   }
   .small :is(button:not(.link), select) {
     min-height: max(28px, var(--touch));
-    padding: 2px 9px;
+    padding: 2px 8px;
     font-size: 12px;
   }
   .number {
@@ -267,23 +267,23 @@ export const controls = css`
   .legend {
     display: flex;
     flex-wrap: wrap;
-    gap: 3px 14px;
+    gap: 2px 12px;
     margin-top: 8px;
-    font-size: 11.5px;
+    font-size: 11px;
     color: var(--soft);
   }
   .legend :is(i, svg) {
     display: inline-block;
     width: 14px;
     height: 12px;
-    margin-right: 5px;
+    margin-right: 4px;
     vertical-align: -1px;
   }
   /* Where files can be dropped. */
   .drop {
     border: 1px dashed var(--line);
     border-radius: 10px;
-    padding: 10px;
+    padding: 8px;
   }
   .drop.over {
     border-color: var(--accent);
@@ -293,7 +293,7 @@ export const controls = css`
   .going {
     display: grid;
     grid-template-columns: 1fr auto;
-    gap: 6px 10px;
+    gap: 6px 8px;
     align-items: center;
   }
   .going progress {
@@ -301,7 +301,7 @@ export const controls = css`
   }
   .empty {
     color: var(--soft);
-    padding: 18px;
+    padding: 16px;
     border: 1px dashed var(--line);
     border-radius: 10px;
     text-wrap: pretty;
@@ -312,7 +312,7 @@ export const controls = css`
   table {
     border-collapse: collapse;
     width: 100%;
-    font-size: 12.5px;
+    font-size: 12px;
   }
   td,
   th {
@@ -332,13 +332,13 @@ export const controls = css`
     font: 12px/1.5 var(--mono);
     background: var(--sunk);
     border-radius: 8px;
-    padding: 10px 12px;
+    padding: 8px 12px;
   }
   .scroll {
     overflow: auto;
   }
   section {
-    padding: 16px 18px;
+    padding: 16px 16px;
   }
   section + section {
     border-top: 1px solid var(--line);
@@ -369,7 +369,7 @@ export const controls = css`
     clip-path: inset(50%);
     white-space: nowrap;
   }
-  @container (max-width: 760px) {
+  @container (max-width: 820px) {
     kbd {
       display: none;
     }
@@ -377,7 +377,7 @@ export const controls = css`
       padding: 12px 0;
     }
     section {
-      padding: 14px;
+      padding: 12px;
     }
   }
 `;

@@ -15,7 +15,7 @@ export class Listing extends Styled {
   static override styles = css`
     pre {
       max-height: var(--listing);
-      padding: 4px 10px;
+      padding: 4px 8px;
       background: var(--ground);
       font-size: 11px;
       line-height: 14px;

@@ -9,7 +9,7 @@ export const columnLook = css`
     display: flex;
     flex-direction: column;
     gap: 4px;
-    padding: 4px 16px 10px;
+    padding: 4px 16px 8px;
   }
   .heading {
     display: flex;
@@ -23,7 +23,7 @@ export const columnLook = css`
   .heading :is(button.link, .switch) {
     min-height: max(24px, var(--touch));
     min-width: var(--touch);
-    font-size: 12.5px;
+    font-size: 12px;
     text-align: right;
   }
   .heading .switch {
@@ -53,7 +53,7 @@ export const columnLook = css`
     justify-content: space-between;
     gap: 8px;
     min-height: max(30px, var(--touch));
-    padding: 4px 10px 4px 14px;
+    padding: 4px 8px 4px 12px;
     border-radius: 7px;
   }
   .cluster summary:hover {
@@ -76,7 +76,7 @@ export const columnLook = css`
   .settings {
     display: grid;
     gap: 4px;
-    padding: 8px 10px 8px 14px;
+    padding: 8px 8px 8px 12px;
     border-top: 1px solid var(--line);
   }
   .settings p {
@@ -124,7 +124,7 @@ export const columnLook = css`
     gap: 6px;
   }
   .buttons button {
-    padding-inline: 10px;
+    padding-inline: 8px;
   }
   .buttons .primary {
     flex: 1;
@@ -142,7 +142,7 @@ export const columnLook = css`
   }
   .progress progress {
     height: 3px;
-    margin: 5px 0 -2px;
+    margin: 4px 0 -2px;
   }
   .phase {
     color: var(--soft);
@@ -158,7 +158,7 @@ export const columnLook = css`
     margin: 0;
   }
   .phase + .notes {
-    margin-top: -5px;
+    margin-top: -4px;
   }
   @container (max-width: 820px) {
     /* A phone's column can be so low that the bar would cover all of it. */
@@ -167,14 +167,14 @@ export const columnLook = css`
     }
     .tools {
       --listing: 145px;
-      padding-inline: 14px;
+      padding-inline: 12px;
     }
     /* The choice of a program and Run are both in sight at first. */
     .program {
       display: grid;
       grid-template-columns: auto minmax(0, 1fr) auto;
       align-items: center;
-      column-gap: 10px;
+      column-gap: 8px;
       margin-top: 4px;
     }
     .program .heading {
@@ -192,8 +192,8 @@ export const columnLook = css`
       grid-column: 1 / 4;
     }
     .bar {
-      margin: 4px -14px 0;
-      padding: 5px 14px;
+      margin: 4px -12px 0;
+      padding: 4px 12px;
       box-shadow: 0 0 0 1px var(--line);
     }
   }

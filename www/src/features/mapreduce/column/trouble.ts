@@ -23,11 +23,11 @@ export class Trouble extends Panel {
       display: grid;
       grid-template-columns: minmax(0, 1fr);
       gap: 6px;
-      padding: 8px 10px;
+      padding: 8px 8px;
       border: 1px solid color-mix(in oklab, var(--hold), transparent 45%);
       border-radius: 8px;
       background: color-mix(in oklab, var(--hold), var(--card) 93%);
-      font-size: 12.5px;
+      font-size: 12px;
       line-height: 1.4;
       overflow-wrap: anywhere;
     }

@@ -27,7 +27,7 @@ export class JobShowMe extends ShowMe<JobStaging> {
     .choices button {
       gap: 6px;
       padding: 0 4px 0 8px;
-      font-size: 12.5px;
+      font-size: 12px;
       line-height: 1.2;
     }
     /* In this place only the followed key is lit. */

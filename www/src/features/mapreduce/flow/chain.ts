@@ -16,8 +16,8 @@ export class JobChain extends Panel {
       display: flex;
       flex: none;
       align-items: center;
-      gap: 10px;
-      padding-bottom: 5px;
+      gap: 8px;
+      padding-bottom: 4px;
       font-size: 12px;
       white-space: nowrap;
     }
@@ -35,7 +35,7 @@ export class JobChain extends Panel {
       display: flex;
       flex: none;
       align-items: center;
-      gap: 5px;
+      gap: 4px;
       height: max(34px, var(--touch));
       padding: 0 8px;
       border-radius: 6px;

@@ -5,7 +5,7 @@ import { css } from "lit";
 export const drawingStyle = css`
   .drawing {
     position: relative;
-    font-size: max(11.5px, var(--least));
+    font-size: max(11px, var(--least));
     white-space: nowrap;
   }
   .box,
@@ -80,7 +80,7 @@ export const drawingStyle = css`
     align-items: baseline;
     justify-content: space-between;
     gap: 0 6px;
-    padding: 0 7px;
+    padding: 0 6px;
     line-height: 15px;
   }
   .file:not(.level) .title {
@@ -88,7 +88,7 @@ export const drawingStyle = css`
   }
   .file .title,
   .note {
-    font-size: max(10.5px, var(--least));
+    font-size: max(10px, var(--least));
     color: var(--soft);
   }
   .note {
@@ -176,7 +176,7 @@ export const drawingStyle = css`
     display: inline-block;
     width: 9px;
     height: 9px;
-    margin-right: 5px;
+    margin-right: 4px;
     border-radius: 2px;
     background: var(--edge);
   }
@@ -203,7 +203,7 @@ export const drawingStyle = css`
     align-items: center;
     gap: 4px;
     height: 16px;
-    padding: 0 2px 2px 7px;
+    padding: 0 2px 2px 6px;
     font-size: max(11px, var(--least));
     line-height: 14px;
     font-variant-numeric: tabular-nums;

@@ -5,7 +5,7 @@ import { css } from "lit";
 export const recordStyle = css`
   .rows {
     min-width: 0;
-    padding: 0 1px 0 5px;
+    padding: 0 1px 0 4px;
     font: 12px / var(--row) var(--mono);
   }
   .split .rows {
@@ -40,7 +40,7 @@ export const recordStyle = css`
     display: flex;
     gap: 4px;
     margin: 1px 4px 1px 0;
-    padding: 0 3px;
+    padding: 0 2px;
     line-height: calc(var(--row) - 2px);
   }
   .intermediate .record,
@@ -122,7 +122,7 @@ export const recordStyle = css`
     border-radius: 9px;
     background: var(--fill);
     color: var(--on);
-    font: max(10.5px, var(--least)) / 15px var(--mono);
+    font: max(10px, var(--least)) / 15px var(--mono);
     text-overflow: ellipsis;
     pointer-events: none;
   }

@@ -15,7 +15,7 @@ export const frameStyle = css`
     inset: 0;
     display: flex;
     flex-direction: column;
-    padding: 0 18px 2px;
+    padding: 0 16px 2px;
   }
   /* On a projector no text is smaller than a record, and the captions that only explain make room. */
   :host([large]) .frame {
@@ -87,10 +87,10 @@ export const frameStyle = css`
 
   .strip {
     position: relative;
-    padding-bottom: 13px;
+    padding-bottom: 12px;
   }
   .strip:has(.tiles, .two-rows) {
-    padding-bottom: 5px;
+    padding-bottom: 4px;
   }
   .nodes,
   .workers,
@@ -100,7 +100,7 @@ export const frameStyle = css`
   }
   .nodes {
     justify-content: space-between;
-    column-gap: 14px;
+    column-gap: 12px;
   }
   .narrow .nodes,
   .nodes.replicated {
@@ -109,7 +109,7 @@ export const frameStyle = css`
   .two-rows {
     flex-wrap: wrap;
     justify-content: start;
-    row-gap: 3px;
+    row-gap: 2px;
   }
   .two-rows .store {
     margin-left: auto;
@@ -227,7 +227,7 @@ export const frameStyle = css`
     display: grid;
     align-content: center;
     gap: 1px;
-    margin-inline: 4px 10px;
+    margin-inline: 4px 8px;
     text-align: center;
   }
   .narrow .servers {

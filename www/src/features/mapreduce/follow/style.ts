@@ -41,8 +41,8 @@ export const followStyle = css`
     font-family: var(--mono);
   }
   ol {
-    margin-top: 10px;
-    font-size: 12.5px;
+    margin-top: 8px;
+    font-size: 12px;
     line-height: 1.4;
   }
   li {
@@ -50,7 +50,7 @@ export const followStyle = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 4px;
-    padding: 0 0 10px 26px;
+    padding: 0 0 8px 24px;
     counter-increment: step;
   }
   li:last-child {
@@ -86,10 +86,10 @@ export const followStyle = css`
     color: var(--soft);
   }
   .data {
-    padding: 4px 7px;
+    padding: 4px 6px;
     border-radius: 6px;
     background: var(--ground);
-    font: 11.5px/1.5 var(--mono);
+    font: 11px/1.5 var(--mono);
   }
   .data > div {
     display: flex;

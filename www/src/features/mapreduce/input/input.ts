@@ -71,11 +71,11 @@ export class JobInputElement extends Connected {
       display: grid;
       gap: 4px;
       justify-items: start;
-      padding: 8px 10px;
+      padding: 8px 8px;
       border: 1px solid color-mix(in oklab, var(--hold), transparent 45%);
       border-radius: 8px;
       background: color-mix(in oklab, var(--hold), var(--card) 92%);
-      font-size: 12.5px;
+      font-size: 12px;
       line-height: 1.4;
     }
     .advice button {

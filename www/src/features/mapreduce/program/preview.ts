@@ -49,8 +49,8 @@ export const previewLook = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 2px;
-    padding: 5px 10px 6px;
-    font-size: 11.5px;
+    padding: 4px 8px 6px;
+    font-size: 11px;
   }
   .records li + li {
     border-top: 1px solid color-mix(in oklab, var(--line), transparent 40%);
@@ -71,11 +71,11 @@ export const previewLook = css`
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 3px 4px;
+    gap: 2px 4px;
     overflow-wrap: anywhere;
   }
   .pair {
-    padding-left: 5px;
+    padding-left: 4px;
     border-radius: 4px;
     box-shadow: inset 2px 0 var(--edge);
     background: color-mix(in oklab, var(--edge), transparent 88%);
@@ -86,7 +86,7 @@ export const previewLook = css`
   .pair small {
     position: relative;
     display: inline-block;
-    padding: 0 4px 0 7px;
+    padding: 0 4px 0 6px;
     color: var(--soft);
     font-size: 11px;
   }

@@ -54,22 +54,22 @@ export function drawCommands(draft: JobDraft, save: () => void) {
 export const referenceLook = css`
   .reference {
     padding: 8px 12px 2px;
-    font-size: 12.5px;
+    font-size: 12px;
     line-height: 1.4;
   }
   .reference p,
   .reference pre {
-    margin: 0 0 7px;
+    margin: 0 0 6px;
   }
   .reference code {
     font: 12px var(--mono);
   }
   .reference .call {
-    margin-right: 3px;
+    margin-right: 2px;
     font-weight: 600;
   }
   .reference pre {
-    padding: 6px 10px;
+    padding: 6px 8px;
     background: var(--ground);
     white-space: pre-wrap;
     overflow-wrap: anywhere;

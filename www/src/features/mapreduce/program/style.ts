@@ -123,7 +123,7 @@ export const programLook = css`
   .hint {
     margin: 0;
     padding: 8px 12px;
-    font-size: 12.5px;
+    font-size: 12px;
   }
   .tabs {
     flex: none;
@@ -141,7 +141,7 @@ export const programLook = css`
     display: flex;
     flex-direction: column;
     height: 100%;
-    padding: 6px 10px;
+    padding: 6px 8px;
   }
   .output > p {
     margin: 0 0 4px;
@@ -153,6 +153,6 @@ export const programLook = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 8px;
-    padding: 8px 10px;
+    padding: 8px 8px;
   }
 `;

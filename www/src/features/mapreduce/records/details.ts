@@ -62,8 +62,8 @@ export class JobDetails extends Panel {
       header {
         display: flex;
         align-items: center;
-        gap: 5px;
-        padding: 8px 10px;
+        gap: 4px;
+        padding: 8px 8px;
         border-bottom: 1px solid var(--line);
       }
       nav {
@@ -85,7 +85,7 @@ export class JobDetails extends Panel {
         flex: 1;
         flex-direction: column;
         min-height: 0;
-        padding: 10px 14px;
+        padding: 8px 12px;
         overflow: auto;
         outline-offset: -2px;
       }

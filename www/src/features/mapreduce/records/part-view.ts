@@ -21,7 +21,7 @@ export abstract class PartView extends Panel {
         font-size: 13px;
       }
       h3 {
-        margin: 14px 0 4px;
+        margin: 12px 0 4px;
         font-size: 12px;
         color: var(--soft);
       }

@@ -50,7 +50,7 @@ export const piecesStyle = css`
   }
   td,
   th {
-    padding: max(0px, 3px - var(--touch)) 6px;
+    padding: max(0px, 2px - var(--touch)) 6px;
     vertical-align: baseline;
   }
   thead th {
@@ -85,7 +85,7 @@ export const piecesStyle = css`
     width: 100%;
     min-width: max(24px, var(--touch));
     min-height: max(24px, var(--touch));
-    margin-block: min(0px, var(--touch) - 3px);
+    margin-block: min(0px, var(--touch) - 2px);
   }
   button:is(.key, .link):focus-visible {
     outline: 2px solid var(--accent);

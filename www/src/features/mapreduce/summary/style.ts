@@ -38,7 +38,7 @@ export const summaryStyle = css`
   }
   .narrow .heading,
   .narrow .heading b {
-    font-size: 10.5px;
+    font-size: 10px;
     line-height: 14px;
     letter-spacing: 0;
     text-transform: none;
@@ -82,7 +82,7 @@ export const summaryStyle = css`
     z-index: 2;
     width: max-content;
     max-width: min(260px, 60%);
-    padding: 6px 10px;
+    padding: 6px 8px;
     font-size: 12px;
     line-height: 1.4;
     overflow-wrap: anywhere;
@@ -100,14 +100,14 @@ export const summaryStyle = css`
     gap: 0 16px;
     min-height: 42px;
     padding-top: 6px;
-    font-size: 12.5px;
+    font-size: 12px;
     line-height: 18px;
     font-variant-numeric: tabular-nums;
   }
   .narrow .notes {
     display: block;
     min-height: 54px;
-    font-size: 11.5px;
+    font-size: 11px;
     line-height: 16px;
   }
   .notes p {

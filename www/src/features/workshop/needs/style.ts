@@ -13,13 +13,13 @@ export const needsStyle = css`
     white-space: pre-wrap;
   }
   code {
-    font: 12.5px var(--mono);
+    font: 12px var(--mono);
   }
   .summary {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px 20px;
+    gap: 8px 16px;
     min-height: 48px;
     font-size: 13px;
     color: var(--soft);
@@ -30,7 +30,7 @@ export const needsStyle = css`
   }
   .summary b {
     display: block;
-    font-size: 15px;
+    font-size: 14px;
     color: var(--ink);
   }
   .summary.stale b {
@@ -51,7 +51,7 @@ export const needsStyle = css`
   }
   th,
   td {
-    padding: 4px 10px;
+    padding: 4px 8px;
     border-bottom: 1px solid var(--line);
     vertical-align: middle;
   }
@@ -88,8 +88,8 @@ export const needsStyle = css`
     font-weight: 400;
   }
   .evidence .gist {
-    margin: 10px 0;
-    padding: 1px 0 1px 10px;
+    margin: 8px 0;
+    padding: 1px 0 1px 8px;
     border-left: 3px solid var(--hold);
   }
   .evidence .effect {
@@ -172,11 +172,11 @@ export const needsStyle = css`
   }
   .evidence > .scroll {
     flex: 1;
-    padding: 14px 16px;
+    padding: 12px 16px;
     outline-offset: -2px;
   }
   .evidence h3 {
-    font-size: 15px;
+    font-size: 14px;
   }
   .beats li {
     padding: 2px 0 2px 2px;
@@ -185,7 +185,7 @@ export const needsStyle = css`
     color: var(--soft);
   }
   .actions {
-    padding: 10px 16px;
+    padding: 8px 16px;
     border-top: 1px solid var(--line);
   }
   @media (min-width: 821px) {
@@ -193,7 +193,7 @@ export const needsStyle = css`
     .split {
       display: grid;
       grid-template: minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);
-      gap: 20px;
+      gap: 16px;
       height: clamp(240px, 100dvh - 180px, 560px);
     }
     .verdicts {

@@ -54,7 +54,7 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
     await click(lab.button("Example: put x 1"));
     await seen(lab.transcript.getByRole("button", { name: "C1> put x 1 ok" }));
     // It is the last of the tools, and a laptop has room for all of them.
-    if (size === "laptop") await seen(lab.page.getByRole("switch", { name: "Confirm reads with a majority" }));
+    if (size === "laptop") await seen(lab.page.getByRole("switch", { name: "No local reads" }));
   });
 
   test("a job runs, and a third click follows a key", async ({ arrive }) => {

@@ -134,7 +134,7 @@ test("a demonstration can be cancelled, and violates linearizability with a rule
     "the follower and the traffic are back",
   );
 
-  await page.getByRole("switch", { name: "Confirm reads with a majority" }).click();
+  await page.getByRole("switch", { name: "No local reads" }).click();
   await lab.button("A read from a deposed leader").click();
   await card.getByText(/answered “old” from its own store .* not linearizable/).waitFor();
   await lab.rests();

@@ -51,7 +51,7 @@ const RULES: readonly (readonly [rule: string, settings?: Record<string, string>
   ["Sessions on every replica"],
   ["Answer in session"],
   ["Retry keeps number"],
-  ["Confirm reads with a majority"],
+  ["No local reads"],
   ["Answer after apply"],
   ["Answer only own operation"],
   ["Sessions in snapshot", SNAPSHOTS],

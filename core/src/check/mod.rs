@@ -90,7 +90,7 @@ properties! {
     LogMatching "log-matching" Always "Raft §5.3, Figure 3"
         "If two logs have an entry with the same index and term, they are identical up to that index.";
     LeaderCompleteness "leader-completeness" Always "Raft §5.4, Figure 3"
-        "A committed entry is in the log of every later leader.";
+        "A committed entry is in the log of every leader of a later term.";
     StateMachineSafety "state-machine-safety" Always "Raft §5.4.3, Figure 3"
         "No two servers apply different commands at the same index.";
     SingleVote "single-vote" Always "Raft §5.2, Figure 2"

@@ -205,7 +205,7 @@ pub(crate) const STEPS: &[Judgement] = &[
             && was.log.last_index() + 1 == gaps.number(3)
             && (entry.term.0, &entry.content) == (gaps.number(2), &raft::Content::NoOp)
     }),
-    ("{node} timed out and, as the only voter, leads term {term}.", |event, gaps| {
+    ("{node} timed out and, with only its own vote, leads term {term}.", |event, gaps| {
         event.at(gaps) && leads(event.is().unwrap())
     }),
     ("{node} learned that {other} would vote for it.", |event, gaps| event.at(gaps) && event.heard(gaps, 1)),
@@ -323,9 +323,10 @@ pub(crate) const STEPS: &[Judgement] = &[
         "{entries} committed, and {others} are now the members: with {node}, {some} of {all} servers hold {them}.",
         |event, gaps| leads(event.is().unwrap()) && gaps.number(3) * 2 > gaps.number(4),
     ),
-    ("{node}'s election timer fired, but the leader's lease rules out an election.", |event, gaps| {
-        event.is_alarm() && event.at(gaps) && event.step.change.is_none()
-    }),
+    (
+        "{node}'s election timer fired, but it heard from the leader too recently to start an election.",
+        |event, gaps| event.is_alarm() && event.at(gaps) && event.step.change.is_none(),
+    ),
     // Clients, and the manager of transactions.
     ("{client}'s “{operation}” is done.", |event, gaps| event.at(gaps)),
     ("{participant} aborts transaction {number}, as {manager} decided.", |event, gaps| {

@@ -114,7 +114,12 @@ fn an_action_without_effect_says_why() {
     let node = NodeId((leader.0 + 1) % 5);
     lab.act(Fault::Fire { node, timer: "election".into() });
     let said = lab.play(1).text;
-    assert!(said.ends_with("election timer fired, but the leader's lease rules out an election."), "{said}");
+    assert!(
+        said.ends_with(
+            "election timer fired, but it heard from the leader too recently to start an election."
+        ),
+        "{said}"
+    );
     lab.play(500);
     lab.act(Fault::Heal);
     assert_eq!(lab.play(1).text, "Nothing changed: every link is open already.");

@@ -45,7 +45,7 @@ const TITLES = new Map(
     "removed-disturb-nobody": "Ignore removed servers",
     "lease-lasts-to-next-look": "Lease outlasts the next check",
     "reads-confirmed": "Check leadership before reads",
-    "reads-through-the-log": "Confirm reads with a majority",
+    "reads-through-the-log": "No local reads",
     "duplicate-detection": "Detect duplicates",
     "versions-checked": "Check versions",
     "reissue-after-timeout": "Reassign after a timeout",

@@ -208,7 +208,7 @@ fn describe_request(name: &str, request: &Request) -> String {
     match request {
         Request::Lock { key } => format!("{name} requests the lock “{}”.", short(key.as_str())),
         Request::Unlock { key } => {
-            format!("{name} releases the lock “{}”.", short(key.as_str()))
+            format!("{name} asks to release the lock “{}”.", short(key.as_str()))
         }
         Request::Do(asked) => format!("{name} sends “{}”.", op(asked)),
         Request::Load { every, mix } => {

@@ -33,7 +33,7 @@ crate::base::notes::notes! {
     ProposalWhileHandingOver "Refused: this leader is transferring leadership (dissertation §3.10).";
     ReadWithoutLeading "Refused: only the leader knows what is committed (§8).";
     VoteRefusedLeaderHeard "No vote, and no new term: this server has heard from the leader recently (§6).";
-    StandsNotYet "No election yet: the leader's lease is still valid (dissertation §6.4.1).";
+    StandsNotYet "No election yet: this server has recently heard from the leader (§6; dissertation §6.4.1).";
     PreVoteRefusedStaleTerm "Pre-vote refused: the candidate's term is over (§5.1).";
     PreVoteRefusedLeaderHeard "Pre-vote refused: this server has a live leader (dissertation §9.6).";
     PreVoteRefusedLogBehind "Pre-vote refused: the candidate's log is less up to date (§5.4.1).";

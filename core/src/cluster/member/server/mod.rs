@@ -137,7 +137,7 @@ fn describe_client_request(
         }
         // A read that bypasses the log waits until a majority has confirmed the leader.
         (None, _) => {
-            format!("{server} confirms that it is still leader before answering {client}'s “{asked}”.")
+            format!("{server} checks whether it is still leader before answering {client}'s “{asked}”.")
         }
         _ => format!("{server} answered {client}'s “{asked}”."),
     };

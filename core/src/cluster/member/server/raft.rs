@@ -77,8 +77,9 @@ pub(super) fn describe_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer
             Sentence::new(Topic::Quiet, "§6", text)
         }
         (Timer::Election, _) if note(turn) == Some(Note::StandsNotYet) => {
-            let text =
-                format!("{name}'s election timer fired, but the leader's lease rules out an election.");
+            let text = format!(
+                "{name}'s election timer fired, but it heard from the leader too recently to start an election."
+            );
             Sentence::new(Topic::Election, "dissertation §6.4.1", text)
         }
         // `canvassed` is set while the server collects pre-votes.
@@ -89,7 +90,9 @@ pub(super) fn describe_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer
         (Timer::Election, Some(view)) => {
             let term = view.raft.current_term;
             let text = match view.raft.role {
-                Role::Leader { .. } => format!("{name} timed out and, as the only voter, leads term {term}."),
+                Role::Leader { .. } => {
+                    format!("{name} timed out and, with only its own vote, leads term {term}.")
+                }
                 _ => {
                     format!("{name} timed out waiting for a leader, so it asks for votes in term {term}.")
                 }

@@ -72,7 +72,7 @@ function sizeOf({ config, frame }: View): string {
 /** Draws one button or, once that is pressed, a row of all details above the open one. */
 function drawDetails(workspace: Workspace, view: View, theme: Theme) {
   const { panels, story } = workspace;
-  const { details } = panels;
+  const details = panels.details.filter(({ id }) => id === panels.detail || !story?.allowed(view)?.hides(id));
   const open = details.find(({ id }) => id === panels.detail);
   if (workspace.asks && (!open || open.id === story?.panel)) return nothing;
   return html`<div class="details" role="group" aria-label="Details">${(open ? details : []).map(

@@ -45,8 +45,7 @@ export class Panels extends Controller {
   /** The sections that the run has besides the tools. */
   get details() {
     const { tools, view } = this;
-    const allowed = view && this.workspace.story?.allowed(view);
-    return DETAILS.filter(({ id, fits }) => view && id !== tools && fits(view.config) && !allowed?.hides(id));
+    return DETAILS.filter(({ id, fits }) => view && id !== tools && fits(view.config));
   }
 
   /** The panel of an embedded cluster: the one that was chosen last, or the author's first. */

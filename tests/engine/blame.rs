@@ -28,6 +28,7 @@ fn an_election_is_blamed_on_what_stopped_the_heartbeats() {
         ("partition S3 S4 | S1 S2 S5", "The network was split"),
         ("cut S3 -> S1", "The link from S3 to S1 was cut"),
         ("crash S4; pause S3; wait 10 ms; crash S3", "S3 was paused"),
+        ("isolate S3; wait 1 ms; heal; crash S3", "S3 crashed"),
         ("isolate S3; heal; pause S3; resume S3; cut S1 -> S3; wait 1 s; crash S3", "S3 crashed"),
     ] {
         let text = blamed(&format!("{S3_LEADS}; {faults}; until term of S1 is 2")).expect(faults);

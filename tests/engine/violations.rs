@@ -70,6 +70,9 @@ fn without_any_safety_rule_the_headline_names_the_most_serious_violation() {
             violations.iter().max_by_key(|one| (seriousness(one.property), Reverse(one.property))).unwrap();
         assert!(is_serious(worst.property) && tells(&said.text, worst), "{name}: {said:?}, not {worst}");
         assert!(said.hint.ends_with(worst.sentence()), "{name}: {said:?}");
+        let (rank, end) = (seriousness(worst.property), run.now().at + Span::millis(200));
+        while run.step(end) {}
+        assert!(seriousness(run.subject().verdicts().worst().unwrap().property) >= rank, "{name}");
     }
 }
 

@@ -9,7 +9,7 @@ const heading = (page: Page, name: string) => page.getByRole("heading", { name }
 const rows = (page: Page) => page.getByRole("textbox", { name: "Rows" });
 
 test("pasted logs are answered, edited, played and kept", async ({ arrive }) => {
-  const { page } = await arrive();
+  const page = await arrive();
   await go(page, "#raft/logs");
   await page.getByLabel("Role of L").selectOption("crashed");
   await heading(page, "Who can win? (a), (c) and (d)");
@@ -29,7 +29,7 @@ test("pasted logs are answered, edited, played and kept", async ({ arrive }) => 
 });
 
 test("a run starts from the logs of a link, and its moment can be asked about", async ({ arrive }) => {
-  const { page } = await arrive();
+  const page = await arrive();
   await go(page, `#raft/logs/${encodeURIComponent("1 3 leader\n1 2 crashed\n1 3")}`);
   await page.getByRole("button", { name: "Start from these logs" }).click();
   await page.getByRole("link", { name: "Ask about logs" }).click();
@@ -40,7 +40,7 @@ test("a run starts from the logs of a link, and its moment can be asked about", 
 });
 
 test("an exercise accepts only its right answer", async ({ arrive }) => {
-  const { page } = await arrive();
+  const page = await arrive();
   await go(page, "#raft/practice");
   const check = page.getByRole("button", { name: "Check" });
   await check.click();

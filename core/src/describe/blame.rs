@@ -61,7 +61,10 @@ pub fn blame<'a>(
         }
         Cause::Alarm { .. } if let Some((_, worker)) = timed_out_task(step) => no_reply(worker)?,
         Cause::Missed { from, .. } => (wait.one_way(from, node)?, String::new()),
-        _ if step.term_led_before().is_some() && matches!(change?.2.role, Role::Follower) => {
+        _ if step.term_led_before().is_some()
+            && change?.1.transfer.is_none()
+            && matches!(change?.2.role, Role::Follower) =>
+        {
             no_majority(Wait { since: Time(step.at.0.saturating_sub(MAX_REJOIN_TIME.0)), ..wait }, node)?
         }
         _ => return None,
@@ -96,9 +99,9 @@ impl<'a> Wait<'a> {
         self.one_way(one, other).or_else(|| self.one_way(other, one))
     }
 
-    /// Returns the first fault that stopped messages from `sender` to `receiver`, and was not repaired before the wait.
+    /// Returns the first fault that stopped messages from `sender` to `receiver` and still does, or else one that was repaired during the wait.
     fn one_way(self, sender: NodeId, receiver: NodeId) -> Culprit<'a> {
-        let [mut at_sender, mut at_receiver, mut on_link] = [None; 3];
+        let [mut at_sender, mut at_receiver, mut on_link, mut repaired]: [Culprit<'a>; 4] = [None; 4];
         for act in self.acts {
             let Act::Fault(fault) = &act.act else { continue };
             let at_node = match fault.node() {
@@ -133,10 +136,10 @@ impl<'a> Wait<'a> {
             };
             if stops {
                 culprit.get_or_insert(act);
-            } else if act.at <= self.since {
-                *culprit = None;
+            } else {
+                repaired = culprit.take().filter(|fault| act.at > self.since.max(fault.at)).or(repaired);
             }
         }
-        [at_sender, at_receiver, on_link].iter().flatten().copied().min_by_key(|act| act.after)
+        [at_sender, at_receiver, on_link].iter().flatten().copied().min_by_key(|act| act.after).or(repaired)
     }
 }

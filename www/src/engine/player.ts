@@ -66,7 +66,7 @@ export class Player {
     if (this.playing) return;
     this.playing = true;
     this.#awaitsJob = false;
-    this.#wasSafe = false;
+    this.#wasSafe = !this.store.view?.frame.worst?.isInFigure3;
     this.notices.dropInfo();
     this.#lastTick = performance.now();
     this.#animationFrame = requestAnimationFrame(this.#onAnimationFrame);

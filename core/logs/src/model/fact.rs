@@ -244,7 +244,7 @@ pub struct Part {
     pub origin: Option<i64>,
     /// True if the lines tell the time.
     pub has_clock: bool,
-    /// The usual election time-out in microseconds, if the program has no setting for it.
+    /// The usual election timeout in microseconds, if the program has no setting for it.
     pub election_timeout: Option<u64>,
     /// What was corrected about the clocks, and where that was not possible.
     pub clocks: String,

@@ -6,12 +6,12 @@ use crate::model::fact::{Detail, Fact, Kind, Message, Role};
 use crate::reading::patterns::Dialect;
 use crate::reading::stamp::SECOND;
 
-/// A follower of KRaft that times out again within this time has not heard from its leader. The default time-out is 2 s.
+/// A follower of KRaft that times out again within this time has not heard from its leader. The default timeout is 2 s.
 const MAX_FETCH_TIMEOUT: i64 = 5 * SECOND;
 
 pub(crate) fn correct(stream: &mut Stream, format: Option<usize>) {
     let dialect = Dialect::of(format);
-    // The target of a transfer starts its election with the words of a time-out.
+    // The target of a transfer starts its election with the words of a timeout.
     stream.dedup_by(|next, last| {
         (last.fact.kind, next.fact.kind) == (Kind::Transfers, Kind::TimesOut)
             && next.time - last.time <= SECOND

@@ -28,7 +28,7 @@ fn a_server_that_has_just_started_gives_no_estimate_of_the_length() {
         run(&format!("0 n2 yields; {LED}; 50 n2 starts 5; 50 n2 yields; 52 n2 stands 6; 53 n2 wins 6"));
     assert_eq!(incident.outages[0].length.as_ref().unwrap().text, "at least 1 s");
     let led = run(&format!("0 n2 yields; {LED}; 50 n2 starts 5; 52 n2 misses n1; 53 n2 wins 6"));
-    assert_eq!(outages(&led), ["cluster, 1 s plus about one election time-out, missed-heartbeats"]);
+    assert_eq!(outages(&led), ["cluster, 1 s plus about one election timeout, missed-heartbeats"]);
 }
 
 #[test]

@@ -122,7 +122,7 @@ fn a_silent_leaders_outage_has_bounds_and_an_estimate() {
     assert_eq!((length.least, length.likely, length.most), (3_000_000, Some(5_000_000), Some(13_000_000)));
     assert_eq!(incident.summary[0].basis, Basis::Inferred);
     let unmeasured = run(&format!("{LED}; 10 n2 stands 6; 10.5 n2 wins 6"));
-    assert_eq!(outages(&unmeasured), ["cluster, 500 ms plus about one election time-out, missed-heartbeats"]);
+    assert_eq!(outages(&unmeasured), ["cluster, 500 ms plus about one election timeout, missed-heartbeats"]);
 }
 
 #[test]

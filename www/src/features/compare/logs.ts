@@ -47,7 +47,7 @@ function drawCell({ entry, committed, state }: Cell) {
   const words = [entry && !committed ? "not committed" : "", WORDS[state]].filter(Boolean).join(", ");
   const title = entry ? `term ${entry.term}: ${entry.text}${words && `, ${words}`}` : words;
   const sign = SIGNS[state];
-  const text = entry ? cut(shorthand(entry.text), MAX_CHARS - 2 * sign.length) || String(entry.term) : "";
+  const text = entry ? cut(shorthand(entry.text, entry.key), MAX_CHARS - 2 * sign.length) || String(entry.term) : "";
   return html`<td><span class="cell ${state}" title=${title}>${
     entry
       ? logCell({ term: entry.term, label: sign, text, committed, mark: sign ? "lit" : null })

@@ -131,7 +131,7 @@ export class Inspector extends Panel {
     if (!server || !picture) return;
     actions.togglePopover(true);
     const box = (element: Element) => element.getBoundingClientRect();
-    const nodes = [...picture.querySelectorAll("[data-node], sb-log-grid")].map(box);
+    const nodes = [...picture.querySelectorAll("[data-node]")].map(box);
     const { x, y } = besideNode(box(actions), box(server), nodes, box(picture.host));
     Object.assign(actions.style, { left: `${x}px`, top: `${y}px` });
   }

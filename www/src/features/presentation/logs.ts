@@ -38,11 +38,11 @@ function drawEntry(row: LogRow, index: number, now: number) {
   const note = isOpen ? html`<span class="hidden-text"> not committed</span>` : nothing;
   return html`${
     entry
-      ? html`<span class="entry">${logCell({ term: entry.term, text: cut(shorthand(entry.text), LETTERS), committed: !isOpen })}${note}</span>`
+      ? html`<span class="entry">${logCell({ term: entry.term, text: cut(shorthand(entry.text, entry.key), LETTERS), committed: !isOpen })}${note}</span>`
       : index < row.first
         ? html`<span class="hidden-text">in a snapshot</span>`
         : nothing
-  }${lost ? html`<s><b>${lost.term}</b> ${cut(shorthand(lost.text), LETTERS)}</s>` : nothing}`;
+  }${lost ? html`<s><b>${lost.term}</b> ${cut(shorthand(lost.text, lost.key), LETTERS)}</s>` : nothing}`;
 }
 
 export const logsStyle = css`

@@ -66,7 +66,8 @@ export function withSpare(script: string): string {
     ...run,
     config: { ...run.config, spares: (run.config.spares ?? 0) + 1 },
     acts: run.acts
-      .filter(({ after }) => after < run.saved.step)
+      // Messages get other numbers, so an action on one would hit another.
+      .filter(({ after, act }) => after < run.saved.step && act.do !== "flight")
       .map(({ at, act }) => ({ at, after: ANY_STEP, act: renumbered(act) })),
     saved: { at: run.saved.at, step: ANY_STEP },
     fingerprint: undefined,

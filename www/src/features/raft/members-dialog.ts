@@ -89,7 +89,7 @@ export class MembersDialog extends Dialog {
     const noServer = whyNoServer(this.connection, view);
     return html`
       <div class="row"><p>Only members vote and count towards a majority.</p>
-        <button ?disabled=${noServer !== null} title=${noServer ?? "The leader adds one more server right away"} @click=${this.#addServer}>Add a server</button></div>
+        <button ?disabled=${noServer !== null} title=${noServer ?? "Adds a spare server. If there is none, a copy of this run is replayed with one, without your actions on single messages"} @click=${this.#addServer}>Add a server</button></div>
       <fieldset><legend>Members after the change</legend><div class="servers">${servers.map(checkbox)}</div></fieldset>
       <fieldset class="ways"><legend>Method</legend>
         ${methodRadio(false, "Joint consensus", "two entries; in between, a majority of the old members and one of the new must agree (§6)")}

@@ -14,6 +14,8 @@ export function inBrief(chain: readonly ToldStep[]): ToldStep[] {
     .filter((step, i) => i === 0 || step.fault || !["quiet", "disk"].includes(step.kind))
     .reverse();
   if (!first) return [];
-  const steps = [first, ...later.slice(-MAX_LATER_STEPS)];
-  return first.fault ? [{ ...first, ...first.fault, kind: "fault" }, ...steps] : steps;
+  return [...withFault(first), ...later.slice(-MAX_LATER_STEPS)];
 }
+
+export const withFault = (step: ToldStep): ToldStep[] =>
+  step.fault ? [{ ...step, ...step.fault, kind: "fault" }, step] : [step];

@@ -6,7 +6,7 @@ import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { ToldStep } from "splitbrain";
 import { Panel } from "../../ui/panel.js";
-import { inBrief } from "./causes.js";
+import { inBrief, withFault } from "./causes.js";
 import { stepRow, stepStyle } from "./step-row.js";
 
 type Kinds = readonly { kind: ToldStep["kind"]; name: string }[];
@@ -137,7 +137,7 @@ export class Steps extends Panel {
     const toggle = () => {
       this.showsAllCauses = !detail;
     };
-    const rows = (detail ? [...causes].reverse() : inBrief(causes)).map((step) =>
+    const rows = (detail ? [...causes].reverse().flatMap(withFault) : inBrief(causes)).map((step) =>
       stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number), detail }),
     );
     return html`<section class="why" aria-label="Why">

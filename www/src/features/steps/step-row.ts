@@ -15,6 +15,7 @@ export const stepStyle = css`
   }
   .steps .said {
     overflow-wrap: anywhere;
+    text-wrap: pretty;
   }
   .steps .fault .said {
     color: var(--hold);

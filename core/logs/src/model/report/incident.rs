@@ -156,7 +156,7 @@ crossing! {
         pub least: u64,
         /// `None` if its beginning or its end is outside the logs.
         pub most: Option<u64>,
-        /// An estimate, if the leader failed without a line: `least` and the election time-out in which its followers waited.
+        /// An estimate, if the leader failed without a line: `least` and the election timeout in which its followers waited.
         pub likely: Option<u64>,
     }
 

@@ -63,7 +63,7 @@ impl<'a> Evidence<'a> {
             .or_else(|| self.slow_leader())
             .or_else(|| self.unreachable_leader())
             .or_else(|| self.higher_term())
-            // An excerpt can begin in the middle of a loop, where a time-out only starts the next round.
+            // An excerpt can begin in the middle of a loop, where a timeout only starts the next round.
             .or_else(|| {
                 self.failed_rounds().filter(|_| self.lost_leader().is_none() && self.gap.exit.is_none())
             })

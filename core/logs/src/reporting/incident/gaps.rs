@@ -128,7 +128,7 @@ fn of_server(timeline: &Timeline, stretch: &Stretch, search: &Search) -> Gap {
     // A leader that is gone explains a search only while it is news.
     let reach = if stretch.leader == Some(search.server) { 0 } else { MAX_DETECTION };
     let is_recent = |exit: u32| part.between(exit, from) <= reach;
-    // A follower of hashicorp/raft does not log that it found a leader after its start. Its time-out would name that leader.
+    // A follower of hashicorp/raft does not log that it found a leader after its start. Its timeout would name that leader.
     let is_fresh = |&start: &u32| {
         let is_sure = part.fact(start).term.is_some()
             || part.fact(from).kind == Kind::TimesOut
@@ -289,7 +289,7 @@ fn beginning(timeline: &Timeline, stretch: &Stretch, searches: &[&Search]) -> Op
         [noticed, deserted, stretch.exit, stretch.next.map(|next| next.first)].into_iter().flatten().min()?;
     let own = timeline.own(leader, stretch.facts.start..noticed).last().copied();
     let sign = stretch.last_sign.filter(|&sign| sign < noticed).or(own);
-    // The connections of a killed process break at once, an election time-out before the first campaign.
+    // The connections of a killed process break at once, an election timeout before the first campaign.
     let silence = timeline.back(noticed, MAX_DETECTION).max(sign.unwrap_or(stretch.facts.start))..noticed;
     let mut broken = silence.filter(|&index| part.fact(index).kind == Kind::Unreachable);
     let from = broken.find(|&index| part.fact(index).other == Some(leader)).unwrap_or(noticed);

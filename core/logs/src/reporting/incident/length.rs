@@ -8,7 +8,7 @@ use super::{Analysis, SECOND};
 use crate::model::fact::{Kind, Part};
 use crate::model::report::Length;
 
-/// Returns the median time between two campaigns of a server in one outage, or else the program's fixed time-out.
+/// Returns the median time between two campaigns of a server in one outage, or else the program's fixed timeout.
 pub(super) fn election_timeout(part: &Part) -> Option<u64> {
     let (mut last, mut waits) = (vec![None; part.servers.len()], Vec::new());
     for fact in part.facts.iter().filter(|fact| fact.role.is_some() && fact.kind != Kind::State) {
@@ -33,8 +33,8 @@ impl Analysis<'_> {
         let text = match (likely, most) {
             (Some(likely), _) => format!("about {}", self.clock.length(likely)),
             (_, Some(most)) if most - least < SECOND / 10 => shortest,
-            _ if self.is_noticed_late(gap, reason) && least < 1000 => "about one election time-out".into(),
-            _ if self.is_noticed_late(gap, reason) => format!("{shortest} plus about one election time-out"),
+            _ if self.is_noticed_late(gap, reason) && least < 1000 => "about one election timeout".into(),
+            _ if self.is_noticed_late(gap, reason) => format!("{shortest} plus about one election timeout"),
             (_, Some(most)) if least < 1000 => format!("at most {}", self.clock.length(most)),
             _ if least < 1000 => "an unknown time".into(),
             _ => format!("at least {shortest}"),

@@ -37,7 +37,7 @@ reasons! {
     Recovery "recovery" "recovery" "raft/wiped-disk"
         "Check that the recovered state was the newest, and that no server of the old cluster comes back with its old data.";
     SlowDisk "slow-disk" "slow disk" "raft/slow-network"
-        "Check the disk's fsync latency, its IOPS limit and what else writes to it. A write must take much less than an election time-out.";
+        "Check the disk's fsync latency, its IOPS limit and what else writes to it. A write must take much less than an election timeout.";
     Overload "overload" "overloaded server" "raft/slow-network"
         "Check the server for CPU throttling, swapping, long pauses and a slow disk.";
     UnreachablePeer "unreachable-peer" "unreachable peer" "raft/no-majority"
@@ -45,13 +45,13 @@ reasons! {
     WrongCluster "wrong-cluster" "cluster id mismatch" "raft/wiped-disk"
         "Check which server was bootstrapped alone or kept the data of another cluster. It must join as a new member.";
     MissedHeartbeats "missed-heartbeats" "missed heartbeats" "raft/election"
-        "Check whether the leader was killed, paused, overloaded or cut off at that time, and that the election time-out fits the network.";
+        "Check whether the leader was killed, paused, overloaded or cut off at that time, and that the election timeout fits the network.";
     HigherTerm "higher-term" "a peer's higher term" "raft/pre-vote"
         "Check why that peer started an election. Pre-votes keep a server that was cut off from deposing a healthy leader.";
     FailedPreVotes "failed-pre-votes" "failed pre-votes" "raft/pre-vote-refused"
         "Check that the server reaches a majority and is still a member. Peers refuse while they have a leader, or a newer log.";
     FailedElections "failed-elections" "failed elections" "raft/split-vote"
-        "Check that a majority of the listed voters runs and is reachable, and that a round trip takes much less than an election time-out.";
+        "Check that a majority of the listed voters runs and is reachable, and that a round trip takes much less than an election timeout.";
     Unknown "unknown" "unknown" "raft/election"
         "Read the old leader's log and its machine's system log for the minute before.";
 }

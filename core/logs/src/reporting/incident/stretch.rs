@@ -6,7 +6,7 @@ use crate::model::fact::{Fact, Kind, Message, Part, Role};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A server without a leader campaigns once in each election time-out, which is at most 20 s by default (TiKV).
+/// A server without a leader campaigns once in each election timeout, which is at most 20 s by default (TiKV).
 /// After a longer silence it may have had a leader: many programs do not log that they found one.
 pub(super) const MAX_SILENCE: u64 = 30 * SECOND;
 

@@ -33,7 +33,7 @@ pub(super) struct Timeline<'a> {
     pub(super) complete_from: Option<u32>,
     /// True if a follower logs each leader that it finds, as in etcd and NATS.
     pub(super) names_leaders: bool,
-    /// True if the lines have the time-outs or pre-votes that come before an election.
+    /// True if the lines have the timeouts or pre-votes that come before an election.
     shows_timers: bool,
 }
 
@@ -107,7 +107,7 @@ impl<'a> Timeline<'a> {
         own.iter().copied().rfind(|&index| !self.part.fact(index).kind.is_warning())
     }
 
-    /// Returns true for an election without the usual time-out or pre-vote, as after a transfer that only the old leader logs.
+    /// Returns true for an election without the usual timeout or pre-vote, as after a transfer that only the old leader logs.
     pub(super) fn is_sudden(&self, fact: u32) -> bool {
         let is_timer = |index| matches!(self.part.fact(index).kind, Kind::TimesOut | Kind::Probes);
         self.shows_timers

@@ -49,6 +49,9 @@ test("an exercise accepts only its right answer", async ({ arrive }) => {
   for (const name of winners.match(/S\d/g) ?? []) await page.getByRole("checkbox", { name }).check();
   await check.click();
   await page.getByText("Correct.").waitFor();
+  await page.getByRole("checkbox", { checked: false }).first().click();
+  await check.click();
+  await page.getByText("Not quite.").waitFor();
   await page.getByRole("link", { name: "Next exercise" }).click();
   await page.getByRole("radio", { name: "None" }).waitFor();
 });

@@ -245,11 +245,13 @@ for (const size of EVERY_SIZE) {
       "the election is old news",
     );
     await lab.pause();
+    await lab.showLanes();
     const fixed = [
       page.locator("sb-stage"),
       lab.playButton("Play"),
       lab.button("Step"),
       lab.speed,
+      lab.button("Next event"),
       lab.button(/^More faults/),
     ];
     const boxes = () => Promise.all(fixed.map((one) => one.boundingBox()));

@@ -16,7 +16,7 @@ export const topBarStyle = css`
   }
   header {
     height: 50px;
-    padding: 0 16px 0 16px;
+    padding: 0 16px;
     border-bottom: 1px solid var(--line);
     background: var(--card);
   }

@@ -9,7 +9,7 @@ import { lostReply } from "./demonstrations/lost-reply.js";
 import { shardMove } from "./demonstrations/shard-move.js";
 import { snapshot } from "./demonstrations/snapshot.js";
 import type { Demonstration, ServiceStaging } from "./demonstrations/staging.js";
-import { drawWarning, rulesOf } from "./what-if.js";
+import { drawWarning } from "./what-if.js";
 
 @customElement("sb-show-me")
 export class ServiceShowMe extends ShowMe<ServiceStaging> {
@@ -18,10 +18,6 @@ export class ServiceShowMe extends ShowMe<ServiceStaging> {
 
   protected get offered() {
     return this.view.frame.shards ? [shardMove] : [lostReply, deposedLeader, snapshot];
-  }
-
-  protected labelOf(rule: string) {
-    return rulesOf(this.view.config)[rule];
   }
 
   protected drawCardEnd() {

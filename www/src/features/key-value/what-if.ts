@@ -7,17 +7,16 @@ import type { Action, Config } from "splitbrain";
 import type { View } from "../../model/view.js";
 import { isChecked } from "../../ui/dom/dom.js";
 
-/** Returns the rules by name, each with its label. */
-export function rulesOf({ service }: Config): Record<string, string> {
-  // Without the second rule any server answers from its store, however reads are configured.
-  const names = [service === "versions" ? "versions-checked" : "duplicate-detection", "reads-through-the-log"];
-  return Object.fromEntries(names.map((name) => [name, inWords(name)]));
-}
+/** Without the second rule any server answers from its store, however reads are configured. */
+const rulesOf = ({ service }: Config): string[] => [
+  service === "versions" ? "versions-checked" : "duplicate-detection",
+  "reads-through-the-log",
+];
 
 /** Draws nothing if all rules are on and `isViolated` is false. `label` and `startClean` belong to its button. */
-export function drawWarning({ config, rules }: View, isViolated: boolean, label: string, startClean: () => void) {
-  const off = rules.filter(({ on }) => !on).map(({ name }) => rulesOf(config)[name]);
-  const subject = off.length === 1 && off[0] ? `“${off[0]}”` : count(off.length, "rule");
+export function drawWarning({ rules }: View, isViolated: boolean, label: string, startClean: () => void) {
+  const off = rules.filter(({ on }) => !on).map(({ name }) => inWords(name));
+  const subject = off.length === 1 ? `“${off[0]}”` : count(off.length, "rule");
   const facts = [
     off.length > 0 && `${subject} ${off.length === 1 ? "is" : "are"} off.`,
     isViolated && "A property was violated earlier.",
@@ -30,10 +29,10 @@ export function drawWarning({ config, rules }: View, isViolated: boolean, label:
 export function drawWhatIf({ config, rules }: View, act: (...actions: Action[]) => void) {
   return html`<div role="group" aria-labelledby="what-if">
     <h2 id="what-if">What if a rule is off?</h2>
-    ${Object.entries(rulesOf(config)).map(([name, label]) => {
+    ${rulesOf(config).map((name) => {
       const rule = rules.find((one) => one.name === name);
       return html`<label class="switch" title=${rule?.sentence ?? ""}>
         <input type="checkbox" role="switch" .checked=${live(rule?.on ?? true)}
-          @change=${(event: Event) => act({ do: "rule", rule: name, on: isChecked(event) })} />${label}</label>`;
+          @change=${(event: Event) => act({ do: "rule", rule: name, on: isChecked(event) })} />${inWords(name)}</label>`;
     })}</div>`;
 }

@@ -23,7 +23,7 @@ export class FailedTest extends Styled {
     .page {
       box-sizing: border-box;
       height: 100%;
-      padding: 16px 16px;
+      padding: 16px;
       overflow: auto;
       outline-offset: -2px;
     }

@@ -56,7 +56,7 @@ export const catalogueStyle = css`
     grid-template-columns: minmax(0, 1fr) auto;
     gap: 12px;
     align-items: center;
-    padding: 16px 16px;
+    padding: 16px;
     border-color: var(--accent);
   }
   .resume .title {
@@ -262,9 +262,6 @@ export const catalogueStyle = css`
     nav {
       position: static;
       padding: 16px 0 0;
-    }
-    h1 {
-      font-size: 26px;
     }
     nav input {
       margin-bottom: 8px;

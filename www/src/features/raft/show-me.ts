@@ -1,6 +1,5 @@
 // The demonstrations that Raft offers, and the rules that change how they end.
 
-import { inWords } from "@splitbrain/shared/format.js";
 import { css, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import { ShowMe } from "../../ui/show-me/show-me.js";
@@ -30,10 +29,6 @@ export class RaftShowMe extends ShowMe<ServiceStaging> {
   `;
 
   protected readonly offered = [replication, splitVote, handOver, twoLeaders];
-
-  protected labelOf(rule: string) {
-    return inWords(rule);
-  }
 
   protected drawCardEnd() {
     return nothing;

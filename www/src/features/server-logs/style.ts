@@ -122,7 +122,7 @@ export const viewStyle = css`
     white-space: nowrap;
   }
   .verdicts > li > :is(p, details) {
-    margin: 0 0 8px 16px;
+    margin: 0 0 8px calc(12px + 8px);
   }
   .finding {
     margin: 6px 0 8px;
@@ -242,7 +242,7 @@ export const viewStyle = css`
   .welcome {
     width: min(740px, 100%);
     margin: auto;
-    padding: 16px 16px;
+    padding: 16px;
   }
   .welcome h1 {
     font-size: 26px;

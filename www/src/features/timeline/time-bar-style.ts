@@ -198,6 +198,11 @@ export const timeBarStyle = css`
     }
   }
   @container (max-width: 370px) {
+    .jumps:has(+ .branch) {
+      display: none;
+    }
+  }
+  @container (max-width: 340px) {
     .jumps {
       display: none;
     }

@@ -1,5 +1,6 @@
 // The buttons that stage demonstrations, and the card with the steps and the conclusion of the one that is playing.
 
+import { inWords } from "@splitbrain/shared/format.js";
 import { type CSSResultGroup, html, nothing, type PropertyValues } from "lit";
 import { property } from "lit/decorators.js";
 import { type Leftovers, remaining } from "../../engine/demonstrations/leftovers.js";
@@ -24,9 +25,6 @@ export abstract class ShowMe<S extends Staging> extends Panel {
   #stepsBefore = 0;
 
   protected abstract get offered(): readonly S["demonstration"][];
-
-  /** Returns the label of the rule with this name. */
-  protected abstract labelOf(rule: string): string | undefined;
 
   /** Draws what the system adds at the end of the card. */
   protected abstract drawCardEnd(demonstration: S["demonstration"]): unknown;
@@ -101,7 +99,7 @@ export abstract class ShowMe<S extends Staging> extends Panel {
       ${
         conclusion && rule
           ? html`<div class="without small"><button title="Switch this rule off, and play the demonstration again"
-              @click=${() => void runner.goOnWith(demonstration, rule.name)}>Try it without “${this.labelOf(rule.name)}”</button></div>`
+              @click=${() => void runner.goOnWith(demonstration, rule.name)}>Try it without “${inWords(rule.name)}”</button></div>`
           : nothing
       }
       ${this.#cleanRunNote()}

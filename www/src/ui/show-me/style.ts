@@ -44,7 +44,7 @@ export const showMeStyle = css`
   .card {
     border: 1px solid var(--accent);
     border-radius: 10px;
-    padding: 8px 8px 8px;
+    padding: 8px;
     font-size: 13px;
   }
   header {

@@ -338,7 +338,7 @@ export const controls = css`
     overflow: auto;
   }
   section {
-    padding: 16px 16px;
+    padding: 16px;
   }
   section + section {
     border-top: 1px solid var(--line);

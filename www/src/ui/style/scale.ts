@@ -7,4 +7,4 @@ export const TYPE_SIZES = [10, 11, 12, 13, 14, 16, 20, 26, 38];
 export const SPACINGS = [0, 1, 2, 4, 6, 8, 12, 16, 24, 32];
 
 /** For `max-width`. A `min-width` is one more. Up to 820 the column is below the picture. */
-export const BREAK_POINTS = [370, 520, 620, 820, 1000, 1100];
+export const BREAK_POINTS = [340, 370, 520, 620, 820, 1000, 1100];

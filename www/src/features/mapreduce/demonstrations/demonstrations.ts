@@ -53,10 +53,6 @@ export class JobShowMe extends ShowMe<JobStaging> {
     return OFFERED;
   }
 
-  protected labelOf(rule: string) {
-    return inWords(rule);
-  }
-
   protected drawCardEnd({ counterpart }: Demonstration) {
     const without = this.staging?.without;
     const [label, other] = (this.conclusion && counterpart?.()) || [];

@@ -22,7 +22,7 @@ const MISSING: Record<WithRecords["kind"], string> = {
   emitted: "This map task has no output at this moment.",
   intermediate: "This file does not exist at this moment. It appears when an attempt of its map task renames it.",
   temporary: "This temporary file does not exist at this moment. It was renamed or removed, or is not written yet.",
-  groups: "This reduce task has not fetched anything yet.",
+  groups: "This reduce task has no fetched files right now.",
   output: "This file does not exist at this moment. It appears when an attempt of its reduce task renames it.",
 };
 

@@ -115,7 +115,8 @@ test("compare-and-set and delete, and a warning about a version", async ({ arriv
   expect(await reply("cas x 1 4")).toBe("ok");
   expect(await reply("get x")).toBe('"4"');
   expect(await reply("delete x")).toBe("ok");
-  expect(await reply("put x 1 at 0")).toBe("ok");
+  await lab.send("C1", "put x 1 at 0");
+  expect(await lab.replied("C1", 'put x "1 at 0"')).toBe("ok");
   await lab.page.getByText("The value is “1 at 0”, because keys have no versions here.").waitFor();
 });
 

@@ -43,7 +43,7 @@ test("the palette finds places, lessons, faults and rules, also from a page with
     await field.fill("majority to win");
     await selected(note);
     await field.press("Enter");
-    await page.getByText(/“Majority to win” is off/).waitFor({ state: warning });
+    await page.getByText(/Not the real protocol: “Majority to win” is off/).waitFor({ state: warning });
   }
 
   await page.keyboard.press("ControlOrMeta+k");

@@ -118,7 +118,7 @@ export class Keys extends Dialog {
     const table = (label: string, rows: Rows) =>
       html`<h3>${label}</h3><table aria-label=${label}>${rows.map(([key, what]) => html`<tr><th scope="row" class="mono">${key}</th><td>${what}</td></tr>`)}</table>`;
     const link = ([name, title]: Rows[number]) =>
-      html`<a href=${this.manuals?.replace(/manuals(?=\.html$)/, name)} target="_blank">${title}</a>`;
+      html`<a href=${this.manuals?.replace(/manuals(?=\.html$)/, name)} target="_blank" title="Opens this manual in a new tab">${title}</a>`;
     return html`<sb-help-legend></sb-help-legend>
       ${this.manuals ? html`<nav aria-label="Manuals"><b>Manuals</b>${MANUALS.map(link)}</nav>` : ""}
       <p class="soft">Click a link or a message to see its actions. Drag a message along its path to hurry it, or off the path to drop it.

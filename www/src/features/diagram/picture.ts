@@ -95,7 +95,8 @@ export const timeAt = (scale: Scale, pixel: number): number =>
 /** Returns the distance between two neighbouring lanes in pixels. */
 export const gap = (scale: Scale): number => {
   const { words, times } = margins(scale);
-  return ((scale.down ? scale.width : scale.height) - words - times) / Math.max(1, scale.lanes);
+  // The box may be smaller than its margins, and a canvas throws at a negative radius.
+  return Math.max(1, (scale.down ? scale.width : scale.height) - words - times) / Math.max(1, scale.lanes);
 };
 
 /** The pixel of the middle of a lane, across the axis of time. */

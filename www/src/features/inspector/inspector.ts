@@ -128,7 +128,7 @@ export class Inspector extends Panel {
       this.scene && this.selected !== this.actedOn && !isNarrow() && nodeOf(this.view.frame, id)?.kind === "server";
     const server = isBeside && picture?.querySelector(`[data-node="${id}"]`);
     actions.popover = server ? "manual" : null;
-    if (!server || !picture) return;
+    if (!server || !picture || !actions.isConnected) return;
     actions.togglePopover(true);
     const box = (element: Element) => element.getBoundingClientRect();
     const nodes = [...picture.querySelectorAll("[data-node]")].map(box);

@@ -190,3 +190,10 @@ test("what is not seen in code is marked, with and without the editor", async ({
   await without.goto(new URL(hash, without.url()).href);
   await without.locator("sb-foreign pre").getByText("/* • */ function map").waitFor();
 });
+
+test("a story with its own job program does not offer to open without running it", async ({ arrive }) => {
+  const story = "title t\nworkers 1\ntext a: b\nsubmit program into 1 ---\nfunction map() {}\n---\n";
+  const page = await arrive({ hash: `#story=${await encoded(story)}` });
+  await page.getByRole("button", { name: "Run this code" }).waitFor();
+  expect(await page.getByRole("button", { name: "Open without running" }).count()).toBe(0);
+});

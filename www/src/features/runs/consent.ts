@@ -46,7 +46,7 @@ export class ConsentDialog extends Dialog {
   protected override enter() {}
 
   protected body() {
-    const { programs, json } = this.run;
+    const { programs, json, open } = this.run;
     // The nodes of a protocol are its code, so such a run does not exist without it.
     const isProtocol = Boolean(protocolIn(json));
     const held = programs.length === 1 ? "a program" : count(programs.length, "program");
@@ -61,12 +61,14 @@ export class ConsentDialog extends Dialog {
       <p class="soft">${
         isProtocol
           ? "The code opens in the editor, and what you have written yourself is kept. If you do not open the run, nothing changes."
-          : "If you do not run the code, the run opens at its beginning, and a job that needs the code fails."
+          : open
+            ? "A story cannot open without its code."
+            : "If you do not run the code, the run opens at its beginning, and a job that needs the code fails."
       }</p>
       <div class="row end">
         <button title="Keep the current run (Escape)" @click=${() => this.close()}>Do not open it</button>
         <button
-          ?hidden=${isProtocol}
+          ?hidden=${isProtocol || Boolean(open)}
           ?disabled=${!this.ready}
           title="Opens the run at its beginning; no code can run"
           @click=${() => this.#open("refuse")}

@@ -375,3 +375,20 @@ test("a follower that lost its disk stays behind, and the page says why", async 
     .waitFor();
   await inspector.getByText(/stays behind until another server leads/).waitFor();
 });
+
+test("the menu of faults stays open when its focused item becomes impossible", async ({ arrive }) => {
+  const lab = await Lab.at(await arrive());
+  const { page } = lab;
+  await lab.leader();
+  await lab.pause();
+  await lab.button(/^More faults/).click();
+  const focused = page.getByRole("menuitem").and(page.locator(":focus"));
+  expect(await focused.textContent()).toBe("Crash the leader");
+
+  // A real click would take the focus from the menu.
+  await lab.button("Crash the leader").dispatchEvent("click");
+  await page.getByRole("menuitem", { name: "Crash the leader", disabled: true }).waitFor();
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("ArrowDown");
+  expect(await focused.textContent()).toBe("Crash a follower");
+});

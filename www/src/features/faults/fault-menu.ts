@@ -47,6 +47,10 @@ export class FaultMenu extends Styled {
       font-size: 12px;
       line-height: 1.2;
     }
+    button[aria-disabled="true"] {
+      opacity: 0.45;
+      cursor: default;
+    }
     button:focus-visible {
       outline-offset: -2px;
     }
@@ -109,8 +113,10 @@ export class FaultMenu extends Styled {
     </div>`;
   }
 
+  /** An item is never `disabled`: it would lose the focus as the run goes on, and that would close the menu. */
   readonly #drawItem = (offer: Offer) =>
-    html`<button role="menuitem" tabindex="-1" title=${offer.hint} ?disabled=${offer.effect === null} @click=${() => {
+    html`<button role="menuitem" tabindex="-1" title=${offer.hint} aria-disabled=${offer.effect === null} @click=${() => {
+      if (offer.effect === null) return;
       this.close();
       this.choose(offer);
     }}>${offer.label}</button>`;
@@ -141,7 +147,7 @@ export class FaultMenu extends Styled {
   };
 
   get #items(): HTMLElement[] {
-    return [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menuitem]:not(:disabled)")];
+    return [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menuitem]:is([aria-disabled=false], :focus)")];
   }
 
   #onKey(event: KeyboardEvent) {

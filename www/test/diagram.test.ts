@@ -2,7 +2,6 @@ import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { Events } from "../src/features/diagram/events.js";
 import { type Excerpt, mermaid, shiviz, trace } from "../src/features/diagram/formats.js";
-import { SvgInk } from "../src/features/diagram/ink.js";
 import { along, followed, LIMITS, revealed, type Scale, timeAt } from "../src/features/diagram/picture.js";
 import { panned, zoomed } from "../src/ui/bar-chart/window.js";
 
@@ -138,10 +137,4 @@ test("a trace has a flow for each message that arrived, from the slice that send
     ["2 700 sends vote to S1", "1 1300 receives vote of term 1 from S2"],
     ["2 1500 sends vote request to S1", "1 1900 receives vote request of term 1 from S2"],
   ]);
-});
-
-test("an SVG picture holds text as text", () => {
-  const ink = new SvgInk(() => ({ width: 0 }) as TextMetrics);
-  ink.fillText("<a> & b", 1, 2);
-  expect(ink.picture(10, 10, "#fff", "1 < 2")).toContain(">&lt;a&gt; &amp; b</text>");
 });

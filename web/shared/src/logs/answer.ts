@@ -14,10 +14,6 @@ import { count } from "../format.js";
 /** Returns `file:line`, which editors and terminals can open. */
 export const where = ({ files }: LogsReport, { file, line }: LogPlace): string => `${files[file]?.name}:${line}`;
 
-/** Replaces what would end a line, reorder it, or be invalid in XML. */
-export const printable = (text: string): string =>
-  text.replaceAll(/[^\P{Cc}\t]|[\p{Bidi_Control}\p{Zl}\p{Zp}\p{Cs}\ufffe\uffff]/gu, "\ufffd");
-
 /** Lists lines, and names each file once: `s1.log:4,9 s2.log:7`. */
 export const whereAll = (report: LogsReport, places: readonly LogPlace[]): string =>
   [...new Set(places.map(({ file }) => file))]

@@ -1,7 +1,8 @@
 // The report on logs as Markdown, for a post-mortem. Names and lines come from the logs, so none of them may become markup.
 
 import type { LogPlace, LogsReport } from "splitbrain/extras";
-import { printable, where, whereAll } from "./answer.js";
+import { printable } from "../escape.js";
+import { where, whereAll } from "./answer.js";
 import { type Item, type OutlineOptions, outlineOf, quote } from "./outline.js";
 
 interface Options extends Omit<OutlineOptions, "isShort"> {

@@ -1,8 +1,9 @@
 // The picture of a saved report: leaders, outages and warnings on an even time axis. It has a ground of its own, so it suits any document.
 
 import type { LogIncident, LogOutage, LogsReport } from "splitbrain/extras";
+import { escaped } from "../escape.js";
 import { count, cut } from "../format.js";
-import { allWarnings, gravestFirst, outageTitle, printable, timesOf } from "./answer.js";
+import { allWarnings, gravestFirst, outageTitle, timesOf } from "./answer.js";
 
 const COLOURS = {
   ink: "#1d2025",
@@ -179,9 +180,6 @@ const drawLegend = (y: number): string[] => [
   triangle(450, y - 4),
   text(462, y, "warnings, from the first to the last", COLOURS.soft),
 ];
-
-const escaped = (words: string) =>
-  printable(words).replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 
 const text = (x: number, y: number, words: string, colour = COLOURS.ink, attributes = "") =>
   `<text x="${x}" y="${y}" fill="${colour}" ${attributes}>${escaped(words)}</text>`;

@@ -108,10 +108,17 @@ export const topBarStyle = css`
     padding: 0;
   }
   .search {
-    flex: 0 1 270px;
+    /* Without a width of its own, the search gives way to the other buttons when the font is wide. */
+    flex: 1;
+    width: 0;
+    max-width: 270px;
     justify-content: space-between;
     color: var(--soft);
     background: var(--ground);
+  }
+  .search span {
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
   .menu {
     position: relative;
@@ -284,6 +291,7 @@ export const topBarStyle = css`
     .actions > .search {
       display: flex;
       flex: 1 0 100%;
+      max-width: none;
     }
   }
 `;

@@ -3,7 +3,7 @@
 import type { CausalChain } from "splitbrain/extras";
 import { FONT } from "../../ui/dom/canvas.js";
 import { plain } from "../../ui/style/palette.js";
-import type { Ink } from "./ink.js";
+import type { Ink } from "../export/ink.js";
 import { across, along, type Picture, point } from "./picture.js";
 import { drawCircle, drawLines, type Line, type Pixel } from "./shapes.js";
 

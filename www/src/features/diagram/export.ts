@@ -6,7 +6,9 @@ import { plain } from "../../ui/style/palette.js";
 import { drawDiagram } from "./draw.js";
 import type { Event } from "./events.js";
 import { type Excerpt, mermaid, shiviz, trace } from "./formats.js";
-import { SvgInk } from "./ink.js";
+import { pngFile, svgFile } from "../export/files.js";
+import type { Drawing } from "../export/svg.js";
+import { SvgInk } from "../export/ink.js";
 import type { Picture } from "./picture.js";
 
 const FORMATS = [
@@ -41,8 +43,8 @@ export function formatChoice(choose: (format: ExportFormat) => void) {
 export async function save(format: ExportFormat, shown: Picture, edit = (excerpt: Excerpt) => excerpt): Promise<void> {
   // A file does not highlight the selected event (`lit`).
   const picture = { ...shown, lit: null };
-  if (format === "svg") download("splitbrain.svg", [svg(picture)], "image/svg+xml");
-  else if (format === "png") await savePng(picture);
+  if (format === "svg") download("splitbrain.svg", [svgFile(drawingOf(picture))], "image/svg+xml");
+  else if (format === "png") download("splitbrain.png", [await pngFile(drawingOf(picture))], "image/png");
   else {
     const { write, ending, type } = TEXT_FORMATS[format];
     download(`splitbrain.${ending}`, [write(edit(eventsInView(picture)))], type);
@@ -63,32 +65,11 @@ function eventsInView({ events, scale, lanes }: Picture): Excerpt {
   return { events: found, nodes: lanes };
 }
 
-function svg(picture: Picture): string {
-  const measure = document.createElement("canvas").getContext("2d");
-  const ink = new SvgInk((text, font) => {
-    if (!measure) throw new Error("This browser cannot draw.");
-    measure.font = font;
-    return measure.measureText(text);
-  });
+function drawingOf(picture: Picture): Drawing {
+  const ink = new SvgInk();
   drawDiagram(ink, picture);
   const { width, height } = picture.scale;
   const [from = 0, to = 0] = [picture.scale.from, picture.scale.to].map((at) => picture.axis?.real(at) ?? at);
   const title = `Messages between ${picture.lanes.map(({ name }) => name).join(", ")} from ${from / 1e6} s to ${to / 1e6} s`;
-  return ink.picture(width, height, plain("ground", picture.theme), title);
-}
-
-/** Downloads the diagram as a PNG file, at twice its size in CSS pixels. */
-async function savePng(picture: Picture): Promise<void> {
-  const { width, height } = picture.scale;
-  const canvas = document.createElement("canvas");
-  [canvas.width, canvas.height] = [2 * width, 2 * height];
-  const ink = canvas.getContext("2d");
-  if (!ink) throw new Error("This browser cannot draw.");
-  ink.scale(2, 2);
-  ink.fillStyle = plain("ground", picture.theme);
-  ink.fillRect(0, 0, width, height);
-  drawDiagram(ink, picture);
-  const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done));
-  if (!blob) throw new Error("This browser cannot write the picture: make the window smaller.");
-  download("splitbrain.png", [blob], "image/png");
+  return { width, height, markup: ink.markup(), ground: plain("ground", picture.theme), title };
 }

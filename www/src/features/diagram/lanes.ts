@@ -4,7 +4,7 @@
 import { bisect } from "../../model/bisect.js";
 import { lanesOf, type Stretch } from "../../model/lanes.js";
 import { edge, fill, plain } from "../../ui/style/palette.js";
-import type { Ink } from "./ink.js";
+import type { Ink } from "../export/ink.js";
 import {
   across,
   along,

@@ -8,7 +8,7 @@ import { edge, fill, onFill, plain } from "../../ui/style/palette.js";
 import { type ChainNumber, NUMBER_RADIUS } from "./chain-numbers.js";
 import type { Event, Events } from "./events.js";
 import { NO_MESSAGE } from "./events.js";
-import type { Ink } from "./ink.js";
+import type { Ink } from "../export/ink.js";
 import { across, along, gap, laneAt, type Picture, point } from "./picture.js";
 import { drawCircle, drawLines, type Line, type Pixel, tracePolygon } from "./shapes.js";
 

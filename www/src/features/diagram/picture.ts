@@ -6,7 +6,7 @@ import type { CausalChain, DiagramCounts, DiagramOutage } from "splitbrain/extra
 import { type Limits, panned, type TimeWindow } from "../../ui/bar-chart/window.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Events } from "./events.js";
-import type { Ink } from "./ink.js";
+import type { Ink } from "../export/ink.js";
 import type { Line, Pixel } from "./shapes.js";
 
 export interface Scale extends TimeWindow {

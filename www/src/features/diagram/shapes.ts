@@ -1,6 +1,6 @@
 // Lines, circles and polygons on a canvas. The diagram and the chart of a job draw with them.
 
-import type { Ink } from "./ink.js";
+import type { Ink } from "../export/ink.js";
 
 /** A point in pixels. */
 export type Pixel = readonly [x: number, y: number];

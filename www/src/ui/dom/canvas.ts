@@ -2,6 +2,9 @@
 
 export const FONT = 'system-ui, "Noto Sans", "DejaVu Sans", sans-serif';
 
+/** While a picture is exported, what would be drawn on one of these canvases goes to the context that its function returns. */
+export const redirected = new WeakMap<HTMLCanvasElement, (width: number) => CanvasRenderingContext2D>();
+
 /**
  * Resizes and clears a canvas, and returns its context, or null if the browser has none. One unit of `width`, `height` and the context is
  * `zoom` CSS pixels.
@@ -12,6 +15,8 @@ export function blank(
   height: number,
   zoom = 1,
 ): CanvasRenderingContext2D | null {
+  const redirect = redirected.get(canvas);
+  if (redirect) return redirect(width);
   const scale = Math.min(window.devicePixelRatio || 1, 2.5) * zoom;
   const [columns, rows] = [Math.round(width * scale), Math.round(height * scale)];
   // Setting the size clears the canvas as well, but costs more than `clearRect`.

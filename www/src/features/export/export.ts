@@ -1,0 +1,84 @@
+// Saves a figure with its caption: one moment as SVG or PNG, or its whole range as a GIF.
+
+import { colourOf } from "./boxes.js";
+import { captioned } from "./caption.js";
+import { pngFile, rasterize, svgFile } from "./files.js";
+import { Gif } from "./gif.js";
+import type { Drawing } from "./svg.js";
+import { trace } from "./trace.js";
+
+export interface Still {
+  readonly picture: HTMLElement;
+  /** The caption of the moment shown. */
+  readonly caption: string;
+}
+
+export interface Clip extends Still {
+  /** The length of the playback, in milliseconds. */
+  readonly duration: number;
+  /** Returns the run's time after `elapsed` milliseconds of playback. */
+  timeAt(elapsed: number): number;
+  /** Resolves when that time of the run is drawn. */
+  show(time: number): Promise<void>;
+}
+
+export interface GifOptions {
+  readonly signal: AbortSignal;
+  progress(fraction: number): void;
+}
+
+const FRAME_MS = 80;
+/** A longer clip gets fewer frames per second, which bounds the memory and the wait. */
+const MAX_FRAMES = 500;
+/** The pause before the animation repeats. */
+const LAST_FRAME_MS = 3_000;
+
+export const svgOf = async (still: Still): Promise<Blob> => svgFile(await drawingOf(still));
+
+export const pngOf = async (still: Still): Promise<Blob> => pngFile(await drawingOf(still));
+
+/** Leaves the figure at the last moment that it has recorded. */
+export async function gifOf(clip: Clip, { signal, progress }: GifOptions): Promise<Blob> {
+  const step = Math.max(FRAME_MS, clip.duration / MAX_FRAMES);
+  const steps = Math.ceil(clip.duration / step);
+  const delays = new Map<number, number>();
+  for (let i = 0; i <= steps; i++) {
+    const time = clip.timeAt(Math.min(i * step, clip.duration));
+    const delay = delays.get(time) ?? 0;
+    delays.set(time, i < steps ? delay + step : Math.max(delay, LAST_FRAME_MS));
+  }
+  let done = 0;
+  const advance = () => {
+    signal.throwIfAborted();
+    progress(++done / (2 * delays.size));
+  };
+
+  // The longest caption decides the size, so all frames are traced before the first is encoded.
+  const frames: (Drawing & { delay: number })[] = [];
+  for (const [time, delay] of delays) {
+    await clip.show(time);
+    advance();
+    frames.push({ ...(await drawingOf(clip)), delay });
+  }
+  const width = Math.max(...frames.map((frame) => frame.width));
+  const height = Math.max(...frames.map((frame) => frame.height));
+  const gif = new Gif();
+  for (const frame of frames) {
+    const ink = await rasterize({ ...frame, width, height });
+    advance();
+    gif.add(ink.getImageData(0, 0, ink.canvas.width, ink.canvas.height), frame.delay);
+  }
+  return gif.finish();
+}
+
+async function drawingOf({ picture, caption }: Still): Promise<Drawing> {
+  const drawing = { ...(await trace(picture)), ground: groundOf(picture), title: caption.replace(/\s+/g, " ") };
+  return captioned(drawing, colourOf(getComputedStyle(picture).color).hex);
+}
+
+/** Returns the first opaque background behind an element. */
+function groundOf(element: Element | undefined): string {
+  if (!element) return "#ffffff";
+  const { hex, alpha } = colourOf(getComputedStyle(element).backgroundColor);
+  return alpha === 1 ? hex : groundOf(element.parentElement ?? (element.getRootNode() as ShadowRoot).host);
+}

@@ -6,7 +6,7 @@
 //! what was done to the cluster. So it can be repeated exactly, rewound, branched and saved.
 //!
 //! ```
-//! use splitbrain::cluster::{Config, Watch};
+//! use splitbrain::cluster::{Act, Config, Watch};
 //! use splitbrain::sim::Fault;
 //! use splitbrain::node::NodeId;
 //! use splitbrain::base::time::Time;
@@ -14,6 +14,8 @@
 //!
 //! let mut run: Timeline<Watch> = Timeline::open(Config::default())?;
 //! run.seek(Target { at: Time(2_000_000), step: None }, &mut || true);
+//! let client = run.config().roster().named("C1").ok_or("no such node")?;
+//! run.act(Act::Put { client, key: "x".into(), value: "1".into() })?;
 //! run.act(Fault::Crash { node: NodeId(0) })?;
 //! run.seek(Target { at: Time(9_000_000), step: None }, &mut || true);
 //! assert!(run.subject().verdicts().all_hold());
@@ -24,6 +26,8 @@
 //! assert_eq!(run.world().fingerprint(), fingerprint);
 //! # Ok::<(), String>(())
 //! ```
+//!
+//! The crate's README also reads a client's reply, and runs a MapReduce job.
 //!
 //! # A node of your own
 //!
@@ -122,3 +126,7 @@ pub mod search;
 mod compat;
 
 pub use crate::compat::root::*;
+
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;

@@ -114,22 +114,24 @@ fn times_steps_indexes_and_budgets_must_be_what_they_are() {
     unharmed(|playground| {
         let one = JsValue::from(1);
         for value in strange() {
-            refusal(playground.run_until(&value, &one));
-            refusal(playground.seek(&value, &one, &one));
             refusal(playground.logs(&value, &one));
             refusal(playground.logs(&one, &value));
             refusal(playground.steps_since(&value, &one));
             refusal(playground.steps_since(&one, &value));
             refusal(playground.why(&value));
             refusal(playground.marks(&value));
-            refusal(playground.ahead(&value, &one));
             refusal(playground.operations(&value));
             refusal(playground.switch_branch(&value));
-            // `seek` may be called without a step, and half a millisecond is a valid budget.
+            // `seek` may be called without a step. Times and budgets may have fractions, and a budget may be unlimited.
             if !value.is_undefined() && !value.is_null() {
                 refusal(playground.seek(&one, &value, &one));
             }
             if value.as_f64() != Some(0.5) {
+                refusal(playground.run_until(&value, &one));
+                refusal(playground.seek(&value, &one, &one));
+                refusal(playground.ahead(&value, &one));
+            }
+            if !value.is_undefined() && ![Some(0.5), Some(f64::INFINITY)].contains(&value.as_f64()) {
                 refusal(playground.run_until(&one, &value));
                 refusal(playground.ahead(&one, &value));
                 refusal(playground.seek(&one, &one, &value));
@@ -184,7 +186,7 @@ fn no_action_is_done_from_what_is_none() {
         for action in [
             r#"{"do":"crash","node":8}"#,
             r#"{"do":"crash","node":-1}"#,
-            r#"{"do":"crash","node":"S1"}"#,
+            r#"{"do":"crash","node":"S9"}"#,
             r#"{"do":"crash","node":0,"also":1}"#,
             r#"{"do":"restart","node":0}"#,
             r#"{"do":"resume","node":0}"#,

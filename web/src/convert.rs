@@ -8,7 +8,9 @@ use crate::error::{CallError, Code};
 use js_sys::JsString;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde_json::Value;
 use splitbrain::base::json::{self, Limits};
+use splitbrain::base::time::Time;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -34,13 +36,25 @@ extern "C" {
 /// Converts a JavaScript value to a `T`. Fails if it is not plain data of that type, or is too large or too deeply nested. `what` names the
 /// value in the error, for example "an action".
 pub fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, CallError> {
-    let invalid = |why: String| Code::InvalidArgument.because(format!("this is not {what}: {why}"));
-    let copy = structured_clone(value).map_err(|_| invalid("it cannot be copied as plain data".into()))?;
+    typed(what, plain(what, value)?)
+}
+
+/// The first half of `take`: copies a JavaScript value as plain data.
+pub(crate) fn plain(what: &str, value: &JsValue) -> Result<Value, CallError> {
+    let copy = structured_clone(value).map_err(|_| invalid(what, "it cannot be copied as plain data"))?;
     // TypeScript's optional fields may be `undefined` or `null`: both are taken as left out.
     let limits = Limits { levels: MAX_DEPTH, values: MAX_VALUES, nulls: false };
-    let value = json::plain(serde_wasm_bindgen::Deserializer::from(copy), limits)
-        .map_err(|error| invalid(error.to_string().trim_start_matches("Error: ").into()))?;
-    json::understand(value).map_err(|error| invalid(error.to_string()))
+    json::plain(serde_wasm_bindgen::Deserializer::from(copy), limits)
+        .map_err(|error| invalid(what, error.to_string().trim_start_matches("Error: ")))
+}
+
+/// The second half of `take`: reads plain data as a `T`.
+pub(crate) fn typed<T: DeserializeOwned>(what: &str, value: Value) -> Result<T, CallError> {
+    json::understand(value).map_err(|error| invalid(what, &error.to_string()))
+}
+
+fn invalid(what: &str, why: &str) -> CallError {
+    Code::InvalidArgument.because(format!("this is not {what}: {why}"))
 }
 
 /// Like `take`, but returns none for `undefined` and `null`.
@@ -69,7 +83,7 @@ pub fn text(what: &str, value: &JsValue) -> Result<String, CallError> {
     Ok(String::from(text))
 }
 
-/// Reads a whole number from 0 to 2^53 - 1, such as a time or a step number. Fails for any other value, which the error calls `what`.
+/// Reads a whole number from 0 to 2^53 - 1, such as a step number. Fails for any other value, which the error calls `what`.
 pub fn whole(what: &str, value: &JsValue) -> Result<u64, CallError> {
     match value.as_f64() {
         Some(number) if (0.0..=SAFE).contains(&number) && number.trunc() == number => Ok(number as u64),
@@ -85,12 +99,28 @@ pub(crate) fn whole_if_any(what: &str, value: &JsValue) -> Result<Option<u64>, C
     if value.is_undefined() || value.is_null() { Ok(None) } else { whole(what, value).map(Some) }
 }
 
-/// Reads how long a call may work, in milliseconds of real time. Fails unless it is a number from 0 to ten minutes.
+/// Reads a time, and rounds it to a microsecond.
+pub(crate) fn time(value: &JsValue) -> Result<Time, CallError> {
+    value.as_f64().and_then(rounded).map(Time).ok_or_else(|| {
+        Code::InvalidArgument.because(format!(
+            "a time must be from 0 to 2^53 - 1 microseconds, and is {}",
+            describe_value(value)
+        ))
+    })
+}
+
+/// Returns the nearest whole number; none unless the number is from 0 to 2^53 - 1.
+pub(crate) fn rounded(number: f64) -> Option<u64> {
+    (0.0..=SAFE).contains(&number).then(|| number.round_ties_even() as u64)
+}
+
+/// Reads how long a call may work, in milliseconds of real time: at most ten minutes, or without a limit for `undefined` and `Infinity`.
 pub fn budget(value: &JsValue) -> Result<f64, CallError> {
     match value.as_f64() {
-        Some(ms) if (0.0..=600_000.0).contains(&ms) => Ok(ms),
+        None if value.is_undefined() => Ok(f64::INFINITY),
+        Some(ms) if (0.0..=600_000.0).contains(&ms) || ms == f64::INFINITY => Ok(ms),
         _ => Err(Code::InvalidArgument.because(format!(
-            "a budget must be from 0 to 600000 milliseconds, and is {}",
+            "a budget must be left out or from 0 to 600000 milliseconds, and is {}",
             describe_value(value)
         ))),
     }

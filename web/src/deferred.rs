@@ -100,7 +100,7 @@ mod tests {
             marks::marks(run, 0),
             operations::operations_with(run, 256, Default::default()),
             operations::service(run),
-            history::between(run.timeline().subject(), Time::ZERO, Time(run.now().at), 2_000),
+            history::between(run.timeline().subject(), Time::ZERO, Time(run.now().at), 2_000, false),
             machines(run, &MachineQuery { keys: 10, ..MachineQuery::default() }),
             logs::logs(run, 1, 100),
             achievements::achievements(run),

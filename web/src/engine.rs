@@ -68,7 +68,7 @@ impl Interpreter for JsInterpreter {
 
     fn run_module(&self, module: &Module, call: &Call<'_>) -> Result<(Answer, Details), Failure> {
         if !module::IS_BUILT {
-            return Err(unavailable("modules are not built in"));
+            return Err(unavailable("a module needs the `Playground` of splitbrain/extras"));
         }
         let request = Request { code: &module.code.text(), module: Some(module), call, console: false };
         let (answer, details, _) = ask::<Details, Printed>(&request);
@@ -105,7 +105,9 @@ fn ask<D: DeserializeOwned + Default, P: DeserializeOwned + Default>(
 /// no text. A trap of the interpreter is thrown on to JavaScript.
 fn exchange(request: &impl Serialize) -> Result<String, Failure> {
     let request = serde_json::to_string(request).map_err(|error| unavailable(&error.to_string()))?;
-    let run = INTERPRETER.with_borrow(Option::clone).ok_or_else(|| unavailable("it is not loaded"))?;
+    let run = INTERPRETER
+        .with_borrow(Option::clone)
+        .ok_or_else(|| unavailable("pass `run` of splitbrain/script to `setInterpreter` first"))?;
     let response = match run.call1(&JsValue::NULL, &JsValue::from_str(&request)) {
         Err(error) if is_trap(&error) => throw_val(error),
         response => response.ok().and_then(|response| response.as_string()),

@@ -82,7 +82,7 @@ pub struct UnexplainedOperation {
     pub number: u64,
     /// The operation as users type it.
     pub text: String,
-    /// The answer.
+    /// The answer, cut after 120 characters.
     pub reply: String,
     /// The time of its return.
     pub at: Micros,
@@ -91,11 +91,11 @@ pub struct UnexplainedOperation {
 }
 
 /// Returns the latest `limit` operations that overlap the time from `from` to `to`.
-pub(crate) fn between(watch: &Watch, from: Time, to: Time, limit: u64) -> ClientHistory {
+pub(crate) fn between(watch: &Watch, from: Time, to: Time, limit: u64, shorten: bool) -> ClientHistory {
     let limit = limit.min(MAX_OPERATIONS) as usize;
     let (found, complete) =
         watch.linearization().map_or((Vec::new(), true), |all| all.between(from, to, limit));
-    ClientHistory { operations: found.into_iter().map(interval).collect(), complete }
+    ClientHistory { operations: found.into_iter().map(|one| interval(one, shorten)).collect(), complete }
 }
 
 pub(crate) fn linearizability(watch: &Watch) -> Linearizability {
@@ -106,14 +106,14 @@ pub(crate) fn linearizability(watch: &Watch) -> Linearizability {
         _ => ("not-checked", None),
     };
     let operation = operation.and_then(|operation| {
-        let Interval { client, life, number, text, returned, .. } = interval(operation);
+        let Interval { client, life, number, text, returned, .. } = interval(operation, true);
         let Returned { reply, at, step, .. } = returned?;
         Some(UnexplainedOperation { client, life, number, text, reply, at, step })
     });
     Linearizability { verdict, operation }
 }
 
-fn interval(interval: &linearization::Interval) -> Interval {
+fn interval(interval: &linearization::Interval, shorten: bool) -> Interval {
     Interval {
         client: interval.session.client,
         life: interval.session.incarnation,
@@ -125,7 +125,7 @@ fn interval(interval: &linearization::Interval) -> Interval {
         returned: interval
             .returned
             .as_ref()
-            .map(|returned| Returned::new(&interval.op, returned, console_reply)),
+            .map(|returned| Returned::new(&interval.op, returned, console_reply, shorten)),
         abandoned: interval.abandoned.map(When::from),
         point: interval.point.map(|point| LinearizationPoint {
             at: point.moment.at.0,

@@ -114,18 +114,23 @@ export type Action =
     | { do: "network"; mode: "reliable" | "unreliable" | "reordering" }
     | { do: "rule"; rule: string; on: boolean };
 
-/** Rust's names, in which `Fault` is written. */
+/** A duration in microseconds. */
+type Span = Micros;
+/** The shortest and the longest duration. */
+type Range = [Span, Span];
+/** A link delivers its messages, loses them, or keeps them until it is opened. */
+type Gate = "open" | "cut" | "hold";
+/** The `id` of one of `frame().flights`. */
+type FlightId = number;
+type FlightAction = "drop" | "duplicate" | "corrupt" | "deliver" | "hold" | "release" | { delay: Span } | { hurry: Span };
+
+/** @deprecated These are Rust's names, in which release 1.0 wrote `Fault`. */
 type Option<T> = T | null;
 type Vec<T> = T[];
 type String = string;
 type i32 = number;
 type u32 = number;
 type u64 = number;
-type Span = Micros;
-type Range = [Span, Span];
-type Gate = "open" | "cut" | "hold";
-type FlightId = number;
-type FlightAction = "drop" | "duplicate" | "corrupt" | "deliver" | "hold" | "release" | { delay: Span } | { hurry: Span };
 "#;
 
 #[wasm_bindgen(typescript_custom_section)]

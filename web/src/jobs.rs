@@ -4,6 +4,7 @@ use crate::convert::{give, take, text, whole};
 use crate::engine::engine;
 use crate::error::Code;
 use crate::job::{self, latest_job};
+use crate::lenient;
 use crate::moment::Micros;
 use crate::playground::{Answer, Playground};
 use crate::run::Run;
@@ -95,13 +96,16 @@ impl Playground {
     /// text if the file does not exist.
     pub fn file(
         &self,
-        #[wasm_bindgen(unchecked_param_type = "NodeId")] at: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "NodeId | string")] at: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "string")] name: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] from: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue,
     ) -> Result<String, JsError> {
-        // A number that is too large becomes that of a node that does not exist, so the result is an empty text.
-        let at = NodeId(u16::try_from(whole("a node", at)?).unwrap_or(u16::MAX));
+        let at = match at.as_string() {
+            Some(name) => lenient::node(&name, self.roster())?,
+            // A number that is too large becomes that of a node that does not exist, so the result is an empty text.
+            None => NodeId(u16::try_from(whole("a node", at)?).unwrap_or(u16::MAX)),
+        };
         let (from, count) = (whole("a place in a file", from)?, whole("a number of bytes", count)?);
         Ok(file(&self.run, at, &text("a file's name", name)?, from, count))
     }

@@ -34,6 +34,7 @@ pub mod rules;
 pub mod files;
 mod input;
 pub mod convert;
+mod lenient;
 mod deferred;
 mod engine;
 mod engine_pairs;

@@ -29,6 +29,10 @@ pub struct MachineQuery {
     /// The text with which all other keys must begin.
     #[tsify(optional)]
     pub prefix: Option<String>,
+    /// True to get long keys and values in full.
+    #[serde(default)]
+    #[tsify(optional)]
+    pub whole: bool,
 }
 
 /// The state machine of a server.
@@ -70,7 +74,7 @@ pub struct ServerSnapshot {
     pub step: u64,
 }
 
-/// A key of a store. Long texts are cut and end in "…".
+/// A key of a store. Long texts are cut and end in "…", unless the query has `whole`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct StoredKey {
     /// The key.
@@ -137,6 +141,7 @@ fn keys(store: &Store, recent: &[(&Text, u64)], query: &MachineQuery) -> (Vec<St
     let named = query.key.as_deref().map(Text::from);
     let prefix = Text::from(query.prefix.as_deref().unwrap_or_default());
     let written = recent.iter().map(|&(key, _)| key).filter(|key| key.as_str().starts_with(prefix.as_str()));
+    let text: fn(&str) -> String = if query.whole { str::to_owned } else { cut };
     let mut chosen: Vec<&Text> = Vec::new();
     let mut keys = Vec::new();
     for key in named.iter().chain(written).chain(store.with_prefix(&prefix).map(|(key, _)| key)) {
@@ -146,8 +151,8 @@ fn keys(store: &Store, recent: &[(&Text, u64)], query: &MachineQuery) -> (Vec<St
         }
         chosen.push(key);
         keys.push(StoredKey {
-            key: cut(key.as_str()),
-            value: cut(value.as_str()),
+            key: text(key.as_str()),
+            value: text(value.as_str()),
             version: store.version(key),
             written: recent.iter().find(|(written, _)| *written == key).map(|&(_, index)| index),
         });
@@ -172,7 +177,8 @@ mod tests {
     }
 
     fn keys(run: &Run, keys: u32, key: Option<&str>, prefix: Option<&str>) -> (Vec<String>, bool) {
-        let query = MachineQuery { keys, key: key.map(String::from), prefix: prefix.map(String::from) };
+        let query =
+            MachineQuery { keys, key: key.map(String::from), prefix: prefix.map(String::from), whole: false };
         let machine = machines(run, &query).remove(0);
         (machine.keys.into_iter().map(|stored| stored.key).collect(), machine.more)
     }

@@ -9,7 +9,7 @@ use splitbrain::cluster::member::client::{op, short};
 use splitbrain::cluster::operations;
 use splitbrain::cluster::service::events::PathEventKind;
 use splitbrain::node::NodeId;
-use splitbrain::protocols::kv::{Op, Reply, Session};
+use splitbrain::protocols::kv::{Op, Reply, Session, Text};
 use tsify::Tsify;
 
 /// An operation and its path through the cluster. Fields for events that have not happened are empty.
@@ -21,7 +21,7 @@ pub struct Way {
     pub life: u64,
     /// The number of the operation in that incarnation.
     pub number: u64,
-    /// The operation as users type it, for example `put x 1`.
+    /// The operation as users type it, for example `put x 1`. Long keys and values are shortened.
     pub text: String,
     /// Its key; null if `text` has it only shortened.
     pub key: Option<String>,
@@ -84,6 +84,10 @@ pub struct FurtherOperations {
     /// One more operation, if it is still kept.
     #[tsify(optional)]
     pub pinned: Option<OperationId>,
+    /// True to cut each reply after 120 characters and to leave out its `value`, so that long values do not slow down a drawing.
+    #[serde(default)]
+    #[tsify(optional)]
+    pub shorten: bool,
 }
 
 /// A step and its time.
@@ -137,8 +141,12 @@ pub struct Answer {
 /// The end of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Returned {
-    /// The reply.
+    /// The reply as text, with the whole value that a get has read. Programs should read `kind` and `value`.
     pub reply: String,
+    /// The value that a get has read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional, type = "string")]
+    pub value: Option<Text>,
     /// The kind of reply. `missing` is the reply to a get of a key that does not exist.
     #[tsify(type = "\"ok\" | \"value\" | \"missing\" | \"refused\" | \"maybe\"")]
     pub kind: &'static str,
@@ -178,7 +186,12 @@ impl From<StepTime> for When {
 }
 
 impl Returned {
-    pub(crate) fn new(op: &Op, (answer, moment): &(Reply, StepTime), describe: DescribeReply) -> Returned {
+    pub(crate) fn new(
+        op: &Op,
+        (answer, moment): &(Reply, StepTime),
+        describe: DescribeReply,
+        shorten: bool,
+    ) -> Returned {
         let kind = match answer {
             Reply::Done => "ok",
             Reply::Value(Some(_)) | Reply::Versioned(..) => "value",
@@ -187,7 +200,13 @@ impl Returned {
             Reply::Maybe => "maybe",
         };
         let version = if let Reply::Versioned(_, version) = answer { Some(*version) } else { None };
-        Returned { reply: describe(answer, Some(op)), kind, version, at: moment.at.0, step: moment.step }
+        let (reply, value) = match answer {
+            Reply::Value(Some(value)) | Reply::Versioned(value, _) if !shorten => {
+                (answer.describe(str::to_owned), Some(value.clone()))
+            }
+            _ => (describe(answer, Some(op)), None),
+        };
+        Returned { reply, value, kind, version, at: moment.at.0, step: moment.step }
     }
 }
 
@@ -221,7 +240,7 @@ fn select(run: &Run, count: u64, further: FurtherOperations, describe: DescribeR
         let id = OperationId::new(operation.session, operation.number);
         *position < count.min(operations::KEPT as u64) || is_asked || further.pinned == Some(id)
     });
-    wanted.map(|(_, traced)| operation_with_path(traced, describe)).collect()
+    wanted.map(|(_, traced)| operation_with_path(traced, describe, further.shorten)).collect()
 }
 
 /// Shortens a key or a value, and quotes it unless the console would read it as one word.
@@ -243,6 +262,7 @@ fn quoted(text: &str) -> String {
 fn operation_with_path(
     operations::Traced { operation, path, .. }: &operations::Traced,
     describe: DescribeReply,
+    shorten: bool,
 ) -> Way {
     // These three convert a node on the path, an entry in a log and a server's reply for the page.
     let station = |&operations::Station { node, moment }: &operations::Station| Station {
@@ -279,7 +299,7 @@ fn operation_with_path(
         returned: operation
             .returned
             .as_ref()
-            .map(|returned| Returned::new(&operation.op, returned, describe)),
+            .map(|returned| Returned::new(&operation.op, returned, describe, shorten)),
         asked: operation.asked,
         path: (path.iter())
             .map(|event| PathEvent {

@@ -5,13 +5,14 @@
 //! one causes an `Error`, and the playground stays as it was.
 
 use crate::clock::Deadline;
-use crate::convert::{budget, give, take, take_if_any, text, whole, whole_if_any};
+use crate::convert::{budget, give, take, take_if_any, text, time, whole, whole_if_any};
 use crate::error::Code;
 use crate::run::Run;
-use crate::{achievements, checks, frame, history, logs, machines, marks, moment, operations, rules, steps};
+use crate::{
+    achievements, checks, frame, history, lenient, logs, machines, marks, moment, operations, rules, steps,
+};
 use serde::Deserialize;
-use splitbrain::base::time::Time;
-use splitbrain::cluster::Config;
+use splitbrain::cluster::{Config, Roster};
 use splitbrain::sim::timeline::Target;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -22,6 +23,8 @@ pub(crate) type Answer = Result<JsValue, JsError>;
 const WHY_BUDGET_MS: f64 = 250.0;
 
 /// A run of a simulated cluster. It can be stepped forward and back, changed by actions, inspected and branched.
+///
+/// Times are in microseconds, and fractions are rounded. Call `free()` when you are done with a run, or declare it with `using`.
 #[wasm_bindgen]
 pub struct Playground {
     pub(crate) run: Run,
@@ -32,6 +35,10 @@ impl Playground {
     #[must_use]
     pub fn run(&self) -> &Run {
         &self.run
+    }
+
+    pub(crate) fn roster(&self) -> Roster {
+        self.run.bare_timeline().subject().roster()
     }
 }
 
@@ -54,9 +61,12 @@ fn known_texts(texts: &JsValue) -> Result<Vec<String>, JsError> {
 impl Playground {
     /// Creates a new run. Missing fields of the config get their default values.
     pub fn open(
-        #[wasm_bindgen(unchecked_param_type = "Partial<Config>")] config: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "Partial<Config> | WithNames<Partial<Config>>")]
+        config: &JsValue,
     ) -> Result<Playground, JsError> {
-        let config: Config = take("a config", config)?;
+        // A config names only servers, and their numbers are the same in every cluster.
+        let servers = Config { servers: 101, clients: 0, workers: 0, ..Config::default() }.roster();
+        let config = lenient::take("a config", config, servers)?;
         Ok(Playground { run: Run::open(config)? })
     }
 
@@ -97,37 +107,40 @@ impl Playground {
         Ok(give(&self.run.step_back())?)
     }
 
-    /// Runs forward to a time, or until the budget in real milliseconds is used up. Each call makes some progress, even with a
+    /// Runs forward to a time, or until the optional budget in real milliseconds is used up. Each call makes some progress, even with a
     /// budget of zero.
     #[wasm_bindgen(js_name = runUntil, unchecked_return_type = "Progress")]
     pub fn run_until(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "Micros")] at: &JsValue,
-        #[wasm_bindgen(js_name = budgetMs, unchecked_param_type = "number")] budget_ms: &JsValue,
+        #[wasm_bindgen(js_name = budgetMs, unchecked_optional_param_type = "number")] budget_ms: &JsValue,
     ) -> Answer {
-        let at = Time(whole("a time", at)?);
+        let at = time(at)?;
         let deadline = Deadline::after(budget(budget_ms)?);
         Ok(give(&self.run.run_until(at, || deadline.is_ahead())?)?)
     }
 
-    /// Goes to any moment of this branch. Stops early when the budget in real milliseconds is used up: then call it again until the result
+    /// Goes to any moment of this branch. Stops early when the optional budget in real milliseconds is used up: then call it again until the result
     /// says `done`. If `step` is given, goes to the moment directly after that step.
     #[wasm_bindgen(unchecked_return_type = "Progress")]
     pub fn seek(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "Micros")] at: &JsValue,
-        #[wasm_bindgen(unchecked_param_type = "number | undefined")] step: &JsValue,
-        #[wasm_bindgen(js_name = budgetMs, unchecked_param_type = "number")] budget_ms: &JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "number | undefined")] step: &JsValue,
+        #[wasm_bindgen(js_name = budgetMs, unchecked_optional_param_type = "number")] budget_ms: &JsValue,
     ) -> Answer {
-        let to = Target { at: Time(whole("a time", at)?), step: whole_if_any("a step", step)? };
+        let to = Target { at: time(at)?, step: whole_if_any("a step", step)? };
         let deadline = Deadline::after(budget(budget_ms)?);
         Ok(give(&self.run.seek(to, || deadline.is_ahead())?)?)
     }
 
     /// Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a new branch and switches to it.
     #[wasm_bindgen(unchecked_return_type = "Moment")]
-    pub fn act(&mut self, #[wasm_bindgen(unchecked_param_type = "Action")] action: &JsValue) -> Answer {
-        let act = take("an action", action)?;
+    pub fn act(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "Action | WithNames<Action>")] action: &JsValue,
+    ) -> Answer {
+        let act = lenient::take("an action", action, self.roster())?;
         Ok(give(&self.run.act(act)?)?)
     }
 
@@ -136,9 +149,10 @@ impl Playground {
     #[wasm_bindgen(js_name = dropNextReply)]
     pub fn drop_next_reply(
         &mut self,
-        #[wasm_bindgen(unchecked_param_type = "ReplyDrop | null")] how: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "ReplyDrop | WithNames<ReplyDrop> | null")] how: &JsValue,
     ) -> Result<(), JsError> {
-        Ok(self.run.drop_next_reply(take_if_any("a way to drop a reply", how)?)?)
+        let how = lenient::take("a way to drop a reply", how, self.roster())?;
+        Ok(self.run.drop_next_reply(how)?)
     }
 
     /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it leaves the present branch. Call
@@ -210,24 +224,27 @@ impl Playground {
     pub fn operations_with(
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue,
-        #[wasm_bindgen(unchecked_param_type = "FurtherOperations")] further: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "FurtherOperations | WithNames<FurtherOperations>")]
+        further: &JsValue,
     ) -> Answer {
         let count = whole("a number of operations", count)?;
-        Ok(give(&operations::operations_with(&self.run, count, take("a choice of operations", further)?))?)
+        let further = lenient::take("a choice of operations", further, self.roster())?;
+        Ok(give(&operations::operations_with(&self.run, count, further))?)
     }
 
     /// Returns the operations that overlap the time from `from` to `to`, with their linearization points, up to the present moment. If
-    /// there are more than `limit` or 2,000, returns only the latest of them.
+    /// there are more than `limit` or 2,000, returns only the latest of them. `shorten` is as in `FurtherOperations`.
     #[wasm_bindgen(js_name = clientHistory, unchecked_return_type = "ClientHistory")]
     pub fn client_history(
         &self,
         #[wasm_bindgen(unchecked_param_type = "Micros")] from: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "Micros")] to: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] limit: &JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "boolean")] shorten: &JsValue,
     ) -> Answer {
-        let (from, to) = (Time(whole("a time", from)?), Time(whole("a time", to)?));
+        let (from, to) = (time(from)?, time(to)?);
         let limit = whole("a number of operations", limit)?;
-        Ok(give(&history::between(self.run.timeline().subject(), from, to, limit))?)
+        Ok(give(&history::between(self.run.timeline().subject(), from, to, limit, shorten.is_truthy()))?)
     }
 
     /// Returns the snapshot, some keys and the session table of every server.
@@ -291,9 +308,9 @@ impl Playground {
     pub fn ahead(
         &self,
         #[wasm_bindgen(unchecked_param_type = "Micros")] at: &JsValue,
-        #[wasm_bindgen(js_name = budgetMs, unchecked_param_type = "number")] budget_ms: &JsValue,
+        #[wasm_bindgen(js_name = budgetMs, unchecked_optional_param_type = "number")] budget_ms: &JsValue,
     ) -> Answer {
-        let at = Time(whole("a time", at)?);
+        let at = time(at)?;
         let deadline = Deadline::after(budget(budget_ms)?);
         Ok(give(&marks::ahead(&self.run, at, || deadline.is_ahead()))?)
     }

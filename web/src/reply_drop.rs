@@ -29,7 +29,10 @@ impl ReplyDrop {
     pub(crate) fn check(self, roster: Roster) -> Result<(), CallError> {
         match self.client {
             _ if roster.clients().any(|client| self.is_for(client)) => Ok(()),
-            Some(node) => Err(Code::Refused.because(format!("{} is not a client", roster.name(node)))),
+            Some(node) => {
+                Err(Code::Refused
+                    .because(format!("{} is not a client: name one, such as C1", roster.name(node))))
+            }
             None => Err(Code::Refused.because("this cluster has no client whose reply could be dropped")),
         }
     }

@@ -13,6 +13,7 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::describe::describe_step;
 use splitbrain::protocols::mapreduce::{Bytes, Hash, JobError};
+use splitbrain::protocols::scripted;
 use splitbrain::sim::timeline::{MAX_TIME, SavedRun, Target, Timeline};
 use std::collections::BTreeSet;
 
@@ -44,6 +45,11 @@ impl Run {
         config.engine = engine();
         config.guests = current_guest();
         config.runtime = runtime();
+        if config.protocol.is_some() && !scripted::is_used() {
+            return Err(Code::InvalidArgument.because(
+                "a protocol needs splitbrain/extras: pass `runProtocol` of splitbrain/script to its `setProtocolInterpreter` first",
+            ));
+        }
         let timeline = Deferred::open(config).map_err(|why| Code::InvalidArgument.because(why))?;
         Ok(Run::from_timeline(timeline, BTreeSet::new()))
     }

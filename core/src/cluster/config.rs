@@ -227,7 +227,12 @@ impl Config {
             && self.coordinator == Coordination::Plain
             && self.program.is_none();
         let fewest_servers = u16::from(self.others.is_empty() && self.protocol.is_none() && !only_runs_jobs);
-        in_range("servers", self.servers, fewest_servers, 101)?;
+        in_range("servers", self.servers, fewest_servers, 101).map_err(|why| {
+            match (self.servers, self.workers) {
+                (0, 1..) => why + ", or run only jobs, with `clients: 0` and a plain coordinator",
+                _ => why,
+            }
+        })?;
         let most_spares = if self.servers == 0 { 0 } else { 101 - self.servers.min(101) };
         in_range("spare servers", self.spares, 0, most_spares)?;
         in_range("clients", self.clients, 0, 32)?;

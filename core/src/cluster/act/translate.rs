@@ -110,8 +110,11 @@ impl Cluster<'_> {
             }
             Some(Kind::User) => Ok(Action::Call(node, member::Request::User(request))),
             _ => {
-                let (name, clients) = (self.roster.name(node), self.config.clients);
-                Err(format!("{name} is not a client: this cluster has {clients} of them"))
+                let remedy = match self.roster.clients().chain(self.roster.all(Kind::User)).next() {
+                    Some(first) => format!("the first one is {} (node {})", self.roster.name(first), first.0),
+                    None => "open a cluster that has clients".into(),
+                };
+                Err(format!("{} is not a client: {remedy}", self.roster.name(node)))
             }
         }
     }

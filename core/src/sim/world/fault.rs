@@ -18,6 +18,9 @@ use serde::{Deserialize, Serialize};
 /// The shortest and the longest of something.
 type Range = (Span, Span);
 
+/// The sides of a partition.
+type Groups = Vec<Vec<NodeId>>;
+
 type Allowed = Result<(), ActionError>;
 
 /// The block, if the field is called `node`; nothing otherwise.
@@ -35,13 +38,25 @@ macro_rules! optional {
     };
 }
 
+/// How TypeScript writes the type of a field.
+#[rustfmt::skip]
+macro_rules! typescript {
+    (Option $inner:ident) => { concat!(typescript!($inner), " | null") };
+    (Groups) => { "NodeId[][]" };
+    (String) => { "string" };
+    (i32) => { "number" };
+    (u32) => { "number" };
+    (u64) => { "number" };
+    ($name:ident) => { stringify!($name) };
+}
+
 /// Declares the faults. After its fields, each has up to four expressions: `needs` is whether it can be done now, `is` is whether the
 /// world is already so that it changes nothing, `does` is what happens, and `told` is a sentence without its full stop, in which
 /// `name` gives a node its name.
 macro_rules! faults {
     ($(
         $(#[doc = $doc:literal])* $(#[cfg($gate:meta)])?
-        $fault:ident $name:literal $({ $($(#[$attribute:meta])* $field:ident: $type:ty),+ $(,)? })?
+        $fault:ident $name:literal $({ $($(#[$attribute:meta])* $field:ident: $type:ident $(<$inner:ident>)?),+ $(,)? })?
             needs($before:ident) $needs:expr,
             $(is($now:ident) $is:expr,)?
             does($after:ident) $does:expr,
@@ -51,18 +66,18 @@ macro_rules! faults {
             /// One thing that goes wrong, or is put right again.
             #[expect(missing_docs, reason = "each field is named in the sentence of its variant")]
             pub enum Fault by "do" {
-                $($(#[doc = $doc])* $(#[cfg($gate)])? $fault $name $({ $($(#[$attribute])* $field: $type),+ })?)+
+                $($(#[doc = $doc])* $(#[cfg($gate)])? $fault $name $({ $($(#[$attribute])* $field: $type $(<$inner>)?),+ })?)+
             }
         }
 
         impl Fault {
-            /// This type in TypeScript, with Rust's names for the types of the fields.
+            /// This type in TypeScript, with its comments. It refers to `NodeId`, `Span`, `Range`, `Gate`, `FlightId` and `FlightAction`.
             pub const TYPESCRIPT: &'static str = concat!(
                 "export type Fault =",
                 $(
-                    "\n    | { do: \"", $name, "\"",
-                    $($("; ", stringify!($field), $(optional!($attribute),)* ": ", stringify!($type),)+)?
-                    " }",
+                    "\n    | {\n        /**", $($doc,)* " */\n        do: \"", $name, "\"",
+                    $($("; ", stringify!($field), $(optional!($attribute),)* ": ", typescript!($type $($inner)?),)+)?
+                    ";\n    }",
                 )+
                 ";\n",
             );
@@ -161,7 +176,7 @@ faults! {
         },
         does(world) world.resume(*node),
         describe(name) format!("{} was resumed", name(*node));
-    /// The node takes this much longer over each message; zero for the normal pace.
+    /// The node takes `by` longer to handle each message. Zero restores its normal speed.
     Slow "slow" { node: NodeId, by: Span }
         needs(world) world.known(*node).and(in_range((Span::ZERO, *by))),
         does(world) world.nodes[node.index()].slow = *by,
@@ -169,7 +184,7 @@ faults! {
             0 => format!("{} is back to normal speed", name(*node)),
             _ => format!("{} was slowed down by {by} per message", name(*node)),
         };
-    /// The node's clock runs fast (or slow, if negative) by so many parts in a million.
+    /// The node's clock runs fast (or slow, if negative) by `ppm` parts per million: -500,000 to 1,000,000.
     Drift "drift" { node: NodeId, ppm: i32 }
         needs(world) match ppm {
             -500_000..=1_000_000 => world.known(*node),
@@ -177,7 +192,7 @@ faults! {
         },
         does(world) world.set_drift(*node, *ppm),
         describe(name) format!("{}'s clock now drifts by {ppm} parts per million", name(*node));
-    /// A running timer, given by its name, runs out now.
+    /// A running timer, such as `election` or `heartbeat`, fires now.
     Fire "fire" { node: NodeId, timer: String }
         needs(world) world.armed(*node, timer).map(drop),
         does(world) world.retime(*node, timer, |now, _| now),
@@ -185,7 +200,7 @@ faults! {
             "election" => format!("Forced an election timeout on {}", name(*node)),
             _ => format!("Forced {}'s {timer} timer to fire", name(*node)),
         };
-    /// A running timer runs out later.
+    /// A running timer is delayed by `by`.
     Postpone "postpone" { node: NodeId, timer: String, by: Span }
         needs(world) in_range((Span::ZERO, *by)).and_then(|()| world.armed(*node, timer).map(drop)),
         does(world) world.retime(*node, timer, |_, due| due + *by),
@@ -204,6 +219,7 @@ faults! {
             format!("The link from {} to {} {did}", name(*from), name(*to))
         };
     /// Links change: of one pair, of all from or to a node, or of all nodes. What is left out stays as it is.
+    /// `loss`, `duplication` and `reordering` count messages per thousand.
     Quality "quality" {
         #[serde(skip_serializing_if = "Option::is_none")]
         from: Option<NodeId>,
@@ -240,9 +256,9 @@ faults! {
             (Some(from), None) => format!("The quality of every link from {} was changed", name(*from)),
             (None, Some(to)) => format!("The quality of every link to {} was changed", name(*to)),
         };
-    /// Links between the groups are cut and those within each are opened; nodes in no group keep theirs. In a world
-    /// [with holding partitions](World::with_holding_partitions) the links hold their messages instead.
-    Partition "partition" { groups: Vec<Vec<NodeId>> }
+    /// Links between the groups are cut and those within each are opened. A node in no group keeps its links, so a client that is
+    /// left out still reaches every side. In a world with holding partitions, the links hold their messages instead.
+    Partition "partition" { groups: Groups }
         needs(world) {
             let mut seen: Vec<NodeId> = Vec::new();
             for &node in groups.iter().flatten() {
@@ -272,7 +288,7 @@ faults! {
         is(world) world.gates_are(&|_, _| Some(Gate::Open)),
         does(world) world.set_gates(|_, _| Some(Gate::Open)),
         describe(_name) "The network healed";
-    /// Something happens to one message in flight.
+    /// The message in flight with the id `flight` is dropped, delayed or otherwise changed, as `fate` says.
     Flight "flight" { flight: FlightId, fate: FlightAction }
         needs(world) {
             let found = world.flights().find(|one| one.id == *flight);
@@ -297,7 +313,7 @@ faults! {
         is(world) world.nodes[node.index()].disk.stalled,
         does(world) world.nodes[node.index()].disk.stall(),
         describe(name) format!("{}'s disk stalled", name(*node));
-    /// The disk goes on.
+    /// A stalled disk completes its writes again.
     Unstall "unstall" { node: NodeId }
         needs(world) world.known(*node),
         is(world) !world.nodes[node.index()].disk.stalled,

@@ -89,14 +89,14 @@ impl JobReader {
         give(&self.snapshot(run).map(|job| overview::heaviest_keys(&job, reduce, limit as usize)))
     }
 
-    /// Follows a key through the job for about `milliseconds` of real time; null if there is no job. Call it again until the answer has a
+    /// Follows a key through the job to its end, or for about `milliseconds` of real time; null if there is no job. Call it again until the answer has a
     /// lineage, which describes the moment of the first call. Another key, or `afresh`, ends a search that is under way.
     #[wasm_bindgen(unchecked_return_type = "LineageProgress | null")]
     pub fn lineage(
         &mut self,
         run: &Playground,
         #[wasm_bindgen(unchecked_param_type = "string")] key: &JsValue,
-        #[wasm_bindgen(unchecked_param_type = "number")] milliseconds: &JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "number")] milliseconds: &JsValue,
         afresh: Option<bool>,
     ) -> Answer {
         let (key, deadline) = (text("a key", key)?, Deadline::after(budget(milliseconds)?));

@@ -165,7 +165,7 @@ export class Page extends LitElement {
     workspace.scenes.chosen = route.scene ?? null;
     workspace.scenes.retry();
     workspace.setShown(true);
-    await workspace.opener.open(place, route.link, anew);
+    await workspace.opener.open(place, route, anew);
     if (route.section) {
       const { openExample } = await import("../features/mapreduce/example.js");
       workspace.scenes.chosen = openExample(connection, route.section);

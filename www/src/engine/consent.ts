@@ -10,6 +10,8 @@ export interface PendingRun {
   readonly programs: readonly Program[];
   /** A story has this function, which is called in place of opening `json`. */
   open?(): Promise<void>;
+  /** Is called when the user has agreed and the run is open. */
+  agreed?(): Promise<void>;
 }
 
 export class ConsentPrompt {

@@ -3,6 +3,7 @@
 import { FAILURE } from "@splitbrain/shared/failure-link.js";
 import { PREFIX, STORY } from "@splitbrain/shared/link.js";
 import type { Config } from "splitbrain";
+import type { Emphasis } from "./emphasis.js";
 import { LOGS, OWN_RAFT, PROTOCOL } from "./fragments.js";
 
 export interface Place {
@@ -103,6 +104,8 @@ export interface Route {
   readonly origin?: Origin;
   /** Without it, the run has its usual picture. */
   readonly scene?: Scene;
+  /** What a link selects and follows. */
+  readonly emphasis?: Emphasis;
   /** What follows `#learn/`, `#raft/logs/`, `#raft/practice/` or `#logs=`, or `example/NAME` after `#mapreduce/`. */
   readonly section?: string;
 }
@@ -114,8 +117,8 @@ const LINKS: readonly (readonly [string, RunPlace])[] = [
   [PROTOCOL, "protocol"],
   [FAILURE, "labs"],
 ];
-const PLACE = "&place=";
-const VIEW = "&view=";
+/** One of the options that may follow a link, each after an `&`. */
+const OPTION = new RegExp(`^(place=(${ORIGINS.join("|")})|view=(${SCENES.join("|")})|(select|follow)=.*)$`);
 const ALIASES: Readonly<Record<string, string>> = { "#": "", "#labs": OWN_RAFT };
 
 /** Whether a fragment names or holds a run, a story, a protocol or a failure. */
@@ -125,10 +128,16 @@ export const isLink = (address: string): boolean => LINKS.some(([prefix]) => add
 export function routeOf(address: string): Route | null {
   const linked = LINKS.find(([prefix]) => address.startsWith(prefix))?.[1];
   if (linked) {
-    const scene = SCENES.find((name) => address.endsWith(VIEW + name));
-    const rest = scene ? address.slice(0, -(VIEW + scene).length) : address;
-    const origin = ORIGINS.find((name) => rest.startsWith(PREFIX) && rest.endsWith(PLACE + name));
-    return { place: linked, link: origin ? rest.slice(0, -(PLACE + origin).length) : rest, origin, scene };
+    const parts = address.split("&");
+    const options = parts.splice(parts.findLastIndex((part) => !OPTION.test(part)) + 1);
+    const { place, view, ...emphasis } = Object.fromEntries(new URLSearchParams(options.join("&")));
+    return {
+      place: linked,
+      link: parts.join("&"),
+      origin: place as Origin | undefined,
+      scene: view as Scene | undefined,
+      emphasis: Object.keys(emphasis).length > 0 ? emphasis : undefined,
+    };
   }
   if (address.startsWith(`${LOGS}=`)) return { place: "logs", section: address.slice(LOGS.length + 1) };
   const whole = placeAt(address);
@@ -145,8 +154,15 @@ export function routeOf(address: string): Route | null {
 const placeAt = (address: string) =>
   (Object.keys(PLACES) as PlaceId[]).find((id) => PLACES[id].address === (ALIASES[address] ?? address));
 
-export function addressOf({ place, link, origin, scene, section }: Route): string {
-  if (link) return link + (origin ? PLACE + origin : "") + (scene ? VIEW + scene : "");
+/** Appends the options that have a value to a link. */
+export const withOptions = (link: string, options: Readonly<Record<string, string | undefined>>): string =>
+  Object.entries(options).reduce(
+    (address, [name, value]) => (value === undefined ? address : `${address}&${new URLSearchParams({ [name]: value })}`),
+    link,
+  );
+
+export function addressOf({ place, link, origin, scene, emphasis, section }: Route): string {
+  if (link) return withOptions(link, { place: origin, view: scene, ...emphasis });
   const rest = scene ?? section;
   return rest ? `${PLACES[place].address}${place === "logs" ? "=" : "/"}${rest}` : PLACES[place].address;
 }
@@ -168,8 +184,8 @@ export function placeFor(script: string, origin?: Origin): RunPlace {
 }
 
 /** Returns the address that opens a saved run as its sender sees it. `code` is the encoded `script`, and `system` what the sender's place shows. */
-export function sharedAddress(script: string, code: string, system: string | null, scene?: Scene): string {
+export function sharedAddress(script: string, code: string, system: string | null, scene?: Scene, emphasis?: Emphasis): string {
   const place = placeFor(script);
   const origin = ORIGINS.find((name) => name === system && placeFor(script, name) !== place);
-  return addressOf({ place, link: PREFIX + code, origin, scene });
+  return addressOf({ place, link: PREFIX + code, origin, scene, emphasis });
 }

@@ -3,7 +3,7 @@
 import { savedSession } from "../../engine/session-run.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { SHARDS_MIX, startLoad } from "../../model/load.js";
-import { PLACES, type RunPlace } from "../../model/places.js";
+import { PLACES, type Route, type RunPlace } from "../../model/places.js";
 import { openLink } from "./address.js";
 import { Controller } from "./controller.js";
 import { restoreRun, saveRun } from "./reload.js";
@@ -24,20 +24,20 @@ export class Opener extends Controller {
    * Makes sure that the place has a run, and that it is the one of `link`, if there is a link. `anew` opens the link even if the run came
    * from it. A notice shows any error.
    */
-  open(place: RunPlace, link: string | undefined, anew: boolean): Promise<void> {
+  open(place: RunPlace, { link, emphasis }: Route, anew: boolean): Promise<void> {
     this.#queue = this.#queue.then(async () => {
       const { connection } = this.workspace;
       this.isOpening = true;
       if (!connection.view && !connection.awaitingConsent) await this.#restore(place, link);
       const wanted = link ?? (place === "protocol" && !connection.view?.config.protocol ? FIRST_PROTOCOL : "");
-      if (wanted && (anew || wanted !== this.link)) await this.#follow(wanted);
+      if (wanted && (anew || wanted !== this.link)) await this.#follow(wanted, emphasis);
       await this.startDefault();
       this.isOpening = false;
     });
     return this.#queue;
   }
 
-  async #follow(link: string): Promise<void> {
+  async #follow(link: string, emphasis: Route["emphasis"]): Promise<void> {
     const { connection } = this.workspace;
     const before = this.link;
     this.link = link;
@@ -45,8 +45,12 @@ export class Opener extends Controller {
       await openLink(connection, link);
     } catch (error) {
       this.link = before;
-      connection.showError(error);
+      return connection.showError(error);
     }
+    if (emphasis)
+      await import("./emphasis.js")
+        .then(({ emphasize }) => emphasize(this.workspace, emphasis))
+        .catch(connection.showError);
   }
 
   /** Starts the usual run if no other one is open, so that the page shows a cluster even if a link has failed. */

@@ -72,7 +72,7 @@ export class Panels extends Controller {
     if (story && story !== this.#story) this.detail = story.panel === "checks" ? "checks" : null;
     this.#story = story;
     if (!story || !playsOn) return;
-    selection.selected = null;
+    if (!story.shows.select) selection.selected = null;
     this.fold("steps");
   }
 

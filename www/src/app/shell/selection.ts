@@ -18,6 +18,9 @@ export class SelectionState extends Controller {
   /** Stands in place of the run until another is opened, such as a failed job of a user's lab. */
   @redraws cover: unknown = null;
 
+  /** Resolves when the open story's lines `select` and `follow` have taken effect. */
+  storyApplied: Promise<void> = Promise.resolve();
+
   /** What the ring and the logs light up: the highlight, or else the followed operation. */
   get lit(): Highlight | null {
     const way = this.followed && followedWay(this.workspace.connection.view?.operations ?? [], this.followed);
@@ -46,13 +49,18 @@ export class SelectionState extends Controller {
     if (operation && scenes.shown !== "service") void panels.open("kv", { focus: false });
   }
 
-  /** Clears everything, because `view` is of a newly opened run. */
+  /** Clears everything, because `view` is of a newly opened run. Its story may select and follow something. */
   clearFor(view: View): void {
     // A protocol is opened anew at each pause in typing, and its node stays selected.
     const keepsNode =
       this.workspace.workshop.layout && view.config.protocol && this.selected && "node" in this.selected;
     this.cover = null;
     this.clear(keepsNode ? this.selected : null);
+    const { story, connection } = this.workspace;
+    if (story?.shows.select || story?.shows.follow)
+      this.storyApplied = import("./emphasis.js")
+        .then(({ emphasizeStory }) => emphasizeStory(this.workspace, story.shows))
+        .catch(connection.showError);
   }
 
   clear(except: Selection = null): void {

@@ -4,6 +4,7 @@ import { STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
 import { extras } from "../../engine/extras.js";
 import { type Chapter, type Listed, type Listing, listing } from "../../engine/stories.js";
+import { operationNamed } from "../../model/emphasis.js";
 import { isLaboratory, type Progress, saveProgress } from "../../ui/progress.js";
 import type { Entry } from "./entries.js";
 import { OpenStory } from "./open-story.js";
@@ -127,15 +128,16 @@ export async function openStory(
   watch(connection);
   if (lessonIndex >= 0) saveProgress({ last: listed.name });
   await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
-  if (connection.view?.config.workers) await followKeyOf(listed, connection);
+  if (connection.view?.config.workers) await followKeyOf(open, connection);
   // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story shows it.
   if (story.corrected && isLaboratory() && !list.stories.some(({ name }) => name === listed.name))
     connection.say(story.corrected);
 }
 
 /** Follows the key in the story's line `follow`. What the previous story had followed or opened is dropped. */
-async function followKeyOf({ text }: Listed, connection: Connection): Promise<void> {
+async function followKeyOf({ shows }: OpenStory, connection: Connection): Promise<void> {
   const state = (await import("../mapreduce/state.js")).jobStateOf(connection);
   state.open(null);
-  state.follow(/^\s*follow\s+(.*\S)/m.exec(text)?.[1] ?? null);
+  const isOperation = connection.view && operationNamed(connection.view.frame, shows.follow);
+  state.follow(isOperation ? null : (shows.follow ?? null));
 }

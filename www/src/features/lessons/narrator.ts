@@ -110,7 +110,7 @@ export class Narrator extends Panel {
     // A phone has little room, so the header and the title scroll away once they have been read.
     const skipsTitle = isNarrow() && (scene > 0 || card.shows === "verdict" || isEnd(card));
     this.#contentKey = key;
-    if (isEnd(card)) send(this, "sb-select", null);
+    if (isEnd(card) && !story.shows.select) send(this, "sb-select", null);
     const top = (skipsTitle && this.renderRoot.querySelector("progress")) || this;
     // The elements within the card draw themselves after it.
     requestAnimationFrame(() => {

@@ -17,6 +17,7 @@ import {
 } from "../../model/narration.js";
 import type { Tab } from "../../model/parts.js";
 import type { View } from "../../model/view.js";
+import { type StoryView, viewInStory } from "../../model/emphasis.js";
 import { finish } from "../../ui/progress.js";
 import { Allowed, kindOf } from "./allowed-actions.js";
 import type { Lesson } from "./contents.js";
@@ -65,6 +66,7 @@ export class OpenStory {
   readonly end: RunPosition;
   /** The panel that the story is about, which opens with it. */
   readonly panel: Tab | null;
+  readonly shows: StoryView;
   readonly context: StoryContext;
   branch = 0;
   hints = 0;
@@ -98,6 +100,7 @@ export class OpenStory {
   ) {
     this.#connection = connection;
     this.#script = story.script;
+    this.shows = viewInStory(context.listed?.text ?? "");
     this.title = story.title;
     this.paper = story.paper;
     this.report = story.report ?? null;

@@ -5,6 +5,7 @@ import type { EngineError, ScriptProblem } from "splitbrain";
 import { type Connection, Handled } from "../../engine/connection.js";
 import { extras } from "../../engine/extras.js";
 import { listing } from "../../engine/stories.js";
+import { type StoryView, storyWithView } from "../../model/emphasis.js";
 import type { Draft } from "../../ui/drafts/draft.js";
 import { draftAt } from "../../ui/drafts/store.js";
 import { openStory } from "./contents.js";
@@ -47,13 +48,13 @@ class OwnStory {
   }
 
   /** Pauses the run, and replaces the text with a story that describes the run up to this moment. An error is stored in `problem`. */
-  async write(connection: Connection): Promise<void> {
+  async write(connection: Connection, view: StoryView = {}): Promise<void> {
     connection.pause();
     await this.working(async () => {
       const programs = connection.programs === "run";
       if (programs || connection.view?.config.protocol) await extras.allowPrograms();
       const text = await extras.writeStory(await connection.script(), TITLE, programs);
-      this.begin(text);
+      this.begin(storyWithView(text, view));
     });
   }
 

@@ -94,7 +94,7 @@ export class ConsentDialog extends Dialog {
   /** Closes the dialog and opens the run. `how` says whether its programs may run. A protocol is tried first; a notice shows any error. */
   async #open(how: "run" | "refuse") {
     const { connection } = this;
-    const { json, open } = this.run;
+    const { json, open, agreed } = this.run;
     this.close();
     try {
       const protocol = how === "run" && protocolIn(json);
@@ -104,6 +104,7 @@ export class ConsentDialog extends Dialog {
       }
       // A story, or the protocol of an embedded cluster, brings its own function that opens it.
       await (open ? open() : connection.openScript(json, how));
+      if (how === "run") await agreed?.();
     } catch (error) {
       connection.showError(error);
     }

@@ -1,0 +1,76 @@
+// What is selected and followed, in the words that links, figures and stories use for it.
+
+import type { Frame } from "splitbrain";
+import type { OperationRef } from "./operation-trace.js";
+import type { Selection } from "./selection.js";
+import { nameIn } from "./view.js";
+
+export interface Emphasis {
+  /** A node, `S2`, or a message in flight, `message 17`. */
+  readonly select?: string;
+  /** A job's key, or an operation by its client and number: `C1 3`, and `C1 3 life 2` once the client has restarted. */
+  readonly follow?: string;
+}
+
+export const FIGURE_PICTURES = ["ring", "logs", "service", "flow", "diagram"] as const;
+export type FigurePicture = (typeof FIGURE_PICTURES)[number];
+
+/** The lines `picture`, `select` and `follow` of a story. */
+export interface StoryView extends Emphasis {
+  readonly picture?: FigurePicture;
+}
+
+type NumberedOperation = Extract<OperationRef, { client: unknown }>;
+
+const nodeNamed = ({ nodes }: Frame, name: string) =>
+  nodes.find((node) => node.name.toLowerCase() === name.toLowerCase());
+
+export const selectionName = (frame: Frame, selection: NonNullable<Selection>): string =>
+  "node" in selection ? nameIn(frame, selection.node) : `message ${selection.flight}`;
+
+/** Returns null if `name` is neither a node of this run nor a message. */
+export function selectionNamed(frame: Frame, name: string): Selection {
+  const [node, flight] = [nodeNamed(frame, name), /^message (\d{1,15})$/.exec(name)?.[1]];
+  return node ? { node: node.id } : flight ? { flight: Number(flight) } : null;
+}
+
+export const operationName = (frame: Frame, { client, number, life = 1 }: NumberedOperation): string =>
+  `${nameIn(frame, client)} ${number}${life > 1 ? ` life ${life}` : ""}`;
+
+/** Returns null if `name` is not an operation of a client in this run. */
+export function operationNamed(frame: Frame, name = ""): Required<NumberedOperation> | null {
+  const [, client = "", number, life = 1] = /^(\w+) (\d{1,9})(?: life (\d{1,9}))?$/.exec(name) ?? [];
+  const node = nodeNamed(frame, client);
+  return node && ["client", "user"].includes(node.kind) ? { client: node.id, number: Number(number), life: Number(life) } : null;
+}
+
+export function viewInStory(text: string): StoryView {
+  const line = (word: string, rest: string) => new RegExp(`^[ \\t]*${word}[ \\t]+(${rest})\\s*$`, "m").exec(text)?.[1];
+  const follow = line("follow", ".*\\S");
+  return {
+    picture: FIGURE_PICTURES.find((name) => line("picture", name)),
+    select: line("select", "\\w+(?: \\d+)?"),
+    follow: follow && unquoted(follow),
+  };
+}
+
+/** Adds the lines for `view` to a story, after its first line. */
+export function storyWithView(text: string, view: StoryView): string {
+  const lines = Object.entries(view).map(([word, value]) =>
+    value === undefined ? "" : `${word} ${needsQuotes(value) ? JSON.stringify(value) : value}\n`,
+  );
+  return text.replace("\n", () => `\n${lines.join("")}`);
+}
+
+/** Whether a line would lose a part of this key. */
+const needsQuotes = (key: string): boolean => !/^\S(.*\S)?$/.test(key);
+
+/** Quotation marks that the key does not need are a part of it. */
+function unquoted(key: string): string {
+  try {
+    const value: unknown = JSON.parse(key);
+    return typeof value === "string" && needsQuotes(value) ? value : key;
+  } catch {
+    return key;
+  }
+}

@@ -2,9 +2,9 @@
 
 import type { DiagramCounts } from "splitbrain/extras";
 import { plain } from "../../ui/style/palette.js";
+import type { Ink } from "../export/ink.js";
 import type { Events } from "./events.js";
 import { NO_MESSAGE } from "./events.js";
-import type { Ink } from "../export/ink.js";
 import { across, along, gap, length, type Picture, rectangle } from "./picture.js";
 
 /** Messages of rare kinds matter most, for instance votes. This many are drawn singly among a mass of others. */

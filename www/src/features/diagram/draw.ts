@@ -3,9 +3,9 @@
 import { ticks, trim } from "@splitbrain/shared/format.js";
 import { FONT } from "../../ui/dom/canvas.js";
 import { plain } from "../../ui/style/palette.js";
+import type { Ink } from "../export/ink.js";
 import { drawNumbers, placeNumbers } from "./chain-numbers.js";
 import { drawCounts, drawDensity } from "./density.js";
-import type { Ink } from "../export/ink.js";
 import { drawLanes, drawMarks } from "./lanes.js";
 import { drawChain, drawLit, drawMessages, drawPoints } from "./messages.js";
 import { across, along, gap, length, lineAcross, type Picture, point, rectangle, type Scale } from "./picture.js";

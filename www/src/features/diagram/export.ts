@@ -3,12 +3,12 @@
 import { html } from "lit";
 import { download } from "../../ui/dom/dom.js";
 import { plain } from "../../ui/style/palette.js";
+import { pngFile, svgFile } from "../export/files.js";
+import { SvgInk } from "../export/ink.js";
+import type { Drawing } from "../export/svg.js";
 import { drawDiagram } from "./draw.js";
 import type { Event } from "./events.js";
 import { type Excerpt, mermaid, shiviz, trace } from "./formats.js";
-import { pngFile, svgFile } from "../export/files.js";
-import type { Drawing } from "../export/svg.js";
-import { SvgInk } from "../export/ink.js";
 import type { Picture } from "./picture.js";
 
 const FORMATS = [

@@ -5,10 +5,10 @@ import type { CausalChain } from "splitbrain/extras";
 import { GONE } from "../../model/geometry/flight.js";
 import { FONT } from "../../ui/dom/canvas.js";
 import { edge, fill, onFill, plain } from "../../ui/style/palette.js";
+import type { Ink } from "../export/ink.js";
 import { type ChainNumber, NUMBER_RADIUS } from "./chain-numbers.js";
 import type { Event, Events } from "./events.js";
 import { NO_MESSAGE } from "./events.js";
-import type { Ink } from "../export/ink.js";
 import { across, along, gap, laneAt, type Picture, point } from "./picture.js";
 import { drawCircle, drawLines, type Line, type Pixel, tracePolygon } from "./shapes.js";
 

@@ -5,8 +5,8 @@ import type { Mark } from "splitbrain";
 import type { CausalChain, DiagramCounts, DiagramOutage } from "splitbrain/extras";
 import { type Limits, panned, type TimeWindow } from "../../ui/bar-chart/window.js";
 import type { Theme } from "../../ui/style/palette.js";
-import type { Events } from "./events.js";
 import type { Ink } from "../export/ink.js";
+import type { Events } from "./events.js";
 import type { Line, Pixel } from "./shapes.js";
 
 export interface Scale extends TimeWindow {

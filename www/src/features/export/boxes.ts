@@ -31,7 +31,9 @@ export function colourOf(css: string): { hex: string; alpha: number } {
 
 export function paint(what: "fill" | "stroke", css: string, opacity = 1): Attributes {
   const { hex, alpha } = colourOf(css);
-  return alpha === 0 ? { [what]: "none" } : { [what]: hex, [`${what}-opacity`]: alpha * opacity < 1 && alpha * opacity };
+  return alpha === 0
+    ? { [what]: "none" }
+    : { [what]: hex, [`${what}-opacity`]: alpha * opacity < 1 && alpha * opacity };
 }
 
 export const filled = (d: string, css: string): string =>
@@ -47,7 +49,10 @@ export function drawBox(box: DOMRect, style: CSSStyleDeclaration, zoom: number, 
 
   let drawn = filled(outline(), style.backgroundColor) + drawGradient(box, radius, style, define);
   for (const [, colour = "", lengths = ""] of style.boxShadow.matchAll(COLOURED)) {
-    const [dx, dy, blur, spread = 0] = lengths.trim().split(" ").map((length) => pixels(length) * zoom);
+    const [dx, dy, blur, spread = 0] = lengths
+      .trim()
+      .split(" ")
+      .map((length) => pixels(length) * zoom);
     // Sharp shadows carry meaning, and blurred ones only decorate.
     if (blur) continue;
     if (lengths.includes("inset")) {
@@ -78,20 +83,30 @@ export const clipped = (markup: string, d: string, define: Define): string =>
   markup && tag("g", { "clip-path": define("clipPath", {}, tag("path", { d })) }, markup);
 
 /** Draws a linear gradient that has an angle, and a position for each stop. The pictures use these for hatching. */
-function drawGradient({ x, y, width, height }: DOMRect, radius: number, style: CSSStyleDeclaration, define: Define): string {
+function drawGradient(
+  { x, y, width, height }: DOMRect,
+  radius: number,
+  style: CSSStyleDeclaration,
+  define: Define,
+): string {
   const [, repeats, degrees, list] = /^(repeating-)?linear-gradient\((\d+)deg,(.*)/.exec(style.backgroundImage) ?? [];
   if (!list) return "";
   const angle = (Number(degrees) * Math.PI) / 180;
   const [dx, dy] = [Math.sin(angle), -Math.cos(angle)];
   const across = Math.abs(width * dx) + Math.abs(height * dy);
   const stops = [...list.matchAll(COLOURED)].flatMap(([, colour = "", positions = ""]) =>
-    positions.trim().split(" ").map((position) => ({ ...colourOf(colour), at: pixels(position, across) })),
+    positions
+      .trim()
+      .split(" ")
+      .map((position) => ({ ...colourOf(colour), at: pixels(position, across) })),
   );
   const length = (repeats && stops.at(-1)?.at) || across;
   const fill = define(
     "linearGradient",
     { gradientUnits: "userSpaceOnUse", spreadMethod: "repeat", x1: x, y1: y, x2: x + dx * length, y2: y + dy * length },
-    stops.map(({ hex, alpha, at }) => tag("stop", { offset: at / length, "stop-color": hex, "stop-opacity": alpha })).join(""),
+    stops
+      .map(({ hex, alpha, at }) => tag("stop", { offset: at / length, "stop-color": hex, "stop-opacity": alpha }))
+      .join(""),
   );
   const band = pixels(style.backgroundSize.split(" ")[1] ?? "", height) || height;
   return tag("path", { d: rectanglePath(x, y + (height - band) / 2, width, band, radius), fill });

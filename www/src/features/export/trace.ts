@@ -73,7 +73,10 @@ function drawChildren(parent: Element, context: Context): string {
     if (!(node instanceof Text) || !node.data.trim()) return [];
     return linesOf(node, limit, limit ? widthOf("…", style) * zoom : 0).map((line) => drawLine(line, style, zoom));
   };
-  return [...(parent.shadowRoot ?? parent).childNodes].sort((a, b) => layerOf(a) - layerOf(b)).flatMap(draw).join("");
+  return [...(parent.shadowRoot ?? parent).childNodes]
+    .sort((a, b) => layerOf(a) - layerOf(b))
+    .flatMap(draw)
+    .join("");
 }
 
 /** Positioned elements cover their siblings. */
@@ -105,7 +108,9 @@ function drawContent(element: Element, box: DOMRect, style: CSSStyleDeclaration,
     return filled(rectanglePath(box.x, box.y, box.width * Math.max(0, element.position), box.height), style.color);
   if (element instanceof SVGSVGElement) {
     // `getScreenCTM` includes zoom and rotation only in some browsers.
-    const view = element.hasAttribute("viewBox") ? element.viewBox.baseVal : new DOMRect(0, 0, box.width / zoom, box.height / zoom);
+    const view = element.hasAttribute("viewBox")
+      ? element.viewBox.baseVal
+      : new DOMRect(0, 0, box.width / zoom, box.height / zoom);
     const matrix = new DOMMatrix()
       .translate(box.x + box.width / 2, box.y + box.height / 2)
       .rotate(pixels(style.rotate))
@@ -155,7 +160,8 @@ function drawShapes(parent: Element, matrix: DOMMatrix, context: Context): strin
 
 function drawShape(shape: SVGGraphicsElement, style: CSSStyleDeclaration, content: string): string {
   const attributes: Attributes = Object.fromEntries(GEOMETRY.map((name) => [name, shape.getAttribute(name) ?? ""]));
-  if (shape instanceof SVGTextContentElement) Object.assign(attributes, fontOf(style), { "text-anchor": style.textAnchor });
+  if (shape instanceof SVGTextContentElement)
+    Object.assign(attributes, fontOf(style), { "text-anchor": style.textAnchor });
   if (shape instanceof SVGTextElement && style.dominantBaseline === "central")
     attributes.y = Number(attributes.y) + CENTRAL * pixels(style.fontSize);
   const draw = (more: Attributes = {}) =>

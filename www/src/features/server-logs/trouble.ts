@@ -4,9 +4,9 @@ import { gravestFirst, lengthOf } from "@splitbrain/shared/logs/answer.js";
 import type { LogMoment } from "splitbrain/extras";
 import { bisect } from "../../model/bisect.js";
 import { plain } from "../../ui/style/palette.js";
-import type { Ink } from "../export/ink.js";
 import { across, along, gap, type Picture, point, rectangle, timeAt } from "../diagram/picture.js";
 import { tracePolygon } from "../diagram/shapes.js";
+import type { Ink } from "../export/ink.js";
 import type { Drawn } from "./drawn.js";
 
 /** The least distance between two triangles of a lane, in pixels. */

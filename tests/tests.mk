@@ -80,8 +80,8 @@ $(OUT)/page-unit.ok: $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/v
 		docs/playground.md docs/raft.md docs/key-value.md docs/mapreduce.md
 	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
 
-$(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/go-host/test web/shared/test)
-	@$(tests) "unit tests of the command, the Go host and their shared code" $(BIN)/vitest run --root web --maxWorkers 100% .test.ts
+$(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/go-host/test web/shared/test web/simulation)
+	@$(tests) "unit tests of the command, the library, the Go host and their shared code" $(BIN)/vitest run --root web --maxWorkers 100% .test.ts
 
 $(OUT)/tools.ok: $(NODE) $(wildcard tools/*.test.mjs tools/*.sh) tools/serve.mjs
 	@$(tests) "unit tests of the tools" $(node_test) tools/*.test.mjs
@@ -96,7 +96,7 @@ $(OUT)/engine.ok: $(RUNNERS) $(LOGS) $(NPM) docs/protocols.md docs/scenarios.md 
 		$(call files,tests/engine tests/jobs tests/wasm/native.* core/examples core/logs/tests core/questions/tests core/scenarios core/example-protocols web/script)
 	@$(tests) "the engine through its API, natively" $(cargo_test) --test '*' --bins --examples -- --skip stories::
 
-$(OUT)/doc-tests.ok: $(ENGINE)
+$(OUT)/doc-tests.ok: $(ENGINE) core/README.md
 	@$(tests) "the examples in Rust's documentation" $(cargo_test) --doc
 
 $(OUT)/processes.ok: $(CRATE) $(call files,core/examples/three-processes)
@@ -137,7 +137,7 @@ $(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) tests/page/support
 	@$(tests) "the element in the pages of others" $(in_chrome) $(node_test) tests/embedding/*.test.mjs
 
 $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,tests/embedding/support) docs/embedding.md docs/scenarios.md \
-		tests/cli/inputs/register.js
+		docs/library.md tests/cli/inputs/register.js
 	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
 $(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) core/README.md CHANGELOG.md \

@@ -25,6 +25,13 @@ const run = (program: string, ...words: string[]) => spawnSync(program, words, {
 const blocks = (text: string, language: string) =>
   [...text.matchAll(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "gs"))].map(([, code = ""]) => code);
 
+function compile(...words: string[]): void {
+  const options =
+    "--strict --skipLibCheck false --target es2022 --module esnext --moduleResolution bundler --lib es2023,dom";
+  const compiled = run(join(ROOT, "node_modules/.bin/tsc"), ...options.split(" "), ...words);
+  expect(compiled).toMatchObject({ status: 0, stdout: "" });
+}
+
 /** Starts a command that goes on until it is stopped. */
 function start(...words: string[]) {
   const child = spawn(COMMAND, words, { cwd: folder });
@@ -192,10 +199,53 @@ test("the examples of the manuals are strict TypeScript, also for a compiler tha
   expect(examples).toHaveLength(2);
   write("examples.ts", examples.join("").replaceAll(/(querySelector\(.*?\))/g, "$1!"));
   write("library.ts", EXAMPLE + ["labs", "script", "widget"].map((name) => `import "splitbrain/${name}";\n`).join(""));
-  const options =
-    "--noEmit --strict --skipLibCheck false --target es2022 --module esnext --moduleResolution bundler --lib es2023,dom";
-  const compiled = run(join(ROOT, "node_modules/.bin/tsc"), ...options.split(" "), "examples.ts", "library.ts");
-  expect(compiled).toMatchObject({ status: 0, stdout: "" });
+  compile("--noEmit", "examples.ts", "library.ts");
+});
+
+const GUIDE = read(ROOT, "docs/library.md");
+const [KEY_VALUE_TEST = "", JOB = "", DRAWING = ""] = blocks(GUIDE, "ts");
+
+/** Compiles and runs a program for Node, and returns what it prints. */
+function outputOf(program: string): string {
+  write("program.mts", program);
+  compile("--types", "node", "--typeRoots", join(ROOT, "node_modules/@types"), "program.mts");
+  const result = run(process.execPath, "program.mjs");
+  expect(result).toMatchObject({ status: 0, stderr: "" });
+  return result.stdout;
+}
+
+test("the guide's key/value test passes in ten lines, and its job prints what the guide says", () => {
+  expect(KEY_VALUE_TEST.trim().split("\n").length).toBeLessThanOrEqual(10);
+  expect(outputOf(KEY_VALUE_TEST)).toBe("");
+  expect(outputOf(JOB)).toBe(blocks(GUIDE, "text")[0]);
+});
+
+test("the guide's table has every fault, in a form that compiles and runs", () => {
+  const faults = [...GUIDE.matchAll(/^\| `(\{ do: (".*?").*?)` \|/gm)];
+  outputOf(`
+    import type { Fault } from "splitbrain";
+    import { simulate } from "splitbrain/simulation";
+    const listed: Record<Fault["do"], true> = { ${faults.map(([, , name]) => `${name}: true`)} };
+    const run = await simulate();
+    const { id } = run.until(({ flights }) => flights.length > 0).flights[0];
+    ${faults.map(([, fault]) => `run.act(${fault}); run.runFor(0);`).join("\n")}`);
+});
+
+test("the guide's drawing shows a leader, and a server that its button has crashed", async () => {
+  write("drawing.ts", DRAWING);
+  compile("drawing.ts");
+  const map = JSON.stringify({ imports: { splitbrain: "./node_modules/splitbrain/splitbrain.js" } });
+  write(
+    "drawing.html",
+    `<!doctype html><script type="importmap">${map}</script><script type="module" src="drawing.js"></script>`,
+  );
+  const site = await serve(folder, 0);
+  onTestFinished(site.close);
+  const page = await open(`${site.address}drawing.html`);
+  await page.getByText(/^S\d leads term/).waitFor();
+  await page.getByRole("button", { name: "S1" }).click();
+  const colourOfS1 = (canvas: HTMLCanvasElement) => canvas.getContext("2d")?.getImageData(150, 22, 1, 1).data.join();
+  await expect.poll(() => page.locator("canvas").evaluate(colourOfS1)).toBe("211,211,211,255");
 });
 
 test("the element works in a plain page, and can be imported where there is no page", async () => {

@@ -105,9 +105,19 @@ class Declarations {
   }
 }
 
+/** Release 1.0 wrote the fields of `Fault` with aliases that have Rust's names. This puts their definitions in their place. */
+const withoutRustAliases = (source: string): string =>
+  source.replace(/^export type Fault =.*?;$/ms, (fault) =>
+    fault
+      .replaceAll(/Option<(\w+)>/g, "$1 | null")
+      .replaceAll(/Vec<Vec<(\w+)>>/g, "$1[][]")
+      .replaceAll(/\b(i32|u32|u64)\b/g, "number")
+      .replaceAll(/\bString\b/g, "string"),
+  );
+
 /** Returns each difference that can break a program which was written against `released`. */
 export function breaks(released: string, today: string): string[] {
-  const before = new Declarations(released);
+  const before = new Declarations(withoutRustAliases(released));
   const now = new Declarations(today, before);
   const lost = [...before.offers].filter((offer) => !now.offers.has(offer));
   const added = [...now.demands].filter(

@@ -1,0 +1,186 @@
+// `splitbrain/simulation`: a run for tests and scripts, with calls that wait for a result.
+// It uses only public calls of the engine, so it adds nothing to what the page loads.
+
+import initEngine, {
+  type Action,
+  type Config,
+  type Failure,
+  type Frame,
+  type JobInput,
+  type JobOutput,
+  type Micros,
+  type Node,
+  type NodeId,
+  type NodeRef,
+  Playground,
+  type Returned,
+  setInterpreter,
+  setProtocolInterpreter,
+  type WithNames,
+} from "splitbrain/extras";
+import initInterpreter, { run as runProgram, runProtocol } from "splitbrain/script";
+
+/** A simulated second, in microseconds. */
+export const SECOND: Micros = 1_000_000;
+
+const DEFAULT_TIMEOUT = 30 * SECOND;
+const DEFAULT_JOB_TIMEOUT = 3_600 * SECOND;
+/** A frame lists every task, so a job is not looked at after each step. */
+const JOB_POLL_INTERVAL = SECOND / 4;
+const OPERATIONS = ["get", "put", "append", "cas", "delete", "put-at"] as const;
+
+/** An action to which a client gets one reply. */
+export type Operation = WithNames<Extract<Action, { do: (typeof OPERATIONS)[number] }>>;
+
+/** A `Playground` that can also wait. A `timeout` is in simulated microseconds: by default 30 seconds, and an hour for a job. */
+export interface Simulation extends Playground {
+  /** Runs for a duration in microseconds. */
+  runFor(duration: Micros): void;
+  /** Takes steps until the condition holds, and returns that frame. */
+  until(condition: (frame: Frame) => boolean, timeout?: Micros): Frame;
+  /** Runs until a leader is connected to a majority, and returns its name. */
+  untilLeader(timeout?: Micros): string;
+  /** Has a client do an operation after its earlier ones, and runs until the reply. After a timeout, the client keeps retrying. */
+  call(operation: Operation, timeout?: Micros): Returned;
+  /** Submits a job, runs until it has ended, and returns its output. */
+  runJob(job: JobInput, timeout?: Micros): JobOutput;
+}
+
+/** A wait that has ended without a result. The run can go on. */
+export class SimulationError extends Error {
+  override readonly name = "SimulationError";
+
+  constructor(
+    readonly code: "timeout" | "job-failed" | "refused" | "invalid-argument",
+    message: string,
+    /** For `job-failed`: the task, and the place in the program. */
+    readonly failure?: Failure,
+  ) {
+    super(message);
+  }
+}
+
+let isLoaded = false;
+
+/** Opens a run. The first call loads the engine, and the interpreter for jobs and protocols in JavaScript. */
+export async function simulate(config: WithNames<Partial<Config>> = {}): Promise<Simulation> {
+  if (!isLoaded) {
+    await Promise.all([initEngine(), initInterpreter()]);
+    setInterpreter(runProgram);
+    setProtocolInterpreter(runProtocol);
+    isLoaded = true;
+  }
+  const run = Playground.open(config);
+  const waits: Omit<Simulation, keyof Playground> = {
+    runFor: (duration) => void run.runUntil(after(run, duration)),
+    until: (condition, timeout = DEFAULT_TIMEOUT) =>
+      wait(run, after(run, timeout), "the condition", () => {
+        const frame = run.frame();
+        return condition(frame) && frame;
+      }),
+    untilLeader: (timeout = DEFAULT_TIMEOUT) =>
+      wait(run, after(run, timeout), "a leader with a majority", () => connectedLeader(run.frame())).name,
+    call: (operation, timeout = DEFAULT_TIMEOUT) => call(run, operation, after(run, timeout)),
+    runJob: (job, timeout = DEFAULT_JOB_TIMEOUT) => runJob(run, job, after(run, timeout)),
+  };
+  return Object.assign(run, waits);
+}
+
+function after(run: Playground, duration: Micros): Micros {
+  if (typeof duration === "number" && duration >= 0) return run.frame().moment.at + Math.round(duration);
+  throw new SimulationError("invalid-argument", `${duration} is not a duration: use a number of microseconds from 0`);
+}
+
+/** Takes steps until `find` has a result. Fails at the first step after the deadline, or if no step follows. */
+function wait<T>(run: Playground, deadline: Micros, what: string, find: () => T | false | null | undefined): T {
+  for (let previous = -1; ; ) {
+    const found = find();
+    if (found) return found;
+    const { at, step } = run.step();
+    if (at > deadline || step === previous) throw timedOut(run, what);
+    previous = step;
+  }
+}
+
+function timedOut(run: Playground, what: string): SimulationError {
+  const { moment, headline } = run.frame();
+  return new SimulationError(
+    "timeout",
+    `timed out at ${moment.at / SECOND} s while waiting for ${what}: repair the faults, or pass a longer timeout. ${headline}`,
+  );
+}
+
+/** `frame.leader` is not enough: a server that is cut off or paused still takes itself to be the leader. */
+function connectedLeader({ nodes, links, members }: Frame): Node | undefined {
+  return nodes.find(({ id, status, server }) => {
+    if (status !== "up" || server?.role !== "leader") return false;
+    const follows = (voter: NodeId) =>
+      nodes[voter]?.status === "up" &&
+      nodes[voter].server?.term === server.term &&
+      !links.some(({ from, to }) => (from === id && to === voter) || (from === voter && to === id));
+    return [members.voters, members.next].every(
+      (voters) => !voters || voters.filter(follows).length > voters.length / 2,
+    );
+  });
+}
+
+function call(run: Playground, operation: Operation, deadline: Micros): Returned {
+  if (!OPERATIONS.includes(operation.do))
+    throw new SimulationError(
+      "invalid-argument",
+      `\`${operation.do}\` has no reply: pass it to \`act\`, or use ${OPERATIONS.join(", ")}`,
+    );
+  // An operation gets its number only when it begins. With an empty queue, it is the next one that this client begins.
+  const node = nodeOf(run, operation.client);
+  if (node?.status === "paused") throw new SimulationError("refused", `${node.name} is paused: resume it first`);
+  if (node?.status === "up")
+    wait(run, deadline, `the earlier operations of ${node.name}`, () => !mayHaveQueue(run, node));
+  const { step } = run.act(operation);
+  const what = `the reply to ${node?.name}'s ${operation.do}`;
+  const { client, life, number } = wait(run, deadline, what, () =>
+    run
+      .operationsWith(0, { asked: 1, shorten: true })
+      // A client that waits for a lock also begins operations on that lock's key.
+      .find(
+        ({ client, called, key }) =>
+          client === node?.id && called.step >= step && (key ?? operation.key) === operation.key,
+      ),
+  );
+  return wait(run, deadline, what, () => run.operationsWith(0, { pinned: { client, life, number } })[0]?.returned);
+}
+
+function nodeOf(run: Playground, node: NodeRef): Node | undefined {
+  return run.frame().nodes.find(({ id, name }) => id === node || name.toLowerCase() === String(node).toLowerCase());
+}
+
+function mayHaveQueue(run: Playground, { id, kind, incarnation }: Node): boolean {
+  if (kind !== "user") return !!nodeOf(run, id)?.client?.queued;
+  // A frame does not have the queue of a sharded service's user, but only a busy user has one.
+  const latest = run.operationsWith(256, { shorten: true }).find(({ client }) => client === id);
+  return latest?.life === incarnation && !latest.returned;
+}
+
+function runJob(run: Playground, input: JobInput, deadline: Micros): JobOutput {
+  const earlier = run.frame().job;
+  if (earlier && earlier.phase !== "done" && earlier.phase !== "failed")
+    throw new SimulationError("refused", `job ${earlier.id} is still running: wait for it with \`until\``);
+  const submittedAt = run.submit(input).at;
+  for (let at = submittedAt; at < deadline; ) {
+    at = Math.min(at + JOB_POLL_INTERVAL, deadline);
+    run.runUntil(at);
+    const { job } = run.frame();
+    // Replicated coordinators show the earlier job until they have recorded this one.
+    if (!job || job.submittedAt < submittedAt) continue;
+    if (job.phase === "failed" && job.failure) {
+      const { task, line, message } = job.failure;
+      throw new SimulationError(
+        "job-failed",
+        `${task} failed${line ? ` in line ${line}` : ""}: ${message}`,
+        job.failure,
+      );
+    }
+    const output = run.jobOutput();
+    if (output) return output;
+  }
+  throw timedOut(run, "the job");
+}

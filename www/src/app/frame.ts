@@ -1,6 +1,7 @@
 // The page in a frame: `embed.html#story=raft/election&controls=step,crash&panel=logs` shows one cluster. The page around it can steer it.
 
 import type { ClusterEvents } from "splitbrain/element";
+import { ATTRIBUTES, FIGURE_ATTRIBUTES, RUN_ATTRIBUTES } from "./embed/attributes.js";
 import { type FromFrame, messageOf, type ToFrame } from "./embed/messages.js";
 import type { SplitBrain } from "./embed/split-brain.js";
 import "./embed/split-brain.js";
@@ -9,15 +10,20 @@ const cluster = document.querySelector("split-brain") as SplitBrain;
 // A stranger may have made this page's URL and chosen the code in it, so that code runs only after the reader's click.
 cluster.toggleAttribute("confirm", true);
 
-/** Copies the options in the URL fragment to the element: story or run, protocol, nodes, controls, panel, picture, theme and height. */
+/** Copies the options in the URL fragment to the element. */
 function applyFragment() {
   const options = new URLSearchParams(location.hash.slice(1));
   const link = ["story", "run"].find((name) => options.has(name));
-  if (link) cluster.setAttribute("story", `#${link}=${options.get(link)}`);
-  for (const name of ["protocol", "nodes", "controls", "panel", "picture", "theme"]) {
+  if (link) {
+    // The whole playground reads no attribute but its link.
+    const inLink = ["place", "view", ...(options.get("controls") === "all" ? ["select", "follow"] : [])];
+    const rest = String(new URLSearchParams([...options].filter(([name]) => inLink.includes(name))));
+    options.set("story", `#${link}=${options.get(link)}${rest && `&${rest}`}`);
+  }
+  for (const name of ATTRIBUTES) {
     const value = options.get(name);
     if (value !== null) cluster.setAttribute(name, value);
-    else if (link && (name === "protocol" || name === "nodes")) cluster.removeAttribute(name);
+    else if (link && [...RUN_ATTRIBUTES, ...FIGURE_ATTRIBUTES].includes(name)) cluster.removeAttribute(name);
   }
   const height = Number(options.get("height"));
   if (height > 0) document.documentElement.style.setProperty("--height", `${height}px`);

@@ -3,8 +3,7 @@
 import "./splitbrain.js";
 import type { SplitBrain } from "splitbrain/element";
 import type { AnyWidget, Model } from "splitbrain/widget";
-
-const ATTRIBUTES = ["story", "protocol", "nodes", "controls", "panel", "picture", "theme"];
+import { ATTRIBUTES } from "./embed/attributes.js";
 
 interface WidgetState {
   /** Where the widget is shown: nowhere yet, or in several places. */
@@ -42,14 +41,16 @@ export default {
   render({ model, el }) {
     const cluster = document.createElement("split-brain");
     /** Copies one setting of the widget to the cluster: the height as a style, any other as an attribute. */
-    const copySetting = (name: string) => {
-      const value = String(model.get(name) ?? "");
+    const copySetting = (trait: string) => {
+      const setting = model.get(trait) ?? "";
+      const [name, value] = [trait === "from_" ? "from" : trait, setting === false ? "" : String(setting)];
       if (name === "height") cluster.style.height = value && `${Number.parseInt(value, 10)}px`;
       else if (value) cluster.setAttribute(name, value);
       else cluster.removeAttribute(name);
     };
-    for (const name of [...ATTRIBUTES, "height"]) {
-      copySetting(name);
+    // `from` is a keyword in Python, so its trait can also be named `from_`.
+    for (const name of [...ATTRIBUTES, "from_", "height"]) {
+      if (model.get(name) !== undefined) copySetting(name);
       model.on?.(`change:${name}`, () => copySetting(name));
     }
     // In JupyterLab a key pressed in the cluster would otherwise also delete or insert cells.

@@ -4,10 +4,9 @@ import { STORY } from "@splitbrain/shared/link.js";
 import type { Action } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { extras } from "../../engine/extras.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { linkOf } from "../shell/address.js";
-import { type Host, loadProtocol, open } from "./opening.js";
-import { pictureNamed } from "./picture.js";
+import { downloaded, type Host, loadProtocol, open } from "./opening.js";
+import { checkPicture, showPicture } from "./picture.js";
 
 /**
  * Runs a command: one of `COMMON_COMMANDS`, `JOB_COMMANDS` or `PROGRAM_COMMANDS`, or an action such as `crash leader`, after which the run
@@ -15,7 +14,7 @@ import { pictureNamed } from "./picture.js";
  */
 export async function command(host: Host, text: string): Promise<void> {
   const { connection, workspace } = host;
-  const [, word = "", rest = ""] = /^(\S*)\s*(.*)$/s.exec(text.trim()) ?? [];
+  const [word, rest] = wordsOf(text);
   if (PROGRAM_COMMANDS.includes(word)) return (await loadProtocol()).steerProgram(host, word, rest);
   switch (word) {
     case "play":
@@ -34,11 +33,10 @@ export async function command(host: Host, text: string): Promise<void> {
       return connection.seek((connection.view?.now ?? 0) + Math.round(Number(amount) * (unit === "s" ? 1e6 : 1e3)));
     }
     case "open":
-      // In a link a space stands for a hyphen. A story's own text has several lines.
-      return open(host, linkOf(rest.includes("\n") ? rest : rest.replaceAll(" ", "-")));
+      return open(host, linkAfterOpen(rest));
     case "picture":
-      workspace.scenes.chosen = pictureNamed(rest);
-      return;
+      showPicture(workspace, rest);
+      return checkPicture(workspace);
     case "follow":
       return (await loadJobs(connection)).follow(connection, rest);
     case "run":
@@ -61,14 +59,23 @@ export async function command(host: Host, text: string): Promise<void> {
   }
 }
 
+/** Returns the first word of a command, and the rest. */
+export function wordsOf(command: string): [word: string, rest: string] {
+  const [, word = "", rest = ""] = /^(\S*)\s*(.*)$/s.exec(command.trim()) ?? [];
+  return [word, rest];
+}
+
+/** In a link a space stands for a hyphen. A story's own text has several lines. */
+export const linkAfterOpen = (rest: string): string => linkOf(rest.includes("\n") ? rest : rest.replaceAll(" ", "-"));
+
 const COMMON_COMMANDS = ["beat", "play", "pause", "step", "back", "skip", "open", "picture"];
 const JOB_COMMANDS = ["run", "follow"];
-const PROGRAM_COMMANDS = ["change", "restore", "rerun", "find", "show"];
+export const PROGRAM_COMMANDS = ["change", "restore", "rerun", "find", "show"];
 
 async function loadJobs(connection: Connection) {
   if (!connection.view?.config.workers)
     throw new Error('This cluster has no workers. Give its element panel="mapreduce", or a story with a job.');
-  return import("./jobs.js").catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
+  return downloaded(import("./jobs.js"));
 }
 
 /** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */

@@ -3,38 +3,36 @@
 import { customElement } from "lit/decorators.js";
 import type { ClusterEvents } from "splitbrain/element";
 import type { Connection } from "../../engine/connection.js";
+import { routeOf } from "../../model/places.js";
 import { nameIn } from "../../model/view.js";
-import { DOWNLOAD_FAILED } from "../../ui/panel.js";
-import { loadLater } from "../shell/load-later.js";
 import { embeddedStyle } from "../style/embedded.js";
 import { Workspace } from "../workspace.js";
-import { chooseControls, type Host, open } from "./opening.js";
-import { pictureNamed } from "./picture.js";
+import { RUN_ATTRIBUTES } from "./attributes.js";
+import { chooseControls, downloaded, type Host, open } from "./opening.js";
+import { checkPicture, choicesOf, showPicture } from "./picture.js";
 
 /**
  * Creates the workspace of an author's element, and opens what the element names. `emit` emits an event of the cluster on the element, and
  * `states` are its custom states, on which its default height depends.
  */
 export function embed(element: Element, emit: Emit, states: CustomStateSet): Embedded {
-  const workspace = new EmbeddedWorkspace();
-  workspace.read(element);
-  chooseControls(workspace, element);
-  choosePicture(workspace, element);
-  const embedded = new Embedded({ element, workspace, connection: workspace.connection }, emit, states);
-  workspace.observer = embedded;
+  const embedded = new Embedded(element, new EmbeddedWorkspace(), emit, states);
+  chooseControls(embedded.workspace, element);
+  choosePicture(embedded);
   return embedded;
 }
 
 /** Shows the picture that the element's attribute names. For an unknown name a notice says so, and the usual picture is shown. */
-function choosePicture(workspace: Workspace, element: Element): void {
+function choosePicture(host: Host): void {
+  const { workspace, element } = host;
   try {
-    workspace.scenes.chosen = pictureNamed(element.getAttribute("picture") ?? "");
+    showPicture(workspace, choicesOf(host).picture ?? "");
   } catch (error) {
-    workspace.scenes.chosen = null;
+    showPicture(workspace, "");
     workspace.connection.showError(error);
   }
   // The layout follows only the attribute, as the height does, so the command `picture` does not move the story.
-  workspace.toggleAttribute("diagram", workspace.scenes.chosen === "diagram");
+  workspace.toggleAttribute("diagram", element.getAttribute("picture") === "diagram");
 }
 
 @customElement("sb-embedded")
@@ -42,62 +40,82 @@ class EmbeddedWorkspace extends Workspace {
   static override styles = [...Workspace.styles, embeddedStyle];
 }
 
-/** Opens the element's story or protocol. If that fails, a notice says why and the usual cluster runs. */
-async function start(host: Host): Promise<void> {
-  const { workspace, connection } = host;
-  await open(host, workspace.link).catch(connection.showError);
-  await workspace.opener.startDefault();
-  if (matchMedia("(prefers-reduced-motion: reduce)").matches) connection.pause();
-}
-
-export class Embedded {
-  readonly #host: Host;
-  readonly #report: () => void;
+export class Embedded<W extends Workspace = Workspace> implements Host {
+  readonly connection: Connection;
+  readonly #report: (beat: Beat) => void;
   readonly #states: CustomStateSet;
   /** Ends when all earlier commands are done. */
-  #queue: Promise<unknown>;
+  #queue: Promise<unknown> = Promise.resolve();
   #isOffScreen = false;
   /** Whether it was paused for that. */
   #isPausedOffScreen = false;
 
   /** Commands wait until the first run is open. */
-  constructor(host: Host, emit: Emit, states: CustomStateSet) {
-    this.#host = host;
+  constructor(readonly element: Element, readonly workspace: W, emit: Emit, states: CustomStateSet) {
+    this.connection = workspace.connection;
     this.#states = states;
-    this.#queue = start(host);
-    this.#report = reporter(host.connection, emit);
+    this.#report = reporter(this.connection, emit);
+    workspace.read(element);
+    workspace.observer = this;
+    this.schedule(() => this.start());
   }
 
-  get workspace(): Workspace {
-    return this.#host.workspace;
+  /** Opens the element's story or protocol. If that fails, a notice says why and the usual cluster runs. */
+  protected async start(): Promise<void> {
+    const { workspace, connection } = this;
+    await open(this, workspace.link).catch(connection.showError);
+    await workspace.opener.startDefault();
+    if (matchMedia("(prefers-reduced-motion: reduce)").matches) connection.pause();
+    if (connection.notice?.kind !== "error") await this.#applyChoices();
+  }
+
+  async #applyChoices(): Promise<void> {
+    const { select, follow } = choicesOf(this);
+    if ((select ?? follow) !== undefined)
+      await (await downloaded(import("../shell/emphasis.js"))).emphasize(this.workspace, { select, follow });
+    if (!this.connection.awaitingConsent) checkPicture(this.workspace);
+  }
+
+  protected get beat(): Beat {
+    const { view, story } = this.connection;
+    return view && story && { beat: story.sceneAt(view) + 1, of: story.scenes.length };
   }
 
   /** Emits an event for each change since the last call, such as a new leader or a commit. */
   changed(): void {
-    this.#report();
+    this.#report(this.beat);
     // The attributes do not reveal that an author's own story has a job. The element never shrinks again, so that the text below it
     // moves at most once.
     if (this.workspace.scenes.isAboutJob) this.#states.add("tall");
   }
 
   /** Follows the change of an attribute. Another story, protocol or number of nodes is opened. */
-  attributeChanged(name: string, element: Element): void {
-    const { workspace } = this.#host;
+  attributeChanged(name: string): void {
+    const { workspace, element } = this;
     workspace.read(element);
     chooseControls(workspace, element);
-    if (name === "picture") choosePicture(workspace, element);
-    if (["story", "protocol", "nodes"].includes(name))
-      this.#enqueue(() => open(this.#host, workspace.link)).catch(() => {});
+    if (name === "picture" || (name === "story" && routeOf(workspace.link)?.scene)) choosePicture(this);
+    if (RUN_ATTRIBUTES.includes(name)) this.schedule(() => open(this, workspace.link).then(() => this.#applyChoices()));
+    if (name === "select" || name === "follow") this.schedule(() => this.#applyChoices());
   }
 
   /** Runs a command such as `beat 3` or `crash leader` after all earlier ones. On an error it shows a notice and rejects. */
   do(command: string): Promise<void> {
-    return this.#enqueue(async () => {
-      // The code for commands is fetched when it is first needed.
-      const commands = await loadLater();
-      if (!commands) throw new Error(DOWNLOAD_FAILED);
-      await commands.command(this.#host, command);
-    });
+    return this.#enqueue(() => this.run(command));
+  }
+
+  protected async run(text: string): Promise<void> {
+    await (await downloaded(import("./commands.js"))).command(this, text);
+  }
+
+  /** Resolves when the run is open, and all commands so far are done. */
+  async idle(): Promise<void> {
+    await this.#queue;
+  }
+
+  /** Queues work that no caller waits for. */
+  protected schedule(work: () => Promise<void>): void {
+    this.#enqueue(work).catch(() => {});
   }
 
   /** Queues `work` behind all earlier commands, so that they never overlap. A failure does not stop later work. */
@@ -109,7 +127,7 @@ export class Embedded {
 
   /** Runs `work` now, then pauses or resumes the cluster as its visibility requires. An error is shown to the reader and thrown again. */
   async #runNow(work: () => Promise<void>): Promise<void> {
-    const { connection } = this.#host;
+    const { connection } = this;
     const wasPlaying = connection.playsOn;
     try {
       await work();
@@ -131,7 +149,7 @@ export class Embedded {
   }
 
   #pauseOrResume(): void {
-    const { connection } = this.#host;
+    const { connection } = this;
     if (this.#isOffScreen && connection.playing) {
       this.#isPausedOffScreen = true;
       connection.pause();
@@ -143,13 +161,14 @@ export class Embedded {
   }
 }
 
-type Emit = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
+type Beat = ClusterEvents["beat"]["detail"] | null;
+export type Emit = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
 
 /**
  * Returns a function to call after each change of the cluster. It emits, through `emit`, each event whose detail has changed since the last
  * call.
  */
-function reporter(connection: Connection, emit: Emit): () => void {
+function reporter(connection: Connection, emit: Emit): (beat: Beat) => void {
   const lastDetails = new Map<keyof ClusterEvents, string>();
   // Emits the event `name` if its detail differs from the last one. A null detail is remembered, but not emitted.
   const emitIfChanged = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"] | null) => {
@@ -158,11 +177,11 @@ function reporter(connection: Connection, emit: Emit): () => void {
     lastDetails.set(name, json);
     if (detail) emit(name, detail);
   };
-  return () => {
+  return (beat) => {
     const { view, story } = connection;
     if (!view) return;
     const { frame, checks } = view;
-    emitIfChanged("beat", story && { beat: story.sceneAt(view) + 1, of: story.scenes.length });
+    emitIfChanged("beat", beat);
     const term = frame.nodes.find(({ id }) => id === frame.leader)?.server?.term;
     emitIfChanged("leader", term === undefined ? null : { name: nameIn(frame, frame.leader), term });
     const index = Math.max(0, ...frame.nodes.map(({ server }) => server?.commitIndex ?? 0));

@@ -4,7 +4,7 @@ import { STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { openLink } from "../shell/address.js";
-import { loadLater } from "../shell/load-later.js";
+import { routeOf } from "../../model/places.js";
 import type { Workspace } from "../workspace.js";
 import type { SplitBrain } from "./split-brain.js";
 
@@ -30,11 +30,16 @@ export function chooseControls(workspace: Workspace, element: Element): void {
     workspace.parts = { ...workspace.parts, controls: new Set(["editor", "claims", "step", "break"]) };
 }
 
-/** Imports the module that opens a protocol and runs its commands. Rejects with a sentence for the reader if it cannot be fetched. */
-export const loadProtocol = () => import("./protocol.js").catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
+/** Rejects with a sentence for the reader if a module cannot be fetched. */
+export const downloaded = <T>(module: Promise<T>): Promise<T> =>
+  module.catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
 
-/** Opens the run or the story in the URL fragment `link`, which may be empty, with the element's protocol. Throws if that fails. */
-export async function open(host: Host, link: string): Promise<void> {
+/** Imports the module that opens a protocol and runs its commands. */
+export const loadProtocol = () => downloaded(import("./protocol.js"));
+
+/** Opens the run or the story in the URL fragment `address`, which may be empty, with the element's protocol. Throws if that fails. */
+export async function open(host: Host, address: string): Promise<void> {
+  const link = routeOf(address)?.link ?? address;
   const { element, workspace, connection } = host;
   connection.draftScope = draftScopeOf(element);
   // A story's link begins with `#story=`. Other links, such as a saved run, bring their own protocol if they have one.
@@ -43,8 +48,7 @@ export async function open(host: Host, link: string): Promise<void> {
   if (protocolOf(element) || (isStory && workspace.parts.controls.has("editor")))
     return (await loadProtocol()).openProtocol(host, link);
   if (!isStory) return;
-  const storyModule = await loadLater();
-  if (!storyModule) throw new Error(DOWNLOAD_FAILED);
+  const storyModule = await downloaded(import("../../features/lessons/linked.js"));
   // With a third argument, even an empty one, the story's code runs without the reader's consent.
   await storyModule.openLinked(connection, link, needsConsent(element) ? undefined : {});
 }

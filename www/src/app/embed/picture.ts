@@ -1,13 +1,40 @@
-// The picture that an author chooses with the attribute or the command `picture`.
+// What an author chooses to show: the picture, and what is selected and followed in it.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Scene } from "../../model/places.js";
+import type { Emphasis } from "../../model/emphasis.js";
+import { routeOf } from "../../model/places.js";
+import type { Workspace } from "../workspace.js";
+import type { Host } from "./opening.js";
 
-const PICTURES: readonly Scene[] = ["diagram", "ring"];
+const PICTURES = ["ring", "logs", "service", "flow", "diagram"] as const;
 
-/** Returns the view with this name; null, the run's usual view, for an empty name. Throws for an unknown name. */
-export function pictureNamed(name: string): Scene | null {
+/** Returns the element's attributes `picture`, `select` and `follow`, or else what its link says. It leaves out what neither has. */
+export function choicesOf({ element, workspace }: Host): Emphasis & { readonly picture?: string } {
+  const route = routeOf(workspace.link);
+  const choices = {
+    picture: element.getAttribute("picture") || PICTURES.find((name) => name === route?.scene),
+    select: element.getAttribute("select") ?? route?.emphasis?.select,
+    follow: element.getAttribute("follow") ?? route?.emphasis?.follow,
+  };
+  return Object.fromEntries(Object.entries(choices).filter(([, value]) => value !== undefined));
+}
+
+/** Shows the picture with this name, or the run's usual one for an empty name. Throws for an unknown name. */
+export function showPicture({ scenes }: Workspace, name: string): void {
   const picture = PICTURES.find((one) => one === name);
-  if (picture || name === "") return picture ?? null;
-  throw new Error(`There is no picture “${cut(name, 40)}”. Choose from: ${PICTURES.join(", ")}.`);
+  if (!picture && name !== "")
+    throw new Error(`There is no picture “${cut(name, 40)}”. Choose from: ${PICTURES.join(", ")}.`);
+  scenes.showsLogsOnly = picture === "logs";
+  scenes.chosen = picture === "logs" ? "ring" : (picture ?? null);
+}
+
+/** Throws if the open run has nothing for the chosen picture to show. */
+export function checkPicture({ scenes, connection }: Workspace): void {
+  const chosen = scenes.showsLogsOnly ? "logs" : scenes.chosen;
+  const offered = PICTURES.filter((name) =>
+    name === "logs" ? connection.view?.logs.rows.length : scenes.offered.includes(name),
+  );
+  // Released pages may ask a job for the ring, and get its data flow.
+  if (chosen && chosen !== "ring" && !offered.some((name) => name === chosen))
+    throw new Error(`This run has no picture “${chosen}”. Choose from: ${offered.join(", ")}.`);
 }

@@ -4,6 +4,8 @@
 import type { Cluster } from "splitbrain/element";
 import { PARTS } from "../../model/parts.js";
 import { declarations } from "../../ui/style/palette.js";
+import type { Figure, FigureSource } from "../figure/figure.js";
+import { ATTRIBUTES } from "./attributes.js";
 import type { Page } from "../page.js";
 import type { Embedded } from "./embedded.js";
 
@@ -25,6 +27,14 @@ sheet.replaceSync(`
 :host([protocol]), :host([controls*="editor"]), :host([story*="mapreduce/"]), :host([panel*="mapreduce"]), :host(:state(tall)) { --sb-usual: 720px; }
 :host([picture="diagram"]) { --sb-more: 100px; }
 :host([controls="all"]) { height: auto; }
+:host([figure]) { display: flex; flex-direction: column; height: auto; break-inside: avoid; --sb-wide: 420px; --sb-narrow: 480px; }
+:host([figure]:where([picture="flow"], [story*="mapreduce/"]:not([picture]))) { --sb-narrow: 640px; }
+:host([figure][picture="logs"]) { --sb-wide: 320px; --sb-narrow: 360px; }
+:host([figure]) > * { --sb-reserved: var(--sb-wide); }
+@container (max-width: 620px) { :host([figure]) > * { --sb-reserved: var(--sb-narrow); } }
+:host([figure]) .still { flex: auto; height: var(--sb-reserved); }
+:host([figure]) svg { display: none; }
+@media print { svg { display: none; } }
 :host([theme="light"]) { color-scheme: light; }
 :host([theme="dark"]) { color-scheme: dark; }
 :host([hidden]) { display: none; }
@@ -36,6 +46,9 @@ sheet.replaceSync(`
 `);
 
 const SERVERS = 5;
+
+/** Figures load one after the other, however far away they are, because a browser that prints does not wait for them. */
+let figuresLoaded: Promise<unknown> = Promise.resolve();
 
 /**
  * Creates the placeholder for a cluster that has not started: a drawing of servers, and the content that the author put into the element.
@@ -54,7 +67,7 @@ function stillPicture(): HTMLElement {
 }
 
 export class SplitBrain extends HTMLElement implements Cluster {
-  static readonly observedAttributes = ["story", "theme", "controls", "panel", "picture", "protocol", "nodes"];
+  static readonly observedAttributes = ATTRIBUTES;
   /** All that are in the page, in shadow roots too. */
   static readonly connected = new Set<SplitBrain>();
   /** Called when another one comes into the page, perhaps with more text around it. */
@@ -95,19 +108,24 @@ export class SplitBrain extends HTMLElement implements Cluster {
   disconnectedCallback() {
     this.#viewportObserver.disconnect();
     SplitBrain.connected.delete(this);
-    this.#endTimer = setTimeout(() => {
-      this.#page?.end();
-      this.#embedded?.workspace.connection.end();
-      this.#page = null;
-      this.#embedded = null;
-      this.#loading = null;
-      this.#root.replaceChildren(stillPicture());
-    }, END_AFTER_MS);
+    this.#endTimer = setTimeout(() => this.#end(), END_AFTER_MS);
+  }
+
+  #end() {
+    this.#page?.end();
+    this.#embedded?.connection.end();
+    this.#page = null;
+    this.#embedded = null;
+    this.#loading = null;
+    this.#root.replaceChildren(stillPicture());
   }
 
   /** Passes a changed attribute on to the running page. Before the start there is nothing to do: the page reads them all then. */
   attributeChangedCallback(name: string, before: string | null, now: string | null) {
-    if (before !== now) (this.#page ?? this.#embedded)?.attributeChanged(name, this);
+    if (name === "figure" && this.#embedded && (before === null) !== (now === null)) {
+      this.#end();
+      this.#setNear(this.#isNear);
+    } else if (before !== now) (this.#page ?? this.#embedded)?.attributeChanged(name, this);
   }
 
   get picture(): string {
@@ -124,6 +142,12 @@ export class SplitBrain extends HTMLElement implements Cluster {
   async do(command: string): Promise<void> {
     await this.start();
     await this.#embedded?.do(command);
+  }
+
+  /** For Share and the export, on an element with the attribute `figure`. Rejects if the figure cannot be shown. */
+  async source(): Promise<FigureSource> {
+    await this.start();
+    return (this.#embedded as Figure).source();
   }
 
   /** Fetches the code and shows the cluster. Later calls return the same promise, unless the fetch failed. */
@@ -157,7 +181,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
 
   /** Only a cluster in an author's page takes commands and reports events. */
   async #loadCluster(): Promise<HTMLElement> {
-    const { embed } = await import("./embedded.js");
+    const { embed } = await (this.hasAttribute("figure") ? import("../figure/figure.js") : import("./embedded.js"));
     this.#embedded = embed(this, (name, detail) => this.dispatchEvent(new CustomEvent(name, { detail })), this.#states);
     this.#embedded.rest(!this.#isNear);
     return this.#embedded.workspace;
@@ -170,8 +194,14 @@ export class SplitBrain extends HTMLElement implements Cluster {
     if (this.offsetWidth > NARROW) this.#states.delete("narrow");
     else if (this.offsetWidth > 0) this.#states.add("narrow");
     this.#embedded?.rest(!isNear);
-    if (!isNear || this.#embedded) return;
-    this.start().catch((error: unknown) => {
+    if (this.#embedded) return;
+    if (isNear) void this.#show();
+    if (this.hasAttribute("figure"))
+      figuresLoaded = figuresLoaded.then(() => this.isConnected && this.#show().then(() => this.#embedded?.idle()));
+  }
+
+  async #show(): Promise<void> {
+    await this.start().catch((error: unknown) => {
       const words = this.#root.querySelector("p");
       // The browser's error names the file.
       if (words)

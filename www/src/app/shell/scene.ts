@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { Config } from "splitbrain";
 import { SCENES, type Scene } from "../../model/places.js";
 import { hasJob } from "../../model/view.js";
+import type { TimeWindow } from "../../ui/bar-chart/window.js";
 import { send, textOf } from "../../ui/dom/dom.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
@@ -27,8 +28,8 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
     title: "The records of a job, from its input to its output",
     fits: ({ workers }) => workers > 0,
     load: () => import("../../features/mapreduce/flow/data-flow.js"),
-    draw: ({ connection, selection, presenter }, theme) =>
-      html`<sb-data-flow .connection=${connection} .view=${presenter.isOn ? null : connection.view} .selected=${selection.selected}
+    draw: ({ connection, selection, presenter, scenes }, theme) =>
+      html`<sb-data-flow ?figure=${scenes.figure} .connection=${connection} .view=${presenter.isOn ? null : connection.view} .selected=${selection.selected}
         .theme=${theme}></sb-data-flow>`,
   },
   program: {
@@ -50,16 +51,17 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
     title: "The clients, and each server's log and store",
     fits: ({ servers, clients, protocol, program }) => servers > 0 && clients > 0 && !protocol && !program,
     load: () => import("../../features/service/service.js"),
-    draw: ({ connection, selection, presenter }, theme) =>
-      html`<sb-service .connection=${connection} .view=${presenter.isOn ? null : connection.view} .selected=${selection.selected}
+    draw: ({ connection, selection, presenter, scenes }, theme) =>
+      html`<sb-service ?figure=${scenes.figure} .connection=${connection} .view=${presenter.isOn ? null : connection.view} .selected=${selection.selected}
         .followed=${selection.followed} .playing=${connection.playing} .theme=${theme}></sb-service>`,
   },
   diagram: {
     name: "Diagram",
     title: "Messages over time, with a lane for each node",
     load: () => import("../../features/diagram/diagram.js"),
-    draw: ({ connection, panels, place }, theme) =>
-      html`<sb-diagram .connection=${connection} .view=${panels.view} .theme=${theme} ?embedded=${!place}></sb-diagram>`,
+    draw: ({ connection, panels, place, scenes }, theme) =>
+      html`<sb-diagram .connection=${connection} .view=${panels.view} .theme=${theme} ?embedded=${!place}
+        .range=${scenes.figure}></sb-diagram>`,
   },
   compare: {
     name: "Compare",
@@ -71,7 +73,9 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
   },
 };
 
-function drawStage({ connection, selection, presenter, place, isHome }: Workspace, theme: Theme) {
+function drawStage({ connection, selection, presenter, place, isHome, scenes }: Workspace, theme: Theme) {
+  if (scenes.showsLogsOnly)
+    return html`<sb-log-grid ?figure=${scenes.figure} .connection=${connection} .view=${connection.view} .highlight=${selection.lit}></sb-log-grid>`;
   return html`<sb-stage
     .connection=${connection}
     .view=${presenter.isOn ? null : connection.view}
@@ -87,6 +91,10 @@ function drawStage({ connection, selection, presenter, place, isHome }: Workspac
 export class Scenes extends Controller {
   /** The view that the address or the reader has asked for; null for the run's usual one. */
   @redraws chosen: Scene | null = null;
+  /** In an author's page the logs can take the place of the ring. */
+  @redraws showsLogsOnly = false;
+  /** In a figure: the range of time that it shows. Its picture then has no controls. */
+  figure: TimeWindow | null = null;
   readonly #downloads = new Map<Scene, "pending" | "done" | "failed">();
 
   get offered(): Scene[] {

@@ -25,6 +25,9 @@ export const embeddedStyle = css`
     min-height: var(--stage, 0);
     background: var(--ground);
   }
+  sb-log-grid {
+    margin-inline: 12px;
+  }
   kbd {
     display: none;
   }

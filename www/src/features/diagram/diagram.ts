@@ -16,7 +16,7 @@ import type { Theme } from "../../ui/style/palette.js";
 import { arrowKeys, type Move } from "./arrow-keys.js";
 import { chainLegend, chainList, windowAround } from "./chain.js";
 import { drawDiagram } from "./draw.js";
-import { EmbeddedWindow } from "./embedded-window.js";
+import { EmbeddedWindow, figureWindow } from "./embedded-window.js";
 import { type ExportFormat, formatChoice, save } from "./export.js";
 import { eventAt } from "./messages.js";
 import { followed, LIMITS, laneAt, NARROW, type Picture, revealed, type Scale, timeAt } from "./picture.js";
@@ -47,6 +47,8 @@ export class Diagram extends LitElement {
   @property() theme: Theme = "light";
   /** In an author's page the wheel and a finger that moves up or down scroll that page. */
   @property({ type: Boolean }) embedded = false;
+  /** In a figure: the range of time that it plays. The diagram then has no tools. */
+  @property({ attribute: false }) range: TimeWindow | null = null;
   @state() private size = { width: 0, height: 0 };
   @state() private timeWindow: TimeWindow | null = null;
   @state() private chosen: Chosen | null = null;
@@ -86,6 +88,14 @@ export class Diagram extends LitElement {
     cancelAnimationFrame(this.#animationFrame);
     this.#animationFrame = 0;
     this.#source.end();
+  }
+
+  get wantedHeight(): number {
+    return 90 + this.#lanes.length * 40;
+  }
+
+  get isLoading(): boolean {
+    return this.#source.isFetching;
   }
 
   #measure() {
@@ -203,7 +213,8 @@ export class Diagram extends LitElement {
     const { view, playing } = this.connection;
     const now = view?.now ?? this.#now;
     const { matches: reducedMotion } = this.#reducedMotion;
-    if (timeWindow && view && this.embedded)
+    if (timeWindow && this.range) this.timeWindow = figureWindow(timeWindow, this.range, now, this.size.width);
+    else if (timeWindow && view && this.embedded)
       this.timeWindow = this.#embeddedWindow.follow(timeWindow, this.#now, view, playing, reducedMotion);
     // `followed` does not scroll if the previous moment, `#now`, was out of view.
     else if (timeWindow) this.timeWindow = followed(timeWindow, this.#now, now, reducedMotion);
@@ -224,7 +235,7 @@ export class Diagram extends LitElement {
     const isNowInView = !this.timeWindow || (this.#now >= this.timeWindow.from && this.#now <= this.timeWindow.to);
     const progressNote = html`<p class="going">Replaying the run: ${Math.floor(progress * 100)} %</p>`;
     return html`
-      <div class="tools small" role="toolbar" aria-label="Diagram">
+      <div class="tools small" role="toolbar" aria-label="Diagram" ?hidden=${this.range}>
         ${this.#gestures.zoomButtons("The whole run")}
         <button title="Back to the moment that the page shows (n)" ?disabled=${isNowInView} @click=${() => this.#scrollToNow()}>Now</button>
         ${

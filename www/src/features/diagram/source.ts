@@ -49,6 +49,10 @@ export class Source {
     if (!this.#isFetching) void this.#serveRequests();
   }
 
+  get isFetching(): boolean {
+    return this.#isFetching;
+  }
+
   /** Fetches the description of a step or, with `to`, of the undelivered message that the step sent to that node. */
   describe(step: number, to: number | null): Promise<DiagramTold | null> {
     return this.#worker.tell(step, to);

@@ -50,6 +50,8 @@ export class Service extends Connected {
   /** The operation that is lit; null for the user's newest one. */
   @property({ attribute: false }) followed: OperationRef | null = null;
   @property({ type: Boolean }) playing = false;
+  /** In a figure it has no controls. */
+  @property({ type: Boolean }) figure = false;
   @property() theme: Theme = "light";
 
   @state() private width = 0;
@@ -85,6 +87,11 @@ export class Service extends Connected {
     stopSubscription(this.connection);
   }
 
+  get wantedHeight(): number {
+    const servers = this.view?.logs.rows.length ?? 0;
+    return 112 + servers * (servers <= 3 ? 70 : 54);
+  }
+
   protected override shouldUpdate(changed: PropertyValues): boolean {
     const isOnlyTime = changed.size === 1 && changed.has("view") && this.view?.logs === this.#context?.view.logs;
     if (isOnlyTime) this.#paint();
@@ -113,7 +120,7 @@ export class Service extends Connected {
     };
     const layout = layoutOfService(this.width, this.height, contents);
     const followed = followedWay(view.operations, this.followed);
-    const room = layout.width - (layout.isPhone ? 0 : PAGER_WIDTH);
+    const room = layout.width - (layout.isPhone || this.figure ? 0 : PAGER_WIDTH);
     const cards = clientCards(clients, room, followed?.client ?? null, this.firstClient);
     const start = this.#logStart(view, layout, followed);
     return {
@@ -174,9 +181,9 @@ export class Service extends Connected {
           <canvas aria-hidden="true"></canvas>
         </div>
         <div class="foot">
-          ${followed ? drawPath(followed, this.connection, view) : drawInvitation(this.connection, view, this.followed !== null)}
-          ${drawLegend(context)}
-          ${drawPager(context, this.#logStart(view, layout, followed), this.playing, turn)}
+          ${followed ? drawPath(followed, this.connection, view) : this.figure ? nothing : drawInvitation(this.connection, view, this.followed !== null)}
+          ${this.figure ? nothing : drawLegend(context)}
+          ${this.figure ? nothing : drawPager(context, this.#logStart(view, layout, followed), this.playing, turn)}
         </div>
       </div></div>
       <sb-store .connection=${this.connection} .view=${view} .closed=${this.#redraw}></sb-store>`;

@@ -45,6 +45,8 @@ export class LogGrid extends Panel {
   static override styles = [logCellStyle, logStyle];
 
   @property({ attribute: false }) highlight: Highlight | null = null;
+  /** In a figure nothing scrolls, so the columns get narrow before an entry is left out. */
+  @property({ type: Boolean }) figure = false;
   /** The entry that the arrow keys have reached. */
   @state() private cursor: Cursor | null = null;
   @state() private width = 0;
@@ -58,6 +60,10 @@ export class LogGrid extends Panel {
       this.width = Math.floor(width);
       this.height = Math.floor(height);
     });
+  }
+
+  get wantedHeight(): number {
+    return roomyHeight(this.view.logs.rows.length);
   }
 
   /** The stage passes a view in every animation frame, but the logs change less often. */
@@ -105,7 +111,8 @@ export class LogGrid extends Panel {
     const { logs, frame, config } = view;
     const left = logs.rows.length > 9 ? 34 : width < 380 ? 24 : 30;
     const least = width < 200 || rowHeight < 19 ? COLUMN.terms : config.seating?.service ? COLUMN.long : COLUMN.usual;
-    const room = Math.max(3, Math.min(WINDOW, Math.floor((width - left) / least)));
+    const whole = this.figure ? Math.min(logs.longest + 1, Math.floor((width - left) / (COLUMN.terms - 2))) : 0;
+    const room = Math.max(3, Math.min(WINDOW + 1, whole), Math.min(WINDOW, Math.floor((width - left) / least)));
     const isHighlighted = (row: LogRow, { index, term }: Entry) =>
       !!highlight?.entries.some((one) => one.node === row.server && one.index === index && one.term === term);
     return {
@@ -132,7 +139,7 @@ export class LogGrid extends Panel {
     return html`<div class="title small">
       <h2>Logs${commit > 0 && this.width > 330 ? html`<span>committed up to ${commit}</span>` : nothing}</h2>
       ${
-        followsEnd && first === 1
+        this.figure || (followsEnd && first === 1)
           ? nothing
           : html`<button aria-label="Earlier entries" title="Earlier entries" ?disabled=${first <= 1} @click=${() => this.#scroll(-by)}>◂</button>
             <button aria-label="Later entries" title="Later entries" ?disabled=${followsEnd} @click=${() => this.#scroll(by)}>▸</button>

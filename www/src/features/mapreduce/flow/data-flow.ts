@@ -28,7 +28,7 @@ import { type Contents, contentsOfDraft, contentsOfJob, type Following, type Tas
 import { drawDetailed, needsOf } from "./drawing.js";
 import { drawingStyle } from "./drawing-style.js";
 import { TITLES } from "./headings.js";
-import { type FlowLayout, fitOf, layoutAcross, layoutDown, type Shape, type Size } from "./layout.js";
+import { type FlowLayout, fitOf, layoutAcross, layoutDown, roomyHeight, type Shape, type Size } from "./layout.js";
 import { drawMessages, portsIn } from "./messages.js";
 import { drawNodes } from "./nodes.js";
 import { recordStyle } from "./record-style.js";
@@ -42,9 +42,11 @@ const PRESENTED: Size = { width: 768, height: 240 };
 const MAX_ZOOM = 1.5;
 const NARROW = 620;
 /** The heights of a row of records in a narrow picture. */
-const ROW = { finger: 26, mouse: 18 };
+const ROW = { finger: 26, mouse: 18, figure: 16 };
 /** The height of the note that names what is scrolled away. */
 const ABOVE_HEIGHT = 15;
+/** In a figure: the height of a summary, and the greatest height of a drawing that flows across. */
+const FIGURE = { summary: 320, across: 520 };
 
 @customElement("sb-data-flow")
 export class DataFlow extends Connected {
@@ -55,6 +57,8 @@ export class DataFlow extends Connected {
   @property() theme: Theme = "light";
   /** Whether it is on a projector. */
   @property({ type: Boolean, reflect: true }) large = false;
+  /** In a figure nothing scrolls: a drawing that is too high is scaled down. */
+  @property({ type: Boolean }) figure = false;
 
   @state() private size: Size = { width: 0, height: 0 };
   /** The room below the strip, before zooming. */
@@ -72,7 +76,7 @@ export class DataFlow extends Connected {
   readonly #sources = new Sources(() => this.requestUpdate());
   readonly #observer = new ResizeObserver(() => this.#measure());
   #contents: { readonly from: readonly unknown[]; readonly value: Contents } | null = null;
-  #drawn: { readonly layout: FlowLayout; readonly scale: number } | null = null;
+  #drawn: { readonly layout: FlowLayout; readonly scale: number; readonly wanted: number } | null = null;
   /** The part of a narrow drawing that was last scrolled into view. */
   #scrolledTo = "";
   #scrolledTop = 0;
@@ -107,6 +111,10 @@ export class DataFlow extends Connected {
     this.#font = { name, characterWidth: textWidth("0".repeat(100), name) / 100 };
   }
 
+  get wantedHeight(): number {
+    return this.body.offsetTop + 2 + (this.#drawn?.wanted ?? FIGURE.summary);
+  }
+
   #measure() {
     const { clientWidth: width, clientHeight: height } = this.body;
     if (width > 0) this.room = { width, height };
@@ -117,6 +125,7 @@ export class DataFlow extends Connected {
     /^[ -~]*$/.test(text) ? text.length * this.#font.characterWidth : textWidth(text, this.#font.name);
 
   get #zoom(): number {
+    if (this.figure) return 1;
     const usual = this.large ? PRESENTED : USUAL;
     const zoom = Math.min(this.size.width / usual.width, this.size.height / usual.height);
     return Math.max(1, this.large ? zoom : Math.min(MAX_ZOOM, zoom));
@@ -153,7 +162,7 @@ export class DataFlow extends Connected {
   }
 
   #fitIn(room: Size, shape: Shape) {
-    return fitOf(room, shape, this.large);
+    return fitOf(this.figure ? { ...room, height: FIGURE.across } : room, shape, this.large);
   }
 
   #drawBody(view: View, flow: Flow, room: Size) {
@@ -217,9 +226,12 @@ export class DataFlow extends Connected {
       attemptLines(view.flow, task, view.now).filter(({ look }) => !asks || look !== "timeout");
     const measure = this.#widthOf;
     const needs = needsOf(contents, { attemptsOf, measure });
-    const row = isNarrow() || matchMedia("(pointer: coarse)").matches ? ROW.finger : ROW.mouse;
+    const row = this.figure ? ROW.figure : isNarrow() || matchMedia("(pointer: coarse)").matches ? ROW.finger : ROW.mouse;
+    const roomy = this.figure ? Math.min(FIGURE.across / fit.scale, roomyHeight(size.width, shape, needs)) : 0;
+    if (this.figure && !fitOf(room, shape)) size.height = roomy;
     const layout = fit.isDown ? layoutDown(size.width, shape, needs, row) : layoutAcross(size, shape, needs);
-    this.#drawn = { layout, scale: fit.scale };
+    const scale = this.figure ? Math.min(fit.scale, room.height / layout.height) : fit.scale;
+    this.#drawn = { layout, scale, wanted: (fit.isDown ? layout.height : roomy) * fit.scale };
     const { state } = this.#job;
     const pen: Pen = {
       layout,
@@ -245,7 +257,7 @@ export class DataFlow extends Connected {
     if (!this.#drawn || !drawing) return;
     drawing.style.zoom = String(this.#drawn.scale);
     drawing.style.setProperty("--row", `${this.#drawn.layout.row}px`);
-    if (this.#drawn.layout.isDown) this.#scrollWithJob(this.#drawn.layout, this.#drawn.scale);
+    if (this.#drawn.layout.isDown && !this.figure) this.#scrollWithJob(this.#drawn.layout, this.#drawn.scale);
   }
 
   /** Scrolls a narrow drawing to the tasks that run, once at each change of the phase. */

@@ -168,6 +168,16 @@ export function layoutAcross({ width, height }: Size, { maps, reduces }: Shape, 
   };
 }
 
+/** Returns the height at which `layoutAcross` has room for the records of a small job. */
+export function roomyHeight(width: number, { maps, reduces }: Shape, needs: Needs): number {
+  const inner = (stage: Stage) => (width * COMPACT_SHARES[stage][0]) / 100 - PADDING;
+  const row = MIN_ROW + 1;
+  const fileRows = Math.max(1, ...numbers(reduces).map((r) => needs.fileRows(r, inner("files"))));
+  const map = Math.max(taskHeight(2), reduces * (fileHeight(fileRows, row) + 2 + GAP.file));
+  const groups = numbers(reduces).map((r) => taskHeight(2) + Math.max(3, needs.groupRows(r, 0)) * row + GAP.task);
+  return HEADINGS + Math.max(maps * (map + GAP.task), sum(groups));
+}
+
 /** Spreads boxes of the `wanted` sizes evenly over `room`. If they do not fit, each keeps `least` and a share of the rest. */
 function stacked(wanted: readonly number[], room: number, least: number): { middle: number; size: number }[] {
   const spare = Math.max(0, room - sum(wanted)) / wanted.length;

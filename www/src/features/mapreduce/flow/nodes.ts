@@ -2,6 +2,7 @@
 
 import { html, nothing } from "lit";
 import type { Node, NodeId } from "splitbrain";
+import type { Flow } from "../../../model/job.js";
 import { partitionHue } from "../../../model/partition-hue.js";
 import type { Selection } from "../../../model/selection.js";
 import { coordinatorRole, displayName, nth, type View } from "../../../model/view.js";
@@ -48,11 +49,15 @@ function nextRequest({ flow, now }: View, { timers }: Node): string {
   return poll ? `asks in ${(Math.ceil((poll.firesAt - now) / 1e5) / 10).toFixed(1)} s` : "";
 }
 
+const isCounted = ({ reduces }: Flow, task: NonNullable<Node["worker"]>["task"] | undefined): boolean =>
+  task?.phase === "reduce" && reduces[task.number]?.counted === task.attempt;
+
 function workerCard(view: View, node: Node, isNarrow: boolean): Card {
   const [{ flow }, { id, worker }] = [view, node];
   const speed = worker?.speed ?? 100;
   const slow = speed < 100 ? `slow, ${speed}%` : "";
-  const task = worker?.task;
+  // The last worker has yet to get the answer to its report when the job is done.
+  const task = flow?.job?.phase === "done" && isCounted(flow, worker?.task) ? null : worker?.task;
   const look = `${task ? "busy" : ""} ${task?.phase === "reduce" ? `h${partitionHue(task.number)}` : ""} ${slow ? "slow" : ""}`;
   const doing = flow?.workers.find((one) => one.id === id)?.doing;
   const step = task && doing && doing !== "idle" ? activityWord(doing, task.phase) : "";

@@ -74,6 +74,19 @@ export const frameStyle = css`
       scrollbar-width: none;
     }
   }
+  :host([figure]) .frame {
+    padding-inline: 8px;
+  }
+  :host([figure]) .body {
+    overflow: visible;
+    mask: none;
+  }
+  :host([figure]) .drawing {
+    margin-inline: auto;
+  }
+  :host([figure]) .heading.splits span {
+    display: none;
+  }
   sb-flow-summary {
     position: absolute;
     inset: 0;

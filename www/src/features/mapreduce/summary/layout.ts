@@ -8,7 +8,7 @@ export type Column = (typeof COLUMNS)[number];
 
 /** The width of each column in per cent, with the gap after it. The headings use the same numbers. */
 export const WIDTHS = { wide: [15, 22, 18, 18, 16, 11], narrow: [12, 26, 18, 14, 17, 13] } as const;
-const NARROW_BELOW = 640;
+const NARROW_BELOW = 720;
 
 /** The room above the rows for the numbers of the partitions. */
 const TOP = 14;

@@ -1,0 +1,79 @@
+// Plays a figure's range by its pacing. It directs the connection's player, so Play and Pause are those of any cluster.
+
+import type { Connection } from "../../engine/connection.js";
+import type { Pacing } from "./pacing.js";
+import type { Moment } from "./range.js";
+
+/** A loop shows its end for this long. */
+const REST_MS = 3_000;
+/** A longer gap between two animation frames is a pause, and does not count as playback. */
+const MAX_FRAME_MS = 200;
+const BUDGET_MS = 12;
+const PANELS_EVERY_MS = 100;
+
+export class Playback {
+  /** The position, in real milliseconds. */
+  ms: number;
+  #stopAt: number | null = null;
+  #tickedAt = 0;
+  #panelsAt = 0;
+  #shown: Moment | null = null;
+
+  /** The run must be at the end of the range. */
+  constructor(
+    private readonly connection: Connection,
+    readonly pacing: Pacing,
+    private readonly loops: () => boolean,
+  ) {
+    this.ms = pacing.duration;
+    connection.setAuto(false);
+    connection.direct(this.#tick);
+  }
+
+  get isAtEnd(): boolean {
+    return this.ms >= this.pacing.duration;
+  }
+
+  /** Plays to `stopAt`, or else to the end. At the end it starts again. */
+  play(stopAt: number | null = null): void {
+    if (this.isAtEnd) this.ms = 0;
+    this.#stopAt = stopAt;
+    this.#shown = null;
+    this.#tickedAt = performance.now();
+    if (this.pacing.duration > 0) this.connection.play();
+  }
+
+  /** Pauses at a position. */
+  seek(ms: number, { at, step }: Moment = this.pacing.momentAt(ms)): Promise<void> {
+    this.ms = ms;
+    this.connection.pause();
+    return this.connection.seek(at, step);
+  }
+
+  /** Leaves the pace to the player again. */
+  release(): void {
+    this.connection.direct(null);
+    this.connection.setAuto(true);
+  }
+
+  /** Returns 0, because the player can only advance by a time, and a beat may lie between two steps with the same time. */
+  readonly #tick = (): number => {
+    const now = performance.now();
+    const { duration } = this.pacing;
+    this.ms += Math.min(MAX_FRAME_MS, now - this.#tickedAt);
+    this.#tickedAt = now;
+    const stopAt = this.#stopAt ?? (this.loops() ? Number.POSITIVE_INFINITY : duration);
+    if (this.ms >= stopAt) void this.seek(stopAt);
+    else if (this.ms >= duration + REST_MS) this.ms = 0;
+    else void this.#show(this.pacing.momentAt(this.ms), now);
+    return 0;
+  };
+
+  async #show(moment: Moment, now: number): Promise<void> {
+    if (moment === this.#shown) return;
+    const withPanels = now - this.#panelsAt >= PANELS_EVERY_MS;
+    if (withPanels) this.#panelsAt = now;
+    const hasArrived = await this.connection.seekWithin("playing", BUDGET_MS, moment.at, moment.step, withPanels);
+    this.#shown = hasArrived && withPanels ? moment : null;
+  }
+}

@@ -1,0 +1,193 @@
+// Draws a figure: one of the workspace's pictures, a scrubber, a caption and the author's actions.
+
+import { html, nothing } from "lit";
+import { customElement, property, query } from "lit/decorators.js";
+import { keyed } from "lit/directives/keyed.js";
+import { live } from "lit/directives/live.js";
+import { sceneAt } from "../../model/narration.js";
+import { ringOf } from "../../model/view.js";
+import { textOf } from "../../ui/dom/dom.js";
+import { consume } from "../../ui/dom/focus.js";
+import { Resized } from "../../ui/dom/resized.js";
+import { controls } from "../../ui/style/controls.js";
+import { downloaded } from "../embed/opening.js";
+import { drawBusy, drawNotice } from "../shell/messages.js";
+import { baseStyle } from "../style/base.js";
+import { Workspace } from "../workspace.js";
+import { actionsOf } from "./actions.js";
+import type { Figure } from "./figure.js";
+import { openPlayground } from "./playground.js";
+import { Poster } from "./poster.js";
+import { isBefore, type Moment, type Range } from "./range.js";
+import { figureStyle } from "./style.js";
+
+/** What a view can tell the figure around it. */
+interface Picture extends HTMLElement {
+  /** The height in pixels that it needs at its present width. */
+  readonly wantedHeight?: number;
+  /** Whether it waits for a worker of its own. */
+  readonly isLoading?: boolean;
+}
+
+/** The number of positions of the scrubber, and the number by which an arrow key moves it. */
+const POSITIONS = 1_000;
+const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -25, ArrowDown: -25, ArrowRight: 25, ArrowUp: 25 };
+const ICONS = { Play: "M2.5 1 11 6 2.5 11z", Pause: "M2 1h3v10H2zM7 1h3v10H7z" };
+
+const ringHeight = (nodes: number): number => (nodes <= 5 ? 280 : nodes <= 9 ? 340 : 440);
+
+@customElement("sb-figure")
+export class FigureView extends Workspace {
+  static override styles = [controls, baseStyle, figureStyle];
+
+  @property({ type: Boolean, reflect: true }) ready = false;
+  @query(".picture > *") picture!: Picture | null;
+  figure!: Figure;
+  readonly poster = new Poster(this);
+  /** The captions within the range. All of them take room, so that the height stays the same during playback. */
+  #captions: readonly string[] = [];
+  #lastCaption = "";
+  #width = 0;
+
+  constructor() {
+    super();
+    new Resized(this, (width) => {
+      if (this.ready && width !== this.#width) void this.fit().then(() => this.poster.take());
+      this.#width = width;
+    });
+  }
+
+  /** The keys belong to the author's page. */
+  protected override listen() {}
+
+  /** A figure has no panels to download. */
+  protected override willUpdate() {}
+
+  get caption(): string {
+    const { view } = this.connection;
+    if (!view) return "";
+    return (this.figure.isChanged ? null : this.#captionAt(view.frame.moment)) ?? view.frame.headline;
+  }
+
+  /** Returns the author's words for a moment; null if there are none, and the run's headline takes their place. */
+  #captionAt({ at, step = Number.POSITIVE_INFINITY }: Moment): string | null {
+    const { element, beats } = this.figure;
+    return element.getAttribute("caption") ?? (beats[sceneAt(beats, { at, step })]?.paragraphs.join(" ") || null);
+  }
+
+  /** Draws the picture, and gives it the height that it needs. With a new `range`, the run must be at its end. */
+  async fit(range?: Range): Promise<void> {
+    if (range) {
+      const beats = this.figure.beats.filter((beat) => isBefore(range.from, beat) && !isBefore(range.to, beat));
+      this.#captions = [range.from, ...beats].flatMap((moment) => this.#captionAt(moment) ?? []);
+      this.#lastCaption = this.caption;
+      this.scenes.figure = { from: range.from.at, to: range.to.at };
+    }
+    const nodes = ringOf(this.connection.view?.frame ?? { nodes: [] });
+    if (this.scenes.showsLogsOnly) await downloaded(import("../../features/stage/log-grid.js"));
+    if (nodes.some(({ kind }) => kind !== "server")) await downloaded(import("../../features/stage/other.js"));
+    this.requestUpdate();
+    await this.drawn();
+    this.style.setProperty("--wanted", `${Math.ceil(this.picture?.wantedHeight ?? ringHeight(nodes.length))}px`);
+    await this.drawn();
+  }
+
+  /** Resolves when the picture has measured itself, has all answers of the engine, and is drawn. */
+  async drawn(): Promise<void> {
+    const { connection } = this;
+    for (let quietFrames = 0; quietFrames < 3; ) {
+      const { view } = connection;
+      await new Promise(requestAnimationFrame);
+      const isQuiet = connection.isIdle && connection.view === view && this.picture && !this.picture.isLoading;
+      quietFrames = isQuiet || connection.playing || !this.isConnected ? quietFrames + 1 : 0;
+    }
+  }
+
+  override render() {
+    const { connection, scenes, ready } = this;
+    const { awaitingConsent: run, view } = connection;
+    return html`<figure>
+        <div class="stage" part="stage">
+          <div role="img" aria-label=${view?.frame.headline || "The cluster"}>
+            <div class="picture" inert>${scenes.figure ? scenes.drawPicture(this.shownTheme) : nothing}</div>
+          </div>
+          ${ready ? nothing : this.#drawWaiting()}
+          <div class="messages">${drawBusy(connection)}${drawNotice(connection)}</div>
+        </div>
+        <div class="poster"></div>
+        ${this.#drawControls()} ${this.#drawActions()} ${this.#drawCaption()}
+      </figure>
+      ${run ? keyed(run, html`<sb-foreign .connection=${connection} .run=${run}></sb-foreign>`) : nothing}`;
+  }
+
+  #drawWaiting() {
+    const { connection } = this;
+    const { unconfirmed } = this.figure;
+    const ask = () =>
+      downloaded(import("../../features/runs/consent.js")).then(
+        () => connection.askConsent(unconfirmed),
+        connection.showError,
+      );
+    return html`<div class="starting">${
+      unconfirmed
+        ? html`<p>This figure runs a program that its author wrote.</p><button class="primary" @click=${ask}>Review the code</button>`
+        : html`<p><slot></slot></p>${connection.notice ? "" : "Loading the figure…"}`
+    }</div>`;
+  }
+
+  #drawControls() {
+    const { connection, figure, ready } = this;
+    const { playback, isChanged } = figure;
+    const duration = playback?.pacing.duration ?? 0;
+    const position = playback && duration ? Math.round(Math.min(1, playback.ms / duration) * POSITIONS) : 0;
+    const scrub = (to: number) => figure.scrub(Math.max(0, Math.min(1, to / POSITIONS)) * duration);
+    const onKey = (event: KeyboardEvent) => {
+      const by = ARROWS[event.key];
+      if (by) consume(event, () => scrub(position + by));
+      else if (event.key === " ") consume(event, () => figure.toggle());
+    };
+    const reset = () => {
+      this.renderRoot.querySelector<HTMLElement>(".play")?.focus();
+      figure.reset();
+    };
+    const label = connection.playing ? "Pause" : "Play";
+    const time = ready ? `${((connection.view?.now ?? 0) / 1e6).toFixed(3)} s` : "";
+    const isStill = !ready || playback?.pacing.duration === 0;
+    return html`<div class="controls" part="controls">
+      <button class="play" aria-label=${label} title=${label} ?disabled=${isStill} @click=${() => figure.toggle()}>
+        <svg viewBox="0 0 12 12" aria-hidden="true"><path d=${ICONS[label]} /></svg></button>
+      ${
+        isChanged
+          ? html`<button class="reset" title="Undo your actions" @click=${reset}>Reset</button>`
+          : html`<input type="range" max=${POSITIONS} .value=${live(String(position))} aria-label="Time" aria-valuetext=${time || nothing}
+              ?disabled=${isStill} @input=${(event: Event) => scrub(Number(textOf(event)))} @keydown=${onKey} />`
+      }
+      <span class="time" title="Simulated time">${time}</span>
+      <button class="open" aria-label="Open in the playground" title="Open in the playground" ?disabled=${!ready}
+        @click=${() => openPlayground(this).catch(connection.showError)}><span>Open in the playground</span>
+        <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M5 2H1v9h9V7M7 1h4v4M11 1 5.5 6.5" /></svg></button>
+    </div>`;
+  }
+
+  #drawActions() {
+    const { figure } = this;
+    const actions = actionsOf(figure.element.getAttribute("actions") ?? "");
+    if (actions.length === 0) return nothing;
+    // A notice shows why a command has failed.
+    return html`<div class="actions" part="controls" role="group" aria-label="Actions">${actions.map(
+      ({ label, command }) =>
+        html`<button ?disabled=${!this.ready} @click=${() => figure.do(command).catch(() => {})}>${label}</button>`,
+    )}</div>`;
+  }
+
+  #drawCaption() {
+    const { figure, connection } = this;
+    if (figure.element.getAttribute("caption") === "") return nothing;
+    const isHeadline = this.#captions.length === 0 || figure.isChanged;
+    const needsRoom = this.#captions.length === 0 || figure.element.hasAttribute("actions");
+    return html`<figcaption part="story" class=${needsRoom ? "roomy" : ""}>
+      <p class=${isHeadline ? "headline" : ""} aria-live=${connection.playing || !this.ready ? "off" : "polite"}>${this.ready ? this.caption : ""}</p>
+      ${this.#captions.map((text) => html`<span data-text=${text}></span>`)}<span class="printed" data-text=${this.#lastCaption}></span>
+    </figcaption>`;
+  }
+}

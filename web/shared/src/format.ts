@@ -32,7 +32,7 @@ export function list(names: readonly string[], word: "and" | "or" = "and"): stri
 }
 
 /** Returns the text with its first letter in upper case. */
-const capital = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+export const capital = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
 /** The names on screen of the rules and properties whose identifiers do not read well. The identifiers are released, and stay. */
 const TITLES = new Map(

@@ -51,7 +51,12 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
   #isPausedOffScreen = false;
 
   /** Commands wait until the first run is open. */
-  constructor(readonly element: Element, readonly workspace: W, emit: Emit, states: CustomStateSet) {
+  constructor(
+    readonly element: Element,
+    readonly workspace: W,
+    emit: Emit,
+    states: CustomStateSet,
+  ) {
     this.connection = workspace.connection;
     this.#states = states;
     this.#report = reporter(this.connection, emit);

@@ -2,9 +2,9 @@
 
 import { STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
+import { routeOf } from "../../model/places.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { openLink } from "../shell/address.js";
-import { routeOf } from "../../model/places.js";
 import type { Workspace } from "../workspace.js";
 import type { SplitBrain } from "./split-brain.js";
 

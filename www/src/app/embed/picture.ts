@@ -1,18 +1,16 @@
 // What an author chooses to show: the picture, and what is selected and followed in it.
 
 import { cut } from "@splitbrain/shared/format.js";
-import type { Emphasis } from "../../model/emphasis.js";
+import { type Emphasis, FIGURE_PICTURES } from "../../model/emphasis.js";
 import { routeOf } from "../../model/places.js";
 import type { Workspace } from "../workspace.js";
 import type { Host } from "./opening.js";
-
-const PICTURES = ["ring", "logs", "service", "flow", "diagram"] as const;
 
 /** Returns the element's attributes `picture`, `select` and `follow`, or else what its link says. It leaves out what neither has. */
 export function choicesOf({ element, workspace }: Host): Emphasis & { readonly picture?: string } {
   const route = routeOf(workspace.link);
   const choices = {
-    picture: element.getAttribute("picture") || PICTURES.find((name) => name === route?.scene),
+    picture: element.getAttribute("picture") || FIGURE_PICTURES.find((name) => name === route?.scene),
     select: element.getAttribute("select") ?? route?.emphasis?.select,
     follow: element.getAttribute("follow") ?? route?.emphasis?.follow,
   };
@@ -21,9 +19,9 @@ export function choicesOf({ element, workspace }: Host): Emphasis & { readonly p
 
 /** Shows the picture with this name, or the run's usual one for an empty name. Throws for an unknown name. */
 export function showPicture({ scenes }: Workspace, name: string): void {
-  const picture = PICTURES.find((one) => one === name);
+  const picture = FIGURE_PICTURES.find((one) => one === name);
   if (!picture && name !== "")
-    throw new Error(`There is no picture “${cut(name, 40)}”. Choose from: ${PICTURES.join(", ")}.`);
+    throw new Error(`There is no picture “${cut(name, 40)}”. Choose from: ${FIGURE_PICTURES.join(", ")}.`);
   scenes.showsLogsOnly = picture === "logs";
   scenes.chosen = picture === "logs" ? "ring" : (picture ?? null);
 }
@@ -31,7 +29,7 @@ export function showPicture({ scenes }: Workspace, name: string): void {
 /** Throws if the open run has nothing for the chosen picture to show. */
 export function checkPicture({ scenes, connection }: Workspace): void {
   const chosen = scenes.showsLogsOnly ? "logs" : scenes.chosen;
-  const offered = PICTURES.filter((name) =>
+  const offered = FIGURE_PICTURES.filter((name) =>
     name === "logs" ? connection.view?.logs.rows.length : scenes.offered.includes(name),
   );
   // Released pages may ask a job for the ring, and get its data flow.

@@ -5,8 +5,8 @@ import type { Cluster } from "splitbrain/element";
 import { PARTS } from "../../model/parts.js";
 import { declarations } from "../../ui/style/palette.js";
 import type { Figure, FigureSource } from "../figure/figure.js";
-import { ATTRIBUTES } from "./attributes.js";
 import type { Page } from "../page.js";
+import { ATTRIBUTES } from "./attributes.js";
 import type { Embedded } from "./embedded.js";
 
 /** A cluster that was removed for this many milliseconds is ended. Notebooks remove what is scrolled away, and put it back later. */
@@ -40,6 +40,7 @@ sheet.replaceSync(`
 :host([hidden]) { display: none; }
 .still { box-sizing: border-box; height: 100%; padding: 16px; overflow: auto; display: grid; gap: 12px; place-content: center; justify-items: center;
   text-align: center; font: 14px/1.5 system-ui, sans-serif; color: var(--soft); background: var(--ground); }
+sb-page { min-height: 0; }
 .still p { unicode-bidi: plaintext; }
 .still svg { width: min(100%, 260px); fill: none; stroke: var(--faint); stroke-width: 2; }
 .still text { fill: var(--soft); stroke: none; text-anchor: middle; font-size: 13px; }

@@ -7,10 +7,10 @@ import type { OpenStory } from "../../features/lessons/open-story.js";
 import { type RunPosition, type Scene, sceneAt } from "../../model/narration.js";
 import { placeFor, routeOf } from "../../model/places.js";
 import { isAboutService } from "../../model/sections.js";
+import { RUN_ATTRIBUTES } from "../embed/attributes.js";
 import { command, linkAfterOpen, PROGRAM_COMMANDS, wordsOf } from "../embed/commands.js";
 import { Embedded, type Emit } from "../embed/embedded.js";
 import { open } from "../embed/opening.js";
-import { RUN_ATTRIBUTES } from "../embed/attributes.js";
 import { checkPicture, choicesOf, showPicture } from "../embed/picture.js";
 import { emphasize } from "../shell/emphasis.js";
 import { eventsOf, Pacing } from "./pacing.js";
@@ -105,7 +105,8 @@ export class Figure extends Embedded<FigureView> {
     await Promise.all([connection.refresh(), workspace.selection.storyApplied]);
     this.#story = connection.story;
     this.#original = connection.suspend();
-    this.#end = this.#story?.end ?? (workspace.link.startsWith(PREFIX) ? (connection.view?.frame.moment ?? null) : null);
+    this.#end =
+      this.#story?.end ?? (workspace.link.startsWith(PREFIX) ? (connection.view?.frame.moment ?? null) : null);
     this.isChanged = false;
     // A figure asks no questions and sets no task.
     connection.endStory();

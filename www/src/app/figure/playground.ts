@@ -7,14 +7,14 @@ import { sharedAddress } from "../../model/places.js";
 import { emphasisOf } from "../shell/emphasis.js";
 import type { Workspace } from "../workspace.js";
 
-/** Opens a new tab. A bundle, a notebook and a single file have no page for that, so there the playground covers the window. */
-export async function openPlayground(workspace: Workspace): Promise<void> {
+/** Opens a new tab at `site`, or where the element came from. A bundle and a notebook have no page for that, so there the playground covers the window. */
+export async function openPlayground(workspace: Workspace, site: string | null): Promise<void> {
   const { connection, scenes } = workspace;
   connection.pause();
   const script = await connection.script();
   const system = scenes.shown === "service" ? "kv" : scenes.shown === "flow" ? "mapreduce" : "raft";
   const link = sharedAddress(script, await encode(script), system, scenes.shown, await emphasisOf(workspace));
-  const url = await urlOf(link);
+  const url = site ? site + link : await urlOf(link);
   const tab = url && window.open(url);
   if (tab) tab.opener = null;
   else cover(workspace, link);

@@ -149,8 +149,9 @@ export const figureStyle = css`
     margin: 4px 8px;
   }
   dialog split-brain {
+    display: flex;
+    flex-direction: column;
     height: 100%;
-    --sb-page: 100%;
   }
   @container (max-width: 520px) {
     .open span {

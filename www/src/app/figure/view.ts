@@ -150,6 +150,7 @@ export class FigureView extends Workspace {
       this.renderRoot.querySelector<HTMLElement>(".play")?.focus();
       figure.reset();
     };
+    const site = figure.element.getAttribute("playground");
     const label = connection.playing ? "Pause" : "Play";
     const time = ready ? `${((connection.view?.now ?? 0) / 1e6).toFixed(3)} s` : "";
     const isStill = !ready || playback?.pacing.duration === 0;
@@ -163,8 +164,8 @@ export class FigureView extends Workspace {
               ?disabled=${isStill} @input=${(event: Event) => scrub(Number(textOf(event)))} @keydown=${onKey} />`
       }
       <span class="time" title="Simulated time">${time}</span>
-      <button class="open" aria-label="Open in the playground" title="Open in the playground" ?disabled=${!ready}
-        @click=${() => openPlayground(this).catch(connection.showError)}><span>Open in the playground</span>
+      <button class="open" aria-label="Open in the playground" title="Open in the playground" ?hidden=${site === "none"} ?disabled=${!ready}
+        @click=${() => openPlayground(this, site).catch(connection.showError)}><span>Open in the playground</span>
         <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M5 2H1v9h9V7M7 1h4v4M11 1 5.5 6.5" /></svg></button>
     </div>`;
   }

@@ -110,7 +110,9 @@ export class Scenes extends Controller {
   }
 
   get #usual(): Scene {
-    const { system, isHome } = this.workspace;
+    const { system, isHome, story } = this.workspace;
+    const told = story?.shows.picture === "logs" ? "ring" : story?.shows.picture;
+    if (told && this.offered.includes(told)) return told;
     if (this.isAboutJob) return "flow";
     return system === "kv" && !isHome && this.offered.includes("service") ? "service" : "ring";
   }

@@ -226,7 +226,11 @@ export class DataFlow extends Connected {
       attemptLines(view.flow, task, view.now).filter(({ look }) => !asks || look !== "timeout");
     const measure = this.#widthOf;
     const needs = needsOf(contents, { attemptsOf, measure });
-    const row = this.figure ? ROW.figure : isNarrow() || matchMedia("(pointer: coarse)").matches ? ROW.finger : ROW.mouse;
+    const row = this.figure
+      ? ROW.figure
+      : isNarrow() || matchMedia("(pointer: coarse)").matches
+        ? ROW.finger
+        : ROW.mouse;
     const roomy = this.figure ? Math.min(FIGURE.across / fit.scale, roomyHeight(size.width, shape, needs)) : 0;
     if (this.figure && !fitOf(room, shape)) size.height = roomy;
     const layout = fit.isDown ? layoutDown(size.width, shape, needs, row) : layoutAcross(size, shape, needs);

@@ -23,8 +23,8 @@ export interface Clip extends Still {
 }
 
 export interface GifOptions {
-  readonly signal: AbortSignal;
-  progress(fraction: number): void;
+  readonly signal?: AbortSignal;
+  progress?(fraction: number): void;
 }
 
 const FRAME_MS = 80;
@@ -32,6 +32,13 @@ const FRAME_MS = 80;
 const MAX_FRAMES = 500;
 /** The pause before the animation repeats. */
 const LAST_FRAME_MS = 3_000;
+
+export async function blobOf(clip: Clip, format: "svg" | "png" | "gif", options: GifOptions = {}): Promise<Blob> {
+  if (format === "svg") return svgFile(await drawingOf(clip));
+  if (format === "png") return pngFile(await drawingOf(clip));
+  if (format === "gif") return gifOf(clip, options);
+  throw new Error(`A figure cannot be saved as “${format}”. Choose "svg", "png" or "gif".`);
+}
 
 export const svgOf = async (still: Still): Promise<Blob> => svgFile(await drawingOf(still));
 
@@ -49,8 +56,8 @@ export async function gifOf(clip: Clip, { signal, progress }: GifOptions): Promi
   }
   let done = 0;
   const advance = () => {
-    signal.throwIfAborted();
-    progress(++done / (2 * delays.size));
+    signal?.throwIfAborted();
+    progress?.(++done / (2 * delays.size));
   };
 
   // The longest caption decides the size, so all frames are traced before the first is encoded.

@@ -1,7 +1,7 @@
 // <split-brain>: a cluster in any page. Until it comes near the window it is a still picture and costs a few kilobytes. Then it fetches the
 // rest of the code and the engine.
 
-import type { Cluster } from "splitbrain/element";
+import type { Cluster, ImageFormat, ImageOptions } from "splitbrain/element";
 import { PARTS } from "../../model/parts.js";
 import { declarations } from "../../ui/style/palette.js";
 import type { Figure, FigureSource } from "../figure/figure.js";
@@ -145,10 +145,16 @@ export class SplitBrain extends HTMLElement implements Cluster {
     await this.#embedded?.do(command);
   }
 
-  /** For Share and the export, on an element with the attribute `figure`. Rejects if the figure cannot be shown. */
+  /** For Share and the export. Rejects if the figure cannot be shown. */
   async source(): Promise<FigureSource> {
+    if (!this.hasAttribute("figure")) throw new Error("Only a figure has an image. Add the attribute “figure”.");
     await this.start();
     return (this.#embedded as Figure).source();
+  }
+
+  async toBlob(format: ImageFormat, options?: ImageOptions): Promise<Blob> {
+    const { blobOf } = await import("../../features/export/export.js");
+    return blobOf(await this.source(), format, options);
   }
 
   /** Fetches the code and shows the cluster. Later calls return the same promise, unless the fetch failed. */
@@ -198,7 +204,10 @@ export class SplitBrain extends HTMLElement implements Cluster {
     if (this.#embedded) return;
     if (isNear) void this.#show();
     if (this.hasAttribute("figure"))
-      figuresLoaded = figuresLoaded.then(() => this.isConnected && this.#show().then(() => this.#embedded?.idle()));
+      figuresLoaded = figuresLoaded.then(async () => {
+        if (this.isConnected) await this.#show();
+        await this.#embedded?.idle();
+      });
   }
 
   async #show(): Promise<void> {

@@ -11,8 +11,13 @@ export interface BoundCommand {
 export const CLICKED = "a, button, input, select, summary, [role=button]";
 export const TEXT = `[data-splitbrain]:not(${CLICKED})`;
 
-/** Text takes effect when it has passed this line of the window, a little below the middle, where a reader's eyes are. */
-const READING_LINE = { rootMargin: "1000000px 0px -45% 0px" };
+/**
+ * Text takes effect when it has passed a line of the window, in per cent from the top. Usually that is the first of these, a little below the
+ * middle, where a reader's eyes are. The others are for text that scrolls under its cluster.
+ */
+const READING_LINES = [55, 65, 75, 85, 95];
+/** The least distance between a cluster and the reading line below it, in per cent of the window. */
+const MIN_CLEARANCE = 15;
 /** Commands that say where the cluster is, whatever was done before. */
 const POSITIONING = /^(open|play|pause|beat)\b/;
 /** Commands that are given each time the reader passes their text. All others are given once. */
@@ -23,6 +28,19 @@ const SLIDES = ".reveal .slides";
 const SLIDE_EVENTS = ["ready", "slidechanged", "fragmentshown", "fragmenthidden"];
 const UNSHOWN = "section:not(.present), .fragment:not(.visible)";
 
+/** Returns how far down the window, in per cent, a cluster hides `text` when it or its wrapper sticks to the top. */
+function coveredShare(text: Element, cluster: Element | null): number {
+  for (let cover = cluster; cover && !cover.contains(text); cover = cover.parentElement) {
+    const { position, top } = getComputedStyle(cover);
+    if (position !== "sticky" || top === "auto") continue;
+    const [box, { left, right }] = [cover.getBoundingClientRect(), text.getBoundingClientRect()];
+    const middle = (left + right) / 2;
+    const isInSameColumn = box.left < middle && middle < box.right;
+    return isInSameColumn ? (100 * (Number.parseFloat(top) + box.height)) / window.innerHeight : 0;
+  }
+  return 0;
+}
+
 export class Reading {
   readonly #orderOf: (text: Element) => BoundCommand;
   readonly #runCommand: (order: BoundCommand) => void;
@@ -31,11 +49,12 @@ export class Reading {
   readonly #latest = new Map<Element | null, Element>();
   readonly #done = new WeakSet<Element>();
 
-  readonly #scrolled = new IntersectionObserver((seen) => {
-    // On slides the place in the window says nothing.
-    const texts = seen.filter(({ target }) => !target.closest(SLIDES));
-    this.#notePassed(new Map(texts.map(({ target, isIntersecting }) => [target, isIntersecting])));
-  }, READING_LINE);
+  readonly #observers = READING_LINES.map(
+    (line) =>
+      new IntersectionObserver((seen) => this.#noteCrossed(line, seen), {
+        rootMargin: `1000000px 0px ${line - 100}% 0px`,
+      }),
+  );
 
   /** `orderOf` reads the command of a text element, and `runCommand` executes a command. */
   constructor(orderOf: (text: Element) => BoundCommand, runCommand: (order: BoundCommand) => void) {
@@ -45,7 +64,7 @@ export class Reading {
 
   /** Watches a text element, so that its command runs when the reader scrolls to it. */
   follow(text: Element): void {
-    this.#scrolled.observe(text);
+    for (const observer of this.#observers) observer.observe(text);
   }
 
   /** Starts to watch reveal.js slides, so that the command of a text runs when its slide or fragment is shown. */
@@ -57,6 +76,18 @@ export class Reading {
     };
     for (const eventName of SLIDE_EVENTS) document.addEventListener(eventName, readSlides);
     readSlides();
+  }
+
+  /** Records the texts that have crossed `line`, if that tells on which side of their own reading line they are. */
+  #noteCrossed(line: number, seen: readonly IntersectionObserverEntry[]) {
+    const texts = seen.filter(({ target, isIntersecting: isAbove }) => {
+      // On slides the place in the window says nothing.
+      if (target.closest(SLIDES)) return false;
+      const highest = coveredShare(target, this.#orderOf(target).cluster) + MIN_CLEARANCE;
+      const own = READING_LINES.find((one) => one >= highest) ?? Math.max(...READING_LINES);
+      return isAbove ? line <= own : line >= own;
+    });
+    this.#notePassed(new Map(texts.map(({ target, isIntersecting }) => [target, isIntersecting])));
   }
 
   /** Records for each text whether the reader has passed it, and runs the resulting commands on the affected clusters. */

@@ -2,50 +2,64 @@ import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { until } from "./support/lab.js";
-import { cases, EVERY_SIZE, test } from "./support/visit.js";
+import { cases, EVERY_SIZE, SIZES, test } from "./support/visit.js";
 
-const TUTORIALS = ["raft", "lost-entry", "mapreduce"];
 const STEERS = '[data-splitbrain], a[href^="#splitbrain:"]';
 
-for (const name of TUTORIALS) {
-  test(`every scene of the tutorial “${name}” runs, and all that its text asks for can be done`, async ({ arrive }) => {
-    // Without motion the clusters jump where they would play.
-    const page = await arrive({ hash: `learn/${name}.html`, reducedMotion: "reduce" });
-    const sections = await page.locator("section:has(split-brain)").all();
-    expect(sections.length).toBeGreaterThan(4);
-    for (const section of sections) {
-      const cluster = section.locator("split-brain");
-      await cluster.scrollIntoViewIfNeeded();
-      const commands = await section
-        .locator(STEERS)
-        .evaluateAll((all) =>
-          all.map(
-            (one) =>
-              one.getAttribute("data-splitbrain") ?? one.getAttribute("href")?.slice(12).replaceAll("-", " ") ?? "",
-          ),
-        );
-      expect(commands).not.toEqual([]);
-      for (const command of commands) {
-        await cluster.evaluate(
-          (one, command) => (one as unknown as { do(command: string): Promise<void> }).do(command),
-          command,
-        );
-        const [, beat] = /^beat (\d+)$/.exec(command) ?? [];
-        if (beat) await cluster.locator(`progress[title^="Beat ${beat} of"]`).waitFor({ state: "attached" });
-      }
+// The test on a phone draws the figures of “raft”. www/test/tutorials.test.ts checks what happens in them.
+for (const name of cases(["exactly-once", "mapreduce"], ["raft"])) {
+  test(`every figure of the tutorial “${name}” is drawn, and fits the window`, async ({ arrive }) => {
+    const page = await arrive({ hash: `learn/${name}.html`, size: "laptop", reducedMotion: "reduce" });
+    const figures = await page.locator("split-brain").all();
+    expect(figures.length).toBeGreaterThan(4);
+    for (const figure of figures) {
+      await figure.scrollIntoViewIfNeeded();
+      await figure.locator("sb-figure[ready]").waitFor();
+      expect((await figure.boundingBox())?.height).toBeLessThan(SIZES.laptop.height);
     }
     expect(await barriers(page, true)).toEqual([]);
   });
 }
 
-for (const name of cases(["raft"], ["lost-entry", "mapreduce", "paxos"])) {
+test("every scene of the tutorial “lost-entry” runs, and all that its text asks for can be done", async ({
+  arrive,
+}) => {
+  // Without motion the clusters jump where they would play.
+  const page = await arrive({ hash: "learn/lost-entry.html", reducedMotion: "reduce" });
+  const sections = await page.locator("section:has(split-brain)").all();
+  expect(sections.length).toBeGreaterThan(4);
+  for (const section of sections) {
+    const cluster = section.locator("split-brain");
+    await cluster.scrollIntoViewIfNeeded();
+    const commands = await section
+      .locator(STEERS)
+      .evaluateAll((all) =>
+        all.map(
+          (one) =>
+            one.getAttribute("data-splitbrain") ?? one.getAttribute("href")?.slice(12).replaceAll("-", " ") ?? "",
+        ),
+      );
+    expect(commands).not.toEqual([]);
+    for (const command of commands) {
+      await cluster.evaluate(
+        (one, command) => (one as unknown as { do(command: string): Promise<void> }).do(command),
+        command,
+      );
+      const [, beat] = /^beat (\d+)$/.exec(command) ?? [];
+      if (beat) await cluster.locator(`progress[title^="Beat ${beat} of"]`).waitFor({ state: "attached" });
+    }
+  }
+  expect(await barriers(page, true)).toEqual([]);
+});
+
+for (const name of cases(["raft"], ["exactly-once", "lost-entry", "mapreduce", "paxos"])) {
   test(`the tutorial “${name}” fits a phone, has no barriers in the dark either, and is read without scripts`, async ({
     arrive,
   }) => {
     const page = await arrive({ hash: `learn/${name}.html`, size: "phone", colorScheme: "dark" });
     for (const cluster of await page.locator("split-brain").all()) {
       await cluster.scrollIntoViewIfNeeded();
-      await cluster.getByRole("button", { name: /^(Play|Pause)$/ }).waitFor();
+      await cluster.getByRole("button", { name: /^(Play|Pause)$/, disabled: false }).waitFor();
     }
     expect(await barriers(page, true)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(0);
@@ -169,12 +183,17 @@ test("all that the tutorial about Paxos says of its runs happens in them", async
 
 for (const size of EVERY_SIZE) {
   test(`a reader who only scrolls sees the cluster follow the text (${size})`, async ({ arrive }) => {
-    const page = await arrive({ hash: "learn/raft.html", size });
-    const section = page.locator("section:has(#log)");
-    for (const beat of [2, 4, 7, 5]) {
+    const page = await arrive({ hash: "learn/lost-entry.html", size });
+    const section = page.locator("section:has(#disappears)");
+    // On a phone the cluster covers 54% of the window, and a paragraph takes effect well before it slides under it.
+    const top = SIZES[size].height * (size === "phone" ? 0.73 : 0.53);
+    for (const beat of [1, 2, 4, 3]) {
       await section
         .locator(`[data-splitbrain="beat ${beat}"]`)
-        .evaluate((text) => text.scrollIntoView({ block: "center" }));
+        .evaluate(
+          (text, top) => window.scrollBy({ top: text.getBoundingClientRect().top - top, behavior: "instant" }),
+          top,
+        );
       await section.locator(`progress[title^="Beat ${beat} of"]`).waitFor({ state: "attached" });
     }
   });
@@ -188,12 +207,12 @@ test("after the first visit a tutorial needs no network", async ({ arrive }) => 
       page.evaluate(async () =>
         (await (await caches.open(`splitbrain ${location.origin}/`)).keys()).map(({ url }) => url).join(),
       ),
-    (kept) => [/labs_bg/, /stories\.json/, /learn\/raft/].every((file) => file.test(kept)),
+    (kept) => [/labs_bg/, /stories\.json/, /stories\/election/, /learn\/raft/].every((file) => file.test(kept)),
     "the files are kept",
   );
   await page.context().setOffline(true);
   await page.reload();
   const section = page.locator("section:has(#elections)");
-  await section.locator("split-brain").scrollIntoViewIfNeeded();
-  await section.getByRole("region", { name: "Story" }).waitFor();
+  await section.locator("split-brain").first().scrollIntoViewIfNeeded();
+  await section.getByText("S3 has won term 1").waitFor();
 });

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 const SCENARIOS = join(import.meta.dirname, "../../core/scenarios");
-const TUTORIALS = ["raft", "lost-entry", "mapreduce", "paxos", "your-raft"];
+const TUTORIALS = ["raft", "exactly-once", "mapreduce", "lost-entry", "paxos", "your-raft"];
 
 /** The title and the description of a tutorial, from the head of its page. */
 function tutorial(name: string) {

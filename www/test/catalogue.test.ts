@@ -26,7 +26,7 @@ test("each system has a section, and each tutorial a title and a description", (
     "shards",
     "other-protocols",
   ]);
-  expect(catalogue.tutorials.filter(({ title, about }) => title && about)).toHaveLength(5);
+  expect(catalogue.tutorials.filter(({ title, about }) => title && about)).toHaveLength(6);
 });
 
 test("the search needs every word, in any order, and puts titles first", () => {

@@ -33,7 +33,8 @@ function sectionsOf({ systems, challenges, tutorials, museum, stories }: Catalog
     {
       id: "tutorials",
       title: "Tutorials",
-      about: "New to this? Start here. Each explains a system from scratch, next to a live cluster.",
+      about:
+        "New to this? Start with the first three. Each explains a system from scratch, with figures that you can play.",
       content: drawTiles("Tutorials", tutorials),
     },
     ...systems.map(({ section, title, chapters }) => ({

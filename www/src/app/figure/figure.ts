@@ -132,9 +132,9 @@ export class Figure extends Embedded<FigureView> {
     this.#showPicture(picture);
     workspace.selection.clear();
     await emphasize(workspace, emphasis);
+    await workspace.fit(range);
     const narrated = element.hasAttribute("caption") ? beats.map((beat) => ({ ...beat, paragraphs: [] })) : beats;
     const pacing = new Pacing(range, connection.view ? eventsOf(connection.view) : [], narrated);
-    await workspace.fit(range);
     this.playback = new Playback(connection, pacing, () => this.#isOn("loop"));
     workspace.poster.take();
     await this.playback.seek(this.#isOn("autoplay") ? 0 : pacing.duration);

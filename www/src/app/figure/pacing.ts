@@ -13,8 +13,9 @@ const MAX_MOTION_MS = 20_000;
 const MIN_HOLD_MS = 600;
 const MS_PER_CHARACTER = 45;
 
-/** The microseconds that are played slowly around a beat or a protocol's step, and at both ends of a task's attempt. */
-const AROUND = { step: 15_000, attempt: 120_000 };
+/** The microseconds that are played slowly before a step, at both ends of a task's attempt, and before the next phase of a job. */
+const AROUND = { step: 15_000, attempt: 120_000, phase: 300_000 };
+const JOB_PACE = 2 * SLOW;
 
 interface Key {
   readonly ms: number;
@@ -22,17 +23,25 @@ interface Key {
 }
 
 /** Returns where something happens in a run. `view` shows the end of the range. */
-export function eventsOf({ marks, steps, flow, frame, now }: View): SlowStretch[] {
+export function eventsOf({ marks, steps, operations, flow, frame, now }: View): SlowStretch[] {
   const attempts = flow ? [...flow.maps, ...flow.reduces].flatMap((task) => task.attempts) : [];
-  return [
-    ...slowStretches(marks.filter(({ kind }) => !flow?.job || kind !== "commit")),
-    ...(frame.protocol ? steps.map(({ at }) => ({ from: at - AROUND.step, to: at })) : []),
+  // The view has the attempts of the last job only.
+  const earlierPhases = marks.filter(({ kind, at }) => kind === "job" && at <= (flow?.job?.submittedAt ?? 0));
+  const ofJobs = [
+    ...earlierPhases.slice(1).map(({ at }) => ({ from: at - AROUND.phase, to: at })),
     ...attempts.flatMap(({ from, to }) => [
       { from, to: Math.min(from + AROUND.attempt, to ?? now) },
       { from: Math.max(from, (to ?? from) - AROUND.attempt), to: to ?? from },
     ]),
   ];
+  return [
+    ...slowStretches(marks.filter(({ kind }) => !flow?.job || kind !== "commit")),
+    ...(frame.protocol ? steps : operations.flatMap(({ asked, path }) => (asked ? path : []))).map(leadingTo),
+    ...ofJobs.map((stretch) => ({ ...stretch, pace: JOB_PACE })),
+  ];
 }
+
+const leadingTo = ({ at }: Moment): SlowStretch => ({ from: at - AROUND.step, to: at });
 
 /** Divides the time between two moments into slow and idle parts. Each key has the end of a part, and its length. */
 function partsBetween(from: Moment, to: Moment, sorted: readonly SlowStretch[]): Key[] {
@@ -46,7 +55,7 @@ function partsBetween(from: Moment, to: Moment, sorted: readonly SlowStretch[]):
   };
   for (const stretch of sorted) {
     extend(stretch.from, QUICK, MAX_IDLE_MS);
-    extend(stretch.to, SLOW);
+    extend(stretch.to, stretch.pace ?? SLOW);
   }
   return parts;
 }
@@ -66,7 +75,7 @@ export class Pacing {
   ) {
     const { from, to } = range;
     const stops = [...beats.filter((beat) => isBefore(from, beat) && isBefore(beat, to)), to];
-    const stretches = [...events, ...stops.map(({ at }) => ({ from: at - AROUND.step, to: at }))];
+    const stretches = [...events, ...stops.map(leadingTo)];
     stretches.sort((a, b) => a.from - b.from);
     const legs = (isBefore(from, to) ? stops : []).map((end, i) => {
       const start = stops[i - 1] ?? from;

@@ -276,9 +276,9 @@ export class Diagram extends LitElement {
     }
     if (isDense) return "There are too many events here to show them one by one. Zoom in for more.";
     if (this.view.frame.protocol)
-      return html`<span class="soft legend">${this.#source.chain ? chainLegend : nothing}◇ started or asked · ▽ timer ran out · ▫ written to disk · ✕ lost or crashed</span>`;
-    return html`<span class="soft legend">V asks for a vote · A sends entries · + yes · – no · ▽ timer ran out · ▫ written to disk · ✕ lost or crashed
-      · ┃ committed${this.#showsJobNodes ? " · J coordinator · D storage" : ""}</span>`;
+      return html`<span class="soft legend">${this.#source.chain ? chainLegend : nothing}◇&nbsp;started or asked · ▽&nbsp;timer ran out · ▫&nbsp;written to disk · ✕&nbsp;lost or crashed</span>`;
+    return html`<span class="soft legend">V asks for a vote · A sends entries · + yes · – no · ▽&nbsp;timer ran out · ▫&nbsp;written to disk · ✕&nbsp;lost or crashed
+      · ┃&nbsp;committed${this.#showsJobNodes ? " · J coordinator · D storage" : ""}</span>`;
   }
 
   // ── Choosing ───────────────────────────────────────────────────────────────────────────────────────────────────

@@ -7,12 +7,14 @@ import { followed, LIMITS } from "./picture.js";
 /** Where the moment shown lies after a jump, as a fraction of the window. What led to that moment is before it. */
 const AFTER_JUMP = 0.85;
 
-/** With more microseconds in a pixel, the arrows of a figure are too steep to follow. */
-const MAX_PER_PIXEL = 450;
+/** The longest range that a figure shows whole, and the time in each pixel of a longer one, in microseconds. */
+const MAX_WHOLE = 1_500_000;
+const PER_PIXEL = 450;
 
 /** Returns the window of a figure: its whole range if that is legible, and else the part that leads up to `now`. */
 export function figureWindow(old: TimeWindow, range: TimeWindow, now: number, width: number): TimeWindow {
-  const length = Math.min((range.to - range.from) * 1.1 || Number.POSITIVE_INFINITY, width * MAX_PER_PIXEL);
+  const whole = range.to - range.from;
+  const length = whole > 0 && whole <= MAX_WHOLE ? Math.max(LIMITS.shortest, whole * 1.1) : width * PER_PIXEL;
   const earliest = Math.min(range.from - length * 0.04, range.to - length * 0.95);
   const from = Math.max(earliest, now - length * 0.95, -length * 0.04);
   return from === old.from && from + length === old.to ? old : { from, to: from + length };

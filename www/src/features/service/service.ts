@@ -137,7 +137,7 @@ export class Service extends Connected {
       select: (node) => send(this, "sb-select", { node }),
       follow: (operation) => send(this, "sb-follow", operation),
       act: (action) => void this.connection.act(action),
-      allows: (action) => this.connection.story?.allowed(view)?.has([action]) ?? true,
+      allows: (action) => !this.figure && (this.connection.story?.allowed(view)?.has([action]) ?? true),
       openStore: (server) => this.dialog?.showStoreOf(server),
     };
   }

@@ -114,6 +114,9 @@ export const stateMachineStyle = css`
   .phone.one-line .store {
     padding-right: 0;
   }
+  .picture.stacked .table {
+    padding-inline: 4px 2px;
+  }
   .found {
     color: var(--hold);
     font-weight: 600;

@@ -84,7 +84,12 @@ export const frameStyle = css`
   :host([figure]) .drawing {
     margin-inline: auto;
   }
-  :host([figure]) .heading.splits span {
+  :host([figure]) .heading b {
+    color: var(--ink);
+    letter-spacing: 0;
+    text-transform: none;
+  }
+  :host([figure]) .heading:is(.splits, .shuffle) span:not(.lit) {
     display: none;
   }
   sb-flow-summary {

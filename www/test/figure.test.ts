@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import { actionsOf } from "../src/app/figure/actions.js";
+import { Pacing } from "../src/app/figure/pacing.js";
+import { rangeOf } from "../src/app/figure/range.js";
+
+const beat = (at: number, step: number) => ({ at, step, paragraphs: ["Some words."] });
+const END = beat(10_000_000, 90);
+const BEATS = [beat(1_000, 3), beat(50_000, 10), beat(50_000, 11), END];
+
+test("a range is a story's beats, or a run up to the very step at which it was saved", () => {
+  expect(rangeOf({}, BEATS, END)).toEqual({ from: BEATS[0], to: END });
+  expect(rangeOf({ to: "beat 1" }, BEATS, END).from.at).toBe(0);
+  expect(rangeOf({ from: "1.001ms", to: "10 s" }, [], END)).toEqual({ from: { at: 1_001 }, to: END });
+  expect(rangeOf({ from: "2 s" }, [], null).to).toEqual({ at: 3_000_000 });
+});
+
+test.each([
+  [{ from: "15" }, "“1.5 s”"],
+  [{ to: "beat 5" }, "from 1 to 4"],
+  [{ from: "beat 3", to: "beat 2" }, "after its end"],
+])("%o is refused", (attributes, remedy) => {
+  expect(() => rangeOf(attributes, BEATS, END)).toThrow(remedy);
+});
+
+test("playback waits at every beat, and gives an event more time than a long timeout", () => {
+  const pacing = new Pacing(rangeOf({}, BEATS, END), [{ from: 9_000_000, to: 9_050_000 }], BEATS);
+  for (const one of BEATS) expect(pacing.momentAt(pacing.msAt(one) + 500)).toBe(one);
+  const between = (from: number, to: number) => pacing.msAt({ at: to }) - pacing.msAt({ at: from });
+  expect(between(9_000_000, 9_050_000)).toBeGreaterThan(2 * between(60_000, 9_000_000));
+  const times = Array.from({ length: pacing.duration }, (_, ms) => pacing.momentAt(ms).at);
+  expect(times).toEqual([...times].sort((a, b) => a - b));
+});
+
+test("a range of one moment has nothing to play", () => {
+  const pacing = new Pacing({ from: END, to: END }, [], BEATS);
+  expect([pacing.duration, pacing.momentAt(0)]).toEqual([0, END]);
+});
+
+test("an action can have a label, and quoted commas and colons", () => {
+  expect(actionsOf('heal, Cut: partition S1 | others, put C1 x "a, b: c",')).toEqual([
+    { label: "Heal", command: "heal" },
+    { label: "Cut", command: "partition S1 | others" },
+    { label: 'Put C1 x "a, b: c"', command: 'put C1 x "a, b: c"' },
+  ]);
+});

@@ -32,9 +32,9 @@ export default defineConfig(({ mode }) => {
         },
       },
     },
-    // A bundler copies the worker as it is, so it must be a single file.
+    // A bundler copies the worker as it is, so it must be a single file. The widget starts it as a classic script.
     worker: {
-      format: "es",
+      format: "iife",
       plugins: () => [files("package"), checkNotices()],
       rolldownOptions: { output: { entryFileNames: "[name].js", codeSplitting: false } },
     },

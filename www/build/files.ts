@@ -9,9 +9,10 @@ import { serviceFile } from "../../web/go-host/go/compose.mjs";
 import { course } from "./course.js";
 import { shelf } from "./example-protocols.js";
 import { MANUALS, manualIndex } from "./manuals.js";
+import { singleFileParts } from "./single-file.js";
 import { addresses, chapters } from "./texts.js";
 
-export type Target = "site" | "package" | "widget";
+export type Target = "site" | "package" | "widget" | "single-file";
 
 const PACKAGE = join(import.meta.dirname, "../../web/pkg");
 const WORKER = join(import.meta.dirname, "../src/engine/worker/worker.ts");
@@ -35,7 +36,7 @@ const serviceShim = (name: string) => () =>
   );
 
 /** Files that are made while building. What only the laboratory needs is left out of the package. */
-const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLarge: boolean }> = {
+const MADE: Record<string, { file: string; make: () => string | Uint8Array | Promise<string>; isLarge: boolean }> = {
   stories: { file: "stories.json", make: json(course), isLarge: false },
   shelf: { file: "shelf.json", make: json(shelf), isLarge: false },
   "moby-dick": { file: "texts/moby-dick.json", make: json(chapters), isLarge: true },
@@ -51,12 +52,17 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLa
   "shim-kvraft": { file: "go/kvraft/splitbrain_test.go", make: serviceShim("kvraft"), isLarge: true },
   "shim-kvsrv": { file: "go/kvsrv/splitbrain_test.go", make: serviceShim("kvsrv"), isLarge: true },
   manuals: { file: "docs/manuals.html", make: manualIndex, isLarge: true },
+  "single-file": { file: "single-file.json", make: () => singleFileParts(files("single-file")), isLarge: true },
   example: { file: "go/raft.wasm", make: () => readFileSync(GO_EXAMPLE), isLarge: true },
 };
 
 const ID = "virtual:files";
 /** Stands for the address of an engine in the package until all else is built, so that nothing copies the engine. */
 const SHARED = /"shared:(\w+)"/g;
+
+/** A figure's HTML file has an element for each file that it holds. */
+const IN_DOCUMENT = `export const isBuiltWithoutGo = false;
+  export const address = async (name) => document.getElementById(name)?.dataset.address;`;
 
 export function files(target: Target): Plugin {
   let isServing = false;
@@ -65,15 +71,16 @@ export function files(target: Target): Plugin {
     configureServer(server) {
       isServing = true;
       for (const { file, make } of [...Object.values(MADE), ...MANUALS])
-        server.middlewares.use(`/${file}`, (_request, response) => {
+        server.middlewares.use(`/${file}`, async (_request, response) => {
           if (file.endsWith(".json")) response.setHeader("content-type", "application/json; charset=utf-8");
-          response.end(make());
+          response.end(await make());
         });
     },
     resolveId: (source) => (source === ID ? `\0${ID}` : undefined),
-    load(source) {
+    async load(source) {
       if (source !== `\0${ID}`) return;
       if (target === "widget") return inlined();
+      if (target === "single-file") return IN_DOCUMENT;
       const isBuiltWithoutGo = target === "site" && !existsSync(GO_EXAMPLE);
       if (target === "site" && !isServing)
         for (const { file, make } of MANUALS) this.emitFile({ type: "asset", fileName: file, source: make() });
@@ -81,10 +88,10 @@ export function files(target: Target): Plugin {
         .filter(
           ([name, { isLarge }]) => !(isLarge && target === "package") && !(name === "example" && isBuiltWithoutGo),
         )
-        .map(([name, { file, make }]) =>
+        .map(async ([name, { file, make }]) =>
           isServing
             ? `"${name}": "/${file}"`
-            : `"${name}": import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: "asset", fileName: file, source: make() })}`,
+            : `"${name}": import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: "asset", fileName: file, source: await make() })}`,
         );
       const engines =
         target === "package"
@@ -98,7 +105,7 @@ export function files(target: Target): Plugin {
           : "export const address = async (name) => files[name];";
       return `import worker from ${JSON.stringify(`${WORKER}?worker&url`)};
         ${engines.join("\n")}
-        const files = { worker, ${ENGINES.join(", ")}, ${made.join(", ")} };
+        const files = { worker, ${ENGINES.join(", ")}, ${(await Promise.all(made)).join(", ")} };
         export const isBuiltWithoutGo = ${isBuiltWithoutGo};
         ${address}`;
     },

@@ -4,13 +4,13 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { minifySync, type Plugin } from "vite";
 
-/** The service worker, with the names of all that the build made (but for the texts, which are kept when first used). */
+/** The service worker, with the names of all that the build made (but for the texts and the parts of a figure's file, which are kept when first used). */
 export function offline(): Plugin {
   return {
     name: "offline",
     enforce: "post",
     generateBundle(_options, bundle) {
-      const files = Object.keys(bundle).filter((file) => !file.startsWith("texts/") && file !== "index.html");
+      const files = Object.keys(bundle).filter((file) => !/^(texts\/|single-file\.json|index\.html)/.test(file));
       const page = String((bundle["index.html"] as { source?: unknown } | undefined)?.source);
       const first = new Set(
         files.filter(

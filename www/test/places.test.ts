@@ -14,6 +14,11 @@ test.each<[string, Route]>([
   ["#logs=abc", { place: "logs", section: "abc" }],
   ["#story=raft/election", { place: "lesson", link: "#story=raft/election" }],
   ["#story=raft/election&view=compare", { place: "lesson", link: "#story=raft/election", scene: "compare" }],
+  [
+    "#run=abc&view=flow&select=W1&follow=%3Cb%3E+%26view%3Dring%0A",
+    { place: "raft", link: "#run=abc", scene: "flow", emphasis: { select: "W1", follow: "<b> &view=ring\n" } },
+  ],
+  ["#story=a &select=b\nc\n", { place: "lesson", link: "#story=a &select=b\nc\n" }],
   ["#protocol=challenge/echo", { place: "protocol", link: "#protocol=challenge/echo" }],
 ])("%s is read and written back", (address, route) => {
   expect(routeOf(address)).toEqual(route);

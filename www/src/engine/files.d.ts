@@ -15,6 +15,7 @@ declare module "virtual:files" {
     | "shim-kvraft"
     | "shim-kvsrv"
     | "manuals"
+    | "single-file"
     | "example";
   /** Returns the address of a file that is fetched when it is first needed, if this page has it. */
   export function address(name: Name): Promise<string | undefined>;

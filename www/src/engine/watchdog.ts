@@ -126,8 +126,9 @@ export class Engine {
 /** Starts a worker from a URL. Browsers refuse a URL of another origin, so that one is imported by a small local script. */
 function workerAt(address: string): Worker {
   const options = { type: "module", name: "splitbrain" } as const;
-  if (address.startsWith("blob:") || new URL(address, location.href).origin === location.origin)
-    return new Worker(address, options);
+  // A file from disk and a sandboxed frame can start only a classic worker from a blob.
+  if (address.startsWith("blob:")) return new Worker(address, { ...options, type: "classic" });
+  if (new URL(address, location.href).origin === location.origin) return new Worker(address, options);
   const code = new Blob([`import ${JSON.stringify(address)};`], { type: "text/javascript" });
   return new Worker(URL.createObjectURL(code), options);
 }

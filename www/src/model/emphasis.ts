@@ -41,7 +41,9 @@ export const operationName = (frame: Frame, { client, number, life = 1 }: Number
 export function operationNamed(frame: Frame, name = ""): Required<NumberedOperation> | null {
   const [, client = "", number, life = 1] = /^(\w+) (\d{1,9})(?: life (\d{1,9}))?$/.exec(name) ?? [];
   const node = nodeNamed(frame, client);
-  return node && ["client", "user"].includes(node.kind) ? { client: node.id, number: Number(number), life: Number(life) } : null;
+  return node && ["client", "user"].includes(node.kind)
+    ? { client: node.id, number: Number(number), life: Number(life) }
+    : null;
 }
 
 export function viewInStory(text: string): StoryView {

@@ -157,7 +157,8 @@ const placeAt = (address: string) =>
 /** Appends the options that have a value to a link. */
 export const withOptions = (link: string, options: Readonly<Record<string, string | undefined>>): string =>
   Object.entries(options).reduce(
-    (address, [name, value]) => (value === undefined ? address : `${address}&${new URLSearchParams({ [name]: value })}`),
+    (address, [name, value]) =>
+      value === undefined ? address : `${address}&${new URLSearchParams({ [name]: value })}`,
     link,
   );
 
@@ -184,7 +185,13 @@ export function placeFor(script: string, origin?: Origin): RunPlace {
 }
 
 /** Returns the address that opens a saved run as its sender sees it. `code` is the encoded `script`, and `system` what the sender's place shows. */
-export function sharedAddress(script: string, code: string, system: string | null, scene?: Scene, emphasis?: Emphasis): string {
+export function sharedAddress(
+  script: string,
+  code: string,
+  system: string | null,
+  scene?: Scene,
+  emphasis?: Emphasis,
+): string {
   const place = placeFor(script);
   const origin = ORIGINS.find((name) => name === system && placeFor(script, name) !== place);
   return addressOf({ place, link: PREFIX + code, origin, scene, emphasis });

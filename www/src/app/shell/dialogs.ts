@@ -7,13 +7,15 @@ import type { Workspace } from "../workspace.js";
 
 export type DialogName = "sb-new-run" | "sb-members" | "sb-partition" | "sb-share" | "sb-fault-bar";
 
-export function drawDialogs({ connection, place, opener, scenes, system, panels: { view } }: Workspace) {
+export function drawDialogs(workspace: Workspace) {
+  const { connection, place, opener, system } = workspace;
+  const { view } = workspace.panels;
   const { awaitingConsent } = connection;
   return html`<sb-new-run .connection=${connection} .view=${view} .system=${system} .usual=${PLACES[place ?? "raft"].config}
       @sb-started=${() => void opener.loadShards()}></sb-new-run>
     <sb-members .connection=${connection} .view=${view}></sb-members>
     <sb-partition .connection=${connection} .view=${view}></sb-partition>
-    <sb-share .connection=${connection} .view=${view} .system=${place && system} .scene=${scenes.chosen}></sb-share>
+    <sb-share .connection=${connection} .view=${view} .workspace=${workspace}></sb-share>
     ${
       // Each run with programs has a dialog of its own: if another link opens meanwhile, a click must not accept that one's programs.
       awaitingConsent

@@ -18,7 +18,7 @@ import "../../features/lessons/narrator.js";
 import "../../features/runs/new-run.js";
 import "../../features/raft/members-dialog.js";
 import "../../features/faults/partition.js";
-import "../../features/runs/share.js";
+import "../share/share.js";
 
 export { openLinked, reopen } from "../../features/lessons/linked.js";
 export { watch } from "../../features/lessons/quiz.js";

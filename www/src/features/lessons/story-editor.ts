@@ -206,7 +206,10 @@ export class OwnStory extends Connected {
       // The URL fragment `#story=` followed by the whole text, encoded.
       const fragment = STORY + (await encode(ownStory.text));
       const title = /^\s*title (.+)$/m.exec(ownStory.text)?.[1] ?? "A story";
-      const text = what === "link" ? location.href.replace(/#.*$/, "") + fragment : snippet(fragment, title);
+      const text =
+        what === "link"
+          ? location.href.replace(/#.*$/, "") + fragment
+          : snippet(`${fragment}&controls=step,crash`, title);
       try {
         await navigator.clipboard.writeText(text);
       } catch {

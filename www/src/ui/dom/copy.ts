@@ -24,11 +24,18 @@ export async function copyOrShow(text: string, name: string): Promise<string | T
   }
 }
 
-/** Returns the HTML of an iframe that embeds the run or story in the URL fragment `fragment`. */
-export function snippet(fragment: string, title: string): string {
-  const address = new URL("embed.html", location.href);
-  address.hash = `${fragment}&controls=step,crash`;
-  // Escapes a text for an HTML attribute in double quotes.
-  const quoted = (text: string) => text.replaceAll("&", "&amp;").replaceAll('"', "&quot;");
-  return `<iframe src="${quoted(address.href)}" title="${quoted(title)}" width="100%" height="440" style="border: 0"></iframe>`;
+/** Escapes a text for HTML, also inside an attribute in double quotes. */
+export const escaped = (text: string): string =>
+  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
+
+/** Makes a frame as high as its content. It is inline, so that the author's page loads no script from another site. */
+const FOLLOW_HEIGHT =
+  "window.addEventListener('message',e=>{if(e.source==this.contentWindow)this.height=e.data.height||this.height});" +
+  "this.contentWindow.postMessage({splitbrain:'hello'},'*')";
+
+/** Returns the HTML of an iframe that shows the URL fragment `fragment`. A figure's frame begins with `figureHeight`, and then follows it. */
+export function snippet(fragment: string, title: string, figureHeight?: number): string {
+  const { href } = new URL(`embed.html${fragment}`, location.href);
+  const height = figureHeight ? `height="${figureHeight}" onload="${FOLLOW_HEIGHT}"` : 'height="440"';
+  return `<iframe src="${escaped(href)}" title="${escaped(title)}" width="100%" ${height} style="border: 0"></iframe>`;
 }

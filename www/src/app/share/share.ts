@@ -1,22 +1,43 @@
-// The dialog that shares a run as a link, a QR code or a file, and opens files.
+// The dialog that shares a run as a link, a QR code, a file or a figure, and opens files.
 
 import { bytes, errorText, inWords, seconds } from "@splitbrain/shared/format.js";
-import { encode, isReachable, MAX_QR_LENGTH, ShareError } from "@splitbrain/shared/link.js";
+import { encode, isReachable, MAX_QR_LENGTH, PREFIX, ShareError } from "@splitbrain/shared/link.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { System } from "../../model/fault-table.js";
-import { type Scene, sharedAddress } from "../../model/places.js";
+import { ownStory } from "../../features/lessons/own-story.js";
+import { FIGURE_PICTURES, type StoryView } from "../../model/emphasis.js";
+import { sharedAddress } from "../../model/places.js";
 import { Dialog } from "../../ui/dialog.js";
-import { copyOrShow, snippet } from "../../ui/dom/copy.js";
+import { copyOrShow } from "../../ui/dom/copy.js";
 import { download, fileOf, send } from "../../ui/dom/dom.js";
 import { drawFileButton } from "../../ui/files/button.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
-import { ownStory } from "../lessons/own-story.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
+import { tabs } from "../../ui/style/tabs.js";
+import { emphasisOf } from "../shell/emphasis.js";
+import type { Workspace } from "../workspace.js";
+import type { SharedRun } from "./figure-maker.js";
+
+const TABS = ["Link", "Figure"] as const;
+type Tab = (typeof TABS)[number];
 
 @customElement("sb-share")
 export class Share extends Dialog {
   static override styles = css`
+    ${tabs}
+    dialog:has(sb-figure-maker) {
+      width: min(1000px, (100vw - 24px) / var(--zoom, 1));
+    }
+    .inside,
+    [role="tabpanel"] {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      gap: 12px;
+    }
+    .inside {
+      padding-top: 0;
+    }
     .link {
       display: flex;
       flex-wrap: wrap;
@@ -36,16 +57,17 @@ export class Share extends Dialog {
   `;
 
   protected readonly heading = "Share this run";
-  /** What the place shows; null in an author's page, which has no places. */
-  @property({ attribute: false }) system: System | null = null;
-  /** The view that the user has chosen; null for the usual one. */
-  @property({ attribute: false }) scene: Scene | null = null;
+  @property({ attribute: false }) workspace!: Workspace;
+  @state() private tab: Tab = "Link";
+  @state() private run: SharedRun | null = null;
   @state() private link: string | null = null;
   @state() private problem: string | null = null;
   @state() private status: string | TemplateResult = "";
 
   /** Opens the dialog, pauses the run and makes a new link to it. The element for the QR code is loaded meanwhile. */
   override show() {
+    this.tab = "Link";
+    this.run = null;
     this.link = null;
     this.problem = null;
     this.status = "";
@@ -60,7 +82,17 @@ export class Share extends Dialog {
     this.connection.pause();
     try {
       const script = await this.connection.script();
-      const address = sharedAddress(script, await encode(script), this.system, this.scene ?? undefined);
+      const { place, system, scenes, story } = this.workspace;
+      const [code, view] = await Promise.all([encode(script), this.#shown()]);
+      const { picture, ...emphasis } = view;
+      const address = sharedAddress(
+        script,
+        code,
+        place && system,
+        scenes.chosen ?? (story?.shows.picture && scenes.shown),
+        emphasis,
+      );
+      this.run = { script, link: PREFIX + code, view };
       this.link = `${location.origin}${location.pathname}${location.search}${address}`;
     } catch (error) {
       this.problem =
@@ -68,8 +100,43 @@ export class Share extends Dialog {
     }
   }
 
-  /** Draws the link, a warning if rules of the run are switched off, and the buttons that copy, save or open a run. */
+  protected override enter() {
+    if (this.tab === "Link") super.enter();
+  }
+
   protected body() {
+    return html`<div class="tabs" role="tablist" aria-label="Ways to share" @keydown=${this.#onTabKey}>${TABS.map(
+      (tab) =>
+        html`<button role="tab" aria-selected=${tab === this.tab} tabindex=${tab === this.tab ? 0 : -1} @click=${() => this.#choose(tab)}>${tab}</button>`,
+    )}</div>
+      <div role="tabpanel" aria-label=${this.tab}>${this.tab === "Link" ? this.#drawLinkTab() : this.#drawFigureTab()}</div>`;
+  }
+
+  #onTabKey({ key }: KeyboardEvent) {
+    if (key !== "ArrowLeft" && key !== "ArrowRight") return;
+    const other = this.renderRoot.querySelector<HTMLElement>('[aria-selected="false"]');
+    other?.focus();
+    other?.click();
+  }
+
+  #choose(tab: Tab) {
+    this.tab = tab;
+    if (tab === "Figure")
+      import("./figure-maker.js").catch(() => {
+        this.tab = "Link";
+        this.status = DOWNLOAD_FAILED;
+      });
+  }
+
+  #drawFigureTab() {
+    if (this.problem) return html`<p class="hold" role="alert">A figure needs the run's link. ${this.problem}</p>`;
+    return this.run
+      ? html`<sb-figure-maker .workspace=${this.workspace} .run=${this.run}>Loading…</sb-figure-maker>`
+      : "Packing the run…";
+  }
+
+  /** Draws the link, a warning if rules of the run are switched off, and the buttons that copy, save or open a run. */
+  #drawLinkTab() {
     const off = this.view?.frame.rulesOff ?? [];
     const names = off.map((rule) => inWords(rule).toLowerCase()).join(", ");
     return html`
@@ -85,7 +152,6 @@ export class Share extends Dialog {
       ${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : this.#drawLink()}
       <div class="row">
         <button class="primary" ?disabled=${!this.link} @click=${this.#copy}>Copy link</button>
-        <button title="HTML that embeds this run in your own page" ?disabled=${!this.link} @click=${this.#copySnippet}>Copy snippet</button>
         <button @click=${this.#save}>Save as file</button>
         ${drawFileButton({ label: "Open a file…", name: "Run file", accept: "application/json,.json" }, (event) => this.#openFile(event))}
       </div>
@@ -111,17 +177,20 @@ export class Share extends Dialog {
           .value=${link ?? "Packing the run…"}
           @focus=${(event: Event) => (event.target as HTMLInputElement).select()}
         /></label>
+      ${isReachable(location) ? nothing : html`<p class="hold">This link works only on this computer. For other people, host the page or send a file.</p>`}
       ${link ? html`<p class="soft">${qrHint(link)}</p>` : nothing}</div></div>`;
   }
 
-  async #copySnippet() {
-    this.status = await copyOrShow(snippet(new URL(this.link ?? "").hash, "A cluster to break"), "Snippet");
+  async #shown(): Promise<StoryView> {
+    const picture = FIGURE_PICTURES.find((name) => name === this.workspace.scenes.shown);
+    return { picture, ...(await emphasisOf(this.workspace)) };
   }
 
-  #makeStory() {
+  async #makeStory() {
+    const view = await this.#shown();
     this.close();
     send(this, "sb-go", "#learn/write");
-    void ownStory.write(this.connection);
+    await ownStory.write(this.connection, view);
   }
 
   async #copy() {
@@ -144,7 +213,7 @@ export class Share extends Dialog {
     try {
       const { text, note } = await readText(file, LIMITS.run);
       this.close();
-      if (this.system) return send(this, "sb-open-run", { file, text, note });
+      if (this.workspace.place) return send(this, "sb-open-run", { file, text, note });
       // The connection has shown any error as a notice.
       await this.connection.openScript(text).catch(() => {});
       this.connection.remark(note);
@@ -159,8 +228,5 @@ function qrHint(link: string): string {
   const [most, length] = [MAX_QR_LENGTH, link.length].map((one) => one.toLocaleString("en"));
   if (link.length > MAX_QR_LENGTH)
     return `A QR code holds ${most} characters, and this link has ${length}. Send the link, or save the run as a file.`;
-  // Other devices cannot open the page if its address is a local file or a loopback address.
-  if (!isReachable(location))
-    return "The QR code opens the page on this computer only. For phones, open the page from a server that they can reach.";
-  return "Scan the QR code to open the run on a phone. Click it to enlarge it.";
+  return isReachable(location) ? "Scan the QR code to open the run on a phone. Click it to enlarge it." : "";
 }

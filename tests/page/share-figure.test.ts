@@ -1,0 +1,169 @@
+// What you see is what you share: as a link, a story, a snippet and a file.
+
+import type { FrameLocator, Locator, Page } from "playwright-core";
+import { expect, inject } from "vitest";
+import { encoded } from "./support/code.js";
+import { JobRun } from "./support/job-run.js";
+import { Lab } from "./support/lab.js";
+import { ServiceRun } from "./support/service-run.js";
+import { test } from "./support/visit.js";
+
+type Scope = Page | FrameLocator;
+
+const MARKUP = '</script><b>"&amp;';
+const permissions = ["clipboard-read", "clipboard-write"];
+const PATIENT = { timeout: 45_000 };
+
+const button = (scope: Scope, name: string | RegExp) => scope.getByRole("button", { name, exact: true });
+const pressed = (scope: Scope, picture: string) => scope.locator(`${picture} [aria-pressed="true"]`);
+
+interface Moment {
+  link(): Promise<string>;
+  choose(lab: Lab): Promise<void>;
+  /** What the picture shows only if it has the view and the choice. */
+  chosen(scope: Scope): Locator;
+}
+
+const MOMENTS = {
+  Raft: {
+    link: async () => (await new ServiceRun({ servers: 5 }).put("x", "1").link()).replace("&view=service", ""),
+    choose: (lab) => lab.server("S2").click(),
+    chosen: (scope) => pressed(scope, "sb-stage").filter({ hasText: "S2" }),
+  },
+  "Key/value": {
+    link: () => new ServiceRun().put("x", "1").put("y", "2").link(),
+    choose: (lab) => lab.transcript.getByRole("button", { name: /put x 1/ }).click(),
+    chosen: (scope) => scope.locator("sb-service .subject").filter({ hasText: "put x 1" }),
+  },
+  MapReduce: {
+    link: () => new JobRun().toTheEnd().link(),
+    choose: (lab) => button(lab.page, "whale 4").first().click(),
+    chosen: (scope) => pressed(scope, "sb-data-flow").filter({ hasText: /whale\s*4/ }),
+  },
+} satisfies Record<string, Moment>;
+
+async function openFigureTab(page: Page) {
+  await button(page, "Share").click();
+  await page.getByRole("tab", { name: "Figure" }).click();
+}
+
+/** Shows a post on the same site. */
+async function publish(page: Page, body: string) {
+  const address = new URL("post.html", inject("address")).href;
+  const post = `<!doctype html><link rel="icon" href="data:,"><body style="max-width: 680px; margin: auto">${body}`;
+  await page.route(address, (route) => route.fulfill({ contentType: "text/html; charset=utf-8", body: post }));
+  await page.goto(address);
+  return page.frameLocator("iframe");
+}
+
+async function save(page: Page, format: string): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, format).click()]);
+  return (await (await download.createReadStream()).setEncoding("utf8").toArray()).join("");
+}
+
+for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
+  test(`three clicks and a paste give a figure with the same view, moment and selection (${place})`, async ({
+    arrive,
+  }) => {
+    const page = await arrive({ hash: await link(), permissions });
+    const lab = new Lab(page);
+    await choose(lab);
+    await chosen(page).waitFor();
+    await lab.settled();
+    const now = await lab.now();
+
+    await openFigureTab(page);
+    await button(page, "Copy snippet").click();
+    await page.getByText("Copied.").waitFor();
+    await page.getByText("This snippet works only on this computer.").waitFor();
+    const frame = await publish(page, await page.evaluate(() => navigator.clipboard.readText()));
+
+    await frame.locator("sb-figure[ready]").waitFor();
+    for (const width of [680, 390]) {
+      await page.setViewportSize({ width, height: 750 });
+      await chosen(frame).waitFor();
+      expect(await frame.getByTitle("Simulated time").innerText()).toBe(`${(now / 1e6).toFixed(3)} s`);
+      // The frame is as high as the figure, and the picture has the height that it wants.
+      const misfit = (figure: HTMLElement) => [
+        Math.abs(figure.offsetHeight - innerHeight) > 1,
+        document.documentElement.scrollWidth > innerWidth,
+        (figure.shadowRoot?.querySelector(".picture")?.clientHeight ?? 0) + 1 <
+          Number.parseFloat(figure.style.getPropertyValue("--wanted")),
+      ];
+      await expect.poll(() => frame.locator("sb-figure").evaluate(misfit), PATIENT).toEqual([false, false, false]);
+    }
+  });
+
+test("a link and a story keep the view, the selected node and the followed operation", async ({ arrive }) => {
+  const { link, chosen } = MOMENTS["Key/value"];
+  const options = "&select=S2&follow=C1+1";
+  const page = await arrive({ hash: (await link()) + options });
+  const isRestored = async () => {
+    await chosen(page).waitFor();
+    await page.locator("sb-inspector").getByRole("heading", { name: /^S2/ }).waitFor();
+  };
+  await isRestored();
+  expect(await new Lab(page).link()).toContain(`&view=service${options}`);
+
+  await button(page, "Share").click();
+  await button(page, "Make this a story").click();
+  await page.getByRole("textbox", { name: "Story" }).getByText("My story").waitFor();
+  await button(page, "Run the story").click();
+  await page.getByRole("button", { name: /^Skip/ }).click();
+  await isRestored();
+});
+
+test("a link's selection waits for consent, and its HTML file asks again and keeps markup as text", async ({
+  arrive,
+}) => {
+  const hash = `#run=${await encoded(inject("ownProgram"))}&select=W1&follow=${encodeURIComponent(MARKUP)}`;
+  const page = await arrive({ hash });
+  await button(page, "Do not open it").click();
+  expect(await new Lab(page).link()).not.toMatch(/select=|follow=/);
+
+  await page.goto(`${page.url()}&view=flow`);
+  await button(page, "Run this code").click();
+  await page.locator("sb-inspector").waitFor();
+  await openFigureTab(page);
+  await page.locator("sb-figure[ready]").waitFor();
+  await page.getByLabel("Caption").fill(MARKUP);
+  const file = await save(page, "HTML");
+
+  await page.route("**/figure.html", (route) => route.fulfill({ contentType: "text/html", body: file }));
+  const frame = await publish(
+    page,
+    '<iframe sandbox="allow-scripts" src="figure.html" width="680" height="800"></iframe>',
+  );
+  await button(frame, "Review the code").click();
+  await button(frame, "Run this code").click();
+  await frame.locator("figcaption").getByText(MARKUP, { exact: true }).waitFor();
+  expect(await frame.locator("split-brain").getAttribute("follow")).toBe(MARKUP);
+});
+
+test("the settings reach the preview and the saved files, and a GIF can be cancelled", async ({ arrive }) => {
+  const page = await arrive({ hash: await MOMENTS.Raft.link() });
+  await new Lab(page).leader();
+  await openFigureTab(page);
+  await page.getByLabel("Picture").selectOption("Service");
+  await page.getByLabel("End (s)").fill("0.1");
+  await page.getByLabel("Start (s)").fill("7");
+  await page.getByLabel("Caption").fill("No leader yet");
+  await page.getByText("Start must be between 0 and 0.1 s.").waitFor();
+  await page.getByLabel("Start (s)").fill("0.05");
+  await page.getByRole("group", { name: "Preview" }).getByText("0.100 s").waitFor();
+  expect(await save(page, "SVG")).toContain("No leader yet");
+
+  const file = await save(page, "HTML");
+  expect(/<split-brain .*>/.exec(file)?.[0]).toContain('picture="service" from="50ms" to="100ms"');
+  expect(file.match(/(?<=id=")\w+(?=" data-type)/g)).toEqual(["code", "worker", "splitbrain"]);
+  expect(/<pre>.*comlink.*<\/pre>/s.test(file)).toBe(true);
+
+  // Both clicks are in one task, so that the GIF cannot be finished between them.
+  await button(page, "GIF").evaluate(async (gif: HTMLElement) => {
+    const root = gif.getRootNode() as ShadowRoot & { host: { updateComplete: Promise<unknown> } };
+    gif.click();
+    await root.host.updateComplete;
+    root.querySelector<HTMLElement>("progress + button")?.click();
+  });
+  await page.getByText("Cancelled.").waitFor();
+});

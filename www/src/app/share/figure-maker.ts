@@ -1,0 +1,226 @@
+// The tab Figure of the Share dialog: the real figure as a preview, its settings, and the buttons that copy and save it.
+
+import { bytes, errorText } from "@splitbrain/shared/format.js";
+import { isReachable } from "@splitbrain/shared/link.js";
+import { savedMoment } from "@splitbrain/shared/saved-run.js";
+import { css, html, nothing, type TemplateResult } from "lit";
+import { customElement, property, query, state } from "lit/decorators.js";
+import { live } from "lit/directives/live.js";
+import { FIGURE_PICTURES, type FigurePicture, type StoryView } from "../../model/emphasis.js";
+import { withOptions } from "../../model/places.js";
+import { copyOrShow, snippet } from "../../ui/dom/copy.js";
+import { download, isChecked, textOf } from "../../ui/dom/dom.js";
+import { Styled } from "../../ui/panel.js";
+import type { SplitBrain } from "../embed/split-brain.js";
+import type { Workspace } from "../workspace.js";
+import { singleFile } from "./single-file.js";
+
+export interface SharedRun {
+  readonly script: string;
+  /** The fragment `#run=…` that holds `script`. */
+  readonly link: string;
+  readonly view: StoryView;
+}
+
+const FORMATS = {
+  SVG: "The moment in the preview, as a vector image",
+  PNG: "The moment in the preview, as a bitmap",
+  GIF: "An animation from the start to the end",
+  HTML: "Save as one HTML file, which plays without a network",
+} as const;
+type Format = keyof typeof FORMATS;
+
+const SECOND = 1_000_000;
+
+@customElement("sb-figure-maker")
+export class FigureMaker extends Styled {
+  static override styles = css`
+    :host {
+      display: grid;
+      grid-template-columns: minmax(0, 680px) minmax(240px, 1fr);
+      gap: 16px 24px;
+      align-items: start;
+    }
+    .preview {
+      max-height: calc(100dvh / var(--zoom, 1) - 148px);
+      overflow: auto;
+    }
+    .side,
+    fieldset {
+      display: grid;
+      gap: 12px;
+      min-width: 0;
+    }
+    .fields {
+      grid-template-columns: 1fr 1fr;
+    }
+    .row {
+      flex-wrap: nowrap;
+    }
+    .field button,
+    progress {
+      flex: 1;
+      min-width: 0;
+    }
+    p {
+      margin: 0;
+      font-size: 12px;
+    }
+    @media (max-width: 820px) {
+      :host {
+        grid-template-columns: minmax(0, 1fr);
+      }
+      .preview {
+        max-height: none;
+        order: 1;
+      }
+    }
+  `;
+
+  @property({ attribute: false }) workspace!: Workspace;
+  @property({ attribute: false }) run!: SharedRun;
+  @state() private picture: FigurePicture | undefined;
+  @state() private from = 0;
+  /** Null for the shared moment, which also names a step among those at its time. */
+  @state() private to: number | null = null;
+  @state() private caption = "";
+  @state() private loops = false;
+  @state() private saving: AbortController | null = null;
+  /** From 0 to 1; null if it is not known. */
+  @state() private progress: number | null = null;
+  @state() private status: string | TemplateResult = "";
+  @query("split-brain") private preview!: SplitBrain;
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.saving?.abort();
+  }
+
+  get #end(): number {
+    return savedMoment(this.run.script)?.at ?? 0;
+  }
+
+  get #pictures(): FigurePicture[] {
+    const { scenes, connection } = this.workspace;
+    const hasLogs = connection.view?.logs.rows.length !== 0;
+    return FIGURE_PICTURES.filter((name) => (name === "logs" ? hasLogs : scenes.offered.includes(name)));
+  }
+
+  /** The attributes of the figure, apart from its run. */
+  get #settings() {
+    const { view } = this.run;
+    const loop = this.loops ? "" : undefined;
+    return {
+      figure: "",
+      ...view,
+      picture: this.picture ?? view.picture ?? (this.workspace.scenes.isAboutJob ? "flow" : "ring"),
+      from: this.from > 0 ? `${this.from / 1000}ms` : undefined,
+      to: this.to === null ? undefined : `${this.to / 1000}ms`,
+      caption: this.caption.trim() || undefined,
+      autoplay: loop,
+      loop,
+    };
+  }
+
+  get #title(): string {
+    return this.#settings.caption ?? "A Splitbrain figure";
+  }
+
+  override render() {
+    const { workspace, saving } = this;
+    const { picture, from, to, caption, select, follow } = this.#settings;
+    return html`<div class="preview" role="group" aria-label="Preview" ?inert=${saving !== null}>
+        <split-brain figure story=${this.run.link} ?trusted=${workspace.connection.programs === "run"} theme=${workspace.theme}
+          picture=${picture} from=${from ?? nothing} to=${to ?? nothing} caption=${caption ?? nothing} select=${select ?? nothing}
+          follow=${follow ?? nothing} ?autoplay=${this.loops} ?loop=${this.loops}></split-brain>
+      </div>
+      <div class="side">
+        <fieldset ?disabled=${saving !== null}>${this.#drawSettings()}</fieldset>
+        <button class="primary" title="HTML that shows this figure in your own page" @click=${this.#copySnippet}>Copy snippet</button>
+        ${isReachable(location) ? nothing : html`<p class="hold">This snippet works only on this computer. To publish the figure, host the page or save a file.</p>`}
+        <div class="field" role="group" aria-label="Save as">Save as<div class="row">${Object.entries(FORMATS).map(
+          ([format, title]) =>
+            html`<button title=${title} @click=${() => this.#save(format as Format)}>${format}</button>`,
+        )}</div></div>
+        ${
+          saving
+            ? html`<div class="row"><progress aria-label="Saving" value=${this.progress ?? nothing}></progress>
+                <button @click=${() => saving.abort()}>Cancel</button></div>`
+            : nothing
+        }
+        <p class="soft" role="status">${this.status}</p>
+      </div>`;
+  }
+
+  #drawSettings() {
+    const to = this.to ?? this.#end;
+    return html`<label class="field">Picture
+        <select @change=${(event: Event) => {
+          this.picture = textOf(event) as FigurePicture;
+        }}>${this.#pictures.map(
+          (name) =>
+            html`<option value=${name} .selected=${name === this.#settings.picture}>${name === "logs" ? "Logs" : this.workspace.scenes.nameOf(name)}</option>`,
+        )}</select></label>
+      <div class="fields">
+        ${this.#drawTime("Start", this.from, [0, to], (time) => {
+          this.from = time;
+        })}
+        ${this.#drawTime("End", to, [this.from, this.#end], (time) => {
+          this.to = time < this.#end ? time : null;
+        })}
+      </div>
+      <label class="field">Caption<input placeholder="Optional" @input=${(event: Event) => {
+        this.caption = textOf(event);
+      }} /></label>
+      <label class="switch"><input type="checkbox" @change=${(event: Event) => {
+        this.loops = isChecked(event);
+      }} />Play in a loop</label>`;
+  }
+
+  #drawTime(name: string, time: number, [min, max]: readonly [number, number], set: (time: number) => void) {
+    const onChange = (event: Event) => {
+      const typed = Math.round(Number.parseFloat(textOf(event)) * SECOND);
+      this.status =
+        min <= typed && typed <= max ? "" : `${name} must be between ${min / SECOND} and ${max / SECOND} s.`;
+      if (!Number.isNaN(typed)) set(Math.min(max, Math.max(min, typed)));
+      this.requestUpdate();
+    };
+    return html`<label>${name} (s)<input type="number" step="any" .value=${live(String(time / SECOND))} @change=${onChange} /></label>`;
+  }
+
+  async #copySnippet() {
+    // The preview has its height once it is drawn. It shows its own errors.
+    await this.preview.source().catch(() => {});
+    const fragment = withOptions(this.run.link, this.#settings);
+    this.status = await copyOrShow(snippet(fragment, this.#title, this.preview.offsetHeight), "Snippet");
+  }
+
+  async #save(format: Format) {
+    if (this.saving) return;
+    this.saving = new AbortController();
+    const { signal } = this.saving;
+    this.progress = null;
+    this.status = `Making the ${format} file…`;
+    try {
+      // A download cannot be stopped, so Cancel does not wait for it.
+      const cancelled = new Promise<never>((_, reject) => signal.addEventListener("abort", reject));
+      const file = await Promise.race([this.#make(format, signal), cancelled]);
+      const name = `splitbrain-${this.#settings.picture}.${format.toLowerCase()}`;
+      download(name, [file], file.type);
+      this.status = `Saved ${name} (${bytes(file.size)}).`;
+    } catch (error) {
+      this.status = signal.aborted ? "Cancelled." : html`<span class="hold">${errorText(error)}</span>`;
+    }
+    this.saving = null;
+  }
+
+  #make(format: Format, signal: AbortSignal): Promise<Blob> {
+    const { script, link } = this.run;
+    const playground = isReachable(location) ? new URL(".", location.href).href : "none";
+    if (format === "HTML") return singleFile(script, this.#title, { story: link, ...this.#settings, playground });
+    const progress = (fraction: number) => {
+      this.progress = fraction;
+    };
+    return this.preview.toBlob(format.toLowerCase() as Lowercase<typeof format>, { signal, progress });
+  }
+}

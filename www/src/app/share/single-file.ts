@@ -1,0 +1,93 @@
+// A figure as one HTML file that needs no network. It holds the code that build/single-file.ts has bundled, and the files that its run needs.
+
+import type { Name } from "virtual:files";
+import noticesAddress from "virtual:notices";
+import { collectionsIn, configIn, programsIn } from "@splitbrain/shared/saved-run.js";
+import { download } from "../../engine/download.js";
+import { escaped } from "../../ui/dom/copy.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
+
+const POLICY =
+  "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; style-src 'unsafe-inline'; img-src data:; connect-src blob: data:; worker-src blob:";
+
+const STYLE = `body { max-width: 960px; margin: 0 auto; padding: 8px; font: 12px system-ui, sans-serif }
+details { margin-top: 8px; opacity: 0.7 }
+pre { white-space: pre-wrap; overflow-wrap: anywhere }`;
+
+/** Unpacks each file, leaves its address in its element, and starts the code. */
+const LOADER = `for (const file of document.querySelectorAll("[data-type]")) {
+  const packed = await fetch(file.text);
+  const stream = packed.body.pipeThrough(new DecompressionStream("gzip"));
+  const bytes = await new Response(stream).arrayBuffer();
+  file.dataset.address = URL.createObjectURL(new Blob([bytes], { type: file.dataset.type }));
+}
+document.head.appendChild(document.createElement("script")).src = document.getElementById("code").dataset.address;`;
+
+/** Returns a page with the figure that has these attributes. `script` is its saved run. Rejects with a message for the user. */
+export async function singleFile(
+  script: string,
+  title: string,
+  attributes: Readonly<Record<string, string | undefined>>,
+): Promise<Blob> {
+  if (configIn(script).program)
+    throw new Error("An HTML file cannot hold your Go program. Save this run as a GIF instead.");
+  const fetched = (name: Name) => download(name, "a part of the HTML file");
+  const { code, worker, licence }: Record<"code" | "worker" | "licence", string> = await (
+    await fetched("single-file")
+  ).json();
+  const notices = await fetch(noticesAddress()).catch(() => null);
+  if (!notices?.ok) throw new Error(DOWNLOAD_FAILED);
+  const files = await Promise.all([
+    packed("code", "text/javascript", code),
+    packed("worker", "text/javascript", worker),
+    ...filesFor(script, attributes.picture).map(async ([name, type]) =>
+      packed(name, type, await (await fetched(name)).blob()),
+    ),
+  ]);
+  const written = Object.entries(attributes).flatMap(([name, value]) =>
+    value === undefined ? [] : `${name}="${escaped(value)}"`,
+  );
+  const page = `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<title>${escaped(title)}</title>
+<style>${STYLE}</style>
+<split-brain ${written.join(" ")}>This figure needs JavaScript and WebAssembly.</split-brain>
+<details><summary>Licences</summary><pre>${escaped(`${licence}\n${await notices.text()}`)}</pre></details>
+${files.join("\n")}
+<script type="module">${LOADER}</script>
+`;
+  return new Blob([page], { type: "text/html" });
+}
+
+/** Lists the files that the engine loads for a saved run, with their media types. */
+function filesFor(script: string, picture?: string): (readonly [Name, string])[] {
+  const { workers, protocol, others } = configIn(script);
+  const hasPrograms = programsIn(script).length > 0;
+  const texts = collectionsIn(script);
+  const needed = (type: string, files: Partial<Record<Name, unknown>>) =>
+    (Object.keys(files) as Name[]).filter((name) => files[name]).map((name) => [name, type] as const);
+  return [
+    ...needed("application/wasm", {
+      splitbrain: true,
+      labs: workers !== 0 || hasPrograms || others?.replica || picture === "diagram",
+      script: hasPrograms,
+    }),
+    ...needed("application/json", {
+      shelf: protocol,
+      "moby-dick": texts.includes("chapters") || texts.includes("eighths"),
+      addresses: texts.includes("addresses"),
+    }),
+  ];
+}
+
+/** Returns an element that holds a compressed file as a data URL. */
+async function packed(name: string, type: string, content: BlobPart): Promise<string> {
+  const compressed = await new Response(new Blob([content]).stream().pipeThrough(new CompressionStream("gzip"))).blob();
+  const reader = new FileReader();
+  await new Promise((onload, onerror) => Object.assign(reader, { onload, onerror }).readAsDataURL(compressed));
+  return `<script type="text/plain" id="${name}" data-type="${type}">${reader.result}</script>`;
+}

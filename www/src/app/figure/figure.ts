@@ -34,6 +34,8 @@ export interface FigureSource {
 
 /** Autoplay starts when this much of the figure is visible. */
 const VISIBLE = 0.4;
+/** The number of the clients' latest operations that playback slows down for, and that the diagram names. */
+const MAX_OPERATIONS = 20;
 
 const prefersStillness = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
@@ -61,6 +63,7 @@ export class Figure extends Embedded<FigureView> {
   constructor(element: Element, workspace: FigureView, emit: Emit, states: CustomStateSet) {
     super(element, workspace, emit, states);
     workspace.figure = this;
+    this.connection.askedOperations = MAX_OPERATIONS;
     // The text between the author's tags stays until the picture is there.
     workspace.append(document.createElement("slot"));
   }
@@ -80,19 +83,20 @@ export class Figure extends Embedded<FigureView> {
     return (this.element.getAttribute(name) ?? "false") !== "false" && !prefersStillness();
   }
 
-  protected override async start(link = this.workspace.link): Promise<void> {
+  protected override async start(): Promise<void> {
     const { connection, workspace, element } = this;
     this.#release();
     workspace.ready = false;
     this.#original = this.unconfirmed = null;
     this.#opened = connection.view?.opened;
-    await open(this, link);
+    await open(this, workspace.link);
     const pending = connection.awaitingConsent;
     if (pending && !element.hasAttribute("trusted")) {
       // The dialog waits for a click, because a figure loads long before the reader comes to it.
       this.unconfirmed = pending;
       return connection.dismissConsent(pending);
     }
+    // Share sets `trusted` on its preview, because the user has accepted this code already.
     if (pending) await (pending.open?.() ?? connection.openScript(pending.json, "run"));
     await workspace.opener.startDefault();
     await this.#adopt();
@@ -131,6 +135,7 @@ export class Figure extends Embedded<FigureView> {
     await connection.seek(range.to.at, range.to.step);
     this.#showPicture(picture);
     workspace.selection.clear();
+    if (workspace.ready && connection.flow) await command(this, "follow");
     await emphasize(workspace, emphasis);
     await workspace.fit(range);
     const narrated = element.hasAttribute("caption") ? beats.map((beat) => ({ ...beat, paragraphs: [] })) : beats;
@@ -180,6 +185,7 @@ export class Figure extends Embedded<FigureView> {
     this.workspace.read(this.element);
     this.workspace.requestUpdate();
     if (["theme", "loop", "actions"].includes(name)) return;
+    this.connection.pause();
     if (!this.#due) this.schedule(() => this.#catchUp());
     this.#due = RUN_ATTRIBUTES.includes(name) || !this.#original ? "open" : (this.#due ?? "prepare");
   }
@@ -208,7 +214,10 @@ export class Figure extends Embedded<FigureView> {
   protected override async run(text: string): Promise<void> {
     const { connection, workspace } = this;
     const [word, rest] = wordsOf(text);
-    if (word === "open") return this.start(linkAfterOpen(rest));
+    if (word === "open") {
+      workspace.link = linkAfterOpen(rest);
+      return this.start();
+    }
     if (PROGRAM_COMMANDS.includes(word) || word === "run")
       throw new Error(`“${word}” needs an editor, and a figure has none. Remove the attribute “figure”.`);
     if (!this.playback && !this.isChanged) throw this.#whyNotReady();

@@ -11,11 +11,11 @@ export const figureStyle = css`
     overflow: clip;
     border-radius: var(--radius, 10px);
   }
-  /* It keeps the room that the element had before it loaded, so the text below stays where it is. */
+  /* It keeps the room that the element had before it loaded, so the text below stays where it is. A very low picture gives room back. */
   :host::before {
     content: "";
     grid-area: 1 / 1;
-    height: var(--sb-reserved);
+    height: calc(var(--sb-reserved) + min(0px, var(--wanted, 260px) - 260px));
   }
   figure {
     --touch: 0px;

@@ -153,7 +153,7 @@ export class FigureView extends Workspace {
     const site = figure.element.getAttribute("playground");
     const label = connection.playing ? "Pause" : "Play";
     const time = ready ? `${((connection.view?.now ?? 0) / 1e6).toFixed(3)} s` : "";
-    const isStill = !ready || playback?.pacing.duration === 0;
+    const isStill = !ready || (duration === 0 && !isChanged);
     return html`<div class="controls" part="controls">
       <button class="play" aria-label=${label} title=${label} ?disabled=${isStill} @click=${() => figure.toggle()}>
         <svg viewBox="0 0 12 12" aria-hidden="true"><path d=${ICONS[label]} /></svg></button>

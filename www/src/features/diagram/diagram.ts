@@ -19,6 +19,7 @@ import { drawDiagram } from "./draw.js";
 import { EmbeddedWindow, figureWindow } from "./embedded-window.js";
 import { type ExportFormat, formatChoice, save } from "./export.js";
 import { eventAt } from "./messages.js";
+import { drawOperations } from "./operations.js";
 import { followed, LIMITS, laneAt, NARROW, type Picture, revealed, type Scale, timeAt } from "./picture.js";
 import { endOf, Source } from "./source.js";
 import { diagramStyle } from "./style.js";
@@ -175,6 +176,7 @@ export class Diagram extends LitElement {
       events,
       counts,
       chain,
+      overlay: this.range ? (ink, picture) => drawOperations(ink, picture, view.operations) : undefined,
       now: view.now,
       end: Math.max(view.now, endOf(view).at),
       // The selected event is highlighted together with its causes and effects.
@@ -277,7 +279,9 @@ export class Diagram extends LitElement {
     if (isDense) return "There are too many events here to show them one by one. Zoom in for more.";
     if (this.view.frame.protocol)
       return html`<span class="soft legend">${this.#source.chain ? chainLegend : nothing}◇&nbsp;started or asked · ▽&nbsp;timer ran out · ▫&nbsp;written to disk · ✕&nbsp;lost or crashed</span>`;
-    return html`<span class="soft legend">V asks for a vote · A sends entries · + yes · – no · ▽&nbsp;timer ran out · ▫&nbsp;written to disk · ✕&nbsp;lost or crashed
+    const ofServers = this.view.config.servers > 1 ? "V asks for a vote · A sends entries · " : "";
+    const ofClients = this.range && this.view.config.clients > 0 ? "K request · " : "";
+    return html`<span class="soft legend">${ofServers}${ofClients}+ yes · – no · ▽&nbsp;timer ran out · ▫&nbsp;written to disk · ✕&nbsp;lost or crashed
       · ┃&nbsp;committed${this.#showsJobNodes ? " · J coordinator · D storage" : ""}</span>`;
   }
 

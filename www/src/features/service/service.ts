@@ -40,6 +40,8 @@ import { drawWires } from "./wires.js";
 
 /** The width that the buttons for paging the log take from the clients, unless they are beside the path. */
 const PAGER_WIDTH = 150;
+/** The height that a figure adds to the path, which cannot scroll there. */
+const SECOND_PATH_LINE = 8;
 
 @customElement("sb-service")
 export class Service extends Connected {
@@ -89,7 +91,7 @@ export class Service extends Connected {
 
   get wantedHeight(): number {
     const servers = this.view?.logs.rows.length ?? 0;
-    return 112 + servers * (servers <= 3 ? 70 : 54);
+    return 120 + servers * (servers <= 3 ? 70 : 54);
   }
 
   protected override shouldUpdate(changed: PropertyValues): boolean {
@@ -118,7 +120,9 @@ export class Service extends Connected {
       hasInstalled: this.#machines.some(({ snapshot }) => snapshot && snapshot.from !== null),
       hasLoad: frame.nodes.some(({ client }) => client?.load),
     };
-    const layout = layoutOfService(this.width, this.height, contents);
+    const more = this.figure ? SECOND_PATH_LINE : 0;
+    const usual = layoutOfService(this.width, this.height - more, contents);
+    const layout = { ...usual, height: usual.height + more / usual.scale, path: usual.path + more / usual.scale };
     const followed = followedWay(view.operations, this.followed);
     const room = layout.width - (layout.isPhone || this.figure ? 0 : PAGER_WIDTH);
     const cards = clientCards(clients, room, followed?.client ?? null, this.firstClient);

@@ -219,6 +219,24 @@ export const serviceStyle = css`
     padding-left: 12px;
     margin-right: auto;
   }
+  /* A figure wraps the path, and shows its last two lines. */
+  :host([figure]) .path .scroll {
+    flex-direction: column-reverse;
+    height: auto;
+    max-height: 48px;
+    overflow: hidden;
+    mask: none;
+  }
+  :host([figure]) .stops {
+    --path: 0px;
+    flex-wrap: wrap;
+  }
+  :host([figure]) .stops li {
+    height: 24px;
+  }
+  :host([figure]) .stop {
+    padding-block: 2px;
+  }
 
   .pager {
     display: flex;

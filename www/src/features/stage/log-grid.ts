@@ -21,8 +21,8 @@ const INDEXES_HEIGHT = 16;
 const TITLE_HEIGHT = 30;
 const FOOT_HEIGHT = 44;
 const MAX_ROW_HEIGHT = 54;
-/** The least width of a column with operations, with the long commands of a user's service, and with terms alone. */
-const COLUMN = { usual: 50, long: 100, terms: 26 };
+/** The least width of a column with operations, with the long commands of a user's service, with terms alone, and in a figure. */
+const COLUMN = { usual: 50, long: 100, terms: 26, figure: 23 };
 
 const MOVES: Readonly<Record<string, readonly [row: number, index: number]>> = {
   ArrowUp: [-1, 0],
@@ -45,7 +45,7 @@ export class LogGrid extends Panel {
   static override styles = [logCellStyle, logStyle];
 
   @property({ attribute: false }) highlight: Highlight | null = null;
-  /** In a figure nothing scrolls, so the columns get narrow before an entry is left out. */
+  /** In a figure nothing scrolls, so the entries share the width. */
   @property({ type: Boolean }) figure = false;
   /** The entry that the arrow keys have reached. */
   @state() private cursor: Cursor | null = null;
@@ -53,6 +53,8 @@ export class LogGrid extends Panel {
   @state() private height = 0;
   #drawn: Grid | null = null;
   #pressedAt = 0;
+  /** The longest log so far. A figure draws its end first, so its columns stay the same during playback. */
+  #longest = { run: 0, length: 0 };
 
   constructor() {
     super();
@@ -63,7 +65,8 @@ export class LogGrid extends Panel {
   }
 
   get wantedHeight(): number {
-    return roomyHeight(this.view.logs.rows.length);
+    const { length } = this.view.logs.rows;
+    return roomyHeight(Math.max(4, length)) + Math.max(0, length - 9) * 21;
   }
 
   /** The stage passes a view in every animation frame, but the logs change less often. */
@@ -102,7 +105,7 @@ export class LogGrid extends Panel {
           ${view.logs.longest === 0 && !hasFoot ? svg`<text class="head" x=${n((width + grid.left) / 2)} y=${n(INDEXES_HEIGHT + Math.floor(rows.length / 2) * grid.rowHeight + grid.entryHeight / 2)}>No entries yet</text>` : nothing}
           ${commitX === null ? nothing : svg`<line class="commit" x1=${commitX} x2=${commitX} y1=${INDEXES_HEIGHT - 4} y2=${n(bottom - 1)} />`}
         </svg><span class="hidden-text" aria-live="polite">${this.#underCursor}</span></div>
-      ${hasFoot ? html`<div class="foot">${losses ? html`<p>${losses}</p>` : this.#drawLegend(grid)}</div>` : html`<p class="hidden-text">${losses}</p>`}
+      ${hasFoot ? html`<div class="foot">${losses && !this.figure ? html`<p>${losses}</p>` : this.#drawLegend(grid)}</div>` : html`<p class="hidden-text">${losses}</p>`}
     </div>`;
   }
 
@@ -111,8 +114,10 @@ export class LogGrid extends Panel {
     const { logs, frame, config } = view;
     const left = logs.rows.length > 9 ? 34 : width < 380 ? 24 : 30;
     const least = width < 200 || rowHeight < 19 ? COLUMN.terms : config.seating?.service ? COLUMN.long : COLUMN.usual;
-    const whole = this.figure ? Math.min(logs.longest + 1, Math.floor((width - left) / (COLUMN.terms - 2))) : 0;
-    const room = Math.max(3, Math.min(WINDOW + 1, whole), Math.min(WINDOW, Math.floor((width - left) / least)));
+    if (view.opened !== this.#longest.run || logs.longest > this.#longest.length)
+      this.#longest = { run: view.opened, length: logs.longest };
+    const most = this.figure ? Math.max(5, Math.min(WINDOW, this.#longest.length) + 1) : WINDOW;
+    const room = Math.max(3, Math.min(most, Math.floor((width - left) / (this.figure ? COLUMN.figure : least))));
     const isHighlighted = (row: LogRow, { index, term }: Entry) =>
       !!highlight?.entries.some((one) => one.node === row.server && one.index === index && one.term === term);
     return {

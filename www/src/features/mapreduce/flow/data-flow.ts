@@ -248,7 +248,7 @@ export class DataFlow extends Connected {
   }
 
   #drawSummary(view: View, draft: DraftShape | null) {
-    return html`<sb-flow-summary .connection=${this.connection} .view=${view} .theme=${this.theme} .draft=${draft}></sb-flow-summary>`;
+    return html`<sb-flow-summary ?figure=${this.figure} .connection=${this.connection} .view=${view} .theme=${this.theme} .draft=${draft}></sb-flow-summary>`;
   }
 
   protected override updated(changed: Map<PropertyKey, unknown>) {

@@ -77,6 +77,10 @@ export const frameStyle = css`
   :host([figure]) .frame {
     padding-inline: 8px;
   }
+  :host([figure]) .narrow .replicated .coordinator {
+    width: auto;
+    flex: auto;
+  }
   :host([figure]) .body {
     overflow: visible;
     mask: none;

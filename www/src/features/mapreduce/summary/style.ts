@@ -50,6 +50,13 @@ export const summaryStyle = css`
   .heading button.link b {
     color: inherit;
   }
+  :host([figure]) .notes button {
+    display: none;
+  }
+  :host([figure]) .heading button.link {
+    color: var(--soft);
+    text-decoration: none;
+  }
   /* A finger needs a larger target than the text. */
   button.link::after {
     content: "";

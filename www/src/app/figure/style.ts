@@ -47,6 +47,9 @@ export const figureStyle = css`
   :host(:not([ready])) .picture {
     opacity: 0;
   }
+  :host(:not([ready])) .notice button {
+    display: none;
+  }
   sb-log-grid {
     margin-inline: 12px;
   }

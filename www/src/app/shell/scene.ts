@@ -84,6 +84,7 @@ function drawStage({ connection, selection, presenter, place, isHome, scenes }: 
     .playing=${connection.playing}
     .theme=${theme}
     ?logs=${place !== null && !isHome}
+    ?figure=${scenes.figure}
     ?bare=${isHome}
   ></sb-stage>`;
 }

@@ -92,7 +92,7 @@ export class Diagram extends LitElement {
   }
 
   get wantedHeight(): number {
-    return 90 + this.#lanes.length * 40;
+    return 100 + Math.max(4, this.#lanes.length) * 40;
   }
 
   get isLoading(): boolean {

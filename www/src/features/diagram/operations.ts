@@ -10,9 +10,9 @@ import { across, along, type Picture } from "./picture.js";
 
 /** `operations` has the newest first. One that would run into a later one is left out. */
 export function drawOperations(ink: Ink, { scale, lanes, theme }: Picture, operations: readonly Way[]): void {
+  const { font } = ink;
   ink.font = `600 12px ${FONT}`;
   ink.textAlign = "left";
-  ink.fillStyle = plain("ink", theme);
   for (const [lane, { node }] of lanes.entries()) {
     let freeUntil = scale.width;
     for (const { client, called, returned, text } of operations) {
@@ -21,8 +21,13 @@ export function drawOperations(ink: Ink, { scale, lanes, theme }: Picture, opera
       const width = textWidth(label, ink.font) + 6;
       const x = Math.min(along(scale, Math.max(called.at, scale.from)) - 6, scale.width - width);
       if (x + width > freeUntil) continue;
-      ink.fillText(label, x, across(scale, lane) + 15);
+      const y = across(scale, lane) + 15;
+      ink.fillStyle = plain("ground", theme);
+      ink.fillRect(x - 3, y - 9, width, 18);
+      ink.fillStyle = plain("ink", theme);
+      ink.fillText(label, x, y);
       freeUntil = x;
     }
   }
+  ink.font = font;
 }

@@ -11,6 +11,9 @@ export const stageStyle = css`
     position: absolute;
     inset: 0;
   }
+  :host([figure]) .start {
+    display: none;
+  }
   sb-log-grid {
     position: absolute;
   }

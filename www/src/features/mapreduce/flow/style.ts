@@ -77,9 +77,12 @@ export const frameStyle = css`
   :host([figure]) .frame {
     padding-inline: 8px;
   }
-  :host([figure]) .narrow .replicated .coordinator {
+  :host([figure]) .replicated .coordinator {
     width: auto;
-    flex: auto;
+    min-width: 86px;
+  }
+  :host([figure]) .down .task b {
+    font-size: 11px;
   }
   :host([figure]) .body {
     overflow: visible;

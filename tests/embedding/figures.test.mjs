@@ -92,6 +92,7 @@ test("a figure keeps its height through beats and actions, explains mistakes, an
 
   const [playground] = await Promise.all([tab.waitForEvent("popup"), button(figure, "Open in the playground").click()]);
   await playground.locator("sb-page").getByRole("button", { name: /^S2,/, pressed: true }).waitFor();
+  await playground.close();
   await tab.close();
 });
 
@@ -125,7 +126,7 @@ test("a notebook's figure opens the playground over its page, and a plain cluste
     one.removeAttribute("figure");
     one.setAttribute("select", "S3");
   });
-  await element.getByRole("group", { name: "Server S3" }).getByRole("button", { pressed: true }).waitFor();
+  await element.getByRole("button", { name: /^S3,/, pressed: true }).waitFor();
   await command(element, "picture logs");
   await element.getByRole("group", { name: "Logs" }).waitFor();
   assert.deepEqual(wrong, []);

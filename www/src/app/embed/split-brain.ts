@@ -48,8 +48,8 @@ sb-page { min-height: 0; }
 
 const SERVERS = 5;
 
-/** Figures load one after the other, however far away they are, because a browser that prints does not wait for them. */
-let figuresLoaded: Promise<unknown> = Promise.resolve();
+/** Figures load in these queues, however far away they are, because a browser that prints does not wait for them. */
+const figureQueues: Promise<void>[] = Array(4).fill(Promise.resolve());
 
 /**
  * Creates the placeholder for a cluster that has not started: a drawing of servers, and the content that the author put into the element.
@@ -203,11 +203,13 @@ export class SplitBrain extends HTMLElement implements Cluster {
     this.#embedded?.rest(!isNear);
     if (this.#embedded) return;
     if (isNear) void this.#show();
-    if (this.hasAttribute("figure"))
-      figuresLoaded = figuresLoaded.then(async () => {
-        if (this.isConnected) await this.#show();
-        await this.#embedded?.idle();
-      });
+    if (this.hasAttribute("figure")) figureQueues.push(this.#showAfter(figureQueues.shift()));
+  }
+
+  async #showAfter(earlier?: Promise<void>): Promise<void> {
+    await earlier;
+    if (this.isConnected) await this.#show();
+    await this.#embedded?.idle();
   }
 
   async #show(): Promise<void> {

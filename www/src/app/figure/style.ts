@@ -31,7 +31,7 @@ export const figureStyle = css`
   .stage {
     position: relative;
     flex: auto;
-    height: calc(var(--wanted, 0px) + 16px);
+    height: calc(var(--wanted, 0px) + 18px);
     min-height: 0;
     border-bottom: 1px solid var(--line);
     background: var(--ground);

@@ -81,7 +81,7 @@ export const frameStyle = css`
     width: auto;
     min-width: 86px;
   }
-  :host([figure]) .down .task b {
+  :host([figure]) .down .task .name {
     font-size: 11px;
   }
   :host([figure]) .body {

@@ -77,6 +77,13 @@ export const frameStyle = css`
   :host([figure]) .frame {
     padding-inline: 8px;
   }
+  :host([figure]) .replicated .coordinator {
+    width: auto;
+    min-width: 86px;
+  }
+  :host([figure]) .down .task b {
+    font-size: 11px;
+  }
   :host([figure]) .body {
     overflow: visible;
     mask: none;
@@ -84,7 +91,12 @@ export const frameStyle = css`
   :host([figure]) .drawing {
     margin-inline: auto;
   }
-  :host([figure]) .heading.splits span {
+  :host([figure]) .heading b {
+    color: var(--ink);
+    letter-spacing: 0;
+    text-transform: none;
+  }
+  :host([figure]) .heading:is(.splits, .shuffle) span:not(.lit) {
     display: none;
   }
   sb-flow-summary {

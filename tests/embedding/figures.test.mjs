@@ -30,7 +30,9 @@ const heightOf = (figure) => figure.evaluate((element) => element.offsetHeight);
 const command = (figure, text) => figure.evaluate((element, text) => element.do(text), text);
 
 test("the manual's figures print their last moment without a visit, and fit a phone", async () => {
-  const { tab, wrong } = await visit("manual.html", FAR + EXAMPLES + FAR);
+  const frame = `<iframe src="${await served(folder)}splitbrain/embed.html#story=kv/retry&view=ring&figure" height="480"></iframe>`;
+  const { tab, wrong } = await visit("manual.html", FAR + EXAMPLES + frame + FAR);
+  await tab.frameLocator("iframe").locator("sb-figure[ready] sb-stage .server.leader").waitFor({ state: "attached" });
   const [raft, kv, job] = await tab.locator("split-brain").all();
   for (const figure of [raft, kv, job]) await ready(figure);
   assert.equal(await raft.getByRole("slider").inputValue(), "0", "autoplay waits for the reader");

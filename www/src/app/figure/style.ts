@@ -184,7 +184,7 @@ export const figureStyle = css`
       margin: 8px auto;
       background: var(--ground);
       color: var(--ink);
-      zoom: min(1, tan(atan2(100cqw - 2px, var(--width))));
+      zoom: min(1, tan(atan2(100cqw - 16px, var(--width))));
     }
     .poster {
       display: flow-root;

@@ -36,6 +36,13 @@ const ICONS = { Play: "M2.5 1 11 6 2.5 11z", Pause: "M2 1h3v10H2zM7 1h3v10H7z" }
 
 const ringHeight = (nodes: number): number => (nodes <= 5 ? 280 : nodes <= 9 ? 340 : 440);
 
+/** Resolves to false if no animation frame comes. A frame of another site gets none while it is out of sight, but it may be printed. */
+const nextFrame = (): Promise<boolean> =>
+  new Promise((resolve) => {
+    requestAnimationFrame(() => resolve(true));
+    if (window.parent !== window) setTimeout(resolve, 200, false);
+  });
+
 @customElement("sb-figure")
 export class FigureView extends Workspace {
   static override styles = [controls, baseStyle, figureStyle];
@@ -97,9 +104,10 @@ export class FigureView extends Workspace {
     const { connection } = this;
     for (let quietFrames = 0; quietFrames < 3; ) {
       const { view } = connection;
-      await new Promise(requestAnimationFrame);
+      const isRendered = await nextFrame();
       const isQuiet = connection.isIdle && connection.view === view && this.picture && !this.picture.isLoading;
       quietFrames = isQuiet || connection.playing || !this.isConnected ? quietFrames + 1 : 0;
+      if (!isRendered) Resized.measureAll();
     }
   }
 

@@ -86,6 +86,7 @@ export class DataFlow extends Connected {
     super();
     new Resized(this, (width, height) => {
       this.size = { width, height };
+      if (this.figure) void this.updateComplete.then(() => this.#measure());
     });
   }
 

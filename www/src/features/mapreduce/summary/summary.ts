@@ -9,6 +9,7 @@ import type { FlowJob, FlowTask } from "../../../model/job.js";
 import { nameIn } from "../../../model/view.js";
 import { blank } from "../../../ui/dom/canvas.js";
 import { consume } from "../../../ui/dom/focus.js";
+import { Resized } from "../../../ui/dom/resized.js";
 import { Panel } from "../../../ui/panel.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import { LineageController } from "../follow/lineage.js";
@@ -61,9 +62,11 @@ export class FlowSummary extends Panel {
   #scene: Scene | null = null;
 
   protected override firstUpdated() {
-    new ResizeObserver(() => {
+    const measure = () => {
       if (this.canvas.clientWidth > 0) this.size = { width: this.canvas.clientWidth, height: this.canvas.clientHeight };
-    }).observe(this.canvas);
+    };
+    new ResizeObserver(measure).observe(this.canvas);
+    new Resized(this, measure);
   }
 
   protected override willUpdate() {

@@ -216,3 +216,11 @@ for (const [size, width] of [
     }
     expect([...boxes]).toHaveLength(1);
   });
+
+test("the top bar fits the narrowest window that shows all of it, also with a wide font", async ({ arrive }) => {
+  const page = await arrive({ hash: "#learn" });
+  await page.setViewportSize({ width: 1001, height: 720 });
+  await page.getByRole("banner").evaluate((bar) => bar.style.setProperty("font-family", "DejaVu Sans, Verdana"));
+  const help = page.getByRole("button", { name: "Help", exact: true });
+  expect(await help.evaluate((button) => button.getBoundingClientRect().right)).toBeLessThan(1001);
+});

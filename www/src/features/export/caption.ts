@@ -6,7 +6,7 @@ import { textWidth } from "../../ui/dom/measure.js";
 import { type Drawing, tag } from "./svg.js";
 
 const MARGIN = 12;
-const INDENT = 16;
+const INDENT = 8;
 const TYPE_SIZE = 16;
 const LINE_HEIGHT = 22;
 
@@ -20,8 +20,9 @@ export function captioned(drawing: Drawing, ink: string): Drawing {
   });
   return {
     ...drawing,
-    height: MARGIN + drawing.height + LINE_HEIGHT * lines.length + INDENT,
-    markup: tag("g", { transform: `translate(0 ${MARGIN})` }, drawing.markup + lines.join("")),
+    width: drawing.width + 2 * MARGIN,
+    height: drawing.height + LINE_HEIGHT * lines.length + 2 * MARGIN + INDENT,
+    markup: tag("g", { transform: `translate(${MARGIN} ${MARGIN})` }, drawing.markup + lines.join("")),
   };
 }
 

@@ -7,13 +7,10 @@ import { Gif } from "./gif.js";
 import type { Drawing } from "./svg.js";
 import { trace } from "./trace.js";
 
-export interface Still {
+interface Clip {
   readonly picture: HTMLElement;
   /** The caption of the moment shown. */
   readonly caption: string;
-}
-
-export interface Clip extends Still {
   /** The length of the playback, in milliseconds. */
   readonly duration: number;
   /** Returns the run's time after `elapsed` milliseconds of playback. */
@@ -22,7 +19,7 @@ export interface Clip extends Still {
   show(time: number): Promise<void>;
 }
 
-export interface GifOptions {
+interface GifOptions {
   readonly signal?: AbortSignal;
   progress?(fraction: number): void;
 }
@@ -40,12 +37,8 @@ export async function blobOf(clip: Clip, format: "svg" | "png" | "gif", options:
   throw new Error(`A figure cannot be saved as “${format}”. Choose "svg", "png" or "gif".`);
 }
 
-export const svgOf = async (still: Still): Promise<Blob> => svgFile(await drawingOf(still));
-
-export const pngOf = async (still: Still): Promise<Blob> => pngFile(await drawingOf(still));
-
 /** Leaves the figure at the last moment that it has recorded. */
-export async function gifOf(clip: Clip, { signal, progress }: GifOptions): Promise<Blob> {
+async function gifOf(clip: Clip, { signal, progress }: GifOptions): Promise<Blob> {
   const step = Math.max(FRAME_MS, clip.duration / MAX_FRAMES);
   const steps = Math.ceil(clip.duration / step);
   const delays = new Map<number, number>();
@@ -78,7 +71,7 @@ export async function gifOf(clip: Clip, { signal, progress }: GifOptions): Promi
   return gif.finish();
 }
 
-async function drawingOf({ picture, caption }: Still): Promise<Drawing> {
+async function drawingOf({ picture, caption }: Clip): Promise<Drawing> {
   const drawing = { ...(await trace(picture)), ground: groundOf(picture), title: caption.replace(/\s+/g, " ") };
   return captioned(drawing, colourOf(getComputedStyle(picture).color).hex);
 }

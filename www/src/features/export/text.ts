@@ -55,7 +55,8 @@ export function linesOf(node: Text, limit: DOMRect | null, dots: number): Line[]
     const { left, right, height } = box;
     const middle = box.y + height / 2;
     const last = lines.at(-1);
-    if (limit && (middle > limit.bottom || right > limit.right - dots)) {
+    const isLastLine = limit && middle + 1.25 * height > limit.bottom;
+    if (isLastLine && (middle > limit.bottom || right > limit.right - dots)) {
       if (last) Object.assign(last, { text: `${last.text}…`, right: last.right + dots });
       else if (left <= limit.right - dots) lines.push({ text: "…", left, right: left + dots, middle });
       break;

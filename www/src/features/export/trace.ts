@@ -124,7 +124,7 @@ function drawContent(element: Element, box: DOMRect, style: CSSStyleDeclaration,
   let { limit } = context;
   if (isTooWide && style.textOverflow === "ellipsis")
     limit = new DOMRect(box.x, box.y, box.width - pixels(style.paddingRight) * zoom, box.height);
-  else if (isTooHigh && pixels(style.webkitLineClamp)) limit = new DOMRect(box.x, box.y, Infinity, box.height);
+  else if (isTooHigh && pixels(style.webkitLineClamp)) limit = box;
   const content = drawBefore(element, box, context) + drawChildren(element, { ...context, limit });
   return !limit && (isTooWide || isTooHigh) ? clipped(content, pathOf(box), define) : content;
 }

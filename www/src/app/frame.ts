@@ -29,6 +29,8 @@ function applyFragment() {
   if (height > 0) document.documentElement.style.setProperty("--height", `${height}px`);
 }
 applyFragment();
+// A figure may be printed before it is seen. After a failed download, the element tries again when it comes into view.
+if (cluster.hasAttribute("figure")) cluster.start().catch(() => {});
 window.addEventListener("hashchange", applyFragment);
 
 const EVENTS: readonly (keyof ClusterEvents)[] = ["beat", "leader", "commit", "violation", "solved"];

@@ -48,6 +48,8 @@ export async function open(host: Host, address: string): Promise<void> {
   if (protocolOf(element) || (isStory && workspace.parts.controls.has("editor")))
     return (await loadProtocol()).openProtocol(host, link);
   if (!isStory) return;
+  // The narrator comes with the panels.
+  if (workspace.hasTools) await downloaded(import("../shell/later.js"));
   const storyModule = await downloaded(import("../../features/lessons/linked.js"));
   // With a third argument, even an empty one, the story's code runs without the reader's consent.
   await storyModule.openLinked(connection, link, needsConsent(element) ? undefined : {});

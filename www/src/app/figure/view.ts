@@ -64,11 +64,9 @@ export class FigureView extends Workspace {
     });
   }
 
-  /** The keys belong to the author's page. */
-  protected override listen() {}
-
-  /** A figure has no panels to download. */
-  protected override willUpdate() {}
+  override get hasTools(): boolean {
+    return false;
+  }
 
   get caption(): string {
     const { view } = this.connection;

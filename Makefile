@@ -24,7 +24,7 @@ LABS := $(call code,core/mit/src)
 LOGS := $(call code,core/logs/src core/logs/formats core/questions/src)
 INTERPRETER := $(call code,web/script/src)
 BINDING := $(call code,web/src web/allocator/src)
-ENGINE := $(CRATE) $(LABS) $(LOGS) $(INTERPRETER) $(BINDING) $(call code,web/extras/src)
+ENGINE := $(CRATE) $(LABS) $(LOGS) $(INTERPRETER) $(BINDING) $(call code,web/player/src web/extras/src)
 # The program behind `cargo sweep`, `cargo labs` and `cargo protocol`.
 RUNNERS := $(CRATE) $(LABS) $(INTERPRETER) tests/Cargo.toml $(call files,tests/runner tests/bench)
 RUST := $(RUST_SETUP) $(filter %.rs %/Cargo.toml,$(EVERYTHING))
@@ -43,8 +43,9 @@ CLI_SOURCES := $(SHARED) $(call files,web/cli/src) tools/serve.mjs
 DIST := www/dist/index.html
 ELEMENT := web/pkg/element/element.js
 CLI := web/pkg/cli/splitbrain.js
+SIMULATION := web/pkg/simulation.js
 PAGE := web/pkg/page/index.html
-PACKAGE := $(ELEMENT) $(CLI) $(PAGE) $(filter web/pkg/% LICENSE-%,$(EVERYTHING))
+PACKAGE := $(ELEMENT) $(CLI) $(SIMULATION) $(PAGE) $(filter web/pkg/% LICENSE-%,$(EVERYTHING))
 # Our labs in Go, as a student would write them, and versions with one bug each. The page offers one of these to try.
 GO := target/go/raft.wasm
 GO_EXAMPLE := target/go/lost-vote.wasm
@@ -95,6 +96,10 @@ $(CLI): $(NODE) $(CLI_SOURCES) web/cli/vite.config.ts $(wildcard web/cli/recipes
 	@mkdir -p web/pkg/recipes && cp web/cli/recipes/*.* web/pkg/recipes/
 	@$(BIN)/vite build web/cli
 
+$(SIMULATION): $(WASM) $(NODE) $(call files,web/simulation) www/tsconfig.json
+	@echo "▸ splitbrain/simulation"
+	@$(BIN)/tsc -p web/simulation
+
 $(GO_EXAMPLE): $(GO_SOURCES)
 	@echo "▸ the example in Go, as WebAssembly"
 	@nice node tests/go/build.mjs lost-vote
@@ -130,7 +135,7 @@ play: ## build what the page needs, serve it on 127.0.0.1 (PORT=8080) and print 
 
 build: ## the npm package (web/pkg) and the site (www/dist), as they are published
 	@tools/setup.sh $(BUILD_TOOLS) go
-	@+$(build) $(ELEMENT) $(CLI) $(PAGE)
+	@+$(build) $(ELEMENT) $(CLI) $(SIMULATION) $(PAGE)
 
 package: build ## pack the npm package into target/, to be installed anywhere
 	@mkdir -p target && cd web/pkg && npm pack --silent --ignore-scripts --pack-destination ../../target >/dev/null

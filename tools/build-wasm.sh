@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Builds the npm package `splitbrain` into web/pkg: the engine as WebAssembly, with its JavaScript and its TypeScript
-# types. The folder also gets two other modules, which the page loads when they are first needed: the extras, whose files
-# keep their published name `labs`, and the interpreter of user programs.
+# types. The folder also gets two modules that the page loads when they are first needed: the extras, whose files keep their
+# published name `labs`, and the interpreter of user programs. An embedded cluster loads the player in place of the first module.
 #
-# With --quick the core is compiled only once, and the first module is larger.
+# With --quick the core is compiled only once, and the first module and the player are larger.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tools/wasm.sh
@@ -23,21 +23,28 @@ else
     # Cargo optimises across crates only if a library is built as nothing but a module. That makes the first module smaller and a
     # step a tenth quicker.
     first=$target/first
-    CARGO_PROFILE_WASM_LTO=fat cargo rustc --package splitbrain-web --crate-type cdylib --target-dir "$first" "${options[@]}" &
+    # Each Cargo is a job of this shell, so that the trap reaches it. They take turns at the folder's lock, and share the core.
+    for package in splitbrain-web splitbrain-player; do
+        CARGO_PROFILE_WASM_LTO=fat cargo rustc --package $package --crate-type cdylib --target-dir "$first" "${options[@]}" &
+    done
 fi
 others=$(jobs -p)
-cargo build --package splitbrain-web --package splitbrain-extras --package splitbrain-script "${options[@]}"
-for job in $others; do wait "$job"; done
+cargo build --package splitbrain-web --package splitbrain-player --package splitbrain-extras --package splitbrain-script "${options[@]}" &
+for job in $! $others; do wait "$job"; done
 
 # Creates NAME.js, NAME.d.ts and NAME_bg.wasm of each.
 cargo run "${bindgen[@]}" -- "$bound" \
-    "$first/$built/splitbrain_web.wasm=splitbrain" "$target/$built/splitbrain_extras.wasm=labs" "$target/$built/splitbrain_script.wasm=script"
+    "$first/$built/splitbrain_web.wasm=splitbrain" "$first/$built/splitbrain_player.wasm=player" \
+    "$target/$built/splitbrain_extras.wasm=labs" "$target/$built/splitbrain_script.wasm=script"
 # The types name Symbol.dispose, which not every user's compiler settings include.
-for name in splitbrain labs script; do
+for name in splitbrain player labs script; do
     types=$(cat "$bound/$name.d.ts")
     printf '/// <reference lib="esnext.disposable" />\n%s\n' "$types" >"$bound/$name.d.ts"
     # The glue copies an ASCII string one character at a time. Its other path is quicker for the pairs of a task, but needs thrice the memory.
     glue=$(sed 's/for (; offset < len; offset++) {/if (len < 256 || len > 8e6) &/' "$bound/$name.js")
+    # Until the module is loaded, each call fails with the remedy and not with a bare TypeError.
+    unloaded='new Proxy({}, { get() { throw new Error("the module is not loaded: call `await init()`, its default export, first"); } })'
+    glue=$(sed -e "s/^\(let wasmModule, .*wasm\);/\1 = $unloaded;/" -e 's/if (wasm !== undefined)/if (wasmInstance !== undefined)/' <<<"$glue")
     printf '%s\n' "$glue" >"$bound/$name.js"
 done
 for wasm in "$bound"/*.wasm; do
@@ -56,5 +63,5 @@ END
 done
 
 # The engine is copied last: if it is there, make knows that the package is complete.
-cp LICENSE-* "$bound"/{labs,script}* "$bound"/splitbrain{.js,.node.js,.d.ts} "$bound/splitbrain_bg.wasm.d.ts" web/pkg/
+cp LICENSE-* "$bound"/{player,labs,script}* "$bound"/splitbrain{.js,.node.js,.d.ts} "$bound/splitbrain_bg.wasm.d.ts" web/pkg/
 cp "$bound/splitbrain_bg.wasm" web/pkg/

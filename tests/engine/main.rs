@@ -12,6 +12,7 @@ mod goals;
 mod growth;
 mod guided_search;
 mod headline;
+mod job_stories;
 mod jobs;
 mod labs;
 mod language;

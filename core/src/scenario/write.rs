@@ -3,9 +3,10 @@
 //! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded run, writing fails.
 
 use super::goal::word;
-use super::parse::{beat, default_config};
+use super::parse::{beat, check_picture, default_config};
 use super::run::Runner;
-use super::{Beat, Fact, Scenario, source};
+use super::write_job::{is_plain, job_lines};
+use super::{Beat, Fact, Scenario, Shown, Statement, source};
 use crate::base::time::Span;
 use crate::check::{Property, Violation};
 use crate::cluster::act::Act;
@@ -13,7 +14,6 @@ use crate::cluster::config::Config;
 use crate::cluster::roster::members_of;
 use crate::cluster::watch::Watch;
 use crate::node::{Message as _, NodeId};
-use crate::protocols::mapreduce::{Program, Records, job::Job};
 use crate::sim::timeline::{SavedPosition, SavedRun, Timeline};
 use crate::sim::{Fault, FlightAction};
 use alloc::format;
@@ -37,10 +37,26 @@ pub struct Narration {
 /// Writes a run as a scenario, up to the moment at which it was saved. If a fact becomes true between two actions, the scenario waits for that
 /// fact: `until S1 leads`. Fails if the scenario would not reproduce the run.
 pub fn write(script: &SavedRun<Watch>, title: &str) -> Result<String, String> {
-    let (head, text) = write_lines(script, title, &[], None)?;
-    // The placeholder for narration follows the first line, so that there is already something to see.
-    let (begin, rest) = text.split_once('\n').unwrap_or((&text, ""));
-    Ok(format!("{head}\n{begin}\n> Say here what your readers see.\n{rest}"))
+    write_showing(script, title, &Shown::default())
+}
+
+/// The same as [`write()`], with the lines that say what the page shows.
+pub fn write_showing(script: &SavedRun<Watch>, title: &str, shown: &Shown) -> Result<String, String> {
+    shown.picture.as_deref().map(check_picture).transpose()?;
+    // The placeholder follows the first line, so that there is already something to see.
+    let placeholder = Narration { step: 0, text: "Say here what your readers see.".into() };
+    let (mut head, mut text) = write_lines(script, title, slice::from_ref(&placeholder), None)?;
+    if text.is_empty() {
+        text = format!("> {}\n", placeholder.text);
+    }
+    for (word, value) in [("picture", &shown.picture), ("select", &shown.select), ("follow", &shown.follow)] {
+        match value.as_deref() {
+            Some(value) if is_plain(value) => head += &format!("{word} {value}\n"),
+            Some(value) => head += &format!("{word} {}\n", serde_json::Value::from(value)),
+            None => {}
+        }
+    }
+    Ok(format!("{head}\n{text}"))
 }
 
 /// Writes a run that breaks a property as a scenario that fails if the property holds. `said` is its narration, sorted by step.
@@ -229,8 +245,13 @@ impl<'a> Writer<'a> {
 
     /// Runs a line and appends it to the text, followed by the narration that is due by then. Fails if the line is invalid or fails.
     pub(super) fn write_line(&mut self, line: &str) -> Result<(), String> {
-        self.runner.beat(&self.parse(line)?)?;
-        self.text.push_str(line);
+        self.write_beat(&self.parse(line)?, line)
+    }
+
+    /// Like [`Writer::write_line`], for lines that are known to mean `beat`.
+    fn write_beat(&mut self, beat: &Beat, lines: &str) -> Result<(), String> {
+        self.runner.beat(beat)?;
+        self.text.push_str(lines);
         self.text.push('\n');
         let now = self.runner.stage.timeline.now().step;
         while let Some(said) = self.narration.as_slice().first().filter(|said| said.step <= now) {
@@ -297,10 +318,8 @@ impl<'a> Writer<'a> {
     /// Writes and runs an action.
     fn write_act(&mut self, act: &Act) -> Result<(), String> {
         self.awaited = self.likely_awaited(act);
-        if let Act::Submit { job } = act
-            && let Some(lines) = submit_lines(job)
-        {
-            return lines.iter().try_for_each(|line| self.write_line(line));
+        if let Act::Submit { job } = act {
+            return self.write_beat(&Beat::Do(Statement::Plain(act.clone())), &job_lines(job)?);
         }
         let line = self.line_for(act)?;
         self.write_line(&line)
@@ -457,33 +476,4 @@ impl<'a> Writer<'a> {
             },
         })
     }
-}
-
-/// Returns the `text` and `submit` lines for a job; none if the language cannot express the job.
-fn submit_lines(job: &Job) -> Option<Vec<String>> {
-    let spec = job.spec();
-    // A `submit` line can name only the built-in programs in `PLAIN`.
-    if !Program::PLAIN.contains(&spec.app) {
-        return None;
-    }
-    let mut lines = Vec::new();
-    for input in spec.inputs.iter() {
-        // An input has no text if the saved run gives only its hash.
-        let text = core::str::from_utf8(input.text.as_ref()?.as_slice()).ok()?;
-        // True if a `text` line can hold this text unchanged.
-        let fits = |text: &str| text.trim() == text && !text.contains('\n');
-        if !fits(text) || !fits(&input.name) || input.name.contains(':') {
-            return None;
-        }
-        lines.push(format!("text {}: {text}", input.name));
-    }
-    let mut words = alloc::vec![spec.app.name()];
-    match spec.records {
-        Records::Whole => {}
-        Records::Lines => words.push("by lines"),
-    }
-    words.extend(spec.combine.then_some("combining"));
-    words.extend(spec.skip_bad_records.then_some("skipping"));
-    lines.push(format!("submit {} into {}", words.join(" "), spec.reduce_tasks));
-    Some(lines)
 }

@@ -7,7 +7,7 @@
 //! The page can call every function and class that is exported here, with no code in between. Structs of this crate derive their
 //! TypeScript types. Types are written as text only for structs of the core and for objects that have no struct.
 
-pub mod story;
+pub mod write_story;
 pub mod mit;
 pub mod guest;
 pub mod protocol;
@@ -22,20 +22,13 @@ pub mod logs;
 pub mod logs_play;
 mod record;
 mod run;
-pub mod diagram;
 pub mod difference;
 pub mod job;
 pub mod questions;
 
-use serde::Serialize;
+use splitbrain_player::give;
 use splitbrain_web::error::Code;
-use wasm_bindgen::{JsError, JsValue};
-
-/// Converts a value into a JavaScript value. `None` becomes `null`, and a map becomes a `Map`.
-fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
-    let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
-    value.serialize(&serializer).map_err(|error| JsError::new(&error.to_string()))
-}
+use wasm_bindgen::JsError;
 
 /// Converts a JavaScript number to a seed. Fails unless it is a whole number from 0 to 2^53 - 1.
 fn seed_of(seed: f64) -> Result<u64, JsError> {

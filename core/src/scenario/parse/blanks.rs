@@ -8,15 +8,17 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The first words of lines that end with prose or a value. Their parsers accept any blank before it.
-const VERBATIM: [&str; 23] = [
+const VERBATIM: [&str; 25] = [
     "title", "paper", "take", ">", "question", "answer", "because", "goal", "hint", "text", "act", "ask",
-    "ask-once", "start", "get", "put", "put-at", "append", "cas", "delete", "lock", "unlock", "change",
+    "ask-once", "start", "get", "put", "put-at", "append", "cas", "delete", "lock", "unlock", "change", "select", "follow",
 ];
 
 /// Returns a line in which each blank that is syntax is one space. `has_protocol` is true if values are JavaScript.
 pub(super) fn plain_line(line: &str, has_protocol: bool) -> String {
     match split(line).0 {
         word if VERBATIM.contains(&word) => line.into(),
+        // Quotes hold a pattern or a parameter.
+        "submit" => plain(line, 1, &[], true),
         "until" => plain(line, 1, &["and", "within"], has_protocol),
         "reach" => plain(line, 1, &["and", "for"], has_protocol),
         _ => plain(line, 1, &["and"], has_protocol),

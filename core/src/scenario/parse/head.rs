@@ -1,17 +1,19 @@
 //! Parses the head of a scenario: its title, and the configuration of its cluster.
 
-use super::Read;
+use super::blanks::plain_line;
+use super::{Read, default_config};
 use super::fact;
-use super::program::PROGRAM;
+use super::program::{self, PROGRAM};
 use super::protocol::claims;
 use super::statement;
 use super::syntax::{LineError, Syntax, parse_by_first_word};
-use super::tokens::{number, range, span, switch};
+use super::tokens::{number, range, span, split, switch};
 use crate::base::json;
 use crate::cluster::member::Kind;
 use crate::cluster::progress;
 use crate::cluster::rules::AnyRule;
-use crate::scenario::Scenario;
+use crate::scenario::{Head, Scenario, ScenarioError, Shown};
+use crate::scenario::write_job::is_plain;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -32,6 +34,8 @@ macro_rules! set {
 
 /// The panels that can open beside a scenario.
 pub const PANELS: [&str; 7] = ["logs", "kv", "history", "mapreduce", "checks", "steps", "rules"];
+
+const PICTURES: [&str; 5] = ["ring", "logs", "service", "flow", "diagram"];
 
 /// The syntax of the lines in the head.
 pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
@@ -163,14 +167,19 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
         "the run's fingerprint leaves out the texts and lines of errors in a program",
         set!(stable_fingerprint, switch),
     ),
-    // The key changes nothing in the run, and `Scenario` may not gain a field. The page reads the line from the story's text.
+    // These lines change nothing in the run, and `Scenario` may not gain a field. `read_head` keeps their values.
+    Syntax::new(
+        "picture service",
+        "the page shows this picture; also `ring`, `logs`, `flow` and `diagram`",
+        |rest, _| Ok(check_picture(rest)?),
+    ),
+    Syntax::new("select S2", "the page selects this node; also `select message 17`", needs_value),
     Syntax::new(
         "follow whale",
-        "the page highlights this key of the job on its way from input to output",
-        |rest, _| {
-            if rest.is_empty() { Err(LineError::Syntax) } else { Ok(()) }
-        },
+        "the page highlights this key of the job on its way from input to output. Quote it as in JSON only if it is empty, begins with a quote, or has outer blanks or a line break",
+        needs_value,
     ),
+    Syntax::new("follow C1 2", "the page highlights the second operation of this client", needs_value),
     Syntax::new("without current-term-commit", "rules that are off from the beginning", |rest, scenario| {
         for name in rest.split_whitespace() {
             // This only checks that the rule exists.
@@ -219,6 +228,40 @@ pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> 
         scenario.config.others.insert(kind.name().into(), number(rest)?);
     }
     Ok(kind.is_some())
+}
+
+pub(in crate::scenario) fn read_head(text: &str) -> Result<Head, ScenarioError> {
+    let mut scenario = Scenario { config: default_config(), ..Scenario::default() };
+    let (mut shown, mut submits_job) = (Shown::default(), false);
+    // Quotes around a text that needs none are a part of it, as they were in release 1.0.
+    let unquoted = |text: &str| match program::quoted(text) {
+        Some((inside, "")) if text.starts_with('"') && !is_plain(&inside) => inside,
+        _ => text.into(),
+    };
+    for line in program::lines(text)? {
+        match split(&plain_line(line.text, false)) {
+            ("picture", name) => shown.picture = Some(name.into()),
+            ("select", what) => shown.select = Some(unquoted(what)),
+            ("follow", what) => shown.follow = Some(unquoted(what)),
+            ("submit", _) => submits_job = true,
+            (word, rest) => drop(apply_setting(word, rest, &mut scenario)),
+        }
+    }
+    if matches!(scenario.panel, Some("kv" | "history")) {
+        shown.picture.get_or_insert_with(|| "service".into());
+    }
+    Ok(Head { config: scenario.config, shown, submits_job })
+}
+
+pub(in crate::scenario) fn check_picture(name: &str) -> Read<()> {
+    if PICTURES.contains(&name) {
+        return Ok(());
+    }
+    Err(format!("`{name}` is not a picture: use {}", PICTURES.join(", ")))
+}
+
+fn needs_value(rest: &str, _: &mut Scenario) -> Result<(), LineError> {
+    if rest.is_empty() { Err(LineError::Syntax) } else { Ok(()) }
 }
 
 pub(super) fn unknown(word: &str) -> String {

@@ -6,6 +6,7 @@ mod head;
 mod fact;
 mod protocol;
 mod statement;
+mod job;
 mod directive;
 mod goal;
 mod tokens;
@@ -26,9 +27,10 @@ use alloc::string::String;
 use alloc::vec::Vec;
 pub(super) use directive::directive;
 pub(super) use fact::{FACTS, FIXED, properties};
-pub(super) use head::HEAD;
+pub(super) use head::{HEAD, check_picture, read_head};
+use job::text;
 pub use head::PANELS;
-pub(super) use program::PROGRAM;
+pub(super) use program::{NO_NEWLINE, PROGRAM};
 use program::StoryLine;
 pub(super) use protocol::PROTOCOL_FACTS;
 pub(super) use statement::{STATEMENTS, faults};
@@ -143,16 +145,18 @@ fn parse_body_line(
         attach_reason(lines, rest)?;
         return Ok(part);
     }
-    let block = block.map(|block| block.lines().flat_map(|line| [line, "\n"]).collect::<String>());
-    let text =
-        block.clone().filter(|_| word == "text").map(|text| Ok(Beat::Text { name: rest.into(), text }));
+    let block = block.map(|block| block.replace("\r\n", "\n"));
+    let text = block.as_ref().filter(|_| word == "text").map(|text| Ok(job::text_block(rest, text)));
     let mut beat = text.or_else(|| try_beat(line, program)).unwrap_or_else(|| {
         let at_the_beginning = part == Part::Story && lines.is_empty();
         Err(with_remedy(if at_the_beginning { head::unknown(word) } else { unknown(word) }))
     })?;
     if let Beat::Do(Statement::Submit(spec)) = &mut beat {
         match (split(rest).0 == "program", block) {
-            (true, Some(code)) => spec.app = Module::new(code.as_str().into()).into(),
+            (true, Some(code)) => {
+                let module = spec.app.module().cloned().unwrap_or_default();
+                spec.app = Module { code: code.as_str().into(), ..module }.into();
+            }
             (false, None) => {}
             _ => {
                 return Err(
@@ -279,12 +283,13 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
         "a text of several lines follows, up to a line that has only the same mark; one that the program names in `readFile` is a side file",
         text,
     ),
+    Syntax::new(
+        "text sales.csv from line 2 ---",
+        "a part of a file, which keeps its line numbers. If a text or a program must not end with a line break, close it with `--- no newline`",
+        text,
+    ),
+    Syntax::new(r#"text "a: b" "one\r\ntwo""#, "any name and any text, each quoted as in JSON", text),
 ];
-
-fn text(rest: &str, _: Loaded<'_>) -> Result<Beat, LineError> {
-    let (name, text) = rest.split_once(':').ok_or(LineError::Syntax)?;
-    Ok(Beat::Text { name: name.trim().into(), text: text.trim().into() })
-}
 
 pub(super) fn beat(line: &str, program: Loaded<'_>) -> Read<Beat> {
     let line = &blanks::plain_line(line, program.is_some());

@@ -11,13 +11,16 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+/// Follows the closing mark of a job's text or program that does not end with a line break.
+pub(in crate::scenario) const NO_NEWLINE: &str = "no newline";
+
 /// A line of a story that is neither empty nor a comment.
 pub(in crate::scenario) struct StoryLine<'a> {
     /// Its number, from 1.
     pub(super) number: u32,
     /// Its text, trimmed.
     pub(super) text: &'a str,
-    /// After an opening mark, the text up to the closing mark, without the line break before that mark.
+    /// After an opening mark, the text up to the closing mark.
     pub(super) block: Option<&'a str>,
 }
 
@@ -56,7 +59,10 @@ pub(in crate::scenario) const PROGRAM: &[Syntax<Setting>] = &[
     Syntax::new(
         "program ---",
         "the program follows, up to a line that has only the same mark; any word can be the mark",
-        |_, line, head| head.set_program(line, ProgramOrigin::Block(line.block.unwrap_or_default().into())),
+        |_, line, head| {
+            let code = line.block.and_then(|block| block.strip_suffix('\n')).unwrap_or_default();
+            head.set_program(line, ProgramOrigin::Block(code.into()))
+        },
     ),
     Syntax::new(
         "nodes 5",
@@ -103,7 +109,8 @@ pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
     let mut lines = Vec::new();
     while let Some((number, line, byte_range)) = numbered_lines.next() {
         let failed = |why| ScenarioError { line: number, why };
-        let dashes = line.rsplit_once(char::is_whitespace).filter(|(_, mark)| mark.starts_with("---"));
+        let is_mark = |word: &str| word.starts_with("---") && !word.ends_with(['"', '\'']);
+        let dashes = line.rsplit_once(char::is_whitespace).filter(|(_, word)| is_mark(word));
         let (line, mark) = match (split(line), dashes) {
             (("program", ""), _) => {
                 return Err(failed(
@@ -116,11 +123,13 @@ pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
             _ => (line, None),
         };
         let block = mark.map(|(what, mark)| {
-            let closing = numbered_lines.find(|(_, line, _)| *line == mark);
-            let (.., closing) = closing.ok_or_else(|| {
+            let is_of_job = split(line).0 != "program";
+            let closing = numbered_lines.find(|(_, line, _)| *line == mark || (is_of_job && split(line) == (mark, NO_NEWLINE)));
+            let (_, last_line, closing) = closing.ok_or_else(|| {
                 failed(format!("this {what} has no end: write `{mark}` on a line after it"))
             })?;
-            Ok(text[byte_range.end..closing.start].strip_suffix('\n').unwrap_or_default())
+            let block = &text[byte_range.end..closing.start];
+            Ok(if last_line == mark { block } else { block.trim_end_matches(['\r', '\n']) })
         });
         let block = block.transpose()?;
         if !line.is_empty() && !line.starts_with('#') {
@@ -219,7 +228,7 @@ fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), Lin
 
 /// Parses a text in single quotes or a JSON string at the beginning of `text`, and returns it with what follows it; none if there is
 /// neither.
-fn quoted(text: &str) -> Option<(String, &str)> {
+pub(super) fn quoted(text: &str) -> Option<(String, &str)> {
     let text = text.trim_start();
     if let Some(rest) = text.strip_prefix('\'') {
         return rest.split_once('\'').map(|(inside, rest)| (inside.into(), rest.trim()));

@@ -9,14 +9,12 @@ use super::{Loaded, Read};
 use crate::base::json;
 use crate::base::tagged::Tagged as _;
 use crate::base::time::Span;
-use crate::base::unstable::with_remedy;
 use crate::cluster::act::{Act, clock_request};
 use crate::cluster::rules::AnyRule;
 use crate::node::NodeId;
 use crate::protocols::kv::Op;
-use crate::protocols::mapreduce::{Module, Program, Records, Spec, module};
 use crate::protocols::scripted::client::name_once;
-use crate::scenario::job::EXAMPLES;
+use super::job::submit;
 use crate::scenario::{Change, NodeStatement, Statement};
 use crate::sim::{Fault, FlightAction, Gate};
 use alloc::format;
@@ -228,16 +226,23 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         "it reads lines, combines what a map task emits, and skips records that crash its program",
         submit,
     ),
+    Syntax::new(r#"submit grep into 2 for "whale""#, "it lists the lines that contain this text", submit),
     #[cfg(splitbrain_unstable)]
     Syntax::new(
         "submit pagerank into 2",
-        "any example of the page; one in JavaScript always reads lines",
+        "any example of the page; one in JavaScript reads lines, unless `by files` follows its name",
         submit,
     ),
     #[cfg(splitbrain_unstable)]
     Syntax::new(
         "submit program into 2 ---",
         "your own program follows, up to a line that has only the same mark",
+        submit,
+    ),
+    #[cfg(splitbrain_unstable)]
+    Syntax::new(
+        r#"submit program into 2 with "k" = "3" ---"#,
+        "a program in JavaScript gets this parameter; repeat `with` for more",
         submit,
     ),
     Syntax::new("speed W1 25", "a worker works this quickly, in per cent", |rest, _| {
@@ -416,41 +421,6 @@ fn flight(rest: &str, program: Loaded<'_>, action: FlightAction) -> StatementRes
 /// Parses the links or the messages that follow `hold`.
 fn hold(rest: &str, program: Loaded<'_>) -> StatementResult {
     if rest.contains("->") { link(rest, Gate::Hold) } else { flight(rest, program, FlightAction::Hold) }
-}
-
-/// Parses a job: `word-count into 3`, optionally with `by lines`, `combining` and `skipping` before `into`.
-fn submit(text: &str, _: Loaded<'_>) -> StatementResult {
-    let (job_words, reduces) = text.split_once(" into ").ok_or(LineError::Syntax)?;
-    let mut words = job_words.split_whitespace();
-    let name = words.next().unwrap_or_default();
-    // The code of `program` is added from the line's block.
-    let modules = || EXAMPLES.iter().chain(&[("program", "")]).filter(|_| module::IS_BUILT);
-    let known = || {
-        Program::PLAIN
-            .iter()
-            .map(Program::name)
-            .chain(modules().map(|&(name, _)| name))
-            .collect::<Vec<_>>()
-            .join(", ")
-    };
-    let module =
-        modules().find(|(known, _)| *known == name).map(|&(_, code)| Module::new(code.into()).into());
-    let app = Program::PLAIN.into_iter().find(|program| program.name() == name).or(module);
-    let app =
-        app.ok_or_else(|| with_remedy(format!("there is no program `{name}`; there are: {}", known())))?;
-    let reduce_tasks = number(reduces)?;
-    // The inputs stay empty here. They come from the earlier `text` lines when the scenario runs.
-    let (records, inputs) = (if app.module().is_some() { Records::Lines } else { Records::Whole }, [].into());
-    let mut spec = Spec { app, records, combine: false, skip_bad_records: false, reduce_tasks, inputs };
-    while let Some(word) = words.next() {
-        match word {
-            "by" if words.next() == Some("lines") => spec.records = Records::Lines,
-            "combining" => spec.combine = true,
-            "skipping" => spec.skip_bad_records = true,
-            _ => return Err(LineError::Syntax),
-        }
-    }
-    Ok(Statement::Submit(spec))
 }
 
 /// Parses a length of time that follows `word`: `by 20 ms`.

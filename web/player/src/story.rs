@@ -3,10 +3,10 @@
 
 use crate::give;
 use serde::Serialize;
-use splitbrain::cluster::Watch;
+use splitbrain::cluster::{Config, Watch};
 use splitbrain::protocols::scripted::Protocol;
 use splitbrain::scenario::{
-    self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Played, Scenario, ScenarioError, Source,
+    self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Head, Played, Scenario, ScenarioError, Source,
     Standing,
 };
 use splitbrain::search::story::trial_of_story;
@@ -22,6 +22,9 @@ use wasm_bindgen::{JsError, JsValue};
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
+/** A picture that a story can ask for. */
+export type StoryPicture = "ring" | "logs" | "service" | "flow" | "diagram";
+
 /** A part of the language of scenarios, with examples of what can be written. */
 export interface Forms {
     title: string;
@@ -112,6 +115,13 @@ struct Story {
     report: Option<String>,
     /// The panel that opens beside it, such as `logs`.
     panel: Option<&'static str>,
+    /// The picture that it asks for, with `picture` or with `panel kv`.
+    #[tsify(type = "StoryPicture | null")]
+    picture: Option<String>,
+    /// What is selected, such as `S2`.
+    select: Option<String>,
+    /// The job's key or the client's operation that is highlighted.
+    follow: Option<String>,
     beats: Vec<Beat>,
     end: StoryEnd,
     /// The run, as a `Playground` opens it.
@@ -153,6 +163,26 @@ struct StoryProgram {
     shelf: Option<&'static str>,
     /// True if the text is that of an example protocol. Any other text runs only with `programs`.
     is_ours: bool,
+}
+
+/// What a story needs in order to run, besides its protocol.
+#[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+struct StoryNeeds {
+    /// The settings in its head, unchecked.
+    config: Config,
+    submits_job: bool,
+}
+
+/// Returns what a story needs, without running it.
+///
+/// # Errors
+/// If a text or a program in the story has no end.
+#[wasm_bindgen(js_name = storyNeeds, unchecked_return_type = "StoryNeeds")]
+pub fn story_needs(text: &str) -> Result<JsValue, JsValue> {
+    let Head { config, submits_job, .. } = Head::read(text).map_err(syntax_error)?;
+    // `give` would make a `Map` of `config.others`.
+    js_sys::JSON::parse(&serde_json::to_string(&StoryNeeds { config, submits_job }).map_err(JsError::from)?)
 }
 
 /// Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes` are as for `story`.
@@ -208,13 +238,15 @@ fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Res
         Some(_) => scenario.config.engine = engine(),
         None => {}
     }
-    trial_of_story(&scenario).map_err(syntax_error)?;
+    if cfg!(feature = "trials") {
+trial_of_story(&scenario).map_err(syntax_error)?;
+}
     Ok(scenario)
 }
 
 /// Parses the saved run of a run that the page already has open, and attaches the interpreter of protocols. It asks for no permission: a
 /// protocol was allowed to run when the run was opened. MapReduce programs run only with `programs`.
-fn parse_script(script: &str, programs: Option<bool>) -> Result<SavedRun<Watch>, JsError> {
+pub fn parse_script(script: &str, programs: Option<bool>) -> Result<SavedRun<Watch>, JsError> {
     let mut script = read_saved_run(script)?;
     script.config.runtime = runtime();
     if programs == Some(true) {
@@ -255,11 +287,13 @@ pub fn story(
         ..goal
     });
     let goal = goal.zip(telling.solution);
+    let shown = Head::read(text).map_err(syntax_error)?.shown;
     give(&Story {
         title: scenario.title,
         paper: scenario.paper,
         report: scenario.report,
         panel: scenario.panel,
+picture: shown.picture, select: shown.select, follow: shown.follow,
         beats: telling.said.into_iter().map(beat).collect(),
         end: StoryEnd { at: at.0, step },
         script: telling.timeline.saved_run().to_json()?,
@@ -272,15 +306,6 @@ pub fn story(
             .map(|(asked, played)| goal_for_page(StoryEnd { at: at.0, step }, asked, &played))
             .transpose()?,
     })
-}
-
-/// Converts the run in `script` to the text of a scenario with this title, to which an author can add explanations.
-///
-/// # Errors
-/// If the saved run is not a run, or if the run cannot be written as a scenario that leads to the same state.
-#[wasm_bindgen(js_name = writeStory)]
-pub fn write_story(script: &str, title: &str, programs: Option<bool>) -> Result<String, JsError> {
-    scenario::write(&parse_script(script, programs)?, title).map_err(|why| Code::Refused.error(why))
 }
 
 /// Translates one line of a scenario, such as `crash leader`, to actions for the moment at which `script` was saved.

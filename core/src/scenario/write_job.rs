@@ -1,0 +1,116 @@
+//! Writes a job as lines that an author can edit.
+
+use super::job::{EXAMPLES, with_texts};
+use super::parse::NO_NEWLINE;
+use super::{Beat, Scenario, Statement};
+use crate::cluster::Act;
+use crate::protocols::mapreduce::{Input, Job, Program, Records, Spec};
+use alloc::format;
+use alloc::string::{String, ToString as _};
+use alloc::vec::Vec;
+use serde_json::Value;
+
+/// Returns the lines that submit exactly this job. Fails if only the hash of an input is known.
+pub(super) fn job_lines(job: &Job) -> Result<String, String> {
+    let spec = job.spec();
+    let mut lines = Vec::new();
+    for input in spec.inputs.iter() {
+        let name = input.file();
+        let text = input.text.as_ref().ok_or_else(|| {
+            format!(
+                "a story must contain its input, and `{name}` is one of the long samples: share this run as a link, or start a new run with a short text"
+            )
+        })?;
+        lines.push(text_line(name, input.first_line(), &text.text()));
+    }
+    let side_files = spec.app.module().into_iter().flat_map(|module| &module.files);
+    lines.extend(side_files.map(|(name, text)| text_line(name, 1, &text.text())));
+    lines.push(submit_line(spec));
+    let lines = lines.join("\n");
+    if job_in(&lines).as_ref() == Some(job) { Ok(lines) } else { act_line(job) }
+}
+
+/// Writes a text in the most readable form that keeps every byte.
+fn text_line(name: &str, first_line: u32, text: &str) -> String {
+    let from = if first_line == 1 { String::new() } else { format!(" from line {first_line}") };
+    if !is_plain(name) || name.contains(':') || name.contains("from line") || text.contains(is_fragile) {
+        format!("text {}{from} {}", Value::from(name), Value::from(text))
+    } else if from.is_empty() && is_plain(text) {
+        format!("text {name}: {text}")
+    } else {
+        format!("text {name}{from} {}", block(text))
+    }
+}
+
+/// Returns true if a text can stand in a line without quotes.
+pub(super) fn is_plain(text: &str) -> bool {
+    !text.is_empty()
+        && text.trim() == text
+        && !text.starts_with(['"', '\''])
+        && !text.contains(|letter| letter == '\n' || is_fragile(letter))
+}
+
+/// Returns true for a character that editors and the parser may change or drop.
+fn is_fragile(letter: char) -> bool {
+    letter == '\u{feff}' || (letter.is_control() && !matches!(letter, '\n' | '\t'))
+}
+
+/// Writes a text between two marks with which none of its lines begins.
+fn block(text: &str) -> String {
+    let dashes = text.lines().map(|line| line.trim().bytes().take_while(|&byte| byte == b'-').count());
+    let mark = "-".repeat(dashes.fold(2, usize::max) + 1);
+    if text.is_empty() || text.ends_with('\n') {
+        format!("{mark}\n{text}{mark}")
+    } else {
+        format!("{mark}\n{text}\n{mark} {NO_NEWLINE}")
+    }
+}
+
+fn submit_line(spec: &Spec) -> String {
+    let (mut name, mut options) = (spec.app.name(), String::new());
+    if let Program::Grep { pattern } = &spec.app {
+        options = format!(" for {}", Value::from(&**pattern));
+    }
+    if let Some(module) = spec.app.module() {
+        for (name, value) in &module.params {
+            options += &format!(" with {} = {}", Value::from(&**name), Value::from(&**value));
+        }
+        let code = module.code.text();
+        let example = EXAMPLES.iter().find(|(_, example)| *example == code);
+        name = example.map_or("program", |(name, _)| name);
+        if example.is_none() {
+            options += &format!(" {}", block(&code));
+        }
+    }
+    let records = match (spec.records, spec.app.module()) {
+        (Records::Lines, None) => " by lines",
+        (Records::Whole, Some(_)) => " by files",
+        _ => "",
+    };
+    let combining = if spec.combine { " combining" } else { "" };
+    let skipping = if spec.skip_bad_records { " skipping" } else { "" };
+    format!("submit {name}{records}{combining}{skipping} into {}{options}", spec.reduce_tasks)
+}
+
+/// Returns the job that these lines submit.
+fn job_in(lines: &str) -> Option<Job> {
+    let mut texts = Vec::new();
+    for line in Scenario::parse(&format!("title A job\n{lines}")).ok()?.lines {
+        match line.beat {
+            Beat::Text { name, text } => texts.push(Input::new(&name, &text)),
+            Beat::Do(Statement::Submit(spec)) => return Some(with_texts(&spec, texts)),
+            _ => break,
+        }
+    }
+    None
+}
+
+/// Writes a job that `submit` cannot express, such as one whose side file is also an input. Without hashes, its texts can still be edited.
+fn act_line(job: &Job) -> Result<String, String> {
+    let mut act = serde_json::to_value(Act::Submit { job: job.clone() }).map_err(|error| error.to_string())?;
+    let inputs = act.pointer_mut("/job/inputs").and_then(Value::as_array_mut);
+    for input in inputs.into_iter().flatten().filter_map(Value::as_object_mut) {
+        input.remove("hash");
+    }
+    Ok(format!("act {act}"))
+}

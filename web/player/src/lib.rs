@@ -1,0 +1,15 @@
+//! The player: the first module with the stories and the diagram. An embedded cluster loads it in place of the first module, so a
+//! figure of Raft or of the key/value service needs no other. The extras export all of it too.
+
+pub mod story;
+pub mod diagram;
+
+use serde::Serialize;
+use wasm_bindgen::{JsError, JsValue};
+
+/// Converts a value into a JavaScript value. `None` becomes `null`, and a map becomes a `Map`.
+pub fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
+    let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
+    value.serialize(&serializer).map_err(|error| JsError::new(&error.to_string()))
+}
+

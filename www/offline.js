@@ -24,7 +24,7 @@ self.addEventListener("activate", (event) => {
 
 self.addEventListener("message", (event) => {
   if (event.data === "keep the rest") event.waitUntil(keepTheRest());
-  // The tutorials tell stories, which need the extras.
+  // The tutorials tell stories, which need the player and the extras.
   if (event.data === "keep everything") event.waitUntil(keepTheRest(true));
 });
 

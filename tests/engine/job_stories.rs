@@ -8,7 +8,8 @@ use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain_script::QuickJs;
 use std::rc::Rc;
 
-const CODE: &str = "const stop = readFile(\"stop\");\n/*\n---\n*/\nconst map = (_, text, emit) => emit(text, stop);";
+const CODE: &str =
+    "const stop = readFile(\"stop\");\n/*\n---\n*/\nconst map = (_, text, emit) => emit(text, stop);";
 
 #[rustfmt::skip]
 const AWKWARD: [&str; 22] = [
@@ -57,9 +58,15 @@ fn own_module() -> Module {
 
 #[test]
 fn a_written_job_can_be_edited() {
-    let spec = Spec { records: Records::Lines, combine: true, skip_bad_records: true, ..fox(Program::WordCount).spec().clone() };
+    let spec = Spec {
+        records: Records::Lines,
+        combine: true,
+        skip_bad_records: true,
+        ..fox(Program::WordCount).spec().clone()
+    };
     let story = round_trip(spec.into());
-    let lines = "text a ---\nthe quick\nfox\n--- no newline\nsubmit word-count by lines combining skipping into 2\n";
+    let lines =
+        "text a ---\nthe quick\nfox\n--- no newline\nsubmit word-count by lines combining skipping into 2\n";
     assert!(story.contains(lines), "{story}");
     replay(&(story.replace("fox", "fox\njumps") + "expect the job counted 3 map-input-records"));
 }
@@ -82,7 +89,8 @@ fn any_text_can_be_an_input_a_name_a_pattern_or_a_parameter() {
 fn an_example_is_named_and_any_other_program_needs_consent() {
     let own_programs = |story: &str| Scenario::parse(story).unwrap().own_job_programs().unwrap();
     assert_eq!(own_programs(&round_trip(fox(own_module().into()))), [CODE]);
-    let example = round_trip(fox(Module::new(include_str!("../../core/example-jobs/anagrams.js").into()).into()));
+    let example =
+        round_trip(fox(Module::new(include_str!("../../core/example-jobs/anagrams.js").into()).into()));
     assert!(example.contains("\nsubmit anagrams by files into 2\n"), "{example}");
     assert!(own_programs(&example).is_empty());
 }
@@ -109,7 +117,8 @@ fn a_story_carries_what_is_shown() {
     let run = run_of(Job::new(Program::WordCount, 1, [Input::new("a", "follow me\npicture this\n")]));
     let mut shown = Shown::default();
     for key in AWKWARD {
-        (shown.picture, shown.select, shown.follow) = (Some("flow".into()), Some("W1".into()), Some(key.into()));
+        (shown.picture, shown.select, shown.follow) =
+            (Some("flow".into()), Some("W1".into()), Some(key.into()));
         let story = write_showing(&run, "A", &shown).unwrap();
         assert_eq!(Head::read(&story).unwrap().shown, shown);
         assert_eq!(Some(replay(&story)), run.fingerprint);

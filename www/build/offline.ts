@@ -24,8 +24,8 @@ export function offline(): Plugin {
         const chunk = bundle[file];
         if (chunk?.type === "chunk") for (const needed of chunk.imports) first.add(needed);
       }
-      // The extras, the interpreter, the manuals and the example in Go are large, and few need them: each is kept when it was used.
-      const used = files.filter((file) => /(labs|script)_bg.*\.wasm$|^docs\/|^go\/.*\.wasm$/.test(file));
+      // The player, the extras, the interpreter, the manuals and the example in Go are large, and few need them: each is kept when it was used.
+      const used = files.filter((file) => /(player|labs|script)_bg.*\.wasm$|^docs\/|^go\/.*\.wasm$/.test(file));
       const later = files.filter((file) => !first.has(file) && !used.includes(file));
       const source = readFileSync(join(import.meta.dirname, "../offline.js"), "utf8").replace(
         "FILES",

@@ -107,7 +107,8 @@ fn job_in(lines: &str) -> Option<Job> {
 
 /// Writes a job that `submit` cannot express, such as one whose side file is also an input. Without hashes, its texts can still be edited.
 fn act_line(job: &Job) -> Result<String, String> {
-    let mut act = serde_json::to_value(Act::Submit { job: job.clone() }).map_err(|error| error.to_string())?;
+    let mut act =
+        serde_json::to_value(Act::Submit { job: job.clone() }).map_err(|error| error.to_string())?;
     let inputs = act.pointer_mut("/job/inputs").and_then(Value::as_array_mut);
     for input in inputs.into_iter().flatten().filter_map(Value::as_object_mut) {
         input.remove("hash");

@@ -24,11 +24,17 @@ extern "C" {
 /// # Errors
 /// If the saved run is not a run, or if the run cannot be written as a scenario that leads to the same state.
 #[wasm_bindgen(js_name = writeStory)]
-pub fn write_story(script: &str, title: &str, programs: Option<bool>, shown: Option<Shown>) -> Result<String, JsError> {
+pub fn write_story(
+    script: &str,
+    title: &str,
+    programs: Option<bool>,
+    shown: Option<Shown>,
+) -> Result<String, JsError> {
     let shown = shown.map(|shown| take("what a story shows", &shown)).transpose()?.unwrap_or_default();
     let run = parse_script(script, programs)?;
     // A story gets the interpreter only for a module, so it would not replay such a job.
-    let is_script = |act: &Act| matches!(act, Act::Submit { job } if matches!(job.spec().app, Program::Script { .. }));
+    let is_script =
+        |act: &Act| matches!(act, Act::Submit { job } if matches!(job.spec().app, Program::Script { .. }));
     if programs == Some(true) && run.acts.iter().any(|recorded| is_script(&recorded.act)) {
         return Err(Code::Refused.error(
             "a story cannot run a job in the format of release 1.0: start a new run, and run the same program there as a module",

@@ -12,4 +12,3 @@ pub fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
     let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
     value.serialize(&serializer).map_err(|error| JsError::new(&error.to_string()))
 }
-

@@ -6,8 +6,8 @@ use serde::Serialize;
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::protocols::scripted::Protocol;
 use splitbrain::scenario::{
-    self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Head, Played, Scenario, ScenarioError, Source,
-    Standing,
+    self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Head, Played, Scenario, ScenarioError,
+    Source, Standing,
 };
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{RunPosition, SavedPosition, SavedRun};
@@ -239,8 +239,8 @@ fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Res
         None => {}
     }
     if cfg!(feature = "trials") {
-trial_of_story(&scenario).map_err(syntax_error)?;
-}
+        trial_of_story(&scenario).map_err(syntax_error)?;
+    }
     Ok(scenario)
 }
 
@@ -293,7 +293,9 @@ pub fn story(
         paper: scenario.paper,
         report: scenario.report,
         panel: scenario.panel,
-picture: shown.picture, select: shown.select, follow: shown.follow,
+        picture: shown.picture,
+        select: shown.select,
+        follow: shown.follow,
         beats: telling.said.into_iter().map(beat).collect(),
         end: StoryEnd { at: at.0, step },
         script: telling.timeline.saved_run().to_json()?,

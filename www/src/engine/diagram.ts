@@ -1,13 +1,16 @@
 // The events of the space-time diagram, from a worker that goes through the run again.
 
+import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { CausalChain, Diagram, DiagramTold } from "splitbrain/extras";
 import type { RunPosition } from "../model/narration.js";
 import { ExtrasWorker, prepare, type SavedRun } from "./extras.js";
-import type { Remote } from "./worker/contract.js";
+import type { PlayerModule, Remote } from "./worker/contract.js";
 
 export class DiagramWorker {
   readonly #worker = new ExtrasWorker();
   #diagram: Remote<Diagram> | null = null;
+  /** The module that has opened the diagram. */
+  #module: PlayerModule | null = null;
 
   /**
    * Replays a run for a limited real time, and returns the diagram's data so far. Call it again until `seen` is not null.
@@ -21,9 +24,16 @@ export class DiagramWorker {
       // The replay needs the user's own Raft (the guest), if there is one, and the input texts of the run's jobs.
       await extras.loadGuest();
       const texts = await prepare(extras, run);
+      const module = this.#worker.moduleFor(configIn(run.script));
+      if (module !== this.#module) {
+        const previous = this.#diagram;
+        this.#diagram = null;
+        this.#module = module;
+        await previous?.free();
+      }
       // An existing diagram takes the changed run. The first run opens a new one.
       await this.#diagram?.follow(run.script, texts, run.programs);
-      this.#diagram ??= await extras.Diagram.open(run.script, texts, run.programs);
+      this.#diagram ??= await module.Diagram.open(run.script, texts, run.programs);
     }
     const diagram = this.#diagram;
     if (!diagram) throw new Error("No run is open.");

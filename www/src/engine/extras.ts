@@ -4,11 +4,12 @@
 //     const progress = await hunt.advance(200);
 
 import { proxy } from "comlink";
+import type { Config } from "splitbrain";
 import type { Difference, Playground } from "splitbrain/extras";
 import type { RunPosition } from "../model/narration.js";
 import { textsIn } from "./texts.js";
 import { Cancelled, Engine, EngineLost } from "./watchdog.js";
-import { type Call, type Extras, type Handle, isHandle, type Remote } from "./worker/contract.js";
+import { type Call, type Extras, type Handle, isHandle, needsExtras, type PlayerModule, type Remote } from "./worker/contract.js";
 
 /** The handle behind each remote object, and the number of handles so far. */
 const handles = new WeakMap<object, Handle>();
@@ -17,13 +18,17 @@ let handleCount = 0;
 /** A worker that runs the extras. It starts at the first call. After a trap or a timeout the next call starts another one. */
 export class ExtrasWorker {
   readonly engine = new Engine();
-  readonly extras = this.#makeProxy(null, []) as Extras;
+  readonly extras = this.#makeProxy("extras", []) as Extras;
+  readonly player = this.#makeProxy("player", []) as PlayerModule;
 
   /** `timeout` is the timeout of each call in milliseconds. */
   constructor(readonly timeout = 60_000) {}
 
-  /** Returns a proxy that forwards calls to the worker. `path` lists the property names from `target`, or from the module if null. */
-  #makeProxy(target: Handle | null, path: readonly string[]): object {
+  /** Returns the smallest module that can replay a run with this configuration. */
+  readonly moduleFor = (config: Partial<Config> = {}): PlayerModule => (needsExtras(config) ? this.extras : this.player);
+
+  /** Returns a proxy that forwards calls to the worker. `path` lists the property names from `target`. */
+  #makeProxy(target: Call["target"], path: readonly string[]): object {
     return new Proxy(class {}, {
       // Without `then`, `await` does not take the proxy for a promise.
       get: (_, name) =>
@@ -68,7 +73,7 @@ export class ExtrasWorker {
 const shared = new ExtrasWorker();
 
 /** The extras for short calls, such as those of stories. Long work belongs in a `Search`. */
-export const { extras } = shared;
+export const { extras, player, moduleFor } = shared;
 
 export const cancelExtras = (): void => shared.engine.discard();
 

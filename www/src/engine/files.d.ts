@@ -2,6 +2,7 @@ declare module "virtual:files" {
   export type Name =
     | "worker"
     | "splitbrain"
+    | "player"
     | "labs"
     | "script"
     | "stories"

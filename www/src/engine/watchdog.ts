@@ -5,6 +5,7 @@ import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { type Remote, wrap } from "comlink";
 import { downloadError } from "./download.js";
 import { guest } from "./guest.js";
+import { moduleAddresses } from "./modules.js";
 import { type ModuleError, TRAP, type WorkerHost } from "./worker/contract.js";
 
 /** The engine trapped or did not answer in time. The message is shown to the user. */
@@ -116,9 +117,7 @@ export class Engine {
       ),
     );
     const host = wrap<WorkerHost>(worker);
-    // The modules are the engine, the extras (`labs`) and the interpreter of users' JavaScript (`script`).
-    const [splitbrain, labs, script] = await Promise.all([address("splitbrain"), address("labs"), address("script")]);
-    void host.locate({ splitbrain, labs, script });
+    void host.locate(await moduleAddresses());
     return { worker, host };
   }
 }

@@ -1,19 +1,19 @@
 //! Parses the head of a scenario: its title, and the configuration of its cluster.
 
 use super::blanks::plain_line;
-use super::{Read, default_config};
 use super::fact;
 use super::program::{self, PROGRAM};
 use super::protocol::claims;
 use super::statement;
 use super::syntax::{LineError, Syntax, parse_by_first_word};
 use super::tokens::{number, range, span, split, switch};
+use super::{Read, default_config};
 use crate::base::json;
 use crate::cluster::member::Kind;
 use crate::cluster::progress;
 use crate::cluster::rules::AnyRule;
-use crate::scenario::{Head, Scenario, ScenarioError, Shown};
 use crate::scenario::write_job::is_plain;
+use crate::scenario::{Head, Scenario, ScenarioError, Shown};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

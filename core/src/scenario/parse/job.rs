@@ -1,9 +1,9 @@
 //! Parses the lines of a MapReduce job: `text` and `submit`.
 
-use super::{Loaded, Read};
 use super::program::quoted;
 use super::syntax::LineError;
 use super::tokens::{number, split};
+use super::{Loaded, Read};
 use crate::base::unstable::with_remedy;
 use crate::protocols::mapreduce::{Input, Module, Program, Records, Spec, module};
 use crate::scenario::job::EXAMPLES;
@@ -57,10 +57,10 @@ pub(super) fn submit(text: &str, _: Loaded<'_>) -> Result<Statement, LineError> 
     while let Some(word) = words.next() {
         match word {
             "by" => match words.next() {
-Some("lines") => spec.records = Records::Lines,
-Some("files") => spec.records = Records::Whole,
-_ => return Err(LineError::Syntax),
-},
+                Some("lines") => spec.records = Records::Lines,
+                Some("files") => spec.records = Records::Whole,
+                _ => return Err(LineError::Syntax),
+            },
             "combining" => spec.combine = true,
             "skipping" => spec.skip_bad_records = true,
             _ => return Err(LineError::Syntax),

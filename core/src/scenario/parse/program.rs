@@ -124,7 +124,8 @@ pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
         };
         let block = mark.map(|(what, mark)| {
             let is_of_job = split(line).0 != "program";
-            let closing = numbered_lines.find(|(_, line, _)| *line == mark || (is_of_job && split(line) == (mark, NO_NEWLINE)));
+            let closing = numbered_lines
+                .find(|(_, line, _)| *line == mark || (is_of_job && split(line) == (mark, NO_NEWLINE)));
             let (_, last_line, closing) = closing.ok_or_else(|| {
                 failed(format!("this {what} has no end: write `{mark}` on a line after it"))
             })?;

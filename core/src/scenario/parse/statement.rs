@@ -3,6 +3,7 @@
 //! A parameter `program` is the user's protocol that the nodes run, if any; it has the names of its messages. `LineError::Syntax` is the error
 //! for a line that does not look like the examples.
 
+use super::job::submit;
 use super::syntax::{LineError, Reader, Syntax, parse_by_first_word};
 use super::tokens::{ends, flights, nodes, number, range, span, split, switch, word};
 use super::{Loaded, Read};
@@ -14,7 +15,6 @@ use crate::cluster::rules::AnyRule;
 use crate::node::NodeId;
 use crate::protocols::kv::Op;
 use crate::protocols::scripted::client::name_once;
-use super::job::submit;
 use crate::scenario::{Change, NodeStatement, Statement};
 use crate::sim::{Fault, FlightAction, Gate};
 use alloc::format;

@@ -3,6 +3,7 @@
 
 import type { Ahead, Config, Frame, MachineQuery, Mark, Micros, OperationId, ToldStep } from "splitbrain";
 import type * as exported from "splitbrain/extras";
+import type * as player from "splitbrain/internal/player";
 import type { View } from "../../model/view.js";
 import type { additions } from "./extras.js";
 
@@ -69,6 +70,16 @@ export interface Answer {
 /** All that `web/extras` exports, and the worker's `additions`, as the page calls them: `await new extras.Hunt(run, 1)`. */
 export type Extras = Remote<typeof exported & typeof additions>;
 
+/** The part of the extras that the player has too. */
+export type PlayerModule = Remote<typeof player>;
+
+/**
+ * Whether a run belongs in the extras. Only they can run a user's own Raft or protocol, or a sharded service, and only they can describe
+ * a job. A configuration that leaves out `workers` has some.
+ */
+export const needsExtras = ({ program, protocol, others, workers }: Partial<Config>): boolean =>
+  Boolean(program || protocol || others?.replica) || workers !== 0;
+
 /** An object that stays in its worker. Its methods and constructors return promises, and a getter is called like a method. */
 export type Remote<T> = {
   readonly [K in keyof T]: T[K] extends (...values: infer A) => infer R
@@ -102,8 +113,8 @@ export const isHandle = (value: unknown): value is Handle => typeof (value as Ha
 
 /** A call of the extras. */
 export interface Call {
-  /** The object that is called; null for the module itself. */
-  readonly target: Handle | null;
+  /** The object that is called, or the module. In a worker without the player, the extras stand in for it. */
+  readonly target: Handle | "extras" | "player";
   /** The names that lead from the target to the function, such as `["History", "ofRun"]`. */
   readonly path: readonly string[];
   readonly isConstructor: boolean;
@@ -116,5 +127,8 @@ export const TRAP = "EngineTrap";
 
 /** The error of a WebAssembly module that could not be loaded. */
 export interface ModuleError extends Error {
-  readonly module: "splitbrain" | "labs" | "script";
+  readonly module: "splitbrain" | "player" | "labs" | "script";
 }
+
+/** With the address of the player, a worker loads that in place of the first module. */
+export type ModuleAddresses = Partial<Record<ModuleError["module"], string | undefined>>;

@@ -4,7 +4,7 @@ import { transfer } from "comlink";
 import type { History, HistoryOptions } from "splitbrain/extras";
 import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";
 import { guestAbilities, loadGuest, runGuestJob, runGuestTest, takeGuestRefusal, takeGuestRemarks } from "./guest.js";
-import { allowPrograms, forPage, loadExtras, loadInterpreter } from "./modules.js";
+import { allowPrograms, forPage, loadExtras, loadInterpreter, loadPlayerOrExtras } from "./modules.js";
 
 /** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message, or make many calls. */
 export const additions = {
@@ -30,7 +30,7 @@ function onDemand<Values extends unknown[], Result>(load: () => Promise<(...valu
 const objects = new Map<number, WasmObject>();
 
 /**
- * Calls the function at `path` of the object `target`, or of the extras (the second WebAssembly module), with the arguments `values`.
+ * Calls the function at `path` of the object or module `target`, with the arguments `values`.
  * Handles among them stand for objects in this worker. A returned WebAssembly object stays here, and the page gets the handle `result`.
  */
 export async function callExtras(
@@ -39,11 +39,11 @@ export async function callExtras(
 ): Promise<unknown> {
   try {
     const name = path.at(-1) ?? "";
-    const root: object = target ? objectOf(target) : path.join(".") in additions ? additions : await loadExtras();
+    const root = await rootOf(target, path);
     const owner = path.slice(0, -1).reduce((outer, key) => Reflect.get(outer, key), root);
     const member = Reflect.get(owner, name);
     if (typeof member !== "function") return member;
-    if (target && name === "free") objects.delete(target.wasmObject);
+    if (isHandle(target) && name === "free") objects.delete(target.wasmObject);
     const given = values.map((value) => (isHandle(value) ? objectOf(value) : value));
     const returned = isConstructor ? new member(...given) : await member.apply(owner, given);
     // Only an instance of a Rust class has `free`. Any other value is sent to the page.
@@ -53,6 +53,12 @@ export async function callExtras(
   } catch (error) {
     throw forPage(error);
   }
+}
+
+async function rootOf(target: Call["target"], path: Call["path"]): Promise<object> {
+  if (isHandle(target)) return objectOf(target);
+  if (path.join(".") in additions) return additions;
+  return target === "player" ? loadPlayerOrExtras() : loadExtras();
 }
 
 /** Returns the WebAssembly object that a handle from the page stands for. Throws if this worker does not have it. */

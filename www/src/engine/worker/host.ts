@@ -2,10 +2,9 @@
 
 import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
-import type { Config, DecodedText, Micros, NodeId } from "splitbrain";
-import { decodeTextFile, freshSeed, Playground, setInterpreter } from "splitbrain";
+import type { Config, DecodedText, Micros, NodeId, Playground } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
-import type { Answer, Ask, Text } from "./contract.js";
+import { type Answer, type Ask, needsExtras, type Text } from "./contract.js";
 import { loadGuest } from "./guest.js";
 import { JobHost } from "./jobs.js";
 import { allowPrograms, type ExtrasModule, guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
@@ -42,28 +41,29 @@ export class Host {
 
   /** Returns the default configuration of a new run, with snapshots switched on. */
   async defaults(): Promise<Config> {
-    await loadEngine();
+    const { Playground } = await loadEngine();
     return { ...Playground.defaultConfig(), maxRaftState: SNAPSHOT_NEAR };
   }
 
   async freshSeed(): Promise<number> {
-    await loadEngine();
+    const { freshSeed } = await loadEngine();
     return guarded(freshSeed);
   }
 
   /** Returns the text in a user's file. Throws if the bytes are no text. */
   async decodeText(bytes: Uint8Array): Promise<DecodedText> {
-    await loadEngine();
+    const { decodeTextFile } = await loadEngine();
     return guarded(() => decodeTextFile(bytes));
   }
 
   /** Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */
   async open(config: Config, ask: Ask): Promise<Answer> {
     const extras = await extrasFor(config, true);
+const { Playground } = extras ?? (await loadEngine());
     // Only users' code raises errors. Other runs do without the setting, so that a Rust program needs no switch to open them.
     const stableFingerprint = Boolean(config.protocol || config.program) || config.workers !== 0;
     return guarded(() => {
-      this.#replaceRun((extras?.Playground ?? Playground).open({ ...config, stableFingerprint }), extras);
+      this.#replaceRun(Playground.open({ ...config, stableFingerprint }), extras);
       const engine = this.#openRun();
       const settleUntil = config.protocol || (config.servers === 0 && config.workers > 0) ? 0 : SETTLE_WITHIN;
       for (let at = SETTLE_STRIDE; at <= settleUntil && engine.frame().leader === null; at += SETTLE_STRIDE) {
@@ -77,9 +77,10 @@ export class Host {
   /** Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs may run. */
   async openScript(json: string, texts: Text[], programs: boolean, ask: Ask): Promise<Answer> {
     const extras = await extrasFor(configIn(json), programs);
+const { Playground } = extras ?? (await loadEngine());
     if (programs) await this.interpret();
     return guarded(() => {
-      this.#replaceRun((extras?.Playground ?? Playground).fromScript(json, texts, programs), extras);
+      this.#replaceRun(Playground.fromScript(json, texts, programs), extras);
       return this.#answer(ask, true);
     });
   }
@@ -99,7 +100,7 @@ export class Host {
   /** Loads the interpreter of user programs, and registers it with both modules of the engine. */
   async interpret(): Promise<void> {
     await allowPrograms();
-    setInterpreter((await loadInterpreter()).run);
+    (await loadEngine()).setInterpreter((await loadInterpreter()).run);
   }
 
   /** Returns the data that `ask` requests about the current moment. With `changed`, it adds the run's configuration and script. */
@@ -171,19 +172,14 @@ export class Host {
   }
 }
 
-/**
- * Loads the WebAssembly modules for a configuration, and returns the extras if the run must open there. Only they can run a user's own Raft
- * (`config.program`, which `loadGuest` registers), a user's JavaScript protocol (`config.protocol`) or a sharded service, which has
- * replicas, and only they can describe a job. `programs` is true if users' JavaScript may run.
- */
+/** Loads the modules for a configuration, and returns the extras if the run opens there. `programs` is true if users' JavaScript may run. */
 async function extrasFor(config: Partial<Config>, programs: boolean): Promise<ExtrasModule | null> {
   await Promise.all([loadEngine(), config.protocol && programs && allowPrograms()]);
-  if (config.program || config.protocol || config.others?.replica) {
+  if (!needsExtras(config)) return null;
+  if (needsExtras({ ...config, workers: 0 })) {
     await loadGuest();
     return loadExtras();
   }
-  // A configuration that leaves out `workers` has some.
-  if (config.workers === 0) return null;
   // Many saved runs of Raft have idle workers. They must still open without a connection.
   return config.servers === 0 ? loadExtras() : loadExtras().catch(() => null);
 }

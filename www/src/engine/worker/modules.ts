@@ -2,17 +2,17 @@
 
 import { errorText } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
-import init from "splitbrain";
+import init, { decodeTextFile, freshSeed, Playground, setInterpreter } from "splitbrain";
 import { once } from "../../model/once.js";
-import { type ModuleError, TRAP } from "./contract.js";
+import { type ModuleAddresses, type ModuleError, TRAP } from "./contract.js";
 
 type Engine = ModuleError["module"];
 
 /** The addresses of the WebAssembly files. The page knows them: a worker's own address says nothing about them. */
-let addresses: Partial<Record<Engine, string | undefined>> = {};
+let addresses: ModuleAddresses = {};
 
 /** Stores the URLs of the WebAssembly files. The page calls this before any module is loaded. */
-export function locate(all: typeof addresses): void {
+export function locate(all: ModuleAddresses): void {
   addresses = all;
 }
 
@@ -20,11 +20,30 @@ const initOptions = (engine: Engine) => ({ module_or_path: addresses[engine] });
 
 const moduleError = (module: Engine, message: string): ModuleError => Object.assign(new Error(message), { module });
 
-export const loadEngine = once(() =>
-  init(initOptions("splitbrain")).catch((error: unknown) =>
-    Promise.reject(moduleError("splitbrain", errorText(error))),
+/** What the worker uses of the first module. Naming it lets the bundler drop the rest. */
+const firstModule = { decodeTextFile, freshSeed, Playground, setInterpreter };
+
+const loadFirstModule = once(() =>
+  init(initOptions("splitbrain")).then(
+    () => firstModule,
+    (error: unknown) => Promise.reject(moduleError("splitbrain", errorText(error))),
   ),
 );
+
+const loadPlayer = once(async () => {
+  try {
+    const player = await import("splitbrain/internal/player");
+    await player.default(initOptions("player"));
+    return player;
+  } catch {
+    throw moduleError("player", "Could not download the engine. Check the connection, or reload the page.");
+  }
+});
+
+/** Loads the module in which a run opens, unless it needs the extras. */
+export const loadEngine = (): Promise<typeof firstModule> => (addresses.player ? loadPlayer() : loadFirstModule());
+
+export const loadPlayerOrExtras = (): Promise<object> => (addresses.player ? loadPlayer() : loadExtras());
 
 /** Loads the extras once, and resolves to that module: jobs, MIT's tests, the stories, the searches and the history checker. */
 export const loadExtras = once(async () => {

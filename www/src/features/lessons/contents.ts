@@ -2,13 +2,12 @@
 
 import { STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
-import { extras } from "../../engine/extras.js";
 import { type Chapter, type Listed, type Listing, listing } from "../../engine/stories.js";
 import { operationNamed } from "../../model/emphasis.js";
 import { isLaboratory, type Progress, saveProgress } from "../../ui/progress.js";
 import type { Entry } from "./entries.js";
 import { OpenStory } from "./open-story.js";
-import { programOf, run as runStory } from "./program.js";
+import { jobProgramsOf, programOf, run as runStory } from "./program.js";
 import { watch } from "./quiz.js";
 
 /** The place of a story among the lessons. */
@@ -103,7 +102,7 @@ export async function openStory(
   // is trusted.
   const isTrusted = listed.program || list.stories.some(({ text }) => text === listed.text);
   const codes =
-    isTrusted || program?.isOurs ? [] : program ? [program.code] : ((await extras.storyJobPrograms(listed.text)) ?? []);
+    isTrusted || program?.isOurs ? [] : program ? [program.code] : ((await jobProgramsOf(listed)) ?? []);
   if (codes.length > 0) {
     // Shows the code in the consent dialog. If the user agrees, `open` calls this function again with the code marked as allowed.
     connection.askConsent({

@@ -8,7 +8,6 @@ import type { SavedSession } from "../../engine/session-run.js";
 import { type Listed, listing } from "../../engine/stories.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { checkSize, type FileText, readText } from "../../ui/files/read.js";
-import { restoreGuest } from "../labs/guest-tests.js";
 import { openStory } from "./contents.js";
 
 /** Builds an entry like those in the list of stories, from the text of a user's own story. */
@@ -72,7 +71,7 @@ export async function reopen(
   connection: Connection,
   { run, story: text }: Pick<SavedSession, "run" | "story">,
 ): Promise<void> {
-  await restoreGuest();
+  await (await import("../labs/guest-tests.js")).restoreGuest();
   if (text === null) return connection.restore(run);
   const { stories } = await listing();
   // The story was open before the reload, so its code was allowed to run.

@@ -1,32 +1,43 @@
 // Runs and checks the text of a story. If it has JavaScript, the interpreter is loaded first.
 
 import type { Judged, Story, StoryProgram } from "splitbrain/extras";
-import { extras } from "../../engine/extras.js";
+import { extras, moduleFor, player } from "../../engine/extras.js";
 import type { Listed } from "../../engine/stories.js";
+import type { PlayerModule } from "../../engine/worker/contract.js";
 
 /** Returns the protocol of a story without running it; null if the story has none. */
 export const programOf = ({ text, program }: Listed): Promise<StoryProgram | null> =>
-  extras.storyProgram(text, program?.code, program?.nodes);
+  player.storyProgram(text, program?.code, program?.nodes);
+
+/** Returns a story's own MapReduce programs; undefined if its jobs need no interpreter. */
+export const jobProgramsOf = async (listed: Listed): Promise<string[] | undefined> =>
+  (await moduleOf(listed)).storyJobPrograms(listed.text);
 
 /**
  * Simulates a story's text, and returns its run with the scenes, questions and task. Its protocol's code runs unconfirmed, so ask
  * the user first if the code may be a stranger's.
  */
 export async function run(listed: Listed): Promise<Story> {
-  return extras.story(listed.text, ...(await prepareProtocolArguments(listed)), true);
+  return (await moduleOf(listed)).story(listed.text, ...(await prepareProtocolArguments(listed)), true);
 }
 
 /** Checks whether the user's run, saved as `script`, has solved or failed the task of the story `listed`, or is still open. */
 export async function checkTask(listed: Listed, script: string): Promise<Judged> {
-  return extras.judge(listed.text, script, ...(await prepareProtocolArguments(listed)));
+  return (await moduleOf(listed)).judge(listed.text, script, ...(await prepareProtocolArguments(listed)));
+}
+
+/** Returns the smallest module that can run a story. */
+async function moduleOf(listed: Listed): Promise<PlayerModule> {
+  const [protocol, { config, submitsJob }] = await Promise.all([programOf(listed), player.storyNeeds(listed.text)]);
+  return protocol || submitsJob ? extras : moduleFor(config);
 }
 
 /**
- * Loads the interpreter if the story has a program. Returns the last arguments for `extras.story` and `extras.judge`: whether it has one,
+ * Loads the interpreter if the story has a program. Returns the last arguments for `story` and `judge`: whether it has one,
  * and the code and node count that replace the story's own, if any.
  */
 async function prepareProtocolArguments(listed: Listed) {
-  const hasProgram = Boolean((await programOf(listed)) ?? (await extras.storyJobPrograms(listed.text)));
+  const hasProgram = Boolean((await programOf(listed)) ?? (await jobProgramsOf(listed)));
   if (hasProgram) await extras.allowPrograms();
   return [hasProgram, listed.program?.code, listed.program?.nodes] as const;
 }

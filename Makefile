@@ -164,6 +164,6 @@ bench: build ## measure, and print one table
 manuals: build ## write the tables of the manuals in docs from the code
 	@$(BIN)/vitest run --root www manuals.test.ts --update
 
-screenshot: build ## take the README's picture, docs/screenshot.png
+screenshot: build ## export the README's animation, docs/screenshot.gif
 	@tools/setup.sh browser
 	@$(in_chrome) node tools/screenshot.mjs

@@ -19,7 +19,6 @@ use crate::base::time::Span;
 use crate::base::unstable::with_remedy;
 use crate::cluster::config::Config;
 use crate::describe::Topic;
-use crate::protocols::mapreduce::Module;
 use crate::protocols::scripted::{Program, Protocol, Runtime};
 use alloc::collections::BTreeSet;
 use alloc::format;
@@ -154,8 +153,9 @@ fn parse_body_line(
     if let Beat::Do(Statement::Submit(spec)) = &mut beat {
         match (split(rest).0 == "program", block) {
             (true, Some(code)) => {
-                let module = spec.app.module().cloned().unwrap_or_default();
-                spec.app = Module { code: code.as_str().into(), ..module }.into();
+                let mut module = spec.app.module().cloned().unwrap_or_default();
+                module.code = code.as_str().into();
+                spec.app = module.into();
             }
             (false, None) => {}
             _ => {

@@ -77,6 +77,10 @@ export const frameStyle = css`
   :host([figure]) .frame {
     padding-inline: 8px;
   }
+  :host([figure]) .narrow .replicated .coordinator {
+    width: auto;
+    flex: auto;
+  }
   :host([figure]) .body {
     overflow: visible;
     mask: none;
@@ -84,7 +88,12 @@ export const frameStyle = css`
   :host([figure]) .drawing {
     margin-inline: auto;
   }
-  :host([figure]) .heading.splits span {
+  :host([figure]) .heading b {
+    color: var(--ink);
+    letter-spacing: 0;
+    text-transform: none;
+  }
+  :host([figure]) .heading:is(.splits, .shuffle) span:not(.lit) {
     display: none;
   }
   sb-flow-summary {

@@ -3,7 +3,7 @@
 # types. The folder also gets two modules that the page loads when they are first needed: the extras, whose files keep their
 # published name `labs`, and the interpreter of user programs. An embedded cluster loads the player in place of the first module.
 #
-# With --quick the core is compiled only once, and the first module and the player are larger.
+# With --quick the core is compiled only once, and a larger build of the player also serves as the first module.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tools/wasm.sh
@@ -19,22 +19,24 @@ trap 'kill $(jobs -p) 2>/dev/null || true' EXIT
 nice cargo build "${bindgen[@]}" &
 if [ "${1:-}" = --quick ]; then
     first=$target
+    first_module=splitbrain_player
 else
     # Cargo optimises across crates only if a library is built as nothing but a module. That makes the first module smaller and a
     # step a tenth quicker.
     first=$target/first
+    first_module=splitbrain_web
     # Each Cargo is a job of this shell, so that the trap reaches it. They take turns at the folder's lock, and share the core.
     for package in splitbrain-web splitbrain-player; do
         CARGO_PROFILE_WASM_LTO=fat cargo rustc --package $package --crate-type cdylib --target-dir "$first" "${options[@]}" &
     done
 fi
 others=$(jobs -p)
-cargo build --package splitbrain-web --package splitbrain-player --package splitbrain-extras --package splitbrain-script "${options[@]}" &
+cargo build --package splitbrain-player --package splitbrain-extras --package splitbrain-script "${options[@]}" &
 for job in $! $others; do wait "$job"; done
 
 # Creates NAME.js, NAME.d.ts and NAME_bg.wasm of each.
 cargo run "${bindgen[@]}" -- "$bound" \
-    "$first/$built/splitbrain_web.wasm=splitbrain" "$first/$built/splitbrain_player.wasm=player" \
+    "$first/$built/$first_module.wasm=splitbrain" "$first/$built/splitbrain_player.wasm=player" \
     "$target/$built/splitbrain_extras.wasm=labs" "$target/$built/splitbrain_script.wasm=script"
 # The types name Symbol.dispose, which not every user's compiler settings include.
 for name in splitbrain player labs script; do

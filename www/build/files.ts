@@ -96,7 +96,9 @@ export function files(target: Target): Plugin {
       const engines =
         target === "package"
           ? ENGINES.map((name) => `const ${name} = "shared:${name}";`)
-          : ENGINES.map((name) => `import ${name} from "splitbrain/${name === "player" ? "internal/" : ""}${name}_bg.wasm?url";`);
+          : ENGINES.map(
+              (name) => `import ${name} from "splitbrain/${name === "player" ? "internal/" : ""}${name}_bg.wasm?url";`,
+            );
       const address =
         target === "package"
           ? `import { relocated } from ${JSON.stringify(PREBUNDLED)};

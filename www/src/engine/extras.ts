@@ -9,7 +9,15 @@ import type { Difference, Playground } from "splitbrain/extras";
 import type { RunPosition } from "../model/narration.js";
 import { textsIn } from "./texts.js";
 import { Cancelled, Engine, EngineLost } from "./watchdog.js";
-import { type Call, type Extras, type Handle, isHandle, needsExtras, type PlayerModule, type Remote } from "./worker/contract.js";
+import {
+  type Call,
+  type Extras,
+  type Handle,
+  isHandle,
+  needsExtras,
+  type PlayerModule,
+  type Remote,
+} from "./worker/contract.js";
 
 /** The handle behind each remote object, and the number of handles so far. */
 const handles = new WeakMap<object, Handle>();
@@ -25,7 +33,8 @@ export class ExtrasWorker {
   constructor(readonly timeout = 60_000) {}
 
   /** Returns the smallest module that can replay a run with this configuration. */
-  readonly moduleFor = (config: Partial<Config> = {}): PlayerModule => (needsExtras(config) ? this.extras : this.player);
+  readonly moduleFor = (config: Partial<Config> = {}): PlayerModule =>
+    needsExtras(config) ? this.extras : this.player;
 
   /** Returns a proxy that forwards calls to the worker. `path` lists the property names from `target`. */
   #makeProxy(target: Call["target"], path: readonly string[]): object {

@@ -45,34 +45,3 @@ export function operationNamed(frame: Frame, name = ""): Required<NumberedOperat
     ? { client: node.id, number: Number(number), life: Number(life) }
     : null;
 }
-
-export function viewInStory(text: string): StoryView {
-  const line = (word: string, rest: string) => new RegExp(`^[ \\t]*${word}[ \\t]+(${rest})\\s*$`, "m").exec(text)?.[1];
-  const follow = line("follow", ".*\\S");
-  return {
-    picture: FIGURE_PICTURES.find((name) => line("picture", name)),
-    select: line("select", "\\w+(?: \\d+)?"),
-    follow: follow && unquoted(follow),
-  };
-}
-
-/** Adds the lines for `view` to a story, after its first line. */
-export function storyWithView(text: string, view: StoryView): string {
-  const lines = Object.entries(view).map(([word, value]) =>
-    value === undefined ? "" : `${word} ${needsQuotes(value) ? JSON.stringify(value) : value}\n`,
-  );
-  return text.replace("\n", () => `\n${lines.join("")}`);
-}
-
-/** Whether a line would lose a part of this key. */
-const needsQuotes = (key: string): boolean => !/^\S(.*\S)?$/.test(key);
-
-/** Quotation marks that the key does not need are a part of it. */
-function unquoted(key: string): string {
-  try {
-    const value: unknown = JSON.parse(key);
-    return typeof value === "string" && needsQuotes(value) ? value : key;
-  } catch {
-    return key;
-  }
-}

@@ -97,7 +97,7 @@ impl JobReader {
         run: &Playground,
         #[wasm_bindgen(unchecked_param_type = "string")] key: &JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "number")] milliseconds: &JsValue,
-        afresh: Option<bool>,
+        #[wasm_bindgen(unchecked_optional_param_type = "boolean | null")] afresh: Option<bool>,
     ) -> Answer {
         let (key, deadline) = (text("a key", key)?, Deadline::after(budget(milliseconds)?));
         let resumed = self.search.take().filter(|search| search.key() == key && afresh != Some(true));

@@ -3,7 +3,7 @@
 import { STORY } from "@splitbrain/shared/link.js";
 import type { Action } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
-import { extras } from "../../engine/extras.js";
+import { extras, moduleFor } from "../../engine/extras.js";
 import { linkOf } from "../shell/address.js";
 import { downloaded, type Host, loadProtocol, open } from "./opening.js";
 import { checkPicture, showPicture } from "./picture.js";
@@ -80,14 +80,18 @@ async function loadJobs(connection: Connection) {
 
 /** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */
 async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
-  // `extras.acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run has user
+  // `acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run has user
   // code that may run, that worker first needs the JavaScript interpreter, which `allowPrograms` loads.
   if (connection.programs === "run") await extras.allowPrograms();
   try {
-    return await extras.acts(await connection.script(), text, connection.programs === "run");
+    return await moduleFor(connection.view?.config).acts(
+      await connection.script(),
+      text,
+      connection.programs === "run",
+    );
   } catch (error) {
     // One chapter of the scenario language lists the actions. The first word of each example is its command.
-    const chapters = (await extras.language()).map(({ entries }) => entries);
+    const chapters = (await moduleFor(connection.view?.config).language()).map(({ entries }) => entries);
     const actionEntries = chapters.find((entries) => entries.some(({ example }) => example.startsWith("crash "))) ?? [];
     const actionWords = new Set(actionEntries.map(({ example }) => example.split(" ", 1)[0] ?? ""));
     if (actionWords.has(word)) throw error;

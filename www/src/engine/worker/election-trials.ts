@@ -18,7 +18,12 @@ export async function saveElectionTrial(settings: TrialSettings, seed: number): 
   });
 }
 
-function inTrial<T>(runs: typeof Playground, settings: TrialSettings, seed: number, read: (trial: Trial, run: Playground) => T): T {
+function inTrial<T>(
+  runs: typeof Playground,
+  settings: TrialSettings,
+  seed: number,
+  read: (trial: Trial, run: Playground) => T,
+): T {
   const run = runs.open(trialConfig(settings, seed));
   try {
     return read(playTrial(run, settings, seed), run);

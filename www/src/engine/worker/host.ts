@@ -59,7 +59,7 @@ export class Host {
   /** Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */
   async open(config: Config, ask: Ask): Promise<Answer> {
     const extras = await extrasFor(config, true);
-const { Playground } = extras ?? (await loadEngine());
+    const { Playground } = extras ?? (await loadEngine());
     // Only users' code raises errors. Other runs do without the setting, so that a Rust program needs no switch to open them.
     const stableFingerprint = Boolean(config.protocol || config.program) || config.workers !== 0;
     return guarded(() => {
@@ -77,7 +77,7 @@ const { Playground } = extras ?? (await loadEngine());
   /** Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs may run. */
   async openScript(json: string, texts: Text[], programs: boolean, ask: Ask): Promise<Answer> {
     const extras = await extrasFor(configIn(json), programs);
-const { Playground } = extras ?? (await loadEngine());
+    const { Playground } = extras ?? (await loadEngine());
     if (programs) await this.interpret();
     return guarded(() => {
       this.#replaceRun(Playground.fromScript(json, texts, programs), extras);

@@ -101,8 +101,7 @@ export async function openStory(
   // `program` is the JavaScript protocol that the story's nodes run, if any. Code that comes with the page (`isOurs`, or in a listed story)
   // is trusted.
   const isTrusted = listed.program || list.stories.some(({ text }) => text === listed.text);
-  const codes =
-    isTrusted || program?.isOurs ? [] : program ? [program.code] : ((await jobProgramsOf(listed)) ?? []);
+  const codes = isTrusted || program?.isOurs ? [] : program ? [program.code] : ((await jobProgramsOf(listed)) ?? []);
   if (codes.length > 0) {
     // Shows the code in the consent dialog. If the user agrees, `open` calls this function again with the code marked as allowed.
     connection.askConsent({

@@ -5,6 +5,7 @@ import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import type { Goal, Judged, Question, Story } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
 import type { Listed } from "../../engine/stories.js";
+import type { StoryView } from "../../model/emphasis.js";
 import {
   answeredAt,
   askedAt,
@@ -17,7 +18,6 @@ import {
 } from "../../model/narration.js";
 import type { Tab } from "../../model/parts.js";
 import type { View } from "../../model/view.js";
-import { type StoryView, viewInStory } from "../../model/emphasis.js";
 import { finish } from "../../ui/progress.js";
 import { Allowed, kindOf } from "./allowed-actions.js";
 import type { Lesson } from "./contents.js";
@@ -95,12 +95,16 @@ export class OpenStory {
   constructor(
     connection: Connection,
     story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script"> &
-      Partial<Pick<Story, "report">>,
+      Partial<Pick<Story, "report" | keyof StoryView>>,
     context: StoryContext = { listed: null, lesson: null, next: null, previous: null },
   ) {
     this.#connection = connection;
     this.#script = story.script;
-    this.shows = viewInStory(context.listed?.text ?? "");
+    this.shows = {
+      picture: story.picture ?? undefined,
+      select: story.select ?? undefined,
+      follow: story.follow ?? undefined,
+    };
     this.title = story.title;
     this.paper = story.paper;
     this.report = story.report ?? null;

@@ -5,7 +5,7 @@ import type { EngineError, ScriptProblem } from "splitbrain";
 import { type Connection, Handled } from "../../engine/connection.js";
 import { extras } from "../../engine/extras.js";
 import { listing } from "../../engine/stories.js";
-import { type StoryView, storyWithView } from "../../model/emphasis.js";
+import type { StoryView } from "../../model/emphasis.js";
 import type { Draft } from "../../ui/drafts/draft.js";
 import { draftAt } from "../../ui/drafts/store.js";
 import { openStory } from "./contents.js";
@@ -53,8 +53,8 @@ class OwnStory {
     await this.working(async () => {
       const programs = connection.programs === "run";
       if (programs || connection.view?.config.protocol) await extras.allowPrograms();
-      const text = await extras.writeStory(await connection.script(), TITLE, programs);
-      this.begin(storyWithView(text, view));
+      const text = await extras.writeStory(await connection.script(), TITLE, programs, view);
+      this.begin(text);
     });
   }
 

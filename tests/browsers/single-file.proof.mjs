@@ -30,8 +30,10 @@ try {
     const page = await author.newPage({ serviceWorkers: "block" });
     page.setDefaultTimeout(120_000);
     await page.goto(server.address + hash);
-    if (name === "job") await page.getByRole("button", { name: "Run this code" }).click();
-    if (name === "job") await page.getByRole("link", { name: "Ring" }).waitFor();
+    if (name === "job") {
+      await page.getByRole("button", { name: "Run this code" }).click();
+      await page.getByRole("link", { name: "Ring" }).waitFor();
+    }
     const time = await page.getByRole("slider", { name: "Time", exact: true }).elementHandle();
     await page.waitForFunction((slider) => slider.value > 20_000, time);
     await page.getByRole("button", { name: "Share", exact: true }).click();

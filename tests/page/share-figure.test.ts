@@ -33,7 +33,7 @@ const MOMENTS = {
   "Key/value": {
     link: () => new ServiceRun().put("x", "1").put("y", "2").link(),
     choose: (lab) => lab.transcript.getByRole("button", { name: /put x 1/ }).click(),
-    chosen: (scope) => scope.locator("sb-service .subject").filter({ hasText: "put x 1" }),
+    chosen: (scope) => scope.locator("sb-service .path").filter({ hasText: "put x 1" }),
   },
   MapReduce: {
     link: () => new JobRun().toTheEnd().link(),
@@ -117,7 +117,7 @@ test("a link's selection waits for consent, and its HTML file asks again and kee
   arrive,
 }) => {
   const hash = `#run=${await encoded(inject("ownProgram"))}&select=W1&follow=${encodeURIComponent(MARKUP)}`;
-  const page = await arrive({ hash });
+  const page = await arrive({ hash, excused: /Blocked autofocusing .* in a cross-origin subframe/ });
   await button(page, "Do not open it").click();
   expect(await new Lab(page).link()).not.toMatch(/select=|follow=/);
 

@@ -62,7 +62,7 @@ const SHARED = /"shared:(\w+)"/g;
 
 /** A figure's HTML file has an element for each file that it holds. */
 const IN_DOCUMENT = `export const isBuiltWithoutGo = false;
-  export const address = async (name) => document.getElementById(name)?.dataset.address;`;
+  export const address = async (name) => document.getElementById(name)?.address;`;
 
 export function files(target: Target): Plugin {
   let isServing = false;

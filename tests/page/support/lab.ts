@@ -379,7 +379,7 @@ export class Lab {
       (value) => value.includes("#run="),
       "the link is made",
     );
-    await this.page.getByRole("button", { name: "Close" }).click();
+    await this.page.getByRole("button", { name: "Close", exact: true }).click();
     return link;
   }
 }

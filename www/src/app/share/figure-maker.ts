@@ -42,7 +42,7 @@ export class FigureMaker extends Styled {
       align-items: start;
     }
     .preview {
-      max-height: calc(100dvh / var(--zoom, 1) - 148px);
+      max-height: calc((100dvh - var(--top)) / var(--zoom) - 132px);
       overflow: auto;
     }
     .side,
@@ -72,7 +72,6 @@ export class FigureMaker extends Styled {
       }
       .preview {
         max-height: none;
-        order: 1;
       }
     }
   `;

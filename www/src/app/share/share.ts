@@ -26,6 +26,12 @@ type Tab = (typeof TABS)[number];
 export class Share extends Dialog {
   static override styles = css`
     ${tabs}
+    /* Its top is fixed, so that the buttons stay in place when the preview changes its height. */
+    dialog {
+      --top: max(16px, 50dvh - 360px);
+      margin-top: calc(var(--top) / var(--zoom));
+      max-height: calc((100dvh - var(--top) - 16px) / var(--zoom));
+    }
     dialog:has(sb-figure-maker) {
       width: min(1000px, (100vw - 24px) / var(--zoom, 1));
     }

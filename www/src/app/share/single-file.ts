@@ -14,14 +14,18 @@ const STYLE = `body { max-width: 960px; margin: 0 auto; padding: 8px; font: 12px
 details { margin-top: 8px; opacity: 0.7 }
 pre { white-space: pre-wrap; overflow-wrap: anywhere }`;
 
-/** Unpacks each file, leaves its address in its element, and starts the code. */
+/**
+ * Unpacks each file, leaves its address in its element, and starts the code. The modules get data URLs, because in Chromium and WebKit a
+ * worker cannot fetch the blobs of a page from disk.
+ */
 const LOADER = `for (const file of document.querySelectorAll("[data-type]")) {
   const packed = await fetch(file.text);
   const stream = packed.body.pipeThrough(new DecompressionStream("gzip"));
-  const bytes = await new Response(stream).arrayBuffer();
-  file.dataset.address = URL.createObjectURL(new Blob([bytes], { type: file.dataset.type }));
+  const blob = new Blob([await new Response(stream).arrayBuffer()], { type: file.dataset.type });
+  file.address = blob.type !== "application/wasm" ? URL.createObjectURL(blob) : await new Promise((done) =>
+    Object.assign(new FileReader(), { onload: ({ target }) => done(target.result) }).readAsDataURL(blob));
 }
-document.head.appendChild(document.createElement("script")).src = document.getElementById("code").dataset.address;`;
+document.head.appendChild(document.createElement("script")).src = document.getElementById("code").address;`;
 
 /** Returns a page with the figure that has these attributes. `script` is its saved run. Rejects with a message for the user. */
 export async function singleFile(
@@ -55,7 +59,8 @@ export async function singleFile(
 <meta http-equiv="Content-Security-Policy" content="${POLICY}">
 <title>${escaped(title)}</title>
 <style>${STYLE}</style>
-<split-brain ${written.join(" ")}>This figure needs JavaScript and WebAssembly.</split-brain>
+<split-brain ${written.join(" ")}></split-brain>
+<noscript>This figure needs JavaScript and WebAssembly.</noscript>
 <details><summary>Licences</summary><pre>${escaped(`${licence}\n${await notices.text()}`)}</pre></details>
 ${files.join("\n")}
 <script type="module">${LOADER}</script>

@@ -22,4 +22,3 @@ import "../share/share.js";
 
 export { openLinked, reopen } from "../../features/lessons/linked.js";
 export { watch } from "../../features/lessons/quiz.js";
-export { command } from "../embed/commands.js";

@@ -31,7 +31,8 @@ async function compare(figure: Locator, format: "png" | "gif"): Promise<{ frames
   return figure.evaluate(
     async (element: Figure, [format, bytes]) => {
       const [SQUARE, TOLERANCE, MARGIN] = [8, 24, 12];
-      const file = await element.toBlob(format);
+      // A second export at the same time must not disturb the first.
+      const [file] = await Promise.all([element.toBlob(format), element.toBlob("svg")]);
       const decoder = new ImageDecoder({ type: file.type, data: await file.arrayBuffer() });
       await decoder.tracks.ready;
       const frames = decoder.tracks.selectedTrack?.frameCount ?? 0;

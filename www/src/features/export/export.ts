@@ -30,7 +30,16 @@ const MAX_FRAMES = 500;
 /** The pause before the animation repeats. */
 const LAST_FRAME_MS = 3_000;
 
-export async function blobOf(clip: Clip, format: "svg" | "png" | "gif", options: GifOptions = {}): Promise<Blob> {
+/** The last export of each picture. The next one waits for it, because both need the picture's canvases and its moment. */
+const exporting = new WeakMap<HTMLElement, Promise<unknown>>();
+
+export function blobOf(clip: Clip, format: "svg" | "png" | "gif", options: GifOptions = {}): Promise<Blob> {
+  const file = Promise.allSettled([exporting.get(clip.picture)]).then(() => fileOf(clip, format, options));
+  exporting.set(clip.picture, file);
+  return file;
+}
+
+async function fileOf(clip: Clip, format: string, options: GifOptions): Promise<Blob> {
   if (format === "svg") return svgFile(await drawingOf(clip));
   if (format === "png") return pngFile(await drawingOf(clip));
   if (format === "gif") return gifOf(clip, options);

@@ -92,9 +92,12 @@ const faded = (markup: string, { opacity }: CSSStyleDeclaration) =>
 function drawElement(element: Element, outer: Context): string {
   const style = getComputedStyle(element);
   if (isHidden(style) || element.matches(OMITTED)) return "";
-  const context = { ...outer, zoom: outer.zoom * (Number(style.zoom) || 1) };
   const box = element.getBoundingClientRect();
-  return faded(drawBox(box, style, context.zoom, context.define) + drawContent(element, box, style, context), style);
+  const wanted = outer.zoom * (Number(style.zoom) || 1);
+  // WebKit reports positions within a zoomed element without that zoom.
+  const zoom = (wanted !== outer.zoom && box.width / (element as HTMLElement).offsetWidth) || wanted;
+  const drawn = drawBox(box, style, zoom, outer.define) + drawContent(element, box, style, { ...outer, zoom });
+  return faded(zoom === wanted ? drawn : tag("g", { transform: `scale(${wanted / zoom})` }, drawn), style);
 }
 
 function drawContent(element: Element, box: DOMRect, style: CSSStyleDeclaration, context: Context): string {
@@ -119,8 +122,9 @@ function drawContent(element: Element, box: DOMRect, style: CSSStyleDeclaration,
     return tag("g", { transform: `${matrix}` }, drawShapes(element, matrix, context));
   }
 
-  const isTooWide = style.overflowX !== "visible" && element.scrollWidth > element.clientWidth;
-  const isTooHigh = style.overflowY !== "visible" && element.scrollHeight > element.clientHeight;
+  // These sizes are rounded, so a difference of one pixel is no overflow.
+  const isTooWide = style.overflowX !== "visible" && element.scrollWidth > element.clientWidth + 1;
+  const isTooHigh = style.overflowY !== "visible" && element.scrollHeight > element.clientHeight + 1;
   let { limit } = context;
   if (isTooWide && style.textOverflow === "ellipsis")
     limit = new DOMRect(box.x, box.y, box.width - pixels(style.paddingRight) * zoom, box.height);

@@ -30,7 +30,9 @@ const heightOf = (figure) => figure.evaluate((element) => element.offsetHeight);
 const command = (figure, text) => figure.evaluate((element, text) => element.do(text), text);
 
 test("the manual's figures print their last moment without a visit, and fit a phone", async () => {
-  const { tab, wrong } = await visit("manual.html", FAR + EXAMPLES + FAR);
+  const frame = `<iframe src="${await served(folder)}splitbrain/embed.html#story=kv/retry&view=ring&figure" height="480"></iframe>`;
+  const { tab, wrong } = await visit("manual.html", FAR + EXAMPLES + frame + FAR);
+  await tab.frameLocator("iframe").locator("sb-figure[ready] sb-stage .server.leader").waitFor({ state: "attached" });
   const [raft, kv, job] = await tab.locator("split-brain").all();
   for (const figure of [raft, kv, job]) await ready(figure);
   assert.equal(await raft.getByRole("slider").inputValue(), "0", "autoplay waits for the reader");
@@ -92,6 +94,7 @@ test("a figure keeps its height through beats and actions, explains mistakes, an
 
   const [playground] = await Promise.all([tab.waitForEvent("popup"), button(figure, "Open in the playground").click()]);
   await playground.locator("sb-page").getByRole("button", { name: /^S2,/, pressed: true }).waitFor();
+  await playground.close();
   await tab.close();
 });
 
@@ -125,7 +128,7 @@ test("a notebook's figure opens the playground over its page, and a plain cluste
     one.removeAttribute("figure");
     one.setAttribute("select", "S3");
   });
-  await element.getByRole("group", { name: "Server S3" }).getByRole("button", { pressed: true }).waitFor();
+  await element.getByRole("button", { name: /^S3,/, pressed: true }).waitFor();
   await command(element, "picture logs");
   await element.getByRole("group", { name: "Logs" }).waitFor();
   assert.deepEqual(wrong, []);

@@ -31,7 +31,7 @@ export const figureStyle = css`
   .stage {
     position: relative;
     flex: auto;
-    height: calc(var(--wanted, 0px) + 16px);
+    height: calc(var(--wanted, 0px) + 18px);
     min-height: 0;
     border-bottom: 1px solid var(--line);
     background: var(--ground);
@@ -46,6 +46,9 @@ export const figureStyle = css`
   }
   :host(:not([ready])) .picture {
     opacity: 0;
+  }
+  :host(:not([ready])) .notice button {
+    display: none;
   }
   sb-log-grid {
     margin-inline: 12px;
@@ -181,7 +184,7 @@ export const figureStyle = css`
       margin: 8px auto;
       background: var(--ground);
       color: var(--ink);
-      zoom: min(1, tan(atan2(100cqw - 2px, var(--width))));
+      zoom: min(1, tan(atan2(100cqw - 16px, var(--width))));
     }
     .poster {
       display: flow-root;

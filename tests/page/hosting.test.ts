@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { chromium } from "playwright-core";
 import { expect, inject, onTestFinished } from "vitest";
+import { untilSiteIsKept } from "./support/kept.js";
 import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
@@ -35,16 +36,7 @@ for (const redirects of [false, true])
   test(`offline, the frame and the tutorials open, and lead to the laboratory (${redirects ? "with" : "without"} redirects)`, async () => {
     const { page, address, switchOff } = await hosted(redirects);
     await page.goto(`${address}learn/raft.html`);
-    const missing = async () => {
-      const { later, used } = await (await fetch("../offline.json")).json();
-      const kept = (await (await caches.open(`splitbrain ${location.origin}/`)).keys()).map(({ url }) => url).join();
-      return [...later, ...used].filter((file: string) => !kept.includes(file.replace(".html", "")));
-    };
-    await until(
-      () => page.evaluate(missing),
-      (files) => files.length === 0,
-      "all files are kept",
-    );
+    await untilSiteIsKept(page);
     switchOff();
     await page.reload();
     await page.getByRole("link", { name: "Test your own Raft" }).first().click();

@@ -1,6 +1,7 @@
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
+import { untilSiteIsKept } from "./support/kept.js";
 import { until } from "./support/lab.js";
 import { cases, EVERY_SIZE, SIZES, test } from "./support/visit.js";
 
@@ -201,15 +202,7 @@ for (const size of EVERY_SIZE) {
 
 test("after the first visit a tutorial needs no network", async ({ arrive }) => {
   const page = await arrive({ serviceWorkers: "allow", hash: "learn/raft.html" });
-  // All files are kept, the stories and their engine too.
-  await until(
-    () =>
-      page.evaluate(async () =>
-        (await (await caches.open(`splitbrain ${location.origin}/`)).keys()).map(({ url }) => url).join(),
-      ),
-    (kept) => [/labs_bg/, /stories\.json/, /stories\/election/, /learn\/raft/].every((file) => file.test(kept)),
-    "the files are kept",
-  );
+  await untilSiteIsKept(page);
   await page.context().setOffline(true);
   await page.reload();
   const section = page.locator("section:has(#elections)");

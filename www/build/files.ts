@@ -19,7 +19,7 @@ const WORKER = join(import.meta.dirname, "../src/engine/worker/worker.ts");
 const PREBUNDLED = join(import.meta.dirname, "../src/engine/prebundled.ts");
 /** The example Raft in Go. A build on a computer without Go lacks it. */
 const GO_EXAMPLE = join(import.meta.dirname, "../../target/go/lost-vote.wasm");
-const ENGINES = ["splitbrain", "labs", "script"];
+const ENGINES = ["splitbrain", "player", "labs", "script"];
 
 const json = (make: () => unknown) => () => JSON.stringify(make());
 const copy = (path: string) => () => readFileSync(join(import.meta.dirname, path));
@@ -62,7 +62,7 @@ const SHARED = /"shared:(\w+)"/g;
 
 /** A figure's HTML file has an element for each file that it holds. */
 const IN_DOCUMENT = `export const isBuiltWithoutGo = false;
-  export const address = async (name) => document.getElementById(name)?.dataset.address;`;
+  export const address = async (name) => document.getElementById(name)?.address;`;
 
 export function files(target: Target): Plugin {
   let isServing = false;
@@ -96,7 +96,9 @@ export function files(target: Target): Plugin {
       const engines =
         target === "package"
           ? ENGINES.map((name) => `const ${name} = "shared:${name}";`)
-          : ENGINES.map((name) => `import ${name} from "splitbrain/${name}_bg.wasm?url";`);
+          : ENGINES.map(
+              (name) => `import ${name} from "splitbrain/${name === "player" ? "internal/" : ""}${name}_bg.wasm?url";`,
+            );
       const address =
         target === "package"
           ? `import { relocated } from ${JSON.stringify(PREBUNDLED)};

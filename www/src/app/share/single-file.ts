@@ -4,6 +4,7 @@ import type { Name } from "virtual:files";
 import noticesAddress from "virtual:notices";
 import { collectionsIn, configIn, programsIn } from "@splitbrain/shared/saved-run.js";
 import { download } from "../../engine/download.js";
+import { needsExtras } from "../../engine/worker/contract.js";
 import { escaped } from "../../ui/dom/copy.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 
@@ -70,19 +71,21 @@ ${files.join("\n")}
 
 /** Lists the files that the engine loads for a saved run, with their media types. */
 function filesFor(script: string, picture?: string): (readonly [Name, string])[] {
-  const { workers, protocol, others } = configIn(script);
+  const config = configIn(script);
+  const usesPlayer = picture === "diagram" && !needsExtras(config);
   const hasPrograms = programsIn(script).length > 0;
   const texts = collectionsIn(script);
   const needed = (type: string, files: Partial<Record<Name, unknown>>) =>
     (Object.keys(files) as Name[]).filter((name) => files[name]).map((name) => [name, type] as const);
   return [
     ...needed("application/wasm", {
-      splitbrain: true,
-      labs: workers !== 0 || hasPrograms || others?.replica || picture === "diagram",
+      splitbrain: !usesPlayer,
+      player: usesPlayer,
+      labs: needsExtras(config),
       script: hasPrograms,
     }),
     ...needed("application/json", {
-      shelf: protocol,
+      shelf: config.protocol,
       "moby-dick": texts.includes("chapters") || texts.includes("eighths"),
       addresses: texts.includes("addresses"),
     }),

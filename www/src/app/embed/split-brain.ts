@@ -2,9 +2,10 @@
 // rest of the code and the engine.
 
 import type { Cluster, ImageFormat, ImageOptions } from "splitbrain/element";
+import type { Clip } from "../../features/export/export.js";
 import { PARTS } from "../../model/parts.js";
 import { declarations } from "../../ui/style/palette.js";
-import type { Figure, FigureSource } from "../figure/figure.js";
+import type { Figure } from "../figure/figure.js";
 import type { Page } from "../page.js";
 import { ATTRIBUTES } from "./attributes.js";
 import type { Embedded } from "./embedded.js";
@@ -146,7 +147,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   }
 
   /** For Share and the export. Rejects if the figure cannot be shown. */
-  async source(): Promise<FigureSource> {
+  async source(): Promise<Clip> {
     if (!this.hasAttribute("figure")) throw new Error("Only a figure has an image. Add the attribute “figure”.");
     await this.start();
     return (this.#embedded as Figure).source();

@@ -3,6 +3,7 @@
 import { PREFIX } from "@splitbrain/shared/link.js";
 import type { PendingRun } from "../../engine/consent.js";
 import type { SuspendedRun } from "../../engine/session-run.js";
+import type { Clip } from "../../features/export/export.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
 import { type RunPosition, type Scene, sceneAt } from "../../model/narration.js";
 import { placeFor, routeOf } from "../../model/places.js";
@@ -17,20 +18,6 @@ import { eventsOf, Pacing } from "./pacing.js";
 import { Playback } from "./playback.js";
 import { isBefore, momentOf, rangeOf } from "./range.js";
 import { FigureView } from "./view.js";
-
-/** What Share and the export need of a figure. Times of the run are microseconds. */
-export interface FigureSource {
-  readonly picture: HTMLElement;
-  /** The caption of the moment shown. */
-  readonly caption: string;
-  readonly from: number;
-  readonly to: number;
-  /** The length of playback in real milliseconds, and the time that it shows after `ms` of them. */
-  readonly duration: number;
-  timeAt(ms: number): number;
-  /** Pauses at a time, and resolves when that is drawn. */
-  show(time: number): Promise<void>;
-}
 
 /** Autoplay starts when this much of the figure is visible. */
 const VISIBLE = 0.4;
@@ -255,25 +242,21 @@ export class Figure extends Embedded<FigureView> {
     return new Error(this.connection.notice?.text ?? "This figure waits until the reader accepts its code.");
   }
 
-  async source(): Promise<FigureSource> {
+  async source(): Promise<Clip> {
     if (this.isChanged) this.reset();
     await this.idle();
-    const { workspace, playback, beats } = this;
+    const { workspace, playback } = this;
     const { picture } = workspace;
     if (!playback || !picture) throw this.#whyNotReady();
     const { pacing } = playback;
-    const { from, to } = pacing.range;
     return {
       picture,
       get caption() {
         return workspace.caption;
       },
-      from: from.at,
-      to: to.at,
       duration: pacing.duration,
-      timeAt: (ms) => pacing.momentAt(ms).at,
-      show: async (time) => {
-        const moment = [to, from, ...beats].find(({ at }) => at === time) ?? { at: Math.round(time) };
+      momentAt: (ms) => pacing.momentAt(ms),
+      show: async (moment) => {
         await this.#take()?.seek(pacing.msAt(moment), moment);
         await workspace.drawn();
       },

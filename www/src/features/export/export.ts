@@ -7,16 +7,22 @@ import { Gif } from "./gif.js";
 import type { Drawing } from "./svg.js";
 import { trace } from "./trace.js";
 
-interface Clip {
+/** A time of the run in microseconds. Two beats can have the same time, and differ in their step. */
+interface Moment {
+  readonly at: number;
+  readonly step?: number;
+}
+
+export interface Clip {
   readonly picture: HTMLElement;
   /** The caption of the moment shown. */
   readonly caption: string;
   /** The length of the playback, in milliseconds. */
   readonly duration: number;
-  /** Returns the run's time after `elapsed` milliseconds of playback. */
-  timeAt(elapsed: number): number;
-  /** Resolves when that time of the run is drawn. */
-  show(time: number): Promise<void>;
+  /** Returns the moment after `elapsed` milliseconds of playback. */
+  momentAt(elapsed: number): Moment;
+  /** Pauses at a moment, and resolves when that is drawn. */
+  show(moment: Moment): Promise<void>;
 }
 
 interface GifOptions {
@@ -50,22 +56,23 @@ async function fileOf(clip: Clip, format: string, options: GifOptions): Promise<
 async function gifOf(clip: Clip, { signal, progress }: GifOptions): Promise<Blob> {
   const step = Math.max(FRAME_MS, clip.duration / MAX_FRAMES);
   const steps = Math.ceil(clip.duration / step);
-  const delays = new Map<number, number>();
+  const stops: { moment: Moment; delay: number }[] = [];
   for (let i = 0; i <= steps; i++) {
-    const time = clip.timeAt(Math.min(i * step, clip.duration));
-    const delay = delays.get(time) ?? 0;
-    delays.set(time, i < steps ? delay + step : Math.max(delay, LAST_FRAME_MS));
+    const [moment, delay] = i < steps ? [clip.momentAt(i * step), step] : [clip.momentAt(clip.duration), LAST_FRAME_MS];
+    const last = stops.at(-1);
+    if (last?.moment.at === moment.at && last.moment.step === moment.step) last.delay += delay;
+    else stops.push({ moment, delay });
   }
   let done = 0;
   const advance = () => {
     signal?.throwIfAborted();
-    progress?.(++done / (2 * delays.size));
+    progress?.(++done / (2 * stops.length));
   };
 
   // The longest caption decides the size, so all frames are traced before the first is encoded.
   const frames: (Drawing & { delay: number })[] = [];
-  for (const [time, delay] of delays) {
-    await clip.show(time);
+  for (const { moment, delay } of stops) {
+    await clip.show(moment);
     advance();
     frames.push({ ...(await drawingOf(clip)), delay });
   }

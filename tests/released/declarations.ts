@@ -115,10 +115,13 @@ const withoutRustAliases = (source: string): string =>
       .replaceAll(/\bString\b/g, "string"),
   );
 
+/** An argument of the type `WithNames<T>` accepts every `T`. */
+const withoutNames = (source: string): string => source.replaceAll(/(?<=\w: )WithNames<(\w+|Partial<\w+>)>/g, "$1");
+
 /** Returns each difference that can break a program which was written against `released`. */
 export function breaks(released: string, today: string): string[] {
   const before = new Declarations(withoutRustAliases(released));
-  const now = new Declarations(today, before);
+  const now = new Declarations(withoutNames(today), before);
   const lost = [...before.offers].filter((offer) => !now.offers.has(offer));
   const added = [...now.demands].filter(
     ([demand, place]) => !before.demands.has(demand) && before.offers.has(`${place} exists`),

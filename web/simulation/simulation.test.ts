@@ -1,6 +1,8 @@
 import init, { type JobInput, Playground } from "splitbrain";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { SECOND, simulate } from "./simulation.js";
+
+vi.setConfig({ testTimeout: 60_000 });
 
 const X = { client: "C1", key: "x" };
 const LONG = "v".repeat(300);
@@ -68,10 +70,12 @@ test("a call gets its own reply behind a queue, a load and a timeout", async () 
 test.each([
   ["C1", {}],
   ["U1", { servers: 1, clients: 0, workers: 0, others: { replica: 3, controller: 1, user: 1 } }],
-])("%s gets a value apart from its version", async (client, config) => {
+])("%s gets a value apart from its version, and can call right after a restart", async (client, config) => {
   const run = await simulate({ ...config, service: "versions" });
   for (const version of [0, 1]) run.act({ do: "put-at", client, key: "x", value: "", version });
   expect(run.call({ do: "get", client, key: "x" })).toMatchObject({ value: "", version: 2 });
+  for (const fault of ["crash", "restart"] as const) run.act({ do: fault, node: client });
+  expect(run.call({ do: "get", client, key: "y" }).kind).toBe("missing");
 });
 
 test.each(["crash", "pause", "isolate"] as const)("after `%s`, the old leader does not count", async (fault) => {

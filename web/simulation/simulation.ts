@@ -130,34 +130,30 @@ function call(run: Playground, operation: Operation, deadline: Micros): Returned
       "invalid-argument",
       `\`${operation.do}\` has no reply: pass it to \`act\`, or use ${OPERATIONS.join(", ")}`,
     );
-  // An operation gets its number only when it begins. With an empty queue, it is the next one that this client begins.
-  const node = nodeOf(run, operation.client);
-  if (node?.status === "paused") throw new SimulationError("refused", `${node.name} is paused: resume it first`);
-  if (node?.status === "up")
-    wait(run, deadline, `the earlier operations of ${node.name}`, () => !mayHaveQueue(run, node));
-  const { step } = run.act(operation);
-  const what = `the reply to ${node?.name}'s ${operation.do}`;
-  const { client, life, number } = wait(run, deadline, what, () =>
-    run
-      .operationsWith(0, { asked: 1, shorten: true })
-      // A client that waits for a lock also begins operations on that lock's key.
-      .find(
-        ({ client, called, key }) =>
-          client === node?.id && called.step >= step && (key ?? operation.key) === operation.key,
-      ),
-  );
-  return wait(run, deadline, what, () => run.operationsWith(0, { pinned: { client, life, number } })[0]?.returned);
+  const client = () => nodeOf(run, operation.client);
+  const what = `the reply to ${client()?.name}'s ${operation.do}`;
+  // Takes the steps that are due now, such as the start of a node.
+  run.runUntil(0);
+  wait(run, deadline, what, () => !isBusy(run, client()));
+  run.act(operation);
+  // The operation is last in its client's queue, so it begins in the step that empties the queue.
+  const pinned = wait(run, deadline, what, () => !client()?.client?.queued && run.operations(1)[0]);
+  return wait(run, deadline, what, () => run.operationsWith(0, { pinned })[0]?.returned);
 }
 
 function nodeOf(run: Playground, node: NodeRef): Node | undefined {
   return run.frame().nodes.find(({ id, name }) => id === node || name.toLowerCase() === String(node).toLowerCase());
 }
 
-function mayHaveQueue(run: Playground, { id, kind, incarnation }: Node): boolean {
-  if (kind !== "user") return !!nodeOf(run, id)?.client?.queued;
-  // A frame does not have the queue of a sharded service's user, but only a busy user has one.
-  const latest = run.operationsWith(256, { shorten: true }).find(({ client }) => client === id);
-  return latest?.life === incarnation && !latest.returned;
+/** Returns true if a new operation could not be told from earlier ones. `act` refuses a node that is not a running client. */
+function isBusy(run: Playground, node: Node | undefined): boolean {
+  if (node?.status !== "up" || !["client", "user"].includes(node.kind)) return false;
+  // A client reports no operation until it has saved its session.
+  if (node.writes.length > 0) return true;
+  if (node.client) return false;
+  // A frame does not show the queue of a sharded service's user, so that user must be idle.
+  const latest = run.operationsWith(256, { asked: 256, shorten: true }).find(({ client }) => client === node.id);
+  return latest?.life === node.incarnation && !latest.returned;
 }
 
 function runJob(run: Playground, input: JobInput, deadline: Micros): JobOutput {

@@ -61,8 +61,7 @@ fn known_texts(texts: &JsValue) -> Result<Vec<String>, JsError> {
 impl Playground {
     /// Creates a new run. Missing fields of the config get their default values.
     pub fn open(
-        #[wasm_bindgen(unchecked_param_type = "Partial<Config> | WithNames<Partial<Config>>")]
-        config: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "WithNames<Partial<Config>>")] config: &JsValue,
     ) -> Result<Playground, JsError> {
         // A config names only servers, and their numbers are the same in every cluster.
         let servers = Config { servers: 101, clients: 0, workers: 0, ..Config::default() }.roster();
@@ -138,7 +137,7 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "Moment")]
     pub fn act(
         &mut self,
-        #[wasm_bindgen(unchecked_param_type = "Action | WithNames<Action>")] action: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "WithNames<Action>")] action: &JsValue,
     ) -> Answer {
         let act = lenient::take("an action", action, self.roster())?;
         Ok(give(&self.run.act(act)?)?)
@@ -149,7 +148,7 @@ impl Playground {
     #[wasm_bindgen(js_name = dropNextReply)]
     pub fn drop_next_reply(
         &mut self,
-        #[wasm_bindgen(unchecked_param_type = "ReplyDrop | WithNames<ReplyDrop> | null")] how: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "WithNames<ReplyDrop> | null")] how: &JsValue,
     ) -> Result<(), JsError> {
         let how = lenient::take("a way to drop a reply", how, self.roster())?;
         Ok(self.run.drop_next_reply(how)?)
@@ -224,8 +223,7 @@ impl Playground {
     pub fn operations_with(
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue,
-        #[wasm_bindgen(unchecked_param_type = "FurtherOperations | WithNames<FurtherOperations>")]
-        further: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "WithNames<FurtherOperations>")] further: &JsValue,
     ) -> Answer {
         let count = whole("a number of operations", count)?;
         let further = lenient::take("a choice of operations", further, self.roster())?;

@@ -154,10 +154,12 @@ export class Host {
       operations: engine.operationsWith(ask.operations, {
         asked: ask.askedOperations,
         pinned: ask.pinned ?? undefined,
+        shorten: true,
       }),
       machines: ask.machines ? engine.stateMachines(ask.machines) : [],
       history:
-        ask.history && engine.clientHistory(wholeTime(ask.history.from), wholeTime(ask.history.to), ask.history.limit),
+        ask.history &&
+        engine.clientHistory(wholeTime(ask.history.from), wholeTime(ask.history.to), ask.history.limit, true),
       service: ask.service ? engine.service() : null,
     };
 

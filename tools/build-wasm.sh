@@ -26,9 +26,10 @@ else
     first=$target/first
     first_module=splitbrain_web
     # Each Cargo is a job of this shell, so that the trap reaches it. They take turns at the folder's lock, and share the core.
-    for package in splitbrain-web splitbrain-player; do
-        CARGO_PROFILE_WASM_LTO=fat cargo rustc --package $package --crate-type cdylib --target-dir "$first" "${options[@]}" &
-    done
+    alone=(env CARGO_PROFILE_WASM_LTO=fat cargo rustc --crate-type cdylib --target-dir "$first" "${options[@]}")
+    "${alone[@]}" --package splitbrain-web &
+    # A figure's run is short, so the player gives up some speed for 20 KB. The attribute reaches the code of the shared core too.
+    "${alone[@]}" --package splitbrain-player -- -Copt-level=z -Cllvm-args=-force-attribute=minsize -Cllvm-args=-inline-instr-cost=30 &
 fi
 others=$(jobs -p)
 cargo build --package splitbrain-player --package splitbrain-extras --package splitbrain-script "${options[@]}" &

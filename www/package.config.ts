@@ -29,6 +29,8 @@ export default defineConfig(({ mode }) => {
           chunkFileNames: "[name].js",
           assetFileNames: "[name][extname]",
           codeSplitting: !isWidget,
+          // Pages load these files as they are, and Vite would keep the white space of a library.
+          minify: true,
         },
       },
     },

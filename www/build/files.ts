@@ -10,6 +10,7 @@ import { course } from "./course.js";
 import { shelf } from "./example-protocols.js";
 import { MANUALS, manualIndex } from "./manuals.js";
 import { singleFileParts } from "./single-file.js";
+import { STORIES, storyModule } from "./stories.js";
 import { addresses, chapters } from "./texts.js";
 
 export type Target = "site" | "package" | "widget" | "single-file";
@@ -76,8 +77,10 @@ export function files(target: Target): Plugin {
           response.end(await make());
         });
     },
-    resolveId: (source) => (source === ID ? `\0${ID}` : undefined),
+    resolveId: (source) => (source === ID || source.startsWith(STORIES) ? `\0${source}` : undefined),
     async load(source) {
+      if (source.startsWith(`\0${STORIES}`))
+        return storyModule(source.slice(1), target === "widget" || target === "single-file");
       if (source !== `\0${ID}`) return;
       if (target === "widget") return inlined();
       if (target === "single-file") return IN_DOCUMENT;

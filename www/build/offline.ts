@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { minifySync, type Plugin } from "vite";
+import { STORIES } from "./stories.js";
 
 /** The service worker, with the names of all that the build made (but for the texts and the parts of a figure's file, which are kept when first used). */
 export function offline(): Plugin {
@@ -10,7 +11,13 @@ export function offline(): Plugin {
     name: "offline",
     enforce: "post",
     generateBundle(_options, bundle) {
-      const files = Object.keys(bundle).filter((file) => !/^(texts\/|single-file\.json|index\.html)/.test(file));
+      // Only the tutorials cache single stories. The worker's own list, which is a part of the first load, does without their names.
+      const stories = Object.values(bundle).flatMap((file) =>
+        file.type === "chunk" && file.facadeModuleId?.includes(`${STORIES}/`) ? file.fileName : [],
+      );
+      const files = Object.keys(bundle).filter(
+        (file) => !stories.includes(file) && !/^(texts\/|single-file\.json|index\.html)/.test(file),
+      );
       const page = String((bundle["index.html"] as { source?: unknown } | undefined)?.source);
       const first = new Set(
         files.filter(
@@ -31,7 +38,11 @@ export function offline(): Plugin {
         "FILES",
         JSON.stringify({ first: ["./", ...first], rest: [...later, ...used] }),
       );
-      this.emitFile({ type: "asset", fileName: "offline.json", source: JSON.stringify({ later, used }) });
+      this.emitFile({
+        type: "asset",
+        fileName: "offline.json",
+        source: JSON.stringify({ later, used: [...used, ...stories] }),
+      });
       this.emitFile({ type: "asset", fileName: "offline.js", source: minifySync("offline.js", source).code });
     },
   };

@@ -21,6 +21,7 @@ use crate::cluster::watch::Watch;
 use crate::describe::{Topic, describe_step};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::Input;
+use crate::protocols::scripted::is_used;
 use crate::sim::timeline::{MAX_TIME, RunPosition, Target, Timeline};
 use crate::sim::{Fault, FlightAction};
 use alloc::collections::{BTreeMap, VecDeque};
@@ -113,7 +114,9 @@ pub(super) struct Runner {
 /// declared fields, because the run could then not be replayed.
 pub(super) fn run(scenario: &Scenario) -> Result<Transcript, Failure> {
     // `source` and `program` are the user's protocol, as text and loaded. A scenario with built-in nodes has neither.
-    let (Some(source), Ok(Some(program))) = (&scenario.source, scenario.config.loaded()) else {
+    let (Some(source), Ok(Some(program))) =
+        (scenario.source.as_ref().filter(|_| is_used()), scenario.config.loaded())
+    else {
         return play(scenario);
     };
     if source.is_ours() {

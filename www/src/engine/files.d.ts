@@ -23,3 +23,9 @@ declare module "virtual:files" {
   /** True if this site lacks the file `example`, because the computer that built it had no Go. */
   export const isBuiltWithoutGo: boolean;
 }
+
+declare module "virtual:stories" {
+  /** Downloads one of our stories, by its name. */
+  const stories: ReadonlyMap<string, () => Promise<{ default: import("./stories.js").Listed }>>;
+  export default stories;
+}

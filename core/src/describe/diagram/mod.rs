@@ -19,6 +19,7 @@ use crate::cluster::watch::Watch;
 use crate::describe::causes::{CausalChain, Trace};
 use crate::describe::{Description, Topic, describe_step};
 use crate::node::{Message as _, NodeId};
+use crate::protocols::scripted::is_used;
 use crate::sim::timeline::{RunPosition, SavedPosition, Target, Timeline};
 use crate::sim::{Fate, World, WorldEvent};
 use alloc::format;
@@ -76,7 +77,7 @@ impl Diagram {
             since: Time::ZERO,
             counts: Counts::new(run.world().len()),
             outages: Vec::new(),
-            trace: Trace::of(run.subject()),
+            trace: if is_used() { Trace::of(run.subject()) } else { None },
             chains: Vec::new(),
             run,
         }
@@ -133,7 +134,7 @@ impl Diagram {
             let has_arrived = to.step.is_some_and(|last| run.now().step >= last);
             let mut seen = |world: &World<Member>| {
                 record_step(world);
-                if let Some(trace) = trace {
+                if let Some(trace) = trace.as_mut().filter(|_| is_used()) {
                     trace.observe(world);
                 }
             };
@@ -141,7 +142,7 @@ impl Diagram {
             if has_arrived || !run.step_seen(to.at, &mut seen) {
                 return true;
             }
-            if let Some(trace) = trace {
+            if let Some(trace) = trace.as_mut().filter(|_| is_used()) {
                 let new = run.subject().verdicts().violations().iter().skip(chains.len());
                 chains
                     .extend(new.map(|violation| (violation.name(), trace.explain(run.subject(), violation))));

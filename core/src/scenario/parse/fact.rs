@@ -6,6 +6,7 @@ use super::tokens::{addressed, nodes, number, word};
 use super::{Loaded, Read, protocol};
 use crate::base::unstable::with_remedy;
 use crate::check::Property;
+use crate::protocols::scripted::is_used;
 use crate::protocols::shards::store::State as ShardState;
 use crate::scenario::NodeName;
 use crate::scenario::fact::{Fact, Many};
@@ -170,7 +171,7 @@ pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
     if let Some(text) = text.strip_prefix("not ") {
         return Ok(Fact::Not(Box::new(fact(text, program)?)));
     }
-    if let Some(program) = program {
+    if let Some(program) = program.filter(|_| is_used()) {
         // A user's protocol has its own facts, and the tables above are not used.
         return protocol::fact(text, program);
     }

@@ -97,12 +97,13 @@ export async function openStory(
   listed: Listed,
   from: "beginning" | "task" = "beginning",
 ): Promise<void> {
-  const [program, list] = await Promise.all([programOf(listed), listing()]);
+  // An embedded story has no place in the course, which saves it the download.
+  const [program, list] = await Promise.all([programOf(listed), isLaboratory() ? listing() : null]);
   // `program` is the JavaScript protocol that the story's nodes run, if any. Code that comes with the page (`isOurs`, or in a listed story)
   // is trusted.
-  const isTrusted = listed.program || list.stories.some(({ text }) => text === listed.text);
-  const codes = isTrusted || program?.isOurs ? [] : program ? [program.code] : ((await jobProgramsOf(listed)) ?? []);
-  if (codes.length > 0) {
+  const codes =
+    listed.program || program?.isOurs ? [] : program ? [program.code] : ((await jobProgramsOf(listed)) ?? []);
+  if (codes.length > 0 && !(await listing()).stories.some(({ text }) => text === listed.text)) {
     // Shows the code in the consent dialog. If the user agrees, `open` calls this function again with the code marked as allowed.
     connection.askConsent({
       json: JSON.stringify({
@@ -114,8 +115,8 @@ export async function openStory(
     return;
   }
   const story = await runStory(listed);
-  const all = lessons(list);
-  const lessonIndex = isLaboratory() ? all.findIndex((lesson) => lesson.story.name === listed.name) : -1;
+  const all = list ? lessons(list) : [];
+  const lessonIndex = all.findIndex((lesson) => lesson.story.name === listed.name);
   const open = new OpenStory(connection, story, {
     listed,
     lesson: all[lessonIndex] ?? null,
@@ -128,7 +129,7 @@ export async function openStory(
   await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
   if (connection.view?.config.workers) await followKeyOf(open, connection);
   // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story shows it.
-  if (story.corrected && isLaboratory() && !list.stories.some(({ name }) => name === listed.name))
+  if (story.corrected && list && !list.stories.some(({ name }) => name === listed.name))
     connection.say(story.corrected);
 }
 

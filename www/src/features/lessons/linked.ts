@@ -1,6 +1,7 @@
 // Stories that come with an address or an element: `#story=raft/election` opens one of the page's, `#story=lost-leader.txt` a file beside the
 // page, and a code holds the text of another.
 
+import singleStories from "virtual:stories";
 import { bytes, errorText, sentence } from "@splitbrain/shared/format.js";
 import { decode, readLimited, STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
@@ -8,6 +9,7 @@ import type { SavedSession } from "../../engine/session-run.js";
 import { type Listed, listing } from "../../engine/stories.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { checkSize, type FileText, readText } from "../../ui/files/read.js";
+import { isLaboratory } from "../../ui/progress.js";
 import { openStory } from "./contents.js";
 
 /** Builds an entry like those in the list of stories, from the text of a user's own story. */
@@ -61,7 +63,13 @@ async function customStory(reference: string): Promise<FileText | null> {
 
 /** Finds a built-in story by its name, such as `raft/election`. Throws if there is none. */
 async function findBuiltIn(reference: string): Promise<Listed> {
-  const listed = (await listing()).stories.find(({ name }) => name === reference);
+  // The laboratory needs the whole list anyway. If a story's own file cannot be downloaded, the list has the story or the error.
+  const single = isLaboratory()
+    ? null
+    : await singleStories
+        .get(reference)?.()
+        .catch(() => null);
+  const listed = single?.default ?? (await listing()).stories.find(({ name }) => name === reference);
   if (!listed) throw new Error(`There is no story “${reference.slice(0, 80)}” here. Learn lists all of them.`);
   return listed;
 }

@@ -2,6 +2,7 @@
 
 import type { FrameLocator, Locator, Page } from "playwright-core";
 import { expect, inject } from "vitest";
+import { barriers } from "./support/barriers.js";
 import { encoded } from "./support/code.js";
 import { JobRun } from "./support/job-run.js";
 import { Lab } from "./support/lab.js";
@@ -11,7 +12,6 @@ import { test } from "./support/visit.js";
 type Scope = Page | FrameLocator;
 
 const MARKUP = '</script><b>"&amp;';
-const permissions = ["clipboard-read", "clipboard-write"];
 const PATIENT = { timeout: 45_000 };
 
 const button = (scope: Scope, name: string | RegExp) => scope.getByRole("button", { name, exact: true });
@@ -65,7 +65,11 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
   test(`three clicks and a paste give a figure with the same view, moment and selection (${place})`, async ({
     arrive,
   }) => {
-    const page = await arrive({ hash: await link(), permissions });
+    const page = await arrive({ hash: await link() });
+    // The real clipboard is shared with the tests that run at the same time.
+    await page.evaluate(() => {
+      navigator.clipboard.writeText = async (text) => sessionStorage.setItem("copied", text);
+    });
     const lab = new Lab(page);
     await choose(lab);
     await chosen(page).waitFor();
@@ -76,7 +80,7 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
     await button(page, "Copy snippet").click();
     await page.getByText("Copied.").waitFor();
     await page.getByText("This snippet works only on this computer.").waitFor();
-    const frame = await publish(page, await page.evaluate(() => navigator.clipboard.readText()));
+    const frame = await publish(page, await page.evaluate(() => sessionStorage.getItem("copied") ?? ""));
 
     await frame.locator("sb-figure[ready]").waitFor();
     for (const width of [680, 390]) {
@@ -152,6 +156,7 @@ test("the settings reach the preview and the saved files, and a GIF can be cance
   await page.getByLabel("Start (s)").fill("0.05");
   await page.getByRole("group", { name: "Preview" }).getByText("0.100 s").waitFor();
   expect(await save(page, "SVG")).toContain("No leader yet");
+  expect(await barriers(page)).toEqual([]);
 
   const file = await save(page, "HTML");
   expect(/<split-brain .*>/.exec(file)?.[0]).toContain('picture="service" from="50ms" to="100ms"');

@@ -19,8 +19,11 @@ import { emphasisOf } from "../shell/emphasis.js";
 import type { Workspace } from "../workspace.js";
 import type { SharedRun } from "./figure-maker.js";
 
-const TABS = ["Link", "Figure"] as const;
-type Tab = (typeof TABS)[number];
+const TABS = [
+  ["Link", "Send this run as a link or a file"],
+  ["Figure", "Put this moment into your own page, or save it as an image"],
+] as const;
+type Tab = (typeof TABS)[number][0];
 
 @customElement("sb-share")
 export class Share extends Dialog {
@@ -112,8 +115,8 @@ export class Share extends Dialog {
 
   protected body() {
     return html`<div class="tabs" role="tablist" aria-label="Ways to share" @keydown=${this.#onTabKey}>${TABS.map(
-      (tab) =>
-        html`<button role="tab" aria-selected=${tab === this.tab} tabindex=${tab === this.tab ? 0 : -1} @click=${() => this.#choose(tab)}>${tab}</button>`,
+      ([tab, title]) =>
+        html`<button role="tab" title=${title} aria-selected=${tab === this.tab} tabindex=${tab === this.tab ? 0 : -1} @click=${() => this.#choose(tab)}>${tab}</button>`,
     )}</div>
       <div role="tabpanel" aria-label=${this.tab}>${this.tab === "Link" ? this.#drawLinkTab() : this.#drawFigureTab()}</div>`;
   }

@@ -81,7 +81,7 @@ function filesFor(script: string, picture?: string): (readonly [Name, string])[]
     ...needed("application/wasm", {
       splitbrain: !usesPlayer,
       player: usesPlayer,
-      labs: needsExtras(config),
+      labs: needsExtras(config) || hasPrograms,
       script: hasPrograms,
     }),
     ...needed("application/json", {

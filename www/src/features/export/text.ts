@@ -18,7 +18,7 @@ export interface Line {
 export const fontOf = (style: CSSStyleDeclaration, zoom = 1): Attributes => ({
   "font-family": style.fontFamily.replaceAll('"', "'"),
   "font-size": pixels(style.fontSize) * zoom,
-  "font-weight": style.fontWeight !== "400" && style.fontWeight,
+  "font-weight": style.fontWeight,
   "font-style": style.fontStyle !== "normal" && style.fontStyle,
   "letter-spacing": pixels(style.letterSpacing) * zoom || false,
   // An underline marks a link, which a picture does not have.

@@ -29,12 +29,14 @@ export default defineConfig(({ mode }) => {
           chunkFileNames: "[name].js",
           assetFileNames: "[name][extname]",
           codeSplitting: !isWidget,
+          // Pages load these files as they are, and Vite would keep the white space of a library.
+          minify: true,
         },
       },
     },
-    // A bundler copies the worker as it is, so it must be a single file.
+    // A bundler copies the worker as it is, so it must be a single file. The widget starts it as a classic script.
     worker: {
-      format: "es",
+      format: "iife",
       plugins: () => [files("package"), checkNotices()],
       rolldownOptions: { output: { entryFileNames: "[name].js", codeSplitting: false } },
     },

@@ -3,14 +3,21 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { minifySync, type Plugin } from "vite";
+import { STORIES } from "./stories.js";
 
-/** The service worker, with the names of all that the build made (but for the texts, which are kept when first used). */
+/** The service worker, with the names of all that the build made (but for the texts and the parts of a figure's file, which are kept when first used). */
 export function offline(): Plugin {
   return {
     name: "offline",
     enforce: "post",
     generateBundle(_options, bundle) {
-      const files = Object.keys(bundle).filter((file) => !file.startsWith("texts/") && file !== "index.html");
+      // Only the tutorials cache single stories. The worker's own list, which is a part of the first load, does without their names.
+      const stories = Object.values(bundle).flatMap((file) =>
+        file.type === "chunk" && file.facadeModuleId?.includes(`${STORIES}/`) ? file.fileName : [],
+      );
+      const files = Object.keys(bundle).filter(
+        (file) => !stories.includes(file) && !/^(texts\/|single-file\.json|index\.html)/.test(file),
+      );
       const page = String((bundle["index.html"] as { source?: unknown } | undefined)?.source);
       const first = new Set(
         files.filter(
@@ -24,14 +31,18 @@ export function offline(): Plugin {
         const chunk = bundle[file];
         if (chunk?.type === "chunk") for (const needed of chunk.imports) first.add(needed);
       }
-      // The extras, the interpreter, the manuals and the example in Go are large, and few need them: each is kept when it was used.
-      const used = files.filter((file) => /(labs|script)_bg.*\.wasm$|^docs\/|^go\/.*\.wasm$/.test(file));
+      // The player, the extras, the interpreter, the manuals and the example in Go are large, and few need them: each is kept when it was used.
+      const used = files.filter((file) => /(player|labs|script)_bg.*\.wasm$|^docs\/|^go\/.*\.wasm$/.test(file));
       const later = files.filter((file) => !first.has(file) && !used.includes(file));
       const source = readFileSync(join(import.meta.dirname, "../offline.js"), "utf8").replace(
         "FILES",
         JSON.stringify({ first: ["./", ...first], rest: [...later, ...used] }),
       );
-      this.emitFile({ type: "asset", fileName: "offline.json", source: JSON.stringify({ later, used }) });
+      this.emitFile({
+        type: "asset",
+        fileName: "offline.json",
+        source: JSON.stringify({ later, used: [...used, ...stories] }),
+      });
       this.emitFile({ type: "asset", fileName: "offline.js", source: minifySync("offline.js", source).code });
     },
   };

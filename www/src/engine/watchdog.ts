@@ -5,6 +5,7 @@ import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { type Remote, wrap } from "comlink";
 import { downloadError } from "./download.js";
 import { guest } from "./guest.js";
+import { moduleAddresses } from "./modules.js";
 import { type ModuleError, TRAP, type WorkerHost } from "./worker/contract.js";
 
 /** The engine trapped or did not answer in time. The message is shown to the user. */
@@ -116,9 +117,7 @@ export class Engine {
       ),
     );
     const host = wrap<WorkerHost>(worker);
-    // The modules are the engine, the extras (`labs`) and the interpreter of users' JavaScript (`script`).
-    const [splitbrain, labs, script] = await Promise.all([address("splitbrain"), address("labs"), address("script")]);
-    void host.locate({ splitbrain, labs, script });
+    void host.locate(await moduleAddresses());
     return { worker, host };
   }
 }
@@ -126,8 +125,9 @@ export class Engine {
 /** Starts a worker from a URL. Browsers refuse a URL of another origin, so that one is imported by a small local script. */
 function workerAt(address: string): Worker {
   const options = { type: "module", name: "splitbrain" } as const;
-  if (address.startsWith("blob:") || new URL(address, location.href).origin === location.origin)
-    return new Worker(address, options);
+  // A file from disk and a sandboxed frame can start only a classic worker from a blob.
+  if (address.startsWith("blob:")) return new Worker(address, { ...options, type: "classic" });
+  if (new URL(address, location.href).origin === location.origin) return new Worker(address, options);
   const code = new Blob([`import ${JSON.stringify(address)};`], { type: "text/javascript" });
   return new Worker(URL.createObjectURL(code), options);
 }

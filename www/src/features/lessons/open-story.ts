@@ -5,6 +5,7 @@ import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import type { Goal, Judged, Question, Story } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
 import type { Listed } from "../../engine/stories.js";
+import type { StoryView } from "../../model/emphasis.js";
 import {
   answeredAt,
   askedAt,
@@ -65,6 +66,7 @@ export class OpenStory {
   readonly end: RunPosition;
   /** The panel that the story is about, which opens with it. */
   readonly panel: Tab | null;
+  readonly shows: StoryView;
   readonly context: StoryContext;
   branch = 0;
   hints = 0;
@@ -93,11 +95,16 @@ export class OpenStory {
   constructor(
     connection: Connection,
     story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script"> &
-      Partial<Pick<Story, "report">>,
+      Partial<Pick<Story, "report" | keyof StoryView>>,
     context: StoryContext = { listed: null, lesson: null, next: null, previous: null },
   ) {
     this.#connection = connection;
     this.#script = story.script;
+    this.shows = {
+      picture: story.picture ?? undefined,
+      select: story.select ?? undefined,
+      follow: story.follow ?? undefined,
+    };
     this.title = story.title;
     this.paper = story.paper;
     this.report = story.report ?? null;

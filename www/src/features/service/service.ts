@@ -40,6 +40,8 @@ import { drawWires } from "./wires.js";
 
 /** The width that the buttons for paging the log take from the clients, unless they are beside the path. */
 const PAGER_WIDTH = 150;
+/** The height that a figure adds to the path, which cannot scroll there. */
+const SECOND_PATH_LINE = 8;
 
 @customElement("sb-service")
 export class Service extends Connected {
@@ -50,6 +52,8 @@ export class Service extends Connected {
   /** The operation that is lit; null for the user's newest one. */
   @property({ attribute: false }) followed: OperationRef | null = null;
   @property({ type: Boolean }) playing = false;
+  /** In a figure it has no controls. */
+  @property({ type: Boolean }) figure = false;
   @property() theme: Theme = "light";
 
   @state() private width = 0;
@@ -85,6 +89,11 @@ export class Service extends Connected {
     stopSubscription(this.connection);
   }
 
+  get wantedHeight(): number {
+    const servers = this.view?.logs.rows.length ?? 0;
+    return 120 + servers * (servers <= 3 ? 70 : 54);
+  }
+
   protected override shouldUpdate(changed: PropertyValues): boolean {
     const isOnlyTime = changed.size === 1 && changed.has("view") && this.view?.logs === this.#context?.view.logs;
     if (isOnlyTime) this.#paint();
@@ -111,9 +120,11 @@ export class Service extends Connected {
       hasInstalled: this.#machines.some(({ snapshot }) => snapshot && snapshot.from !== null),
       hasLoad: frame.nodes.some(({ client }) => client?.load),
     };
-    const layout = layoutOfService(this.width, this.height, contents);
+    const more = this.figure ? SECOND_PATH_LINE : 0;
+    const usual = layoutOfService(this.width, this.height - more, contents);
+    const layout = { ...usual, height: usual.height + more / usual.scale, path: usual.path + more / usual.scale };
     const followed = followedWay(view.operations, this.followed);
-    const room = layout.width - (layout.isPhone ? 0 : PAGER_WIDTH);
+    const room = layout.width - (layout.isPhone || this.figure ? 0 : PAGER_WIDTH);
     const cards = clientCards(clients, room, followed?.client ?? null, this.firstClient);
     const start = this.#logStart(view, layout, followed);
     return {
@@ -130,7 +141,7 @@ export class Service extends Connected {
       select: (node) => send(this, "sb-select", { node }),
       follow: (operation) => send(this, "sb-follow", operation),
       act: (action) => void this.connection.act(action),
-      allows: (action) => this.connection.story?.allowed(view)?.has([action]) ?? true,
+      allows: (action) => !this.figure && (this.connection.story?.allowed(view)?.has([action]) ?? true),
       openStore: (server) => this.dialog?.showStoreOf(server),
     };
   }
@@ -174,9 +185,9 @@ export class Service extends Connected {
           <canvas aria-hidden="true"></canvas>
         </div>
         <div class="foot">
-          ${followed ? drawPath(followed, this.connection, view) : drawInvitation(this.connection, view, this.followed !== null)}
-          ${drawLegend(context)}
-          ${drawPager(context, this.#logStart(view, layout, followed), this.playing, turn)}
+          ${followed ? drawPath(followed, this.connection, view) : this.figure ? nothing : drawInvitation(this.connection, view, this.followed !== null)}
+          ${this.figure ? nothing : drawLegend(context)}
+          ${this.figure ? nothing : drawPager(context, this.#logStart(view, layout, followed), this.playing, turn)}
         </div>
       </div></div>
       <sb-store .connection=${this.connection} .view=${view} .closed=${this.#redraw}></sb-store>`;

@@ -74,6 +74,31 @@ export const frameStyle = css`
       scrollbar-width: none;
     }
   }
+  :host([figure]) .frame {
+    padding-inline: 8px;
+  }
+  :host([figure]) .replicated .coordinator {
+    width: auto;
+    min-width: 86px;
+  }
+  :host([figure]) .down .task .name {
+    font-size: 11px;
+  }
+  :host([figure]) .body {
+    overflow: visible;
+    mask: none;
+  }
+  :host([figure]) .drawing {
+    margin-inline: auto;
+  }
+  :host([figure]) .heading b {
+    color: var(--ink);
+    letter-spacing: 0;
+    text-transform: none;
+  }
+  :host([figure]) .heading:is(.splits, .shuffle) span:not(.lit) {
+    display: none;
+  }
   sb-flow-summary {
     position: absolute;
     inset: 0;

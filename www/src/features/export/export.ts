@@ -1,0 +1,100 @@
+// Saves a figure with its caption: one moment as SVG or PNG, or its whole range as a GIF.
+
+import { colourOf } from "./boxes.js";
+import { captioned } from "./caption.js";
+import { pngFile, rasterize, svgFile } from "./files.js";
+import { Gif } from "./gif.js";
+import type { Drawing } from "./svg.js";
+import { trace } from "./trace.js";
+
+/** A time of the run in microseconds. Two beats can have the same time, and differ in their step. */
+interface Moment {
+  readonly at: number;
+  readonly step?: number;
+}
+
+export interface Clip {
+  readonly picture: HTMLElement;
+  /** The caption of the moment shown. */
+  readonly caption: string;
+  /** The length of the playback, in milliseconds. */
+  readonly duration: number;
+  /** Returns the moment after `elapsed` milliseconds of playback. */
+  momentAt(elapsed: number): Moment;
+  /** Pauses at a moment, and resolves when that is drawn. */
+  show(moment: Moment): Promise<void>;
+}
+
+interface GifOptions {
+  readonly signal?: AbortSignal;
+  progress?(fraction: number): void;
+}
+
+const FRAME_MS = 80;
+/** A longer clip gets fewer frames per second, which bounds the memory and the wait. */
+const MAX_FRAMES = 500;
+/** The pause before the animation repeats. */
+const LAST_FRAME_MS = 3_000;
+
+/** The last export of each picture. The next one waits for it, because both need the picture's canvases and its moment. */
+const exporting = new WeakMap<HTMLElement, Promise<unknown>>();
+
+export function blobOf(clip: Clip, format: "svg" | "png" | "gif", options: GifOptions = {}): Promise<Blob> {
+  const file = Promise.allSettled([exporting.get(clip.picture)]).then(() => fileOf(clip, format, options));
+  exporting.set(clip.picture, file);
+  return file;
+}
+
+async function fileOf(clip: Clip, format: string, options: GifOptions): Promise<Blob> {
+  if (format === "svg") return svgFile(await drawingOf(clip));
+  if (format === "png") return pngFile(await drawingOf(clip));
+  if (format === "gif") return gifOf(clip, options);
+  throw new Error(`A figure cannot be saved as “${format}”. Choose "svg", "png" or "gif".`);
+}
+
+/** Leaves the figure at the last moment that it has recorded. */
+async function gifOf(clip: Clip, { signal, progress }: GifOptions): Promise<Blob> {
+  const step = Math.max(FRAME_MS, clip.duration / MAX_FRAMES);
+  const steps = Math.ceil(clip.duration / step);
+  const stops: { moment: Moment; delay: number }[] = [];
+  for (let i = 0; i <= steps; i++) {
+    const [moment, delay] = i < steps ? [clip.momentAt(i * step), step] : [clip.momentAt(clip.duration), LAST_FRAME_MS];
+    const last = stops.at(-1);
+    if (last?.moment.at === moment.at && last.moment.step === moment.step) last.delay += delay;
+    else stops.push({ moment, delay });
+  }
+  let done = 0;
+  const advance = () => {
+    signal?.throwIfAborted();
+    progress?.(++done / (2 * stops.length));
+  };
+
+  // The longest caption decides the size, so all frames are traced before the first is encoded.
+  const frames: (Drawing & { delay: number })[] = [];
+  for (const { moment, delay } of stops) {
+    await clip.show(moment);
+    advance();
+    frames.push({ ...(await drawingOf(clip)), delay });
+  }
+  const width = Math.max(...frames.map((frame) => frame.width));
+  const height = Math.max(...frames.map((frame) => frame.height));
+  const gif = new Gif();
+  for (const frame of frames) {
+    const ink = await rasterize({ ...frame, width, height });
+    advance();
+    gif.add(ink.getImageData(0, 0, ink.canvas.width, ink.canvas.height), frame.delay);
+  }
+  return gif.finish();
+}
+
+async function drawingOf({ picture, caption }: Clip): Promise<Drawing> {
+  const drawing = { ...(await trace(picture)), ground: groundOf(picture), title: caption.replace(/\s+/g, " ") };
+  return captioned(drawing, colourOf(getComputedStyle(picture).color).hex);
+}
+
+/** Returns the first opaque background behind an element. */
+function groundOf(element: Element | undefined): string {
+  if (!element) return "#ffffff";
+  const { hex, alpha } = colourOf(getComputedStyle(element).backgroundColor);
+  return alpha === 1 ? hex : groundOf(element.parentElement ?? (element.getRootNode() as ShadowRoot).host);
+}

@@ -76,7 +76,7 @@ $(OUT)/rust-unit.ok: $(ENGINE) $(call files,core/src core/mit/src core/logs/src 
 $(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/example-protocols) $(wildcard tests/engine/main.rs tests/engine/*stories.rs)
 	@$(tests) "stories" $(cargo_test) --test engine -- --quiet stories::
 
-$(OUT)/page-unit.ok: $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/vite.config.ts) docs/embedding.md \
+$(OUT)/page-unit.ok: $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/vite.config.ts) docs/embedding.md \
 		docs/playground.md docs/raft.md docs/key-value.md docs/mapreduce.md
 	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
 
@@ -133,7 +133,7 @@ $(OUT)/rustdoc.ok: $(CRATE) core/README.md
 $(OUT)/package.ok: $(PACKAGE)
 	@$(tool) "the npm package can be published as it is" sh -ec '$(BIN)/publint run --strict web/pkg; $(BIN)/attw --pack web/pkg --profile esm-only'
 
-$(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) tests/page/support/frames.mjs docs/embedding.md
+$(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) tests/page/support/frames.mjs docs/embedding.md docs/figures.md
 	@$(tests) "the element in the pages of others" $(in_chrome) $(node_test) tests/embedding/*.test.mjs
 
 $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,tests/embedding/support) docs/embedding.md docs/scenarios.md \

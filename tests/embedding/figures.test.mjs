@@ -100,7 +100,7 @@ test("a figure keeps its height through beats and actions, explains mistakes, an
 
 test("a figure in a frame runs a stranger's program only after consent, and loops", async () => {
   writeFileSync(join(folder, "splitbrain/own.js"), 'show(() => "it runs");\n');
-  const { tab, wrong } = await open(`${address}splitbrain/embed.html#protocol=own.js&figure&trusted&to=5ms&loop`);
+  const { tab, wrong } = await open(`${address}splitbrain/embed.html#protocol=own.js&figure&to=5ms&loop`);
   await button(tab, "Review the code").click();
   assert.equal(await tab.locator("sb-stage").count(), 0);
   await button(tab, "Run this code").click();

@@ -3,7 +3,7 @@
 use splitbrain::base::time::Time;
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Module, Program, Records, Spec};
-use splitbrain::scenario::{Head, Scenario, Shown, write, write_showing};
+use splitbrain::scenario::{Beat, Head, Scenario, Shown, write, write_showing};
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain_script::QuickJs;
 use std::rc::Rc;
@@ -110,6 +110,14 @@ fn an_input_without_its_text_is_refused_with_the_remedy() {
     let mut run = run_of(fox(Program::WordCount));
     run.acts[0].act = Act::Submit { job: fox(Program::WordCount).without_texts(|_| false) };
     assert!(write(&run, "A").unwrap_err().contains("share this run as a link"));
+}
+
+#[test]
+fn quotes_are_a_part_of_a_plain_text_and_of_a_followed_key() {
+    let story = "title A\nfollow \"\"\ntext \"a\" \"b: c\"";
+    assert_eq!(Head::read(story).unwrap().shown.follow.unwrap(), "\"\"");
+    let beat = Scenario::parse(story).unwrap().lines.remove(0).beat;
+    assert!(matches!(beat, Beat::Text { text, .. } if text == "c\""));
 }
 
 #[test]

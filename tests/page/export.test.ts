@@ -27,7 +27,7 @@ async function figureOf(arrive: Arrive, size: Size, story: string, options: Reco
 
 /** Compares a file's last frame with the screen in small squares. `wrong` is the share of those with content that differ. */
 async function compare(figure: Locator, format: "png" | "gif"): Promise<{ frames: number; wrong: number }> {
-  const screenshot = await figure.locator(".stage [inert] > *").first().screenshot();
+  const screenshot = await figure.locator(".stage [inert] > *").first().screenshot({ animations: "disabled" });
   return figure.evaluate(
     async (element: Figure, [format, bytes]) => {
       const [SQUARE, TOLERANCE, MARGIN] = [8, 24, 12];

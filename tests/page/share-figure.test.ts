@@ -12,7 +12,6 @@ import { test } from "./support/visit.js";
 type Scope = Page | FrameLocator;
 
 const MARKUP = '</script><b>"&amp;';
-const PATIENT = { timeout: 45_000 };
 
 const button = (scope: Scope, name: string | RegExp) => scope.getByRole("button", { name, exact: true });
 const pressed = (scope: Scope, picture: string) => scope.locator(`${picture} [aria-pressed="true"]`);
@@ -94,7 +93,7 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
         (figure.shadowRoot?.querySelector(".picture")?.clientHeight ?? 0) + 1 <
           Number.parseFloat(figure.style.getPropertyValue("--wanted")),
       ];
-      await expect.poll(() => frame.locator("sb-figure").evaluate(misfit), PATIENT).toEqual([false, false, false]);
+      await expect.poll(() => frame.locator("sb-figure").evaluate(misfit)).toEqual([false, false, false]);
     }
   });
 
@@ -162,6 +161,12 @@ test("the settings reach the preview and the saved files, and a GIF can be cance
   expect(/<split-brain .*>/.exec(file)?.[0]).toContain('picture="service" from="50ms" to="100ms"');
   expect(file.match(/(?<=id=")\w+(?=" data-type)/g)).toEqual(["code", "worker", "splitbrain"]);
   expect(/<pre>.*comlink.*<\/pre>/s.test(file)).toBe(true);
+
+  await page.getByRole("group", { name: "Preview" }).getByRole("slider").press("Home");
+  await page.getByRole("group", { name: "Preview" }).getByText("0.050 s").waitFor();
+  await page.getByLabel("Caption").fill("Still waiting");
+  expect(await save(page, "SVG")).toContain("Still waiting");
+  expect(await page.locator("sb-figure").getByTitle("Simulated time").innerText()).toBe("0.050 s");
 
   // Both clicks are in one task, so that the GIF cannot be finished between them.
   await button(page, "GIF").evaluate(async (gif: HTMLElement) => {

@@ -121,7 +121,7 @@ const withoutNames = (source: string): string => source.replaceAll(/(?<=\w: )Wit
 /** Returns each difference that can break a program which was written against `released`. */
 export function breaks(released: string, today: string): string[] {
   const before = new Declarations(withoutRustAliases(released));
-  const now = new Declarations(withoutNames(today), before);
+  const now = new Declarations(released.includes("WithNames") ? today : withoutNames(today), before);
   const lost = [...before.offers].filter((offer) => !now.offers.has(offer));
   const added = [...now.demands].filter(
     ([demand, place]) => !before.demands.has(demand) && before.offers.has(`${place} exists`),

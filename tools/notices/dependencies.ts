@@ -16,7 +16,7 @@ export interface Dependency {
 const ROOT = join(import.meta.dirname, "../..");
 /** Lit depends on these, but no bundle has code of them. */
 const NOT_BUNDLED = /node_modules\/(@types\/|@lit-labs\/ssr-dom-shim$)/;
-/** The crates of the three WebAssembly modules. */
+/** The crates of the WebAssembly modules. */
 const MODULES = ["splitbrain-web", "splitbrain-extras", "splitbrain-script"];
 const TARGET = "wasm32-unknown-unknown";
 

@@ -1,8 +1,11 @@
-import init, { type JobInput, Playground } from "splitbrain";
-import { expect, test, vi } from "vitest";
+import init, { type Action, type Config, type JobInput, Playground, type WithNames } from "splitbrain";
+import { expect, expectTypeOf, test, vi } from "vitest";
 import { SECOND, simulate } from "./simulation.js";
 
 vi.setConfig({ testTimeout: 60_000 });
+
+// The check of the released declarations relies on this.
+expectTypeOf<[Action, Partial<Config>]>().toExtend<[WithNames<Action>, WithNames<Partial<Config>>]>();
 
 const X = { client: "C1", key: "x" };
 const LONG = "v".repeat(300);

@@ -145,7 +145,12 @@ function inlined(): string {
     async function unpack([type, data]) {
       const bytes = Uint8Array.from(atob(data), (one) => one.charCodeAt(0));
       const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-      return URL.createObjectURL(await new Response(stream, { headers: { "content-type": type } }).blob());
+      const blob = await new Response(stream, { headers: { "content-type": type } }).blob();
+      // A worker cannot fetch the blobs of a page without an origin, such as one on disk.
+      if (type !== "application/wasm" || self.origin !== "null") return URL.createObjectURL(blob);
+      const reader = new FileReader();
+      reader.readAsDataURL(blob);
+      return new Promise((resolve) => reader.addEventListener("load", () => resolve(reader.result)));
     }
     export const isBuiltWithoutGo = false;
     export const address = async (name) => packed[name] && (unpacked[name] ??= unpack(packed[name]));`;

@@ -12,7 +12,7 @@ beforeAll(() => Promise.all([player.default(file("player_bg.wasm")), extras.defa
 
 test("a story that needs no extras is the same in the player", { timeout: 120_000 }, () => {
   const light = course().stories.filter(
-    ({ text }) => !player.storyProgram(text) && !needsExtras(player.storyNeeds(text).config),
+    ({ text }) => !player.storyProgram(text) && !needsExtras(player.storyConfig(text)),
   );
   expect(light.map(({ name }) => name)).toEqual(expect.arrayContaining(["raft/election", "kv/retry"]));
   for (const { name, text } of light) expect(player.story(text), name).toEqual(extras.story(text));
@@ -20,8 +20,7 @@ test("a story that needs no extras is the same in the player", { timeout: 120_00
 
 test("the lines of a text are no settings", () => {
   const story = "title A\ntext a ---\nworkers 3\nsubmit it\n---\n";
-  expect(player.storyNeeds(story)).toMatchObject({ config: { workers: 0 }, submitsJob: false });
-  expect(player.storyNeeds(`${story}submit pagerank into 1`).submitsJob).toBe(true);
+  expect(player.storyConfig(story).workers).toBe(0);
 });
 
 test("a written story carries what is shown", () => {

@@ -12,8 +12,6 @@ pub struct Head {
     pub config: Config,
     /// What the page shows.
     pub shown: Shown,
-    /// True if the story has a `submit` line.
-    pub submits_job: bool,
 }
 
 /// What the page shows of a story. It changes nothing in the run.

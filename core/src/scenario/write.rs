@@ -52,7 +52,10 @@ pub fn write_showing(script: &SavedRun<Watch>, title: &str, shown: &Shown) -> Re
     for (word, value) in [("picture", &shown.picture), ("select", &shown.select), ("follow", &shown.follow)] {
         match value.as_deref() {
             Some(value) if is_plain(value) => head += &format!("{word} {value}\n"),
-            Some(value) => head += &format!("{word} {}\n", serde_json::Value::from(value)),
+            Some(key) if word == "follow" => {
+                head += &format!("follow-quoted {}\n", serde_json::Value::from(key))
+            }
+            Some(value) => return Err(format!("`{value}` cannot be selected: name a node, such as S2")),
             None => {}
         }
     }

@@ -34,7 +34,7 @@ pub(super) fn job_lines(job: &Job) -> Result<String, String> {
 fn text_line(name: &str, first_line: u32, text: &str) -> String {
     let from = if first_line == 1 { String::new() } else { format!(" from line {first_line}") };
     if !is_plain(name) || name.contains(':') || name.contains("from line") || text.contains(is_fragile) {
-        format!("text {}{from} {}", Value::from(name), Value::from(text))
+        format!("text-quoted {}{from} {}", Value::from(name), Value::from(text))
     } else if from.is_empty() && is_plain(text) {
         format!("text {name}: {text}")
     } else {
@@ -44,10 +44,7 @@ fn text_line(name: &str, first_line: u32, text: &str) -> String {
 
 /// Returns true if a text can stand in a line without quotes.
 pub(super) fn is_plain(text: &str) -> bool {
-    !text.is_empty()
-        && text.trim() == text
-        && !text.starts_with(['"', '\''])
-        && !text.contains(|letter| letter == '\n' || is_fragile(letter))
+    !text.is_empty() && text.trim() == text && !text.contains(|letter| letter == '\n' || is_fragile(letter))
 }
 
 /// Returns true for a character that editors and the parser may change or drop.

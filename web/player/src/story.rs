@@ -3,7 +3,7 @@
 
 use crate::give;
 use serde::Serialize;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::Watch;
 use splitbrain::protocols::scripted::Protocol;
 use splitbrain::scenario::{
     self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Head, Played, Scenario, ScenarioError,
@@ -165,24 +165,15 @@ struct StoryProgram {
     is_ours: bool,
 }
 
-/// What a story needs in order to run, besides its protocol.
-#[derive(Serialize, Tsify)]
-#[serde(rename_all = "camelCase")]
-struct StoryNeeds {
-    /// The settings in its head, unchecked.
-    config: Config,
-    submits_job: bool,
-}
-
-/// Returns what a story needs, without running it.
+/// Returns the settings in a story's head, unchecked and without its protocol. It runs nothing.
 ///
 /// # Errors
 /// If a text or a program in the story has no end.
-#[wasm_bindgen(js_name = storyNeeds, unchecked_return_type = "StoryNeeds")]
-pub fn story_needs(text: &str) -> Result<JsValue, JsValue> {
-    let Head { config, submits_job, .. } = Head::read(text).map_err(syntax_error)?;
+#[wasm_bindgen(js_name = storyConfig, unchecked_return_type = "Config")]
+pub fn story_config(text: &str) -> Result<JsValue, JsValue> {
+    let Head { config, .. } = Head::read(text).map_err(syntax_error)?;
     // `give` would make a `Map` of `config.others`.
-    js_sys::JSON::parse(&serde_json::to_string(&StoryNeeds { config, submits_job }).map_err(JsError::from)?)
+    js_sys::JSON::parse(&serde_json::to_string(&config).map_err(JsError::from)?)
 }
 
 /// Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes` are as for `story`.

@@ -4,6 +4,9 @@
 export const printable = (text: string): string =>
   text.replaceAll(/[^\P{Cc}\t]|[\p{Bidi_Control}\p{Zl}\p{Zp}\p{Cs}\ufffe\uffff]/gu, "\ufffd");
 
-/** Escapes a text for the content of an XML element. */
-export const escaped = (text: string): string =>
-  printable(text).replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+/** Escapes a text for an element's content, or for an attribute in double quotes. */
+export const escapedHtml = (text: string): string =>
+  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
+
+/** The same for one line of XML. */
+export const escaped = (text: string): string => escapedHtml(printable(text));

@@ -1,6 +1,7 @@
 // The page in a frame: `embed.html#story=raft/election&controls=step,crash&panel=logs` shows one cluster. The page around it can steer it.
 
 import type { ClusterEvents } from "splitbrain/element";
+import { OPTION } from "../model/places.js";
 import { ATTRIBUTES, FIGURE_ATTRIBUTES, RUN_ATTRIBUTES } from "./embed/attributes.js";
 import { type FromFrame, messageOf, type ToFrame } from "./embed/messages.js";
 import type { SplitBrain } from "./embed/split-brain.js";
@@ -17,7 +18,13 @@ function applyFragment() {
   if (link) {
     // The whole playground reads no attribute but its link.
     const inLink = ["place", "view", ...(options.get("controls") === "all" ? ["select", "follow"] : [])];
-    const rest = String(new URLSearchParams([...options].filter(([name]) => inLink.includes(name))));
+    const rest = String(
+      new URLSearchParams(
+        [...options].filter(
+          ([name, value]) => inLink.includes(name) && OPTION.test(`${name}=${encodeURIComponent(value)}`),
+        ),
+      ),
+    );
     options.set("story", `#${link}=${options.get(link)}${rest && `&${rest}`}`);
   }
   for (const name of ATTRIBUTES) {

@@ -118,7 +118,7 @@ const LINKS: readonly (readonly [string, RunPlace])[] = [
   [FAILURE, "labs"],
 ];
 /** One of the options that may follow a link, each after an `&`. */
-const OPTION = new RegExp(`^(place=(${ORIGINS.join("|")})|view=(${SCENES.join("|")})|(select|follow)=.*)$`);
+export const OPTION = new RegExp(`^(place=(${ORIGINS.join("|")})|view=(${SCENES.join("|")})|(select|follow)=.*)$`);
 const ALIASES: Readonly<Record<string, string>> = { "#": "", "#labs": OWN_RAFT };
 
 /** Whether a fragment names or holds a run, a story, a protocol or a failure. */

@@ -8,10 +8,34 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The first words of lines that end with prose or a value. Their parsers accept any blank before it.
-const VERBATIM: [&str; 25] = [
-    "title", "paper", "take", ">", "question", "answer", "because", "goal", "hint", "text", "act", "ask",
-    "ask-once", "start", "get", "put", "put-at", "append", "cas", "delete", "lock", "unlock", "change",
-    "select", "follow",
+const VERBATIM: [&str; 27] = [
+    "title",
+    "paper",
+    "take",
+    ">",
+    "question",
+    "answer",
+    "because",
+    "goal",
+    "hint",
+    "text",
+    "act",
+    "ask",
+    "ask-once",
+    "start",
+    "get",
+    "put",
+    "put-at",
+    "append",
+    "cas",
+    "delete",
+    "lock",
+    "unlock",
+    "change",
+    "select",
+    "follow",
+    "follow-quoted",
+    "text-quoted",
 ];
 
 /// Returns a line in which each blank that is syntax is one space. `has_protocol` is true if values are JavaScript.

@@ -12,7 +12,6 @@ use crate::base::json;
 use crate::cluster::member::Kind;
 use crate::cluster::progress;
 use crate::cluster::rules::AnyRule;
-use crate::scenario::write_job::is_plain;
 use crate::scenario::{Head, Scenario, ScenarioError, Shown};
 use alloc::format;
 use alloc::string::String;
@@ -176,10 +175,13 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
     Syntax::new("select S2", "the page selects this node; also `select message 17`", needs_value),
     Syntax::new(
         "follow whale",
-        "the page highlights this key of the job on its way from input to output. Quote it as in JSON only if it is empty, begins with a quote, or has outer blanks or a line break",
+        "the page highlights this key of the job on its way from input to output",
         needs_value,
     ),
     Syntax::new("follow C1 2", "the page highlights the second operation of this client", needs_value),
+    Syntax::new(r#"follow-quoted " whale""#, "the page highlights any key, quoted as in JSON", |rest, _| {
+        program::quoted_line(rest).map(drop).ok_or(LineError::Syntax)
+    }),
     Syntax::new("without current-term-commit", "rules that are off from the beginning", |rest, scenario| {
         for name in rest.split_whitespace() {
             // This only checks that the rule exists.
@@ -232,25 +234,20 @@ pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> 
 
 pub(in crate::scenario) fn read_head(text: &str) -> Result<Head, ScenarioError> {
     let mut scenario = Scenario { config: default_config(), ..Scenario::default() };
-    let (mut shown, mut submits_job) = (Shown::default(), false);
-    // Quotes around a text that needs none are a part of it, as they were in release 1.0.
-    let unquoted = |text: &str| match program::quoted(text) {
-        Some((inside, "")) if text.starts_with('"') && !is_plain(&inside) => inside,
-        _ => text.into(),
-    };
+    let mut shown = Shown::default();
     for line in program::lines(text)? {
         match split(&plain_line(line.text, false)) {
             ("picture", name) => shown.picture = Some(name.into()),
-            ("select", what) => shown.select = Some(unquoted(what)),
-            ("follow", what) => shown.follow = Some(unquoted(what)),
-            ("submit", _) => submits_job = true,
+            ("select", what) => shown.select = Some(what.into()),
+            ("follow", what) => shown.follow = Some(what.into()),
+            ("follow-quoted", key) => shown.follow = program::quoted_line(key),
             (word, rest) => drop(apply_setting(word, rest, &mut scenario)),
         }
     }
     if matches!(scenario.panel, Some("kv" | "history")) {
         shown.picture.get_or_insert_with(|| "service".into());
     }
-    Ok(Head { config: scenario.config, shown, submits_job })
+    Ok(Head { config: scenario.config, shown })
 }
 
 pub(in crate::scenario) fn check_picture(name: &str) -> Read<()> {

@@ -1,6 +1,6 @@
 //! Parses the lines of a MapReduce job: `text` and `submit`.
 
-use super::program::quoted;
+use super::program::{quoted, quoted_line};
 use super::syntax::LineError;
 use super::tokens::{number, split};
 use super::{Loaded, Read};
@@ -12,21 +12,17 @@ use alloc::format;
 use alloc::vec::Vec;
 use core::num::NonZeroU32;
 
-/// Parses what follows `text` if no block does: `fox: The quick brown fox`, or a name and a text in quotes.
+/// Parses what follows `text` if no block does: `fox: The quick brown fox`.
 pub(super) fn text(rest: &str, _: Loaded<'_>) -> Result<Beat, LineError> {
-    if let Some(beat) = quoted_text(rest) {
-        return Ok(beat);
-    }
     let (name, text) = rest.split_once(':').ok_or(LineError::Syntax)?;
     Ok(Beat::Text { name: name.trim().into(), text: text.trim().into() })
 }
 
 /// Parses `"name" "text"` or `"name" from line 2 "text"`.
-fn quoted_text(rest: &str) -> Option<Beat> {
+pub(super) fn quoted_text(rest: &str) -> Option<Beat> {
     let (file, rest) = quoted(rest)?;
     let (line, rest) = rest.strip_prefix("from line ").map_or(("1", rest), split);
-    let (text, _) = quoted(rest).filter(|(_, after)| after.is_empty())?;
-    Some(part_of(&file, line.parse().ok()?, &text))
+    Some(part_of(&file, line.parse().ok()?, &quoted_line(rest)?))
 }
 
 /// Makes an input of a block. `name` may end with `from line 2`.

@@ -288,7 +288,11 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
         "a part of a file, which keeps its line numbers. If a text or a program must not end with a line break, close it with `--- no newline`",
         text,
     ),
-    Syntax::new(r#"text "a: b" "one\r\ntwo""#, "any name and any text, each quoted as in JSON", text),
+    Syntax::new(
+        r#"text-quoted "a: b" "one\r\ntwo""#,
+        "any name and any text, each quoted as in JSON",
+        |rest, _| job::quoted_text(rest).ok_or(LineError::Syntax),
+    ),
 ];
 
 pub(super) fn beat(line: &str, program: Loaded<'_>) -> Read<Beat> {

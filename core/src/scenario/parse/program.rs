@@ -227,6 +227,11 @@ fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), Lin
     )
 }
 
+/// Parses a quoted text that ends its line.
+pub(super) fn quoted_line(text: &str) -> Option<String> {
+    quoted(text).and_then(|(inside, rest)| rest.is_empty().then_some(inside))
+}
+
 /// Parses a text in single quotes or a JSON string at the beginning of `text`, and returns it with what follows it; none if there is
 /// neither.
 pub(super) fn quoted(text: &str) -> Option<(String, &str)> {

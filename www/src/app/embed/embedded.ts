@@ -118,6 +118,10 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
     await this.#queue;
   }
 
+  end(): void {
+    this.connection.end();
+  }
+
   /** Queues work that no caller waits for. */
   protected schedule(work: () => Promise<void>): void {
     this.#enqueue(work).catch(() => {});

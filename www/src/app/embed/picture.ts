@@ -1,7 +1,7 @@
 // What an author chooses to show: the picture, and what is selected and followed in it.
 
 import { cut } from "@splitbrain/shared/format.js";
-import { type Emphasis, FIGURE_PICTURES } from "../../model/emphasis.js";
+import { type Emphasis, FIGURE_PICTURES, type FigurePicture } from "../../model/emphasis.js";
 import { routeOf } from "../../model/places.js";
 import type { Workspace } from "../workspace.js";
 import type { Host } from "./opening.js";
@@ -26,12 +26,15 @@ export function showPicture({ scenes }: Workspace, name: string): void {
   scenes.chosen = picture === "logs" ? "ring" : (picture ?? null);
 }
 
-/** Throws if the open run has nothing for the chosen picture to show. */
-export function checkPicture({ scenes, connection }: Workspace): void {
-  const chosen = scenes.showsLogsOnly ? "logs" : scenes.chosen;
-  const offered = FIGURE_PICTURES.filter((name) =>
+export const picturesOf = ({ scenes, connection }: Workspace): FigurePicture[] =>
+  FIGURE_PICTURES.filter((name) =>
     name === "logs" ? connection.view?.logs.rows.length : scenes.offered.includes(name),
   );
+
+/** Throws if the open run has nothing for the chosen picture to show. */
+export function checkPicture(workspace: Workspace): void {
+  const chosen = workspace.scenes.showsLogsOnly ? "logs" : workspace.scenes.chosen;
+  const offered = picturesOf(workspace);
   // Released pages may ask a job for the ring, and get its data flow.
   if (chosen && chosen !== "ring" && !offered.some((name) => name === chosen))
     throw new Error(`This run has no picture “${chosen}”. Choose from: ${offered.join(", ")}.`);

@@ -75,6 +75,9 @@ export class SplitBrain extends HTMLElement implements Cluster {
   /** Called when another one comes into the page, perhaps with more text around it. */
   static joined: () => void = () => {};
 
+  /** Set by Share on its preview, whose code the user has accepted. Attributes may come from a stranger, so this is not one. */
+  isTrusted = false;
+
   readonly #root = this.attachShadow({ mode: "open" });
   readonly #states = this.attachInternals().states;
   /** What is shown, once its code is there: the laboratory, or one cluster. */
@@ -115,7 +118,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
 
   #end() {
     this.#page?.end();
-    this.#embedded?.connection.end();
+    this.#embedded?.end();
     this.#page = null;
     this.#embedded = null;
     this.#loading = null;

@@ -13,6 +13,7 @@ import { command, linkAfterOpen, PROGRAM_COMMANDS, wordsOf } from "../embed/comm
 import { Embedded, type Emit } from "../embed/embedded.js";
 import { open } from "../embed/opening.js";
 import { checkPicture, choicesOf, showPicture } from "../embed/picture.js";
+import type { SplitBrain } from "../embed/split-brain.js";
 import { emphasize } from "../shell/emphasis.js";
 import { eventsOf, Pacing } from "./pacing.js";
 import { Playback } from "./playback.js";
@@ -78,12 +79,11 @@ export class Figure extends Embedded<FigureView> {
     this.#opened = connection.view?.opened;
     await open(this, workspace.link);
     const pending = connection.awaitingConsent;
-    if (pending && !element.hasAttribute("trusted")) {
+    if (pending && !(element as SplitBrain).isTrusted) {
       // The dialog waits for a click, because a figure loads long before the reader comes to it.
       this.unconfirmed = pending;
       return connection.dismissConsent(pending);
     }
-    // Share sets `trusted` on its preview, because the user has accepted this code already.
     if (pending) await (pending.open?.() ?? connection.openScript(pending.json, "run"));
     await workspace.opener.startDefault();
     await this.#adopt();
@@ -108,10 +108,14 @@ export class Figure extends Embedded<FigureView> {
     await this.#prepare();
   }
 
-  /** Applies the attributes to the author's run, and shows the end of the range. */
+  /** Applies the attributes to the author's run, and shows the end of the range. If the range stays the same, so does the moment. */
   async #prepare(): Promise<void> {
     const { connection, workspace, element, beats } = this;
     if (!this.#original) return;
+    const [earlierRange, earlierMoment] = [
+      this.playback?.isAtEnd === false && this.playback.pacing.range,
+      connection.view?.frame.moment,
+    ];
     this.#release();
     connection.pause();
     if (this.isChanged) await connection.restore(this.#original);
@@ -129,8 +133,12 @@ export class Figure extends Embedded<FigureView> {
     const pacing = new Pacing(range, connection.view ? eventsOf(connection.view) : [], narrated);
     this.playback = new Playback(connection, pacing, () => this.#isOn("loop"));
     workspace.poster.take();
-    await this.playback.seek(this.#isOn("autoplay") ? 0 : pacing.duration);
-    if (this.#isOn("autoplay")) this.#autoplay.observe(element);
+    if (this.#isOn("autoplay")) {
+      await this.playback.seek(0);
+      this.#autoplay.observe(element);
+    } else if (earlierMoment && JSON.stringify(earlierRange) === JSON.stringify(range))
+      await this.playback.seek(pacing.msAt(earlierMoment), earlierMoment);
+    else await this.playback.seek(pacing.duration);
     workspace.ready = true;
     this.changed();
   }
@@ -148,6 +156,11 @@ export class Figure extends Embedded<FigureView> {
     checkPicture(workspace);
   }
 
+  override end(): void {
+    this.#release();
+    super.end();
+  }
+
   #release(): void {
     this.#take()?.release();
     this.playback = null;
@@ -160,7 +173,7 @@ export class Figure extends Embedded<FigureView> {
   }
 
   override changed(): void {
-    if (this.unconfirmed && this.connection.view?.opened !== this.#opened) {
+    if (this.unconfirmed && this.connection.view?.opened !== this.#opened && this.connection.programs !== "refuse") {
       this.unconfirmed = null;
       this.schedule(() => this.#adopt());
     }
@@ -257,7 +270,9 @@ export class Figure extends Embedded<FigureView> {
       duration: pacing.duration,
       momentAt: (ms) => pacing.momentAt(ms),
       show: async (moment) => {
-        await this.#take()?.seek(pacing.msAt(moment), moment);
+        if (this.#take() !== playback)
+          throw new Error("The figure was changed while it was being saved. Save it again.");
+        await playback.seek(pacing.msAt(moment), moment);
         await workspace.drawn();
       },
     };

@@ -9,6 +9,8 @@ import type { Workspace } from "../workspace.js";
 
 /** Opens a new tab at `site`, or where the element came from. A bundle and a notebook have no page for that, so there the playground covers the window. */
 export async function openPlayground(workspace: Workspace, site: string | null): Promise<void> {
+  if (site && !/^https?:$/.test(new URL(site, document.baseURI).protocol))
+    throw new Error("The attribute “playground” must be an HTTP or HTTPS address.");
   const { connection, scenes } = workspace;
   connection.pause();
   const script = await connection.script();
@@ -17,6 +19,8 @@ export async function openPlayground(workspace: Workspace, site: string | null):
   const url = site ? site + link : await urlOf(link);
   const tab = url && window.open(url);
   if (tab) tab.opener = null;
+  else if (site)
+    throw new Error("The browser blocked the new tab. Allow pop-ups, or open this figure outside its frame.");
   else cover(workspace, link);
 }
 

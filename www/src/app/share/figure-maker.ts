@@ -6,11 +6,12 @@ import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import { FIGURE_PICTURES, type FigurePicture, type StoryView } from "../../model/emphasis.js";
+import type { FigurePicture, StoryView } from "../../model/emphasis.js";
 import { withOptions } from "../../model/places.js";
 import { copyOrShow, snippet } from "../../ui/dom/copy.js";
 import { download, isChecked, textOf } from "../../ui/dom/dom.js";
 import { Styled } from "../../ui/panel.js";
+import { picturesOf } from "../embed/picture.js";
 import type { SplitBrain } from "../embed/split-brain.js";
 import type { Workspace } from "../workspace.js";
 import { singleFile } from "./single-file.js";
@@ -99,12 +100,6 @@ export class FigureMaker extends Styled {
     return savedMoment(this.run.script)?.at ?? 0;
   }
 
-  get #pictures(): FigurePicture[] {
-    const { scenes, connection } = this.workspace;
-    const hasLogs = connection.view?.logs.rows.length !== 0;
-    return FIGURE_PICTURES.filter((name) => (name === "logs" ? hasLogs : scenes.offered.includes(name)));
-  }
-
   /** The attributes of the figure, apart from its run. */
   get #settings() {
     const { view } = this.run;
@@ -129,7 +124,7 @@ export class FigureMaker extends Styled {
     const { workspace, saving } = this;
     const { picture, from, to, caption, select, follow } = this.#settings;
     return html`<div class="preview" role="group" aria-label="Preview" ?inert=${saving !== null}>
-        <split-brain figure story=${this.run.link} ?trusted=${workspace.connection.programs === "run"} theme=${workspace.theme}
+        <split-brain figure story=${this.run.link} .isTrusted=${workspace.connection.programs === "run"} theme=${workspace.theme}
           picture=${picture} from=${from ?? nothing} to=${to ?? nothing} caption=${caption ?? nothing} select=${select ?? nothing}
           follow=${follow ?? nothing} ?autoplay=${this.loops} ?loop=${this.loops}></split-brain>
       </div>
@@ -156,7 +151,7 @@ export class FigureMaker extends Styled {
     return html`<label class="field">Picture
         <select @change=${(event: Event) => {
           this.picture = textOf(event) as FigurePicture;
-        }}>${this.#pictures.map(
+        }}>${picturesOf(this.workspace).map(
           (name) =>
             html`<option value=${name} .selected=${name === this.#settings.picture}>${name === "logs" ? "Logs" : this.workspace.scenes.nameOf(name)}</option>`,
         )}</select></label>
@@ -188,8 +183,6 @@ export class FigureMaker extends Styled {
   }
 
   async #copySnippet() {
-    // The preview has its height once it is drawn. It shows its own errors.
-    await this.preview.source().catch(() => {});
     const fragment = withOptions(this.run.link, this.#settings);
     this.status = await copyOrShow(snippet(fragment, this.#title, this.preview.offsetHeight), "Snippet");
   }

@@ -2,10 +2,10 @@
 
 import type { Name } from "virtual:files";
 import noticesAddress from "virtual:notices";
+import { escapedHtml } from "@splitbrain/shared/escape.js";
 import { collectionsIn, configIn, programsIn } from "@splitbrain/shared/saved-run.js";
 import { download } from "../../engine/download.js";
 import { needsExtras } from "../../engine/worker/contract.js";
-import { escaped } from "../../ui/dom/copy.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 
 const POLICY =
@@ -50,7 +50,7 @@ export async function singleFile(
     ),
   ]);
   const written = Object.entries(attributes).flatMap(([name, value]) =>
-    value === undefined ? [] : `${name}="${escaped(value)}"`,
+    value === undefined ? [] : `${name}="${escapedHtml(value)}"`,
   );
   const page = `<!doctype html>
 <html lang="en">
@@ -58,11 +58,11 @@ export async function singleFile(
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <meta http-equiv="Content-Security-Policy" content="${POLICY}">
-<title>${escaped(title)}</title>
+<title>${escapedHtml(title)}</title>
 <style>${STYLE}</style>
 <split-brain ${written.join(" ")}></split-brain>
 <noscript>This figure needs JavaScript and WebAssembly.</noscript>
-<details><summary>Licences</summary><pre>${escaped(`${licence}\n${await notices.text()}`)}</pre></details>
+<details><summary>Licences</summary><pre>${escapedHtml(`${licence}\n${await notices.text()}`)}</pre></details>
 ${files.join("\n")}
 <script type="module">${LOADER}</script>
 `;

@@ -59,7 +59,8 @@ export class SelectionState extends Controller {
     const { story, connection } = this.workspace;
     if (story?.shows.select || story?.shows.follow)
       this.storyApplied = import("./emphasis.js")
-        .then(({ emphasizeStory }) => emphasizeStory(this.workspace, story.shows))
+        // `story` may be that of the previous run, which ends just after this call.
+        .then(({ emphasizeStory }) => emphasizeStory(this.workspace, this.workspace.story?.shows ?? {}))
         .catch(connection.showError);
   }
 

@@ -1,5 +1,6 @@
 // Saves a figure with its caption: one moment as SVG or PNG, or its whole range as a GIF.
 
+import type { ImageOptions } from "splitbrain/element";
 import { colourOf } from "./boxes.js";
 import { captioned } from "./caption.js";
 import { pngFile, rasterize, svgFile } from "./files.js";
@@ -25,11 +26,6 @@ export interface Clip {
   show(moment: Moment): Promise<void>;
 }
 
-interface GifOptions {
-  readonly signal?: AbortSignal;
-  progress?(fraction: number): void;
-}
-
 const FRAME_MS = 80;
 /** A longer clip gets fewer frames per second, which bounds the memory and the wait. */
 const MAX_FRAMES = 500;
@@ -39,13 +35,13 @@ const LAST_FRAME_MS = 3_000;
 /** The last export of each picture. The next one waits for it, because both need the picture's canvases and its moment. */
 const exporting = new WeakMap<HTMLElement, Promise<unknown>>();
 
-export function blobOf(clip: Clip, format: "svg" | "png" | "gif", options: GifOptions = {}): Promise<Blob> {
+export function blobOf(clip: Clip, format: "svg" | "png" | "gif", options: ImageOptions = {}): Promise<Blob> {
   const file = Promise.allSettled([exporting.get(clip.picture)]).then(() => fileOf(clip, format, options));
   exporting.set(clip.picture, file);
   return file;
 }
 
-async function fileOf(clip: Clip, format: string, options: GifOptions): Promise<Blob> {
+async function fileOf(clip: Clip, format: string, options: ImageOptions): Promise<Blob> {
   if (format === "svg") return svgFile(await drawingOf(clip));
   if (format === "png") return pngFile(await drawingOf(clip));
   if (format === "gif") return gifOf(clip, options);
@@ -53,7 +49,7 @@ async function fileOf(clip: Clip, format: string, options: GifOptions): Promise<
 }
 
 /** Leaves the figure at the last moment that it has recorded. */
-async function gifOf(clip: Clip, { signal, progress }: GifOptions): Promise<Blob> {
+async function gifOf(clip: Clip, { signal, progress }: ImageOptions): Promise<Blob> {
   const step = Math.max(FRAME_MS, clip.duration / MAX_FRAMES);
   const steps = Math.ceil(clip.duration / step);
   const stops: { moment: Moment; delay: number }[] = [];

@@ -24,7 +24,7 @@ export type Attributes = Record<string, string | number | false>;
 export function tag(name: string, attributes: Attributes, content = ""): string {
   const written = Object.entries(attributes).map(([key, value]) => {
     if (value === false || value === "") return "";
-    return ` ${key}="${typeof value === "number" ? +value.toFixed(2) : escaped(value).replaceAll('"', "&quot;")}"`;
+    return ` ${key}="${typeof value === "number" ? +value.toFixed(2) : escaped(value)}"`;
   });
   return `<${name}${written.join("")}${content ? `>${content}</${name}>` : "/>"}`;
 }

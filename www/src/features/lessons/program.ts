@@ -28,8 +28,8 @@ export async function checkTask(listed: Listed, script: string): Promise<Judged>
 
 /** Returns the smallest module that can run a story. */
 async function moduleOf(listed: Listed): Promise<PlayerModule> {
-  const [protocol, { config, submitsJob }] = await Promise.all([programOf(listed), player.storyNeeds(listed.text)]);
-  return protocol || submitsJob ? extras : moduleFor(config);
+  const [protocol, config] = await Promise.all([programOf(listed), player.storyConfig(listed.text)]);
+  return protocol ? extras : moduleFor(config);
 }
 
 /**

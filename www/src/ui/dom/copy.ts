@@ -1,5 +1,6 @@
 // What the user copies: text for the clipboard, and the snippet that shows a cluster in another page.
 
+import { escapedHtml } from "@splitbrain/shared/escape.js";
 import { html, type TemplateResult } from "lit";
 import { ref } from "lit/directives/ref.js";
 
@@ -24,10 +25,6 @@ export async function copyOrShow(text: string, name: string): Promise<string | T
   }
 }
 
-/** Escapes a text for HTML, also inside an attribute in double quotes. */
-export const escaped = (text: string): string =>
-  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
-
 /** Makes a frame as high as its content. It is inline, so that the author's page loads no script from another site. */
 const FOLLOW_HEIGHT =
   "window.addEventListener('message',e=>{if(e.source==this.contentWindow)this.height=e.data.height||this.height});" +
@@ -37,5 +34,5 @@ const FOLLOW_HEIGHT =
 export function snippet(fragment: string, title: string, figureHeight?: number): string {
   const { href } = new URL(`embed.html${fragment}`, location.href);
   const height = figureHeight ? `height="${figureHeight}" onload="${FOLLOW_HEIGHT}"` : 'height="440"';
-  return `<iframe src="${escaped(href)}" title="${escaped(title)}" width="100%" ${height} style="border: 0"></iframe>`;
+  return `<iframe src="${escapedHtml(href)}" title="${escapedHtml(title)}" width="100%" ${height} style="border: 0"></iframe>`;
 }

@@ -66,6 +66,7 @@ export class FlowSummary extends Panel {
       if (this.canvas.clientWidth > 0) this.size = { width: this.canvas.clientWidth, height: this.canvas.clientHeight };
     };
     new ResizeObserver(measure).observe(this.canvas);
+    // A frame that is out of sight gets no resize events, and relies on `Resized.measureAll`.
     new Resized(this, measure);
   }
 

@@ -27,7 +27,14 @@ export const examples = EXAMPLES.filter(({ code, group }) => code !== null && gr
     name: `${example.sample}/${file.name}`,
   }));
   const words = example.name === "grep" ? "grep --pattern the" : example.name;
-  return { name: example.name, code: example.code, words, files, linesInPage: () => linesInPage(example, files) };
+  return {
+    name: example.name,
+    code: example.code,
+    words,
+    files,
+    runInPage: () => runInPage(example, files),
+    linesInPage: () => linesInPage(example, files),
+  };
 });
 
 /** The texts of all inputs, by their paths. */
@@ -35,7 +42,7 @@ export const inputFiles = Object.fromEntries(
   examples.flatMap(({ files }) => files.map(({ name, text }) => [name, text])),
 );
 
-function linesInPage(example, files) {
+function runInPage(example, files) {
   const options = { example, records: example.records };
   const run = Playground.open({ servers: 0, clients: 0, workers: 3 });
   const app = appOf(example, { pattern: "the" });
@@ -43,8 +50,12 @@ function linesInPage(example, files) {
   if (app.module) app.module.files = Object.fromEntries([...side].map(([name, { text }]) => [name, text]));
   run.submit({ app, records: example.records, ...planFor(files, options), inputs: inputsOf(inputs, options) });
   for (let seconds = 1; seconds < 600 && !run.jobOutput(); seconds++) run.runUntil(seconds * 1e6, 60_000);
+  return run;
+}
+
+function linesInPage(example, files) {
   return sortedLines(
-    run
+    runInPage(example, files)
       .jobOutput()
       .files.map(({ text }) => text)
       .join(""),

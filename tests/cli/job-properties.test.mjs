@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { JobReader, Playground, story } from "../../web/pkg/labs.node.js";
+import { JobReader, Playground, story, writeStory } from "../../web/pkg/labs.node.js";
 import { examples, sortedLines } from "./examples.mjs";
 import { Folder } from "./support.mjs";
 
@@ -151,6 +151,19 @@ test("a story can submit every example", () => {
         `text ${name.split("/").at(-1)} ---\n${text.slice(0, text.indexOf("\n", 2000) + 1 || undefined)}---\n`,
     );
     story(`${HEAD}${texts.join("")}submit ${name} into 2\nuntil the output equals the sequential run within 60 s`);
+  }
+});
+
+test("the run of an example is written with a line `submit` and replays, unless it reads a long sample", () => {
+  for (const { name, files, runInPage } of examples) {
+    const script = runInPage().script();
+    if (files.some(({ bundled }) => bundled)) {
+      assert.throws(() => writeStory(script, "A", true), /share this run as a link/);
+      continue;
+    }
+    const text = writeStory(script, "A", true);
+    assert.match(text, new RegExp(`^submit ${name} `, "m"));
+    assert.equal(JSON.parse(story(text).script).fingerprint, JSON.parse(script).fingerprint, name);
   }
 });
 

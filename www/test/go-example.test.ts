@@ -5,6 +5,9 @@ import { files } from "../build/files.js";
 
 const disk = vi.hoisted(() => ({ hasExample: true }));
 
+// The real one runs two builds.
+vi.mock("../build/single-file.js", () => ({ singleFileParts: async () => "" }));
+
 vi.mock("node:fs", async (original) => {
   const fs = await original<typeof import("node:fs")>();
   const isExample = (path: unknown) => String(path).endsWith("lost-vote.wasm");
@@ -16,12 +19,12 @@ vi.mock("node:fs", async (original) => {
   };
 });
 
-test.each([true, false])("the site has the example, or knows that it lacks it (built: %s)", (hasExample) => {
+test.each([true, false])("the site has the example, or knows that it lacks it (built: %s)", async (hasExample) => {
   disk.hasExample = hasExample;
   const emitted: string[] = [];
   const emitFile = ({ fileName }: { fileName: string }) => emitted.push(fileName);
-  const load = files("site").load as (this: unknown, id: string) => string;
-  const code = load.call({ emitFile }, "\0virtual:files");
+  const load = files("site").load as (this: unknown, id: string) => Promise<string>;
+  const code = await load.call({ emitFile }, "\0virtual:files");
   expect([emitted.includes("go/raft.wasm"), code.includes('"example":')]).toEqual([hasExample, hasExample]);
   expect(code).toContain(`isBuiltWithoutGo = ${!hasExample};`);
 });

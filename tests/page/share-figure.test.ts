@@ -82,6 +82,7 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
     const frame = await publish(page, await page.evaluate(() => sessionStorage.getItem("copied") ?? ""));
 
     await frame.locator("sb-figure[ready]").waitFor();
+    if (place === "MapReduce") await frame.locator("figcaption").getByText("All 4 “whale” pairs meet").waitFor();
     for (const width of [680, 390]) {
       await page.setViewportSize({ width, height: 750 });
       await chosen(frame).waitFor();

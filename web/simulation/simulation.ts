@@ -17,7 +17,8 @@ import initEngine, {
   setInterpreter,
   setProtocolInterpreter,
   type WithNames,
-} from "splitbrain/extras";
+  // The earlier name of the extras is also their file name, which every module resolution of TypeScript finds.
+} from "splitbrain/labs";
 import initInterpreter, { run as runProgram, runProtocol } from "splitbrain/script";
 
 /** A simulated second, in microseconds. */

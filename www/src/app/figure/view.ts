@@ -69,9 +69,9 @@ export class FigureView extends Workspace {
   }
 
   get caption(): string {
-    const { view } = this.connection;
+    const { view, subject } = this.connection;
     if (!view) return "";
-    return (this.figure.isChanged ? null : this.#captionAt(view.frame.moment)) ?? view.frame.headline;
+    return (this.figure.isChanged ? null : this.#captionAt(view.frame.moment)) ?? subject?.text ?? view.frame.headline;
   }
 
   /** Returns the author's words for a moment; null if there are none, and the run's headline takes their place. */

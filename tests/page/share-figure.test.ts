@@ -46,6 +46,19 @@ async function openFigureTab(page: Page) {
   await page.getByRole("tab", { name: "Figure" }).click();
 }
 
+/** The real clipboard is shared with the tests that run at the same time. */
+async function copySnippet(page: Page): Promise<string> {
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = async (text) => sessionStorage.setItem("copied", text);
+  });
+  await button(page, "Copy snippet").click();
+  await page
+    .getByText(/copied\./i)
+    .first()
+    .waitFor();
+  return page.evaluate(() => sessionStorage.getItem("copied") ?? "");
+}
+
 /** Shows a post on the same site. */
 async function publish(page: Page, body: string) {
   const address = new URL("post.html", inject("address")).href;
@@ -65,10 +78,6 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
     arrive,
   }) => {
     const page = await arrive({ hash: await link() });
-    // The real clipboard is shared with the tests that run at the same time.
-    await page.evaluate(() => {
-      navigator.clipboard.writeText = async (text) => sessionStorage.setItem("copied", text);
-    });
     const lab = new Lab(page);
     await choose(lab);
     await chosen(page).waitFor();
@@ -76,10 +85,9 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
     const now = await lab.now();
 
     await openFigureTab(page);
-    await button(page, "Copy snippet").click();
-    await page.getByText("Copied.").waitFor();
+    const snippet = await copySnippet(page);
     await page.getByText("This snippet works only on this computer.").waitFor();
-    const frame = await publish(page, await page.evaluate(() => sessionStorage.getItem("copied") ?? ""));
+    const frame = await publish(page, snippet);
 
     await frame.locator("sb-figure[ready]").waitFor();
     if (place === "MapReduce") await frame.locator("figcaption").getByText("All 4 “whale” pairs meet").waitFor();
@@ -98,7 +106,9 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
     }
   });
 
-test("a link and a story keep the view, the selected node and the followed operation", async ({ arrive }) => {
+test("a link, a story and the story's snippet keep the view, the selected node and the followed operation", async ({
+  arrive,
+}) => {
   const { link, chosen } = MOMENTS["Key/value"];
   const options = "&select=S2&follow=C1+1";
   const page = await arrive({ hash: (await link()) + options });
@@ -112,9 +122,14 @@ test("a link and a story keep the view, the selected node and the followed opera
   await button(page, "Share").click();
   await button(page, "Make this a story").click();
   await page.getByRole("textbox", { name: "Story" }).getByText("My story").waitFor();
+  const snippet = await copySnippet(page);
   await button(page, "Run the story").click();
   await page.getByRole("button", { name: /^Skip/ }).click();
   await isRestored();
+
+  const frame = await publish(page, snippet);
+  await frame.locator("sb-figure[ready]").waitFor();
+  await chosen(frame).waitFor();
 });
 
 test("a link's selection waits for consent, and its HTML file asks again and keeps markup as text", async ({

@@ -2,7 +2,7 @@ import type { Entry, LogRow, StateMachine, Way } from "splitbrain";
 import { expect, test } from "vitest";
 import { clientCards } from "../src/model/service/client-cards.js";
 import { isAppliedTwice, keyLines, sessionLines } from "../src/model/service/evidence.js";
-import { layoutOfService, rowTop } from "../src/model/service/layout.js";
+import { layoutOfFigure, layoutOfService, rowTop } from "../src/model/service/layout.js";
 import { columnsOf, startShowing } from "../src/model/service/log-columns.js";
 import { along, routeOf } from "../src/model/service/routes.js";
 import { commandIn, pairIn } from "../src/model/service/wording.js";
@@ -24,6 +24,12 @@ const contents = (servers: number, hasInstalled = false) => ({
   hasInstalled,
 });
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i);
+
+test("a figure in a phone's column has room for an entry and its duplicate, and keeps a snapshot that exists", () => {
+  const { log, column, duplicateColumn } = layoutOfFigure(326, 354, contents(3), false);
+  expect(log).toBeGreaterThanOrEqual(column + duplicateColumn);
+  expect(layoutOfFigure(326, 354, contents(3), true).snapshot).toBeGreaterThan(0);
+});
 
 test("3 to 9 servers fit into each box, with room for a duplicate beside an installed snapshot", () => {
   for (const [width, height] of BOXES)

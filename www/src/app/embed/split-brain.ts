@@ -28,7 +28,7 @@ sheet.replaceSync(`
 :host([protocol]), :host([controls*="editor"]), :host([story*="mapreduce/"]), :host([panel*="mapreduce"]), :host(:state(tall)) { --sb-usual: 720px; }
 :host([picture="diagram"]) { --sb-more: 100px; }
 :host([controls="all"]) { height: auto; }
-:host([figure]) { display: flex; flex-direction: column; height: auto; break-inside: avoid; --sb-wide: 420px; --sb-narrow: 480px; }
+:host([figure]) { display: flex; flex-direction: column; height: auto; margin-block: 16px; break-inside: avoid; --sb-wide: 420px; --sb-narrow: 480px; }
 :host([figure]:where([picture="flow"], [story*="mapreduce/"]:not([picture]))) { --sb-wide: 480px; --sb-narrow: 660px; }
 :host([figure][picture="logs"]) { --sb-wide: 320px; --sb-narrow: 360px; }
 :host([figure]) > * { --sb-reserved: var(--sb-wide); }

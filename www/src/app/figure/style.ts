@@ -104,7 +104,7 @@ export const figureStyle = css`
   }
   .time {
     min-width: 8ch;
-    margin-left: auto;
+    margin: 0 4px 0 auto;
     color: var(--soft);
     font-size: 12px;
     font-variant-numeric: tabular-nums;

@@ -46,6 +46,9 @@ export class FigureMaker extends Styled {
       max-height: calc((100dvh - var(--top)) / var(--zoom) - 132px);
       overflow: auto;
     }
+    split-brain {
+      margin: 0;
+    }
     .side,
     fieldset {
       display: grid;

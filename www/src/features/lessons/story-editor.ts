@@ -34,6 +34,10 @@ answered
 take A majority can go on without the others.
 `;
 
+/** A figure would leave these lines out. */
+const ASKS_READER = /^\s*(question|goal)\s/m;
+const FIGURE_HEIGHT = 480;
+
 @customElement("sb-own-story")
 export class OwnStory extends Connected {
   static override styles = css`
@@ -209,7 +213,9 @@ export class OwnStory extends Connected {
       const text =
         what === "link"
           ? location.href.replace(/#.*$/, "") + fragment
-          : snippet(`${fragment}&controls=step,crash`, title);
+          : ASKS_READER.test(ownStory.text)
+            ? snippet(`${fragment}&controls=step,crash`, title)
+            : snippet(`${fragment}&figure`, title, FIGURE_HEIGHT);
       try {
         await navigator.clipboard.writeText(text);
       } catch {

@@ -29,7 +29,7 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
   );
   return html`<div class=${looks} role="group" aria-label="Server ${node.name}">
     ${drawServer(context, node, position === 0)}
-    ${drawSnapshot(context, node, row, machine)}
+    ${context.layout.snapshot > 0 ? drawSnapshot(context, node, row, machine) : nothing}
     ${drawLog(context, node, row)}
     <div class="machine">
       ${hasStore ? drawStore(context, node, machine) : nothing}

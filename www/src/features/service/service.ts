@@ -9,7 +9,13 @@ import { followedWay, type OperationRef } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
 import { CARD_GAP, type ClientCard, clientCards, NAME_CARD } from "../../model/service/client-cards.js";
 import { cutOff } from "../../model/service/evidence.js";
-import { type Contents, layoutOfService, type ServiceLayout } from "../../model/service/layout.js";
+import {
+  type Contents,
+  extraPathHeight,
+  layoutOfFigure,
+  layoutOfService,
+  type ServiceLayout,
+} from "../../model/service/layout.js";
 import { columnsOf, type LogPage, oldestIndex, startShowing } from "../../model/service/log-columns.js";
 import { type Port, trunkX } from "../../model/service/routes.js";
 import type { View } from "../../model/view.js";
@@ -40,8 +46,6 @@ import { drawWires } from "./wires.js";
 
 /** The width that the buttons for paging the log take from the clients, unless they are beside the path. */
 const PAGER_WIDTH = 150;
-/** The height that a figure adds to the path, which cannot scroll there. */
-const SECOND_PATH_LINE = 8;
 
 @customElement("sb-service")
 export class Service extends Connected {
@@ -91,7 +95,7 @@ export class Service extends Connected {
 
   get wantedHeight(): number {
     const servers = this.view?.logs.rows.length ?? 0;
-    return 120 + servers * (servers <= 3 ? 70 : 54);
+    return 112 + extraPathHeight(this.width) + servers * (servers <= 3 ? 70 : 54);
   }
 
   protected override shouldUpdate(changed: PropertyValues): boolean {
@@ -120,9 +124,10 @@ export class Service extends Connected {
       hasInstalled: this.#machines.some(({ snapshot }) => snapshot && snapshot.from !== null),
       hasLoad: frame.nodes.some(({ client }) => client?.load),
     };
-    const more = this.figure ? SECOND_PATH_LINE : 0;
-    const usual = layoutOfService(this.width, this.height - more, contents);
-    const layout = { ...usual, height: usual.height + more / usual.scale, path: usual.path + more / usual.scale };
+    const hasSnapshots = logs.rows.some(({ first }) => first > 1);
+    const layout = this.figure
+      ? layoutOfFigure(this.width, this.height, contents, hasSnapshots)
+      : layoutOfService(this.width, this.height, contents);
     const followed = followedWay(view.operations, this.followed);
     const room = layout.width - (layout.isPhone || this.figure ? 0 : PAGER_WIDTH);
     const cards = clientCards(clients, room, followed?.client ?? null, this.firstClient);

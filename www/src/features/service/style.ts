@@ -219,13 +219,16 @@ export const serviceStyle = css`
     padding-left: 12px;
     margin-right: auto;
   }
-  /* A figure wraps the path, and shows its last two lines. */
+  /* A figure wraps the path, and shows its last lines. */
   :host([figure]) .path .scroll {
     flex-direction: column-reverse;
     height: auto;
     max-height: 48px;
     overflow: hidden;
     mask: none;
+  }
+  :host([figure]) .phone .path .scroll {
+    max-height: 72px;
   }
   :host([figure]) .stops {
     --path: 0px;

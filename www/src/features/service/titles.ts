@@ -8,7 +8,7 @@ export function drawTitles({ layout, columns }: Context): TemplateResult {
   const title = (text: string, width: number) => (width > 0 ? html`<span>${text}</span>` : nothing);
   const showsWord = layout.density !== "narrow" || (columns.at(-1)?.index ?? 0) < 100;
   return html`<div class="titles" aria-hidden="true">
-    <span class="of-snapshot">${layout.snapshot < 60 ? "Snap." : "Snapshot"}</span>
+    <span class="of-snapshot" ?hidden=${layout.snapshot === 0}>${layout.snapshot < 60 ? "Snap." : "Snapshot"}</span>
     <div class="log">${columns.map(({ index }, i) => html`<span>${i === 0 && showsWord ? html`<b>Log</b> ${layout.density === "card" && (columns.at(-1)?.index ?? 0) < 100 ? "entry " : ""}` : ""}${index}</span>`)}</div>
     <div class="machine">
       ${title("Store", layout.store)}${title(layout.table < 110 ? "Last request" : "Last requests", layout.table)}

@@ -61,6 +61,7 @@ export interface ServiceLayout {
 
 export const LINE_HEIGHT = 17;
 const MIN_WIDTH = 300;
+const PHONE_WIDTH = 620;
 const MIN_ROW = 21;
 const MAX_ROW = 124;
 /** The width of the empty edge around the picture, and the width that a row's border and padding take on its right. */
@@ -73,7 +74,7 @@ export function layoutOfService(boxWidth: number, boxHeight: number, contents: C
   const { servers, hasClients, hasStore, hasTable, hasInstalled, hasLoad } = contents;
   // A large box, such as a projector's, gets larger text before it gets more entries.
   const scale = clamp(Math.min(boxWidth / 1020, boxHeight / (130 + servers * 84)), 1, 2);
-  const isPhone = boxWidth < 620;
+  const isPhone = boxWidth < PHONE_WIDTH;
   const width = Math.max(MIN_WIDTH, Math.floor(boxWidth / scale) - 2 * EDGE * (isPhone ? 1 : 2));
   const room = Math.floor(boxHeight / scale);
 
@@ -140,6 +141,28 @@ export function layoutOfService(boxWidth: number, boxHeight: number, contents: C
     lines: isStacked ? 1 : Math.max(1, Math.floor((inside - 12) / LINE_HEIGHT)),
     radius,
     centre,
+  };
+}
+
+/** A figure cannot scroll its path, so it wraps it into two lines, or three on a phone. */
+export const extraPathHeight = (boxWidth: number): number => (boxWidth < PHONE_WIDTH ? 32 : 8);
+
+/** A figure cannot page its log either, so on a phone the log gets the column of the snapshots until there is one. */
+export function layoutOfFigure(
+  boxWidth: number,
+  boxHeight: number,
+  contents: Contents,
+  hasSnapshots: boolean,
+): ServiceLayout {
+  const usual = layoutOfService(boxWidth, boxHeight - extraPathHeight(boxWidth), contents);
+  const more = extraPathHeight(boxWidth) / usual.scale;
+  const freed = usual.isPhone && !hasSnapshots ? usual.snapshot : 0;
+  return {
+    ...usual,
+    height: usual.height + more,
+    path: usual.path + more,
+    snapshot: usual.snapshot - freed,
+    log: usual.log + freed,
   };
 }
 

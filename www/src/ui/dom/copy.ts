@@ -34,5 +34,5 @@ const FOLLOW_HEIGHT =
 export function snippet(fragment: string, title: string, figureHeight?: number): string {
   const { href } = new URL(`embed.html${fragment}`, location.href);
   const height = figureHeight ? `height="${figureHeight}" onload="${FOLLOW_HEIGHT}"` : 'height="440"';
-  return `<iframe src="${escapedHtml(href)}" title="${escapedHtml(title)}" width="100%" ${height} style="border: 0"></iframe>`;
+  return `<iframe src="${escapedHtml(href)}" title="${escapedHtml(title)}" width="100%" ${height} style="border: 0; margin-block: 16px"></iframe>`;
 }

@@ -45,7 +45,7 @@ export function captionsOf(
     map:
       saved > 0
         ? { text: `combiner saved ${count(saved, "pair")}`, look: "saved" }
-        : { text: emitted > 0 ? `emitted ${count(emitted, "pair")}` : "emits key/value pairs" },
+        : { text: emitted > 0 ? `emitted ${count(emitted, "pair")}` : "emits pairs" },
     // The arithmetic of the shuffle takes this room.
     files: { text: sum ? "" : "one for each partition" },
     shuffle: sum ? { text: sum, look: "lit" } : { text: "moves pairs" },

@@ -124,6 +124,10 @@ test("a notebook's figure opens the playground over its page, and a plain cluste
   await button(element, "Open in the playground").click();
   await tab.getByRole("dialog", { name: "Playground" }).getByRole("group", { name: "Server S1" }).waitFor();
   await button(tab, "← Back to the figure").click();
+  await element.evaluate((one) => one.setAttribute("playground", "javascript:void 0//"));
+  await command(element, "beat 2");
+  await button(element, "Open in the playground").click();
+  await element.getByText("must be an HTTP or HTTPS address").first().waitFor();
   await element.evaluate((one) => {
     one.removeAttribute("figure");
     one.setAttribute("select", "S3");

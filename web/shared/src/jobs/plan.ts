@@ -2,6 +2,8 @@
 
 import type { JobInput, Micros } from "splitbrain";
 import { bytes as size } from "../format.js";
+import { isPython } from "./language.js";
+import { hasCombiner } from "./scripts.js";
 import { type InputFile, type SplitOptions, totalBytes } from "./splits.js";
 
 /** The page keeps the input and every intermediate file in memory, so that the run can be rewound. */
@@ -41,10 +43,16 @@ export interface Plan {
   readonly combine: boolean;
 }
 
-/** Completes the options that the user has not set. The combiner of a user's own program stays off, because a wrong one changes the output. */
-export function planFor(files: readonly InputFile[], options: SplitOptions & Partial<Plan>): Plan {
+/** Completes the options that the user has not set. The combiner of a user's own JavaScript stays off, because a wrong one changes the output. */
+export function planFor(
+  files: readonly InputFile[],
+  options: SplitOptions & Partial<Plan> & { readonly code?: string | null },
+): Plan {
   const bytes = totalBytes(files);
-  const { example } = options;
+  const { example, code } = options;
+  // These are Hadoop's defaults, on which many scripts rely.
+  if (!example && code && isPython(code))
+    return { combine: options.combine ?? hasCombiner(code), reduceTasks: options.reduceTasks ?? 1 };
   const combine = options.combine ?? (!!example?.hasCombiner && (example.combine || bytes >= COMBINE_FROM_BYTES));
   const wanted = Math.ceil(bytes / (combine ? COMBINED_INPUT_BYTES_PER_REDUCE : INPUT_BYTES_PER_REDUCE));
   return {

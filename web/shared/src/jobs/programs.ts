@@ -5,13 +5,16 @@
 import type { JobInput } from "splitbrain";
 import { EXERCISES, type Exercise } from "./exercises.js";
 import type { SampleName } from "./samples.js";
+import { joinScripts } from "./scripts.js";
 
-const FILES = import.meta.glob<string>("../../../../core/example-jobs/*.js", {
+const FILES = import.meta.glob<string>("../../../../core/example-jobs/**/*.{js,py}", {
   query: "?raw",
   import: "default",
   eager: true,
 });
 const fileOf = (name: string): string | null => FILES[`../../../../core/example-jobs/${name}.js`] ?? null;
+const scriptsIn = (folder: string, ...names: string[]): string =>
+  joinScripts(names.map((name) => ({ name, text: FILES[`../../../../core/example-jobs/${folder}/${name}`] ?? "" })));
 
 /** The word count for a first look. It equals the built-in one on lines of words with single spaces. */
 export const PLAIN_WORD_COUNT = fileOf("plain-word-count");
@@ -23,7 +26,7 @@ export interface Example {
   readonly title: string;
   /** What it does, in one sentence. */
   readonly about: string;
-  readonly group: "paper" | Exercise["group"] | "javascript" | "course";
+  readonly group: "paper" | Exercise["group"] | "python" | "javascript" | "course";
   /** Null for the test programs of MIT's course, which exist only in the engine. */
   readonly code: string | null;
   /** The input that suits it. */
@@ -36,6 +39,7 @@ export interface Example {
 
 export const GROUP_TITLES: Record<Example["group"], string> = {
   paper: "From the paper (§2)",
+  python: "In Python",
   graphs: "Graphs and rounds",
   tables: "Tables",
   texts: "Texts",
@@ -109,6 +113,28 @@ export const EXAMPLES: readonly Example[] = [
       },
     ]),
   ),
+  ...group("python", [
+    {
+      name: "word-count-python",
+      title: "Word count in Python",
+      about: "Two Hadoop Streaming scripts read lines and print lines.",
+      code: scriptsIn("word-count-python", "mapper.py", "reducer.py"),
+    },
+    {
+      name: "join-python",
+      title: "Join in Python",
+      about: "The mapper tags each row with its table, and the reducer pairs the rows of a key.",
+      code: scriptsIn("join-python", "mapper.py", "reducer.py"),
+      sample: "exercise/join",
+    },
+    {
+      name: "pagerank-python",
+      title: "PageRank with mrjob",
+      about: "Each page shares its rank among its links, in one step for each round.",
+      code: scriptsIn("pagerank-python", "pagerank.py"),
+      sample: "exercise/pagerank",
+    },
+  ]),
   ...group("javascript", [
     {
       name: "sales-by-product",
@@ -180,7 +206,7 @@ export const isBuiltIn = ({ group }: Example): boolean => group === "paper" || g
 /** Inputs are in NFC, so a pattern with a decomposed accent would match nothing. */
 const likeInput = (pattern: string): string => pattern.normalize("NFC");
 
-/** Returns the JavaScript of an example. `pattern` is what grep looks for. */
+/** Returns the code of an example. `pattern` is what grep looks for. */
 export function codeOf({ name, code }: Example, pattern = DEFAULT_PATTERN): string | null {
   const literal = JSON.stringify(likeInput(pattern));
   return name === "grep" && code ? code.replace(JSON.stringify(DEFAULT_PATTERN), () => literal) : code;

@@ -37,7 +37,7 @@ NODE := $(NPM) $(NODE_MARK)
 
 WASM := web/pkg/splitbrain_bg.wasm
 WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/wasm.sh tools/clang.sh tools/versions.sh
-SHARED := $(call files,web/shared/src core/example-jobs web/script/src/module web/go-host/src web/go-host/go tools/notices) web/tsconfig.json www/tsconfig.json
+SHARED := $(call files,web/shared/src core/example-jobs web/script/src/module web/go-host/src web/go-host/go web/python/src tools/notices) web/tsconfig.json www/tsconfig.json
 PAGE_SOURCES := $(SHARED) $(call files,www/src www/build core/example-protocols core/scenarios) $(wildcard web/pkg/protocol*.d.ts)
 CLI_SOURCES := $(SHARED) $(call files,web/cli/src) tools/serve.mjs
 DIST := www/dist/index.html

@@ -80,8 +80,8 @@ $(OUT)/page-unit.ok: $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/l
 		docs/playground.md docs/raft.md docs/key-value.md docs/mapreduce.md
 	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
 
-$(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/go-host/test web/shared/test web/simulation)
-	@$(tests) "unit tests of the command, the library, the Go host and their shared code" $(BIN)/vitest run --root web --maxWorkers 100% .test.ts
+$(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/go-host/test web/python/test web/shared/test web/simulation)
+	@$(tests) "unit tests of the command, the library, the Go host, Python and their shared code" $(BIN)/vitest run --root web --maxWorkers 100% .test.ts
 
 $(OUT)/tools.ok: $(NODE) $(wildcard tools/*.test.mjs tools/*.sh) tools/serve.mjs
 	@$(tests) "unit tests of the tools" $(node_test) tools/*.test.mjs

@@ -6,7 +6,7 @@ use crate::{files, root, text};
 const LAYERS: [&str; 5] = ["app", "features", "ui", "engine", "model"];
 
 /// The packages under `web`, from top to bottom. The page is above them, but may not import the command.
-const PACKAGES: [&str; 3] = ["cli", "go-host", "shared"];
+const PACKAGES: [&str; 4] = ["cli", "go-host", "python", "shared"];
 
 /// Each feature with the features that it may import.
 type Features = Vec<(String, Vec<String>)>;
@@ -105,7 +105,8 @@ fn in_cycles(mut features: Features) -> Vec<String> {
 fn imports_point_downward() {
     let features = features();
     let mut wrong = Vec::new();
-    for (name, path) in ["www/src", "web/cli", "web/go-host", "web/shared"].into_iter().flat_map(files) {
+    let folders = ["www/src", "web/cli", "web/go-host", "web/python", "web/shared"];
+    for (name, path) in folders.into_iter().flat_map(files) {
         let is_code = [".ts", ".js", ".mjs"].iter().any(|end| name.ends_with(end));
         wrong.extend(violations(&name, &text(&path).filter(|_| is_code).unwrap_or_default(), &features));
     }

@@ -149,7 +149,7 @@ archive: build ## pack the page into target/splitbrain.tar.gz, to be served from
 clean: ## forget all that was built; tools and npm packages stay
 	rm -rf target www/dist
 	rm -rf web/pkg/element web/pkg/widget web/pkg/cli web/pkg/page
-	find web/pkg -type f ! -name package.json ! -name README.md ! -name 'element.*' ! -name widget.d.ts ! -name 'protocol*.d.ts' -delete
+	find web/pkg -type f ! -name package.json ! -name README.md ! -name 'element.*' ! -name python.d.ts ! -name widget.d.ts ! -name 'protocol*.d.ts' -delete
 
 include tests/tests.mk tests/proofs.mk
 

@@ -47,7 +47,7 @@ $(OUT)/clusters.ok: $(WASM) $(CLI) $(call files,tests/logs)
 $(OUT)/etcd-regions.ok: $(PACKAGE) $(call files,tests/costs tests/logs/clusters)
 	@$(tests) "real etcd across three regions is as fast as the simulated cluster" $(node_test) tests/costs/etcd-regions.proof.mjs
 
-$(OUT)/whole-page.ok: $(GO) $(DIST) $(CLI) $(call vitest_files,tests/page) $(call files,tests/jobs)
+$(OUT)/whole-page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/page) $(call files,tests/jobs)
 	@$(tests) "the page at every size, with every frame" env PROOFS=1 $(page_tests) --disable-console-intercept
 
 # It installs the last commit, not the working tree.

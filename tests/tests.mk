@@ -58,11 +58,12 @@ vitest_files = $(filter $(1)/%,$(filter-out %.md,$(EVERYTHING)))
 $(OUT)/fmt.ok: $(RUST) rustfmt.toml
 	@$(tool) "Rust is formatted" cargo fmt --all --check
 
-$(OUT)/lint.ok: $(NODE) .gitignore $(filter %.ts %.mts %.js %.mjs %.json %.css,$(EVERYTHING))
-	@$(tool) "TypeScript is formatted and linted" $(BIN)/biome check --error-on-warnings
+$(OUT)/lint.ok: $(NODE) .gitignore $(filter %.ts %.mts %.js %.mjs %.json %.css %.py,$(EVERYTHING))
+	@$(tool) "TypeScript and Python are formatted and linted" sh -ec '$(BIN)/biome check --error-on-warnings; node tools/ruff.mjs'
 
-$(OUT)/types.ok: $(WASM) $(NODE) $(filter %.ts %.mjs %.json,$(EVERYTHING))
-	@$(tool) "types" sh -ec 'for project in $(wildcard www/tsconfig.json web/tsconfig.json tests/*/tsconfig.json); do $(BIN)/tsc --noEmit -p $$project; done'
+$(OUT)/types.ok: $(WASM) $(NODE) $(filter %.ts %.mjs %.json %.py,$(EVERYTHING))
+	@$(tool) "types" sh -ec 'for project in $(wildcard www/tsconfig.json web/tsconfig.json tests/*/tsconfig.json); do $(BIN)/tsc --noEmit -p $$project; done; \
+		$(BIN)/pyright --warnings'
 
 $(OUT)/architecture.ok: $(EVERYTHING)
 	@$(tests) "imports follow the architecture" cargo test --package splitbrain-architecture --locked
@@ -120,7 +121,7 @@ $(OUT)/data-flow.ok: $(WASM) $(NODE) $(call files,tests/data-flow)
 $(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs) docs/histories.md
 	@$(tests) "the logs of other servers are read, checked and replayed" $(node_test) tests/logs/*.test.mjs
 
-$(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/cli tests/go/support tests/embedding/support tests/released/86b51139)
+$(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(SIMULATION) $(PAGE) $(call files,tests/cli tests/go/support tests/embedding/support tests/released/86b51139)
 	@$(tests) "the command line" $(node_test) tests/cli/*.test.mjs
 
 $(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/embedding/support)
@@ -152,7 +153,7 @@ $(OUT)/sweep.ok: $(RUNNERS)
 $(OUT)/prove.ok: $(RUNNERS)
 	@$(tool) "every rule that is switched off is noticed" sh -ec '$(build_programs); $(CARGO_OUT)/debug/runner sweep --prove'
 
-$(OUT)/page.ok: $(GO) $(DIST) $(CLI) $(call vitest_files,tests/page) $(call files,tests/jobs) web/script/hostile.json www/test/scanner.ts
+$(OUT)/page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/page) $(call files,tests/jobs) web/script/hostile.json www/test/scanner.ts
 	@$(tests) "the page in a real browser" $(page_tests)
 
 $(OUT)/first-load.ok: $(DIST) tools/first-load.mjs tools/serve.mjs

@@ -1,6 +1,6 @@
 // The service worker, with which the page works offline after the first visit, and an open tab survives a deployment. Files with a hash in
 // their names never change, so they come from the cache. All others come from the network while there is one, so that the page is never
-// out of date. The page and the engine are cached at once. The editor follows at the first click or key. The extras, the interpreter of
+// out of date. The page and the engine are cached at once. The editor follows at the first click or key. The extras, the interpreters of
 // user programs and the texts are cached when they are used.
 //
 // A new worker waits until the last tab of the previous one is closed, and only then deletes the files of earlier builds. Until then the
@@ -114,4 +114,7 @@ function keyOf(address) {
 
 const keys = new Set([...first, ...rest].map(keyOf));
 const isOfThisBuild = (address) => keys.has(keyOf(address)) || address.startsWith(`${scope}texts/`);
-const isHashed = (address) => keyOf(address).startsWith(`${scope}assets/`) && /-[\w-]{8}\.\w+$/.test(address);
+/** Python's files have their version in place of a hash. */
+const isHashed = (address) =>
+  (keyOf(address).startsWith(`${scope}assets/`) && /-[\w-]{8}\.\w+$/.test(address)) ||
+  (address.startsWith(`${scope}python/`) && /\d\.\w+$/.test(address));

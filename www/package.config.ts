@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { defineConfig } from "vite";
 import { checkNotices, notices } from "../tools/notices/plugin.js";
 import { files } from "./build/files.js";
+import { WITHOUT_PYTHON } from "./build/python.js";
 import { styles } from "./build/styles.js";
 
 const from = (path: string) => join(import.meta.dirname, path);
@@ -12,7 +13,7 @@ export default defineConfig(({ mode }) => {
   const isWidget = mode === "widget";
   return {
     base: "./",
-    define: { "process.env.NODE_ENV": '"production"' },
+    define: { "process.env.NODE_ENV": '"production"', ...WITHOUT_PYTHON },
     build: {
       target: "es2022",
       outDir: from(isWidget ? "../web/pkg/widget" : "../web/pkg/element"),

@@ -46,6 +46,10 @@ const RUNS = {
     await visitor.find('[aria-label="Records and their pairs"]', /0\.\d{10}/);
     await finishJob(visitor);
   },
+  async "Python program"(visitor) {
+    await visitor.open("#mapreduce/example/pagerank-python");
+    await finishJob(visitor);
+  },
 };
 
 /** @param {Visitor} visitor */
@@ -82,8 +86,8 @@ for (const [i, name] of names.entries())
         writeFileSync(new URL(`${title.replaceAll(" ", "-")}.png`, PICTURES), await driver.screenshot());
       await make(maker).finally(() => photograph(maker, `${name} ${run}`));
       const link = await maker.link();
-      const hasProgram = savedRunIn(link).includes(PROGRAM);
-      assert.equal(hasProgram, run === "typed program");
+      const hasProgram = savedRunIn(link).includes(run === "Python program" ? "MRJob" : PROGRAM);
+      assert.equal(hasProgram, run.endsWith(" program"));
 
       const replay = async () => {
         await reader.open(link);

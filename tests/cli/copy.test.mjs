@@ -14,15 +14,21 @@ test("the large parts are copied only on request, and then stay", () => {
   const folder = new Folder();
   const { stdout } = folder.run("splitbrain copy public/my\\ clusters", 0);
   assert.match(stdout, /<script type="module" src="\/my%20clusters\/splitbrain.js"><\/script>/);
-  assert.match(stdout, /--texts adds \d+ MB.*--go adds \d+ MB/s);
+  assert.match(stdout, /--texts adds \d+ MB.*--go adds \d+ MB.*--python adds \d+ MB/s);
   assert.ok(megabytesIn(ours("web/pkg/page")) - megabytesIn(folder.at("public")) > 20);
   const has = (...names) => names.map((name) => folder.has(`public/my clusters/${name}`));
   assert.deepEqual(has("splitbrain.js", "embed.html", "LICENSE-MIT", "index.html"), [true, true, true, false]);
   assert.match(folder.read("public/my clusters/THIRD-PARTY-NOTICES.txt"), /Fabrice Bellard/);
   folder.run("splitbrain copy public/my\\ clusters --texts", 0);
-  assert.deepEqual(has("texts/moby-dick.json", "go/raft.wasm"), [true, false]);
-  assert.doesNotMatch(folder.run("splitbrain copy public/my\\ clusters --go", 0).stdout, /Left out/);
+  assert.deepEqual(has("texts/moby-dick.json", "go/raft.wasm", "python"), [true, false, false]);
+  assert.doesNotMatch(folder.run("splitbrain copy public/my\\ clusters --go --python", 0).stdout, /Left out/);
   assert.deepEqual(has("texts/moby-dick.json", "go/raft.wasm"), [true, true]);
+  assert.deepEqual(has(...readdirSync(ours("web/pkg/page/python")).map((name) => `python/${name}`)), [
+    true,
+    true,
+    true,
+  ]);
+  assert.match(folder.read("public/my clusters/python/NOTICES.txt"), /Mozilla.*Python Software Foundation/s);
 });
 
 test("an upgrade replaces and removes only our unchanged files", () => {

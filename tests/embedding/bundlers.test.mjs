@@ -1,7 +1,7 @@
 // The element in pages that bundlers make, with nothing but the packed npm package.
 
 import assert from "node:assert/strict";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as esbuild from "esbuild";
@@ -20,6 +20,7 @@ test("a page made by Vite, while developing and when built", async () => {
   writeFileSync(at("main.js"), IMPORT);
   const config = { root: folder, base: "./", configFile: false, logLevel: "error" };
   await build(config);
+  assert.doesNotMatch(readdirSync(at("dist"), { recursive: true }).join(), /pyodide|\.zip/);
   const built = await served(at("dist"));
   await works(built);
   await runsProtocol(built);

@@ -2,7 +2,7 @@
 
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
@@ -203,7 +203,7 @@ test("the examples of the manuals are strict TypeScript, also for a compiler tha
 });
 
 const GUIDE = read(ROOT, "docs/library.md");
-const [KEY_VALUE_TEST = "", JOB = "", DRAWING = "", REGIONS = ""] = blocks(GUIDE, "ts");
+const [KEY_VALUE_TEST = "", JOB = "", PYTHON_JOB = "", DRAWING = "", REGIONS = ""] = blocks(GUIDE, "ts");
 
 /** Compiles and runs a program for Node, and returns what it prints. */
 function outputOf(program: string): string {
@@ -223,6 +223,11 @@ test("the guide's key/value test passes in ten lines, and its job prints what th
   expect(KEY_VALUE_TEST.trim().split("\n").length).toBeLessThanOrEqual(10);
   expect(outputOf(KEY_VALUE_TEST)).toBe("");
   expect(outputOf(JOB)).toBe(blocks(GUIDE, "text")[0]);
+});
+
+test("the guide's job in Python prints what the guide says, and the package has Python once", () => {
+  expect(outputOf(PYTHON_JOB)).toBe(blocks(GUIDE, "text")[1]);
+  expect(readdirSync(home, { recursive: true }).filter((file) => file.includes("pyodide"))).toHaveLength(1);
 });
 
 test("the guide's table has every fault, in a form that compiles and runs", () => {

@@ -21,6 +21,7 @@ export default defineConfig({
         splitbrain: from("src/main.ts"),
         worker: from("src/labs/worker.ts"),
         "check-worker": from("src/commands/check/worker.ts"),
+        "enable-python": from("src/enable-python.ts"),
         "job-worker": from("src/commands/job/worker.ts"),
         "search-worker": from("src/commands/search/worker.ts"),
       },

@@ -131,3 +131,10 @@ test("each first mistake is told with its remedy", async () => {
   run.act({ do: "pause", node: "C1" });
   expect(() => run.call({ do: "get", ...X })).toThrow(error("refused", /resume/));
 });
+
+test("a job in Python says which call it needs", async () => {
+  const run = await simulate({ servers: 0, clients: 0, workers: 1 });
+  expect(() => run.runJob(job("a", { module: { code: "import sys\nprint(sys.stdin.read())" } }))).toThrow(
+    /enablePython/,
+  );
+});

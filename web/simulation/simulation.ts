@@ -67,7 +67,7 @@ let isLoaded = false;
 export async function simulate(config: WithNames<Partial<Config>> = {}): Promise<Simulation> {
   if (!isLoaded) {
     await Promise.all([initEngine(), initInterpreter()]);
-    setInterpreter(runProgram);
+    setInterpreter(runJavaScript);
     setProtocolInterpreter(runProtocol);
     isLoaded = true;
   }
@@ -85,6 +85,15 @@ export async function simulate(config: WithNames<Partial<Config>> = {}): Promise
     runJob: (job, timeout = DEFAULT_JOB_TIMEOUT) => runJob(run, job, after(run, timeout)),
   };
   return Object.assign(run, waits);
+}
+
+/** Python would only get a syntax error here. `enablePython` replaces this interpreter. */
+function runJavaScript(request: string): string {
+  const answer = runProgram(request);
+  const failed: Failure | undefined = answer.startsWith('{"failed"') ? JSON.parse(answer).failed : undefined;
+  if (failed?.kind !== "syntax" || !/\b(sys\.stdin|mrjob)\b/.test(JSON.parse(request).code)) return answer;
+  const message = "a program in Python needs `enablePython()` of splitbrain/python, in Node";
+  return JSON.stringify({ failed: { ...failed, message } });
 }
 
 function after(run: Playground, duration: Micros): Micros {

@@ -6,9 +6,11 @@ import { basename, join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Plugin } from "vite";
 import { serviceFile } from "../../web/go-host/go/compose.mjs";
+import { PYTHON_FILES, PYTHON_NOTICES } from "../../web/shared/src/optional-parts.js";
 import { course } from "./course.js";
 import { shelf } from "./example-protocols.js";
 import { MANUALS, manualIndex } from "./manuals.js";
+import { pyodide } from "./python.js";
 import { singleFileParts } from "./single-file.js";
 import { STORIES, storyModule } from "./stories.js";
 import { addresses, chapters } from "./texts.js";
@@ -55,7 +57,12 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array | Pro
   manuals: { file: "docs/manuals.html", make: manualIndex, isLarge: true },
   "single-file": { file: "single-file.json", make: () => singleFileParts(files("single-file")), isLarge: true },
   example: { file: "go/raft.wasm", make: () => readFileSync(GO_EXAMPLE), isLarge: true },
+  python: { file: PYTHON_FILES.wasm, make: () => pyodide().wasm, isLarge: true },
+  stdlib: { file: PYTHON_FILES.stdlib, make: () => pyodide().stdlib, isLarge: true },
 };
+
+/** Files of the site that no code fetches. */
+const DOCUMENTS = [...MANUALS, { file: PYTHON_NOTICES, make: copy("../../tools/notices/python.txt") }];
 
 const ID = "virtual:files";
 /** Stands for the address of an engine in the package until all else is built, so that nothing copies the engine. */
@@ -71,7 +78,7 @@ export function files(target: Target): Plugin {
     name: "files",
     configureServer(server) {
       isServing = true;
-      for (const { file, make } of [...Object.values(MADE), ...MANUALS])
+      for (const { file, make } of [...Object.values(MADE), ...DOCUMENTS])
         server.middlewares.use(`/${file}`, async (_request, response) => {
           if (file.endsWith(".json")) response.setHeader("content-type", "application/json; charset=utf-8");
           response.end(await make());
@@ -86,7 +93,7 @@ export function files(target: Target): Plugin {
       if (target === "single-file") return IN_DOCUMENT;
       const isBuiltWithoutGo = target === "site" && !existsSync(GO_EXAMPLE);
       if (target === "site" && !isServing)
-        for (const { file, make } of MANUALS) this.emitFile({ type: "asset", fileName: file, source: make() });
+        for (const { file, make } of DOCUMENTS) this.emitFile({ type: "asset", fileName: file, source: make() });
       const made = Object.entries(MADE)
         .filter(
           ([name, { isLarge }]) => !(isLarge && target === "package") && !(name === "example" && isBuiltWithoutGo),

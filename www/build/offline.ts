@@ -2,8 +2,14 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { minifySync, type Plugin } from "vite";
+import { minifySync, type Plugin, type Rolldown } from "vite";
 import { STORIES } from "./stories.js";
+
+/** Whether a file is a part of the interpreter, or the editor's grammar. The chunks of the worker count as assets. */
+const isOfPython = (file?: Rolldown.OutputAsset | Rolldown.OutputChunk): boolean =>
+  file?.type === "chunk"
+    ? file.moduleIds.some((id) => id.includes("@lezer/python"))
+    : /^(python\/|assets\/python-)/.test(file?.fileName ?? "");
 
 /** The service worker, with the names of all that the build made (but for the texts and the parts of a figure's file, which are kept when first used). */
 export function offline(): Plugin {
@@ -33,10 +39,12 @@ export function offline(): Plugin {
       }
       // The player, the extras, the interpreter, the manuals and the example in Go are large, and few need them: each is kept when it was used.
       const used = files.filter((file) => /(player|labs|script)_bg.*\.wasm$|^docs\/|^go\/.*\.wasm$/.test(file));
-      const later = files.filter((file) => !first.has(file) && !used.includes(file));
+      // Not even the tutorials fetch Python ahead of its use.
+      const python = files.filter((file) => isOfPython(bundle[file]));
+      const later = files.filter((file) => !first.has(file) && !used.includes(file) && !python.includes(file));
       const source = readFileSync(join(import.meta.dirname, "../offline.js"), "utf8").replace(
         "FILES",
-        JSON.stringify({ first: ["./", ...first], rest: [...later, ...used] }),
+        JSON.stringify({ first: ["./", ...first], rest: [...later, ...used, ...python] }),
       );
       this.emitFile({
         type: "asset",

@@ -1,4 +1,4 @@
-// Starts Python in Node. The package has its files once, in the page.
+// Starts Python in Node. The package has Python's files once, in the page.
 
 import { readFileSync } from "node:fs";
 import { type Python, startPython } from "@splitbrain/python/interpreter.js";

@@ -6,6 +6,11 @@ export const PYTHON_FILES = {
   stdlib: "python/stdlib-314.0.8.zip",
 } as const;
 
+/** The size of both. A server that compresses them does not announce it. */
+export const PYTHON_BYTES = 12_143_442;
+
+export const PYTHON_NOTICES = "python/NOTICES.txt";
+
 /** Each part, under the name of its flag. */
 export const OPTIONAL_PARTS = {
   texts: {
@@ -13,6 +18,7 @@ export const OPTIONAL_PARTS = {
     files: ["texts/moby-dick.json", "texts/addresses.json"],
   },
   go: { about: 'the example Raft in Go, for controls="all"', files: ["go/raft.wasm"] },
+  python: { about: "Python, for MapReduce jobs", files: [PYTHON_FILES.wasm, PYTHON_FILES.stdlib, PYTHON_NOTICES] },
 } as const;
 
 export type OptionalPart = keyof typeof OPTIONAL_PARTS;

@@ -57,7 +57,7 @@ const TIMES_LISTED = 3;
  * Returns each program in a run once. The whole script is searched, so that no program can run that the user has not seen. A run in which
  * none is found gets no interpreter. Throws an error if there are too many programs.
  */
-export function programsIn(json: string): Program[] {
+export function programsIn(json: string, limit = MAX_PROGRAMS): Program[] {
   const found = new Map<string, number[]>();
   /** Records a program and, unless `when` is null, a time at which it is submitted. */
   const addProgram = (code: string, when: number | null) => {
@@ -79,13 +79,16 @@ export function programsIn(json: string): Program[] {
   } catch {
     // The script is no JSON or is nested too deeply. The engine reports that.
   }
-  if (found.size > MAX_PROGRAMS)
+  if (found.size > limit)
     throw new Error(
-      `This run contains ${count(found.size, "different program")}, and this page opens runs with up to ${MAX_PROGRAMS}, ` +
+      `This run contains ${count(found.size, "different program")}, and this page opens runs with up to ${limit}, ` +
         "because each must be read before it runs. Ask for a run with fewer",
     );
   return [...found].map(([code, times]) => ({ code, times }));
 }
+
+/** Returns the code of each program in a run that needs no more consent, however many it has. */
+export const codesIn = (json: string): string[] => programsIn(json, Number.POSITIVE_INFINITY).map(({ code }) => code);
 
 /** The times at which jobs with a program are submitted: `, submitted at 1.000 s and 2.000 s`. */
 export function submissions({ times }: Program): string {

@@ -18,13 +18,15 @@ export class CallQueue {
   waiting = 0;
   /** Whether the user has cancelled. A task that makes many calls resets this, and checks it between calls. */
   cancelled = false;
+  /** Cancels the download for which the running task waits. */
+  download: AbortController | undefined;
   #last: Promise<unknown> = Promise.resolve();
   /** Whether a fresh engine is opening a run. */
   #isOpening = false;
 
   /** `recover` replaces an engine that crashed, hung or was cancelled during the task named `label`. */
   constructor(
-    private readonly notices: Notices,
+    readonly notices: Notices,
     private readonly recover: (label: string, lost: EngineLost) => Promise<void>,
   ) {}
 
@@ -61,6 +63,12 @@ export class CallQueue {
     }, timeout);
   }
 
+  /** Within a task: lets the engine run these programs. */
+  async loadInterpreters(codes: readonly string[]): Promise<void> {
+    this.engine.interprets = true;
+    await (await import("./interpreters.js")).loadInterpreters(this, codes);
+  }
+
   /** The timeout of a call that advances the run: long if user programs or jobs may run, else undefined for the default. */
   get timeout(): number | undefined {
     return this.engine.interprets ? LONG_CALL_MS : undefined;
@@ -89,6 +97,7 @@ export class CallQueue {
 
   /** Cancels the running task: opening a run, seeking or running ahead. */
   cancel(): void {
+    this.download?.abort();
     // `giveUp` rejects the current call, so that `inFreshEngine` goes back to the old engine.
     if (this.#isOpening) {
       this.engine.giveUp();
@@ -102,7 +111,8 @@ export class CallQueue {
   /** Runs `task`. If it is slow while user programs may run, shows a progress bar, so that the user can cancel. */
   async #withProgressBar<T>(label: string, task: () => Promise<T>): Promise<T> {
     let isBarShown = false;
-    const timer = setTimeout(() => {
+    // The task may show a bar of its own at first, and go on after that.
+    const timer = setInterval(() => {
       if (!this.engine.interprets || this.notices.busy !== null) return;
       isBarShown = true;
       // `sentence` adds a capital letter and a full stop. The label needs only the capital letter.
@@ -111,7 +121,7 @@ export class CallQueue {
     try {
       return await task();
     } finally {
-      clearTimeout(timer);
+      clearInterval(timer);
       if (isBarShown) this.notices.setBusy(null);
     }
   }

@@ -102,7 +102,7 @@ export class Connection {
     this.#stories = new StoryGuard(store, notices, player);
     this.#loader = new RunLoader(queue, store, notices, player, this.#consent, this.#stories, changed);
     this.#editor = new RunEditor(queue, store, notices, player, this.#loader, this.#stories);
-    this.jobs = new JobQueries(queue, () => this.#editor.admitPrograms());
+    this.jobs = new JobQueries(queue, (codes) => this.#editor.admitPrograms(codes));
   }
 
   /** Stops playback and terminates the engine's worker. The connection cannot be used afterwards. */
@@ -227,6 +227,9 @@ export class Connection {
   readonly openProtocol = (json: string, to: { at: Micros; step?: number }) => this.#loader.openProtocol(json, to);
   readonly openStory = (story: ActiveStory, json: string, from: RunPosition) =>
     this.#loader.openStory(story, json, from);
+  /** Loads the interpreters for the programs of a story that is about to open. */
+  readonly prepareFor = (codes: readonly string[]) =>
+    this.#queue.exclusive("opening a story", () => this.#queue.loadInterpreters(codes));
   readonly takeBack = () => this.#loader.takeBack();
   readonly suspend = () => this.#store.suspend();
   readonly restore = (run: SuspendedRun) => this.#loader.restore(run);

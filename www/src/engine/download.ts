@@ -8,9 +8,9 @@ export const downloadError = async (name: Name, otherwise: Error): Promise<Error
   otherwise;
 
 /** Fetches a file. `title` names it in the error, whose message is for the user. */
-export async function download(name: Name, title: string): Promise<Response> {
+export async function download(name: Name, title: string, options?: RequestInit): Promise<Response> {
   const url = await address(name);
-  const response = url ? await fetch(url).catch(() => null) : null;
+  const response = url ? await fetch(url, options).catch(() => null) : null;
   // None of these files is a page, but some servers answer every unknown address with one.
   if (response?.ok && !response.headers.get("content-type")?.startsWith("text/html")) return response;
   throw await downloadError(name, new Error(`Could not download ${title}. Check the connection, or reload the page.`));

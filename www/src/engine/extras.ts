@@ -7,6 +7,7 @@ import { proxy } from "comlink";
 import type { Config } from "splitbrain";
 import type { Difference, Playground } from "splitbrain/extras";
 import type { RunPosition } from "../model/narration.js";
+import { allowProgramsIn } from "./interpreters.js";
 import { textsIn } from "./texts.js";
 import { Cancelled, Engine, EngineLost } from "./watchdog.js";
 import {
@@ -100,14 +101,14 @@ export interface Start extends SavedRun {
 /** Loads the user's lab in Go into the worker, and the interpreter if the run's user programs may run. Returns the bundled input texts that the run's jobs read. */
 export async function prepare(extras: Extras, { script, programs }: SavedRun): Promise<string[]> {
   await extras.loadGuest();
-  if (programs) await extras.allowPrograms();
+  if (programs) await allowProgramsIn(extras, script);
   return (await textsIn(script)).map(({ text }) => text);
 }
 
 /** Opens a run in a worker, and replays it to the moment `place`. It first loads the user's own Raft (the guest), if there is one. */
 export async function openRun(extras: Extras, { script, programs, place }: Start): Promise<Remote<Playground>> {
   await extras.loadGuest();
-  if (programs) await extras.allowPrograms();
+  if (programs) await allowProgramsIn(extras, script);
   const run = await extras.Playground.fromScript(script, await textsIn(script), programs);
   await seek(run, place);
   return run;

@@ -5,6 +5,8 @@ declare module "virtual:files" {
     | "player"
     | "labs"
     | "script"
+    | "python"
+    | "stdlib"
     | "stories"
     | "shelf"
     | "moby-dick"

@@ -21,7 +21,9 @@ interface LineageOptions {
   readonly progress?: (fraction: number) => void;
 }
 
-export const hasUserProgram = ({ app }: JobInput): boolean => typeof app === "object" && !("grep" in app);
+/** Returns the code of a job's program; nothing for a built-in one. */
+export const codesOf = ({ app }: JobInput): string[] =>
+  typeof app === "string" || "grep" in app ? [] : [("module" in app ? app.module : app.script).code];
 
 export class JobQueries {
   /** The engine searches for one lineage at a time. */
@@ -30,7 +32,7 @@ export class JobQueries {
   /** `admitPrograms` loads the interpreter, or throws if the user has refused programs. */
   constructor(
     private readonly queue: CallQueue,
-    private readonly admitPrograms: () => Promise<void>,
+    private readonly admitPrograms: (codes: readonly string[]) => Promise<void>,
   ) {}
 
   readonly records = (query: RecordQuery) => this.#ask("reading records", (jobs) => jobs.records(query));
@@ -61,10 +63,15 @@ export class JobQueries {
   }
 
   /** Runs a job outside the cluster as a trial. Returns the problem that would make it fail, if there is one. */
-  tryJob(job: JobInput): Promise<Problem | undefined> {
+  readonly tryJob = (job: JobInput): Promise<Problem | undefined> =>
+    this.#try(job, async (jobs) => (await jobs.findProblem(job)) ?? undefined);
+  /** Returns inputs on which a mapper in Python gives what it gives on whole files, with notes for the user if they are not the job's. */
+  readonly checkSplits = (job: JobInput) => this.#try(job, (jobs) => jobs.checkSplits(job));
+
+  #try<T>(job: JobInput, call: (jobs: Jobs) => Promise<T>): Promise<T> {
     return this.queue.exclusive("trying the program", async () => {
-      if (hasUserProgram(job)) await this.admitPrograms();
-      return (await this.queue.engine.call((host) => host.jobs.findProblem(job), LONG_CALL_MS)) ?? undefined;
+      await this.admitPrograms(codesOf(job));
+      return this.queue.engine.call((host) => call(host.jobs), LONG_CALL_MS);
     });
   }
 

@@ -13,6 +13,8 @@ const FLAGS: Partial<Record<Name, keyof typeof OPTIONAL_PARTS>> = {
   "moby-dick": "texts",
   addresses: "texts",
   example: "go",
+  python: "python",
+  stdlib: "python",
 };
 
 /** Returns an error that names the missing file and the fix; null if the site has the file, or does not answer. */

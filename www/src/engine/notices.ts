@@ -6,7 +6,7 @@ import type { Busy, Notice } from "../model/view.js";
 /** An error that a notice has shown already. */
 export class Handled extends Error {
   constructor(cause: unknown) {
-    super(errorText(cause));
+    super(errorText(cause), { cause });
     // An error of the engine has fields such as `code`.
     if (cause instanceof Error) Object.assign(this, cause);
   }

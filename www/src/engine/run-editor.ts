@@ -5,7 +5,7 @@ import type { Action, JobInput, ReplyDrop } from "splitbrain";
 import type { View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { Demonstrated } from "./demonstrations/demonstrated.js";
-import { hasUserProgram } from "./job-queries.js";
+import { codesOf } from "./job-queries.js";
 import type { Notices } from "./notices.js";
 import type { Player } from "./player.js";
 import type { RunLoader } from "./run-loader.js";
@@ -86,9 +86,10 @@ export class RunEditor {
   /** Submits a MapReduce job. If the job has a user program, the interpreter is loaded first. */
   submit(job: JobInput): Promise<void> {
     return this.queue.exclusive("submitting a job", async () => {
-      if (hasUserProgram(job)) await this.admitPrograms();
+      const codes = codesOf(job);
+      await this.admitPrograms(codes);
       this.loader.isOwnRun ||= this.stories.story === null;
-      await this.#changeRun((run) => run.submit(job), LONG_CALL_MS, hasUserProgram(job) ? "run" : this.store.programs);
+      await this.#changeRun((run) => run.submit(job), LONG_CALL_MS, codes.length > 0 ? "run" : this.store.programs);
     });
   }
 
@@ -115,14 +116,14 @@ export class RunEditor {
     });
   }
 
-  /** Loads the interpreter for user programs. Throws if the user has refused to run the programs of this run. */
-  async admitPrograms(): Promise<void> {
+  /** Loads the interpreters for these programs. Throws if the user has refused to run the programs of this run. */
+  async admitPrograms(codes: readonly string[]): Promise<void> {
+    if (codes.length === 0) return;
     if (this.store.programs === "refuse")
       throw new Error(
         "You chose not to run the programs of this run, so it cannot run any. Start a new run to use your own program",
       );
-    this.queue.engine.interprets = true;
-    await this.queue.engine.call((host) => host.interpret(), LONG_CALL_MS);
+    await this.queue.loadInterpreters(codes);
   }
 
   /** Changes the run by calling `act`, shows the result, and stores the saved run with the consent `programs`. */

@@ -27,7 +27,7 @@ interface Planned {
 export function run({ values, operands }: Arguments<"copy">): Outcome {
   const target = targetIn(operands);
   const parts = Object.keys(OPTIONAL_PARTS) as OptionalPart[];
-  // An upgrade without a flag must not break a site that uses the part.
+  // An upgrade without a flag must not break a site that uses the part. Python's notices keep their name in every version.
   const isUsed = (part: OptionalPart) =>
     values[part] || OPTIONAL_PARTS[part].files.some((file) => existsSync(join(target, file)));
   const leftOut = parts.filter((part) => !isUsed(part));

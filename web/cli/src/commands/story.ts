@@ -2,6 +2,7 @@
 
 import { watchFile } from "node:fs";
 import { count, errorText, seconds } from "@splitbrain/shared/format.js";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { type Story, story, storyJobPrograms, storyProgram } from "splitbrain/extras";
@@ -52,7 +53,9 @@ async function runStory(path: string, base: string, protocol: string | undefined
   const text = readText(path);
   const code = protocol === undefined ? undefined : readText(protocol);
   const program = orError(() => storyProgram(text, code));
-  if (("value" in program && program.value) || storyJobPrograms(text)) await loadInterpreter();
+  const jobCodes = storyJobPrograms(text);
+  if (jobCodes?.some(isPython)) await (await import("../enable-python.js")).enablePython();
+  else if (("value" in program && program.value) || jobCodes) await loadInterpreter();
   // `true` allows the story's own code to run.
   const result = "error" in program ? program : orError(() => story(text, true, code));
   if ("error" in result)

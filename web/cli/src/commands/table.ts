@@ -486,6 +486,7 @@ After an upgrade, run it again. It replaces or removes only the files that it wr
     options: {
       texts: { about: `also copy ${OPTIONAL_PARTS.texts.about}` },
       go: { about: `also copy ${OPTIONAL_PARTS.go.about}` },
+      python: { about: `also copy ${OPTIONAL_PARTS.python.about}` },
     },
     notes: "Exit codes: 0 copied, 2 usage error or a file of yours is in the way.",
   },

@@ -4,6 +4,7 @@ import { STORY } from "@splitbrain/shared/link.js";
 import type { Action } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { extras, moduleFor } from "../../engine/extras.js";
+import { allowProgramsIn } from "../../engine/interpreters.js";
 import { linkOf } from "../shell/address.js";
 import { downloaded, type Host, loadProtocol, open } from "./opening.js";
 import { checkPicture, showPicture } from "./picture.js";
@@ -81,8 +82,8 @@ async function loadJobs(connection: Connection) {
 /** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */
 async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
   // `acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run has user
-  // code that may run, that worker first needs the JavaScript interpreter, which `allowPrograms` loads.
-  if (connection.programs === "run") await extras.allowPrograms();
+  // code that may run, that worker first needs its interpreter.
+  if (connection.programs === "run") await allowProgramsIn(extras, await connection.script());
   try {
     return await moduleFor(connection.view?.config).acts(
       await connection.script(),

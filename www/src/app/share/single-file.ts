@@ -3,7 +3,8 @@
 import type { Name } from "virtual:files";
 import noticesAddress from "virtual:notices";
 import { escapedHtml } from "@splitbrain/shared/escape.js";
-import { collectionsIn, configIn, programsIn } from "@splitbrain/shared/saved-run.js";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
+import { codesIn, collectionsIn, configIn, programsIn } from "@splitbrain/shared/saved-run.js";
 import { download } from "../../engine/download.js";
 import { needsExtras } from "../../engine/worker/contract.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
@@ -36,6 +37,8 @@ export async function singleFile(
 ): Promise<Blob> {
   if (configIn(script).program)
     throw new Error("An HTML file cannot hold your Go program. Save this run as a GIF instead.");
+  if (codesIn(script).some(isPython))
+    throw new Error("An HTML file cannot hold Python. Share this run as a link, or save it as a GIF.");
   const fetched = (name: Name) => download(name, "a part of the HTML file");
   const { code, worker, licence }: Record<"code" | "worker" | "licence", string> = await (
     await fetched("single-file")

@@ -122,6 +122,12 @@ export interface Call {
   readonly result: Handle;
 }
 
+/** The interpreter of Python. A message does not copy blobs. */
+export interface PythonFiles {
+  readonly wasm: Blob;
+  readonly stdlib: Blob;
+}
+
 /** The name of the error after which the worker must be replaced. */
 export const TRAP = "EngineTrap";
 

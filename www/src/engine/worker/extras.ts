@@ -1,10 +1,9 @@
 // Carries out the page's calls of the extras. It finds functions and classes by name, so a new export of `web/extras` needs no code here.
 
 import { transfer } from "comlink";
-import type { History, HistoryOptions } from "splitbrain/extras";
 import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";
 import { guestAbilities, loadGuest, runGuestJob, runGuestTest, takeGuestRefusal, takeGuestRemarks } from "./guest.js";
-import { allowPrograms, forPage, loadExtras, loadInterpreter, loadPlayerOrExtras } from "./modules.js";
+import { allowPrograms, forPage, loadExtras, loadPlayerOrExtras } from "./modules.js";
 
 /** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message, or make many calls. */
 export const additions = {
@@ -15,7 +14,8 @@ export const additions = {
   takeGuestRefusal,
   takeGuestRemarks,
   allowPrograms,
-  readHistory,
+  readHistory: onDemand(async () => (await import("./read-history.js")).readHistory),
+  previewPython: onDemand(async () => (await import("./preview.js")).previewPython),
   measureTrials: onDemand(async () => (await import("./trials.js")).measureTrials),
   recordTrial: onDemand(async () => (await import("./trials.js")).recordTrial),
 };
@@ -72,26 +72,4 @@ function withoutCopies(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   const buffers = Object.values(value).flatMap((field) => (ArrayBuffer.isView(field) ? [field.buffer] : []));
   return transfer(value, buffers);
-}
-
-/** Reads a history from a file. `code` is the user's own model, if the history is checked against that. The model is freed with the history. */
-async function readHistory(file: Blob, options: HistoryOptions, code: string | null): Promise<History> {
-  const { History } = await loadExtras();
-  const bytes = await file.arrayBuffer().catch(() => {
-    throw new Error("It could not be read. If it has changed, open it again; a folder is opened under Options.");
-  });
-  if (code === null) return History.open(new Uint8Array(bytes), options);
-  await loadInterpreter();
-  const model = new (await import("splitbrain/script")).Model(code);
-  try {
-    const history = History.open(new Uint8Array(bytes), options, model);
-    history.free = () => {
-      History.prototype.free.call(history);
-      model.free();
-    };
-    return history;
-  } catch (error) {
-    model.free();
-    throw error;
-  }
 }

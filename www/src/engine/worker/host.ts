@@ -4,7 +4,7 @@ import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
 import type { Config, DecodedText, Micros, NodeId, Playground, Preset, PresetName } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
-import { type Answer, type Ask, needsExtras, type Text } from "./contract.js";
+import { type Answer, type Ask, needsExtras, type PythonFiles, type Text } from "./contract.js";
 import { loadGuest } from "./guest.js";
 import { JobHost } from "./jobs.js";
 import { allowPrograms, type ExtrasModule, guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
@@ -79,11 +79,10 @@ export class Host {
     });
   }
 
-  /** Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs may run. */
+  /** Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs may run, after `interpret`. */
   async openScript(json: string, texts: Text[], programs: boolean, ask: Ask): Promise<Answer> {
     const extras = await extrasFor(configIn(json), programs);
     const { Playground } = extras ?? (await loadEngine());
-    if (programs) await this.interpret();
     return guarded(() => {
       this.#replaceRun(Playground.fromScript(json, texts, programs), extras);
       return this.#answer(ask, true);
@@ -102,9 +101,9 @@ export class Host {
     return guarded(() => printed(this.#openRun(), node));
   }
 
-  /** Loads the interpreter of user programs, and registers it with both modules of the engine. */
-  async interpret(): Promise<void> {
-    await allowPrograms();
+  /** Loads the interpreters of user programs. Both modules of the engine get that of JavaScript. */
+  async interpret(python?: PythonFiles): Promise<void> {
+    await allowPrograms(python);
     (await loadEngine()).setInterpreter((await loadInterpreter()).run);
   }
 

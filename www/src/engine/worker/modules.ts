@@ -4,7 +4,8 @@ import { errorText } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import init, { decodeTextFile, freshSeed, Playground, setInterpreter } from "splitbrain";
 import { once } from "../../model/once.js";
-import { type ModuleAddresses, type ModuleError, TRAP } from "./contract.js";
+import { type ModuleAddresses, type ModuleError, type PythonFiles, TRAP } from "./contract.js";
+import type { Started } from "./python.js";
 
 type Engine = ModuleError["module"];
 
@@ -75,10 +76,19 @@ export const loadInterpreter = once(async () => {
   }
 });
 
-/** Gives the extras the interpreters of user programs. */
-export async function allowPrograms(): Promise<void> {
+let started: Started | undefined;
+
+/** Returns the Python that `allowPrograms` has started. */
+export function startedPython(): Started["python"] {
+  if (!started) throw new Error("Python is not loaded.");
+  return started.python;
+}
+
+/** Gives the extras the interpreters of user programs. Python stays for later calls. */
+export async function allowPrograms(python?: PythonFiles): Promise<void> {
   const [extras, { run, runProtocol }] = await Promise.all([loadExtras(), loadInterpreter()]);
-  extras.setInterpreter(run);
+  if (!import.meta.env.WITHOUT_PYTHON && python) started = await (await import("./python.js")).start(python, run);
+  extras.setInterpreter(started?.runEither ?? run);
   extras.setProtocolInterpreter(runProtocol);
 }
 

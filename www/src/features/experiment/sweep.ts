@@ -2,7 +2,10 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Connection } from "../../engine/connection.js";
+import { pythonFor } from "../../engine/interpreters.js";
+import { codesOf } from "../../engine/job-queries.js";
 import { Search } from "../../engine/search.js";
+import type { Extras } from "../../engine/worker/contract.js";
 import type { RunPlace } from "../../model/places.js";
 import type { Metric, Setup } from "../../model/trials/setup.js";
 import { jobStateOf } from "../mapreduce/state.js";
@@ -34,6 +37,7 @@ export class Sweep extends Search {
 
   /** The state of the user's run for which the plan holds. */
   #origin: readonly unknown[] = [];
+  #download = new AbortController();
 
   constructor(
     readonly experiment: Experiment,
@@ -79,6 +83,7 @@ export class Sweep extends Search {
       Promise.all(
         workers.slice(0, isLarge ? 1 : undefined).map(async (worker) => {
           for (let batch = batches.shift(); batch && this.isRunning; batch = batches.shift()) {
+            await this.#allowProgram(worker, batch.point.setup);
             this.report({ words: this.tally, done: this.done, of: this.total });
             batch.point.trials.push(...(await worker.measureTrials(batch.point.setup, batch.seeds)));
           }
@@ -91,7 +96,8 @@ export class Sweep extends Search {
 
   /** Goes to the run of a trial. The user can go back to the run that it replaces. */
   async open({ setup }: Point, seed: number): Promise<void> {
-    const script = await this.work(([worker]) => {
+    const script = await this.work(async ([worker]) => {
+      await this.#allowProgram(worker, setup);
       this.report({ words: `Opening the run with seed ${seed}…` });
       return worker.recordTrial(setup, seed);
     });
@@ -100,6 +106,20 @@ export class Sweep extends Search {
     await connection.openFound(script, "run");
     // A trial is no new base, so Back leads to the same results.
     this.#origin = this.#originIn(connection);
+  }
+
+  override cancel(): void {
+    this.#download.abort();
+    this.#download = new AbortController();
+    super.cancel();
+  }
+
+  /** A program comes from the user's draft, which never holds code that they have refused. */
+  async #allowProgram(worker: Extras, setup: Setup): Promise<void> {
+    const codes = setup.kind === "job" ? codesOf(setup.job) : [];
+    if (codes.length === 0) return;
+    const progress = (done: number) => this.report({ words: "Downloading Python…", done, of: 1 });
+    await worker.allowPrograms(await pythonFor(codes, { progress, signal: this.#download.signal }));
   }
 
   #follow(plan: Plan): void {

@@ -121,8 +121,8 @@ export async function openStory(
   const [program, list] = await Promise.all([programOf(listed), isLaboratory() ? listing() : null]);
   // `program` is the JavaScript protocol that the story's nodes run, if any. Code that comes with the page (`isOurs`, or in a listed story)
   // is trusted.
-  const codes =
-    listed.program || program?.isOurs ? [] : program ? [program.code] : ((await jobProgramsOf(listed)) ?? []);
+  const jobCodes = program ? [] : ((await jobProgramsOf(listed)) ?? []);
+  const codes = listed.program || program?.isOurs ? [] : program ? [program.code] : jobCodes;
   if (codes.length > 0 && !(await listing()).stories.some(({ text }) => text === listed.text)) {
     // Shows the code in the consent dialog. If the user agrees, `open` calls this function again with the code marked as allowed.
     connection.askConsent({
@@ -134,6 +134,7 @@ export async function openStory(
     });
     return;
   }
+  if (jobCodes.length > 0) await connection.prepareFor(jobCodes);
   const story = await runStory(listed);
   const all = list ? lessons(list) : [];
   const lessonIndex = all.findIndex((lesson) => lesson.story.name === listed.name);

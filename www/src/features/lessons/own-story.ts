@@ -4,6 +4,7 @@ import { errorText, sentence } from "@splitbrain/shared/format.js";
 import type { EngineError, ScriptProblem } from "splitbrain";
 import { type Connection, Handled } from "../../engine/connection.js";
 import { extras } from "../../engine/extras.js";
+import { allowProgramsIn } from "../../engine/interpreters.js";
 import { listing } from "../../engine/stories.js";
 import type { StoryView } from "../../model/emphasis.js";
 import type { Draft } from "../../ui/drafts/draft.js";
@@ -52,8 +53,9 @@ class OwnStory {
     connection.pause();
     await this.working(async () => {
       const programs = connection.programs === "run";
-      if (programs || connection.view?.config.protocol) await extras.allowPrograms();
-      const text = await extras.writeStory(await connection.script(), TITLE, programs, view);
+      const script = await connection.script();
+      if (programs || connection.view?.config.protocol) await allowProgramsIn(extras, script);
+      const text = await extras.writeStory(script, TITLE, programs, view);
       this.begin(text);
     });
   }

@@ -1,7 +1,8 @@
-// Runs and checks the text of a story. If it has JavaScript, the interpreter is loaded first.
+// Runs and checks the text of a story. If it has a program, the interpreter is loaded first.
 
 import type { Judged, Story, StoryProgram } from "splitbrain/extras";
 import { extras, moduleFor, player } from "../../engine/extras.js";
+import { pythonFor } from "../../engine/interpreters.js";
 import type { Listed } from "../../engine/stories.js";
 import type { PlayerModule } from "../../engine/worker/contract.js";
 
@@ -37,7 +38,7 @@ async function moduleOf(listed: Listed): Promise<PlayerModule> {
  * and the code and node count that replace the story's own, if any.
  */
 async function prepareProtocolArguments(listed: Listed) {
-  const hasProgram = Boolean((await programOf(listed)) ?? (await jobProgramsOf(listed)));
-  if (hasProgram) await extras.allowPrograms();
-  return [hasProgram, listed.program?.code, listed.program?.nodes] as const;
+  const codes = (await programOf(listed)) ? [] : await jobProgramsOf(listed);
+  if (codes) await extras.allowPrograms(await pythonFor(codes));
+  return [Boolean(codes), listed.program?.code, listed.program?.nodes] as const;
 }

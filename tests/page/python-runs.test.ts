@@ -1,0 +1,136 @@
+// How Python gets into the page, that it takes the same steps there as in Node, and what it cannot reach.
+
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { inflateRawSync } from "node:zlib";
+import type { Page } from "playwright-core";
+import { enablePython } from "splitbrain/python";
+import { expect, inject, onTestFinished } from "vitest";
+import { encoded } from "./support/code.js";
+import { JobPanel } from "./support/job.js";
+import { JobRun } from "./support/job-run.js";
+import { Lab } from "./support/lab.js";
+import { test } from "./support/visit.js";
+
+await enablePython();
+
+const PYTHON_FILE = /\/python\//;
+
+/** Its output depends on hashing, the clock, random numbers and the C library. */
+const UNSTEADY = `import math, random, sys, time
+for line in sys.stdin:
+    for word in set(line.split()):
+        print(word, (hash(word), time.time(), math.sin(random.random())), sep="\\t")`;
+
+function runOf(mapper: string): JobRun {
+  const code = `# ==> mapper.py <==\n${mapper}\n# ==> reducer.py <==\nimport sys\nsys.stdout.writelines(sys.stdin)\n`;
+  return new JobRun({}, { app: { module: { code } }, records: "lines" });
+}
+
+function outcomeOf(link: string) {
+  const code = Buffer.from(/#run=([\w-]+)/.exec(link)?.[1] ?? "", "base64url");
+  const { fingerprint, saved } = JSON.parse(inflateRawSync(code).toString());
+  expect(fingerprint).toMatch(/^[0-9a-f]{16}$/);
+  return { fingerprint, saved };
+}
+
+function requestsOfPython(page: Page): string[] {
+  const urls: string[] = [];
+  page.context().on("request", (request) => PYTHON_FILE.test(request.url()) && urls.push(request.url()));
+  return urls;
+}
+
+const agree = (page: Page) => page.getByRole("button", { name: "Run this code" });
+
+test("a run with a crash has Node's fingerprint, and Python comes once, after consent", async ({ arrive }) => {
+  const run = runOf(UNSTEADY).until(({ maps }) => maps[0]?.attempts.length);
+  const hash = await run
+    .act({ do: "crash", node: run.workerOf(0).id })
+    .toTheEnd()
+    .link();
+  expect(run.flow.maps[0]?.attempts.length).toBeGreaterThan(1);
+
+  const page = await arrive({ hash: `#run=${await encoded(inject("ownProgram"))}` });
+  const [lab, jobs, requests] = [new Lab(page), new JobPanel(page), requestsOfPython(page)];
+  await agree(page).click();
+  await jobs.equal.waitFor();
+  await page.goto(inject("address") + hash);
+  await agree(page).click({ trial: true });
+  expect(requests).toEqual([]);
+
+  await agree(page).click();
+  await expect.poll(() => lab.now()).toBe(outcomeOf(hash).saved.at);
+  await jobs.equal.waitFor();
+  expect(outcomeOf(await lab.link())).toEqual(outcomeOf(hash));
+  expect(requests).toHaveLength(2);
+});
+
+test("the download can be cancelled, and a site without Python says how to add it", async ({ arrive }) => {
+  const page = await arrive({ hash: await runOf(UNSTEADY).link(), excused: /404/ });
+  await page.route(PYTHON_FILE, () => {});
+  await agree(page).click();
+  await page.getByRole("group", { name: "Downloading Python" }).getByRole("button", { name: "Cancel" }).click();
+  await page.getByRole("alert").getByText("The download of Python was cancelled.").waitFor();
+
+  await page.route(PYTHON_FILE, (route) => route.fulfill({ status: 404 }));
+  await page.reload();
+  await agree(page).click();
+  await page.getByRole("alert").getByText("splitbrain copy FOLDER --python").waitFor();
+});
+
+test("the service worker fetches nothing of Python ahead of its use", async () => {
+  const text = async (file: string) => (await fetch(inject("address") + file)).text();
+  const { later, used } = JSON.parse(await text("offline.json"));
+  const [first, rest] = (await text("offline.js")).split("rest:[");
+  expect([first, ...later, ...used].join()).not.toMatch(/pyodide|\.zip/);
+  expect(rest).toMatch(/pyodide.*\.zip/);
+});
+
+test("a program reaches neither the network nor the page's storage", async ({ arrive }) => {
+  let connections = 0;
+  const server = createServer((_, response) => response.end()).on("connection", () => connections++);
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  const { port } = server.address() as AddressInfo;
+  const url = `http://127.0.0.1:${port}/`;
+  const script = `Promise.all([fetch('${url}', { mode: 'no-cors' }), caches.delete('marker')]).then(() => {})`;
+  const attempts = [
+    `import js; js.eval("${script}")`,
+    `import pyodide.code; pyodide.code.run_js("${script}")`,
+    `import pyodide.http; pyodide.http.open_url("${url}")`,
+    `import _pyodide_core; _pyodide_core.to_js([]).constructor.constructor("${script}")()`,
+    `import ctypes; ctypes.CDLL(None).emscripten_run_script(b"${script}")`,
+    `import socket; socket.socket().connect(("127.0.0.1", ${port}))`,
+    `import urllib.request; urllib.request.urlopen("${url}")`,
+    `import os; assert os.system("curl ${url}") == 0`,
+    `import subprocess; subprocess.run(["curl", "${url}"])`,
+  ];
+  const page = await arrive({ hash: "#mapreduce" });
+  await page.evaluate(() => caches.open("marker").then(() => {}));
+  await new JobPanel(page).run.waitFor();
+  // Each attempt is a job of its own, because one may end the interpreter.
+  const problemOf = (line: string) =>
+    page.locator("sb-page").evaluate(
+      (element, code) =>
+        (element as unknown as { connection: { jobs: { tryJob(job: object): unknown } } }).connection.jobs.tryJob({
+          app: { module: { code } },
+          inputs: [{ name: "in", text: "a" }],
+          records: "lines",
+          reduceTasks: 1,
+        }),
+      `# ==> mapper.py <==\nimport sys\nprint(sys.stdin.read())\n${line}\n`,
+    );
+  for (const line of attempts) console.log(line, JSON.stringify(await problemOf(line)));
+  expect(await problemOf("pass")).toBeUndefined();
+  const traces = async () => ({
+    isConnected: connections > 0,
+    hasMarker: await page.evaluate(() => caches.has("marker")),
+  });
+  expect(await traces()).toEqual({ isConnected: false, hasMarker: true });
+
+  // JavaScript in the engine's worker can do both, so the test would have noticed. This one request may leave the origin.
+  page.context().removeAllListeners("request");
+  await page.workers()[0]?.evaluate(script);
+  expect(await traces()).toEqual({ isConnected: true, hasMarker: false });
+});

@@ -1,0 +1,13 @@
+// `splitbrain/python`. It is bundled with the command, whose code it shares.
+
+import { withPython } from "@splitbrain/python/interpreter.js";
+import { setInterpreter } from "splitbrain/extras";
+import { run } from "splitbrain/script";
+import { simulate } from "splitbrain/simulation";
+import { loadPython } from "./python.js";
+
+export async function enablePython(): Promise<void> {
+  // The first simulation loads the engine and sets its interpreter, so it must not come later.
+  (await simulate()).free();
+  setInterpreter(withPython(run, await loadPython()));
+}

@@ -1,0 +1,26 @@
+// Opens a user's file of a history in the worker.
+
+import type { History, HistoryOptions } from "splitbrain/extras";
+import { loadExtras, loadInterpreter } from "./modules.js";
+
+/** Reads a history from a file. `code` is the user's own model, if the history is checked against that. The model is freed with the history. */
+export async function readHistory(file: Blob, options: HistoryOptions, code: string | null): Promise<History> {
+  const { History } = await loadExtras();
+  const bytes = await file.arrayBuffer().catch(() => {
+    throw new Error("It could not be read. If it has changed, open it again; a folder is opened under Options.");
+  });
+  if (code === null) return History.open(new Uint8Array(bytes), options);
+  await loadInterpreter();
+  const model = new (await import("splitbrain/script")).Model(code);
+  try {
+    const history = History.open(new Uint8Array(bytes), options, model);
+    history.free = () => {
+      History.prototype.free.call(history);
+      model.free();
+    };
+    return history;
+  } catch (error) {
+    model.free();
+    throw error;
+  }
+}

@@ -91,7 +91,7 @@ export async function simulate(config: WithNames<Partial<Config>> = {}): Promise
 function runJavaScript(request: string): string {
   const answer = runProgram(request);
   const failed: Failure | undefined = answer.startsWith('{"failed"') ? JSON.parse(answer).failed : undefined;
-  if (failed?.kind !== "syntax" || !/\b(sys\.stdin|mrjob)\b/.test(JSON.parse(request).code)) return answer;
+  if (failed?.kind !== "program" || !/\b(sys\.stdin|mrjob)\b/.test(JSON.parse(request).code)) return answer;
   const message = "a program in Python needs `enablePython()` of splitbrain/python, in Node";
   return JSON.stringify({ failed: { ...failed, message } });
 }

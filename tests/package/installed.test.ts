@@ -119,6 +119,15 @@ test("story runs a protocol, and --protocol puts another program in its place", 
   });
 });
 
+test("story runs a job in Python", () => {
+  const mapper = "import sys\nfor line in sys.stdin:\n    print(line.upper())";
+  write(
+    "python.txt",
+    `title Python\nworkers 2\ntext a "b"\nsubmit program into 1 ---\n${mapper}\n---\nuntil job done\n`,
+  );
+  expect(run(COMMAND, "story", "python.txt").stdout).toContain("The story holds.");
+});
+
 test("story --watch runs it again when an editor replaces the file", async () => {
   write("draft.txt", "title Too soon\nexpect a leader\n");
   const { says } = start("story", "draft.txt", "--watch");

@@ -44,7 +44,7 @@ function requestsOfPython(page: Page): string[] {
 const agree = (page: Page) => page.getByRole("button", { name: "Run this code" });
 
 test("a run with a crash has Node's fingerprint, and Python comes once, after consent", async ({ arrive }) => {
-  const run = runOf(UNSTEADY).until(({ maps }) => maps[0]?.attempts.length);
+  const run = runOf(UNSTEADY).until(({ maps }) => maps[0]?.attempts[0]?.activity);
   const hash = await run
     .act({ do: "crash", node: run.workerOf(0).id })
     .toTheEnd()
@@ -66,7 +66,9 @@ test("a run with a crash has Node's fingerprint, and Python comes once, after co
   expect(requests).toHaveLength(2);
 });
 
-test("the download can be cancelled, and a site without Python says how to add it", async ({ arrive }) => {
+test("the download can be cancelled and tried again, and a site without Python says how to add it", async ({
+  arrive,
+}) => {
   const page = await arrive({ hash: await runOf(UNSTEADY).link(), excused: /404/ });
   await page.route(PYTHON_FILE, () => {});
   await agree(page).click();
@@ -74,7 +76,6 @@ test("the download can be cancelled, and a site without Python says how to add i
   await page.getByRole("alert").getByText("The download of Python was cancelled.").waitFor();
 
   await page.route(PYTHON_FILE, (route) => route.fulfill({ status: 404 }));
-  await page.reload();
   await agree(page).click();
   await page.getByRole("alert").getByText("splitbrain copy FOLDER --python").waitFor();
 });
@@ -82,7 +83,7 @@ test("the download can be cancelled, and a site without Python says how to add i
 test("the service worker fetches nothing of Python ahead of its use", async () => {
   const text = async (file: string) => (await fetch(inject("address") + file)).text();
   const { later, used } = JSON.parse(await text("offline.json"));
-  const [first, rest] = (await text("offline.js")).split("rest:[");
+  const [first, rest] = (await text("offline.js")).split("rest:");
   expect([first, ...later, ...used].join()).not.toMatch(/pyodide|\.zip/);
   expect(rest).toMatch(/pyodide.*\.zip/);
 });
@@ -121,7 +122,8 @@ test("a program reaches neither the network nor the page's storage", async ({ ar
         }),
       `# ==> mapper.py <==\nimport sys\nprint(sys.stdin.read())\n${line}\n`,
     );
-  for (const line of attempts) console.log(line, JSON.stringify(await problemOf(line)));
+  for (const line of attempts)
+    expect(await problemOf(line), line).toMatchObject({ message: expect.not.stringMatching(/SyntaxError/) });
   expect(await problemOf("pass")).toBeUndefined();
   const traces = async () => ({
     isConnected: connections > 0,

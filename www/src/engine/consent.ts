@@ -8,6 +8,8 @@ export type Consent = "run" | "refuse" | null;
 export interface PendingRun {
   readonly json: string;
   readonly programs: readonly Program[];
+  /** Why the run did not open when the user agreed before. */
+  readonly problem?: string;
   /** A story has this function, which is called in place of opening `json`. */
   open?(): Promise<void>;
   /** Is called when the user has agreed and the run is open. */

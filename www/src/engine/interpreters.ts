@@ -14,14 +14,14 @@ const python = new SharedDownload<PythonFiles>("Python", PYTHON_BYTES, async (re
   return { wasm: await fetched("python"), stdlib: await fetched("stdlib") };
 });
 
-/** Returns Python's files for `allowPrograms`, if one of the programs needs them. Rejects with a message for the user. */
+/** Returns Python's files for `allowPrograms`, if one of the programs needs them. Rejects with a message for the user, and with `canRetry` if only the download failed. */
 export async function pythonFor(codes: readonly string[], watcher: Watcher = {}): Promise<PythonFiles | undefined> {
   if (!codes.some(isPython)) return undefined;
   if (import.meta.env.WITHOUT_PYTHON)
     throw new Error(
       "This program is in Python, which the widget and the bundled element do not include. The site's author gets it with “splitbrain copy FOLDER --python”, and then loads splitbrain.js from that folder.",
     );
-  return python.get(watcher);
+  return python.get(watcher).catch((error: Error) => Promise.reject(Object.assign(error, { canRetry: true })));
 }
 
 /** Lets a worker run the programs of a saved run, to which the user has agreed. */

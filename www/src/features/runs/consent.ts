@@ -46,7 +46,7 @@ export class ConsentDialog extends Dialog {
   protected override enter() {}
 
   protected body() {
-    const { programs, json, open } = this.run;
+    const { programs, json, open, problem } = this.run;
     // The nodes of a protocol are its code, so such a run does not exist without it.
     const isProtocol = Boolean(protocolIn(json));
     const held = programs.length === 1 ? "a program" : count(programs.length, "program");
@@ -65,6 +65,7 @@ export class ConsentDialog extends Dialog {
             ? "A story cannot open without its code."
             : "If you do not run the code, the run opens at its beginning, and a job that needs the code fails."
       }</p>
+      ${problem && html`<p class="hold" role="alert">${problem}</p>`}
       <div class="row end">
         <button title="Keep the current run (Escape)" @click=${() => this.close()}>Do not open it</button>
         <button
@@ -93,8 +94,8 @@ export class ConsentDialog extends Dialog {
 
   /** Closes the dialog and opens the run. `how` says whether its programs may run. A protocol is tried first; a notice shows any error. */
   async #open(how: "run" | "refuse") {
-    const { connection } = this;
-    const { json, open, agreed } = this.run;
+    const { connection, run } = this;
+    const { json, open, agreed } = run;
     this.close();
     try {
       const protocol = how === "run" && protocolIn(json);
@@ -106,7 +107,10 @@ export class ConsentDialog extends Dialog {
       await (open ? open() : connection.openScript(json, how));
       if (how === "run") await agreed?.();
     } catch (error) {
-      connection.showError(error);
+      if (!(error instanceof Error && "canRetry" in error)) return connection.showError(error);
+      // A reload would not follow the link again, so the dialog comes back.
+      connection.dismiss();
+      connection.askConsent({ ...run, problem: error.message });
     }
   }
 

@@ -1,10 +1,8 @@
 // The experiments whose base is the user's own run. They take its settings and the rules that are off, but none of its faults.
 
 import { bytes, count, inWords, list } from "@splitbrain/shared/format.js";
-import { isPython } from "@splitbrain/shared/jobs/language.js";
 import { separate } from "@splitbrain/shared/jobs/side-data.js";
 import { mayCut } from "@splitbrain/shared/jobs/splits.js";
-import { codesOf } from "../../../engine/job-queries.js";
 import { mixOf } from "../../../model/load.js";
 import type { JobSetup, ServiceSetup } from "../../../model/trials/setup.js";
 import { filesOf, splitOptionsOf } from "../../mapreduce/input/splits.js";
@@ -67,18 +65,16 @@ export const OWN: Readonly<Record<string, Experiment>> = {
       const { frame } = connection.view;
       const state = jobStateOf(connection);
       const { draft, source, pasted } = state;
-      const drafted = await state.job();
-      const hasPython = codesOf(drafted).some(isPython);
-      const job = hasPython ? { ...drafted, inputs: (await connection.jobs.checkSplits(drafted)).inputs } : drafted;
+      const job = await state.job();
       const config = { ...(await configOfDraft(connection, job)), without: frame.rulesOff };
       const options = splitOptionsOf(draft);
-      const files = mayCut(options) && !hasPython ? await filesOf(draft, pasted.text) : [];
+      const files = mayCut(options) ? await filesOf(draft, pasted.text) : [];
       const splits = files.length > 0 ? [splitSize(separate(source ?? "", files).inputs, options)] : [];
       const size = bytes(job.inputs.reduce((sum, { text }) => sum + text.length, 0));
       const uncut =
         splits.length > 0
           ? ""
-          : ` The split size is fixed, because ${hasPython ? "a mapper in Python may depend on where its input begins" : "the program reads whole files or the splits came with a run"}.`;
+          : " The split size is fixed, because the program reads whole files or the splits came with a run.";
       return {
         base: { kind: "job", config, job },
         settings: [WORKERS, ...splits, COMBINER],

@@ -8,10 +8,13 @@ test("a job of one's own gives the fingerprint in the browser that it gives nati
   const json = inject("ownProgram");
   expect(JSON.parse(json).fingerprint).toMatch(/^[0-9a-f]{16}$/);
   const page = await arrive({ hash: `#run=${await encoded(json)}` });
+  const requested: string[] = [];
+  page.context().on("request", (request) => requested.push(request.url()));
   await page.getByRole("button", { name: "Run this code" }).click();
   const lab = new Lab(page);
   await page.getByText("✓ The output equals the sequential run's.").waitFor();
   await lab.settled();
   expect(await page.getByText(/the engine has changed/).count()).toBe(0);
   expect(await lab.now()).toBe(JSON.parse(json).saved.at);
+  expect(requested.filter((url) => /\/python[/-]/.test(url))).toEqual([]);
 });

@@ -7,7 +7,6 @@ import { inflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { enablePython } from "splitbrain/python";
 import { expect, inject, onTestFinished } from "vitest";
-import { encoded } from "./support/code.js";
 import { JobPanel } from "./support/job.js";
 import { JobRun } from "./support/job-run.js";
 import { Lab } from "./support/lab.js";
@@ -51,10 +50,8 @@ test("a run with a crash has Node's fingerprint, and Python comes once, after co
     .link();
   expect(run.flow.maps[0]?.attempts.length).toBeGreaterThan(1);
 
-  const page = await arrive({ hash: `#run=${await encoded(inject("ownProgram"))}` });
+  const page = await arrive({ hash: "#learn" });
   const [lab, jobs, requests] = [new Lab(page), new JobPanel(page), requestsOfPython(page)];
-  await agree(page).click();
-  await jobs.equal.waitFor();
   await page.goto(inject("address") + hash);
   await agree(page).click({ trial: true });
   expect(requests).toEqual([]);

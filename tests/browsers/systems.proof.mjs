@@ -48,6 +48,8 @@ const RUNS = {
   },
   async "Python program"(visitor) {
     await visitor.open("#mapreduce/example/pagerank-python");
+    // The example replaces the first program a moment later, and moves the button.
+    await visitor.find("*", /^1\.tsv$/);
     await finishJob(visitor);
   },
 };

@@ -123,7 +123,7 @@ test("story runs a job in Python", () => {
   const mapper = "import sys\nfor line in sys.stdin:\n    print(line.upper())";
   write(
     "python.txt",
-    `title Python\nworkers 2\ntext a "b"\nsubmit program into 1 ---\n${mapper}\n---\nuntil the job is done\n`,
+    `title Python\nworkers 2\ntext a: b\nsubmit program into 1 ---\n${mapper}\n---\nuntil the job is done\n`,
   );
   expect(run(COMMAND, "story", "python.txt").stdout).toContain("The story holds.");
 });

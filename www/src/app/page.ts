@@ -13,7 +13,7 @@ import type { RunFile } from "../ui/files/read.js";
 import { DOWNLOAD_FAILED } from "../ui/panel.js";
 import { controls } from "../ui/style/controls.js";
 import { MemoryAddress, WindowAddress } from "./navigation/address-bar.js";
-import { openRunFile } from "./navigation/drops.js";
+import { withOpener } from "./navigation/drops.js";
 import { FULL_PAGES } from "./navigation/pages.js";
 import { Router } from "./navigation/router.js";
 import { isPaletteKey } from "./navigation/search-button.js";
@@ -71,7 +71,7 @@ export class Page extends LitElement {
     this.addEventListener("click", (event) => this.workspace && takeFocusBack(this.workspace, event));
     this.addEventListener("sb-go", (event) => void this.router.go((event as CustomEvent<string>).detail));
     this.addEventListener("sb-open-run", (event) => {
-      openRunFile(this, (event as CustomEvent<RunFile>).detail).catch((error) => this.connection.showError(error));
+      withOpener(this, ({ openRunFile }) => openRunFile(this, (event as CustomEvent<RunFile>).detail));
     });
   }
 

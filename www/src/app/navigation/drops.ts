@@ -1,95 +1,21 @@
-// Makes the whole page a drop zone, and takes each file to its place.
+// Makes the whole page a drop zone.
 
-import { encode, STORY } from "@splitbrain/shared/link.js";
-import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
-import { addressOf, PLACES, placeFor } from "../../model/places.js";
-import { DROP_EVENTS, dropped, droppedHistories, dropZone, type Inbox } from "../../ui/files/drops.js";
-import { kindOf } from "../../ui/files/kind.js";
-import { LIMITS } from "../../ui/files/limits.js";
-import { type RunFile, readText } from "../../ui/files/read.js";
+import { DROP_EVENTS, dropZone } from "../../ui/files/drops.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Page } from "../page.js";
-import { loadWorkshop } from "../shell/load-later.js";
 
-const loadLogs = () => import("../../features/server-logs/view.js").catch(() => null);
+/** Loads the code that opens files, and calls `use` with it. A notice shows any error. */
+export function withOpener(page: Page, use: (opener: typeof import("./open-files.js")) => Promise<void>): void {
+  import("./open-files.js")
+    .then(use, () => page.connection.say(DOWNLOAD_FAILED, "error"))
+    .catch((error: unknown) => page.connection.showError(error));
+}
 
 export function takeDrops(page: Page): void {
-  const zone = dropZone(
-    (...drop) => void open(page, ...drop).catch((error: unknown) => page.connection.showError(error)),
-  );
+  const zone = dropZone((...drop) => withOpener(page, ({ openFiles }) => openFiles(page, ...drop)));
   for (const name of DROP_EVENTS) document.addEventListener(name, zone);
   // The reader of logs starts while files are still held over the page.
-  document.addEventListener(
-    "dragenter",
-    async ({ dataTransfer }) => dataTransfer?.types.includes("Files") && (await loadLogs())?.warmUp(),
-  );
-}
-
-async function open(page: Page, files: readonly File[], entries: (FileSystemEntry | null)[]): Promise<void> {
-  if (page.route?.place === "mapreduce" && (await isJobInput(files))) {
-    const { connection } = page;
-    return (await import("../../features/mapreduce/input/intake.js")).intakeOf(connection).drop(files, entries);
-  }
-  const kinds = await Promise.all(files.map(kindOf));
-  const [first] = files;
-  if (first && files.length === 1) {
-    if (kinds[0] === "run") return openRunFile(page, { file: first, ...(await readText(first, LIMITS.run)) });
-    if (kinds[0] === "story") return openStory(page, first);
-    if (kinds[0] === "protocol") return openProgram(page, first);
-  }
-  const forLabs = files.filter((_, i) => kinds[i] === "lab" || kinds[i] === "run");
-  if (forLabs.length > 0) {
-    await deliver(page, forLabs, dropped, "labs");
-    if (forLabs.length < files.length)
-      page.connection.say("Only programs and saved runs were opened. To open the other files, drop them alone.");
-  } else if (kinds.includes("history") && !kinds.includes("log"))
-    await deliver(page, files, droppedHistories, "histories");
-  else {
-    await page.router.go(PLACES.logs.address);
-    await (await loadLogs())?.receive(files, "", entries);
-  }
-}
-
-/** A job can read any file. Only a single saved run or program is meant for something else. */
-async function isJobInput([first, second]: readonly File[]): Promise<boolean> {
-  if (!first || second) return true;
-  const head = await first
-    .slice(0, 64)
-    .text()
-    .catch(() => "");
-  return !/\.m?js$/i.test(first.name) && !/^\W*"splitbrain"\s*:/.test(head.replaceAll("\0", ""));
-}
-
-async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: "labs" | "histories"): Promise<void> {
-  await page.router.go(PLACES[place].address);
-  inbox.files = files;
-  inbox.arrived();
-}
-
-/** Opens a saved run in the place that fits it. A run of a user's program goes to the Go labs, which ask for that program. */
-export async function openRunFile(page: Page, { file, text, note }: RunFile): Promise<void> {
-  if (raftIn(text) || jobIn(text)) return deliver(page, [file], dropped, "labs");
-  const { connection } = await page.visit(placeFor(text));
-  await connection.openScript(text);
-  connection.remark(note);
-}
-
-async function openStory(page: Page, file: File): Promise<void> {
-  const { text, note } = await readText(file, LIMITS.story);
-  await page.router.go(STORY + (await encode(text)));
-  page.connection.remark(note);
-}
-
-async function openProgram(page: Page, file: File): Promise<void> {
-  if (page.route?.place === "mapreduce") {
-    const { connection } = page;
-    await (await import("../../features/mapreduce/program/file.js")).openProgramFile(connection, file);
-    return page.router.go(addressOf({ place: "mapreduce", scene: "program" }));
-  }
-  // Here a JavaScript file is more likely a model.
-  if (page.route?.place === "histories")
-    return page.connection.say(
-      `To use ${file.name} here, open it from the editor. To run it as a protocol, drop it on another place.`,
-    );
-  const [{ connection }, workshop] = await Promise.all([page.visit("protocol"), loadWorkshop()]);
-  await workshop.openFile(connection, file);
+  document.addEventListener("dragenter", ({ dataTransfer }) => {
+    if (dataTransfer?.types.includes("Files")) withOpener(page, async ({ loadLogs }) => (await loadLogs())?.warmUp());
+  });
 }

@@ -8,6 +8,8 @@ export interface Listing {
   readonly hidden: readonly string[];
 }
 
+export const isScript = ({ name }: Pick<Source, "name">): boolean => name.endsWith(".py");
+
 const sourceOf = (file: File, name: string): Source => ({ name, size: file.size, stream: () => file.stream() });
 
 const unreadable = (name: string, error: unknown): Source => ({

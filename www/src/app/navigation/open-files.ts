@@ -1,0 +1,99 @@
+// Takes each dropped file to its place.
+
+import { encode, STORY } from "@splitbrain/shared/link.js";
+import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
+import { addressOf, PLACES, placeFor } from "../../model/places.js";
+import { dropped, droppedHistories, type Inbox } from "../../ui/files/drops.js";
+import { kindOf } from "../../ui/files/kind.js";
+import { LIMITS } from "../../ui/files/limits.js";
+import { isScript, listDropped } from "../../ui/files/listing.js";
+import { type RunFile, readText } from "../../ui/files/read.js";
+import type { Page } from "../page.js";
+import { loadWorkshop } from "../shell/load-later.js";
+
+export const loadLogs = () => import("../../features/server-logs/view.js").catch(() => null);
+
+export async function openFiles(
+  page: Page,
+  files: readonly File[],
+  entries: (FileSystemEntry | null)[],
+): Promise<void> {
+  const isAtJobs = page.route?.place === "mapreduce";
+  if (await (isAtJobs ? isJobInput(files) : hasScripts(page, files, entries))) {
+    const { connection } = isAtJobs ? page : await page.visit("mapreduce");
+    return (await import("../../features/mapreduce/input/intake.js")).intakeOf(connection).drop(files, entries);
+  }
+  const kinds = await Promise.all(files.map(kindOf));
+  const [first] = files;
+  if (first && files.length === 1) {
+    if (kinds[0] === "run") return openRunFile(page, { file: first, ...(await readText(first, LIMITS.run)) });
+    if (kinds[0] === "story") return openStory(page, first);
+    if (kinds[0] === "protocol") return openProgram(page, first);
+  }
+  const forLabs = files.filter((_, i) => kinds[i] === "lab" || kinds[i] === "run");
+  if (forLabs.length > 0) {
+    await deliver(page, forLabs, dropped, "labs");
+    if (forLabs.length < files.length)
+      page.connection.say("Only programs and saved runs were opened. To open the other files, drop them alone.");
+  } else if (kinds.includes("history") && !kinds.includes("log"))
+    await deliver(page, files, droppedHistories, "histories");
+  else {
+    await page.router.go(PLACES.logs.address);
+    await (await loadLogs())?.receive(files, "", entries);
+  }
+}
+
+/** A job can read any file. Only a single saved run or program is meant for something else. */
+async function isJobInput([first, second]: readonly File[]): Promise<boolean> {
+  if (!first || second) return true;
+  const head = await first
+    .slice(0, 64)
+    .text()
+    .catch(() => "");
+  return !/\.m?js$/i.test(first.name) && !/^\W*"splitbrain"\s*:/.test(head.replaceAll("\0", ""));
+}
+
+/** A folder of logs or of a lab often has a script too, so a place that reads such folders keeps them. */
+async function hasScripts(
+  { route }: Page,
+  files: readonly File[],
+  entries: (FileSystemEntry | null)[],
+): Promise<boolean> {
+  const keepsFolders = ["logs", "histories", "labs"].includes(route?.place ?? "");
+  return (keepsFolders ? files : (await listDropped(files, entries)).sources).some(isScript);
+}
+
+async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: "labs" | "histories"): Promise<void> {
+  await page.router.go(PLACES[place].address);
+  inbox.files = files;
+  inbox.arrived();
+}
+
+/** Opens a saved run in the place that fits it. A run of a user's program goes to the Go labs, which ask for that program. */
+export async function openRunFile(page: Page, { file, text, note }: RunFile): Promise<void> {
+  if (raftIn(text) || jobIn(text)) return deliver(page, [file], dropped, "labs");
+  const { connection } = await page.visit(placeFor(text));
+  await connection.openScript(text);
+  connection.remark(note);
+}
+
+async function openStory(page: Page, file: File): Promise<void> {
+  const { text, note } = await readText(file, LIMITS.story);
+  await page.router.go(STORY + (await encode(text)));
+  page.connection.remark(note);
+}
+
+async function openProgram(page: Page, file: File): Promise<void> {
+  if (page.route?.place === "mapreduce") {
+    const { connection } = page;
+    await (await import("../../features/mapreduce/program/file.js")).openProgramFile(connection, file);
+    return page.router.go(addressOf({ place: "mapreduce", scene: "program" }));
+  }
+  // Here a JavaScript file is more likely a model.
+  if (page.route?.place === "histories")
+    return page.connection.say(
+      `To use ${file.name} here, open it from the editor. To run it as a protocol, drop it on another place.`,
+    );
+  const [{ connection }, workshop] = await Promise.all([page.visit("protocol"), loadWorkshop()]);
+  await workshop.openFile(connection, file);
+}

@@ -1,19 +1,12 @@
 // Users' files in the page: what is too large is not read, all text is decoded alike, and what a reader has assumed is shown.
 
-import type { Locator, Page } from "playwright-core";
+import type { Locator } from "playwright-core";
 import { expect } from "vitest";
+import { drop } from "./support/drop.js";
 import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 const file = (name: string, buffer: Buffer) => ({ name, mimeType: "text/plain", buffer });
-
-/** Drops files on the page, outside every panel. */
-const drop = (page: Page, files: Record<string, string>) =>
-  page.evaluate((texts) => {
-    const dataTransfer = new DataTransfer();
-    for (const [name, text] of Object.entries(texts)) dataTransfer.items.add(new File([text], name));
-    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-  }, files);
 
 /** Chooses a file that claims a size of 3 GB. To read it is an error of the page, which fails the test. */
 const chooseHuge = (input: Locator, name: string) =>

@@ -57,7 +57,7 @@ export const importsOf = (text: string): string[] =>
     ([, from, list = ""]) => from ?? list.split(",").flatMap((name) => /\w+/.exec(name) ?? []),
   );
 
-function roleOf({ name }: File): Role | undefined {
+export function roleOf({ name }: File): Role | undefined {
   const bare = name.replace(/map[-_ ]?red(?:uce)?/i, "").replace(/([a-z])([A-Z])/g, "$1_$2");
   const word = (bare.match(/mapper|combiner|reducer/gi) ?? bare.match(/map|combin|reduc|(?<![a-z])red(?![a-z])/gi))?.at(
     -1,

@@ -1,7 +1,10 @@
 // The job that Run would submit, as the user has set it up.
 
+import { isPython } from "@splitbrain/shared/jobs/language.js";
+import { planFor } from "@splitbrain/shared/jobs/plan.js";
 import { appOf, codeOf, DEFAULT_PATTERN, exampleNamed, PLAIN_WORD_COUNT } from "@splitbrain/shared/jobs/programs.js";
 import { type SampleName, sampleNamed } from "@splitbrain/shared/jobs/samples.js";
+import { hasCombiner } from "@splitbrain/shared/jobs/scripts.js";
 import { paramsIn } from "@splitbrain/shared/jobs/side-data.js";
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { JobInput, Text } from "splitbrain";
@@ -68,7 +71,15 @@ export function choiceOf(program: string, draft: JobDraft): Partial<JobDraft> {
   return { program, records, combine: combine || (draft.combine && example.hasCombiner), params: {}, ...input };
 }
 
-/** Returns the draft's program in JavaScript; null if it exists only in Rust. `own` is the user's own program. */
+/** Returns what changes when the user's own `code` takes the place of `before`. Python begins with Hadoop's defaults, and gets every line. */
+export function codeChange(before: string, code: string): Partial<JobDraft> {
+  if (!isPython(code)) return {};
+  const plan = planFor([], { records: "lines", code });
+  if (!isPython(before)) return { records: "lines", skipHeader: false, ...plan };
+  return plan.combine === hasCombiner(before) ? {} : { combine: plan.combine };
+}
+
+/** Returns the code of the draft's program; null if it exists only in Rust. `own` is the user's own program. */
 export function sourceOf(
   { program, pattern, broughtCode, input, records, combine }: JobDraft,
   own: string,
@@ -85,9 +96,12 @@ export function engineAppOf(draft: JobDraft, own: string, files: Record<string, 
   const app = example ? appOf(example, draft) : { module: { code: sourceOf(draft, own) ?? "" } };
   const { code } = moduleOf({ app }) ?? {};
   if (code === undefined) return app;
-  const params = Object.entries(draft.params).filter(([name, value]) => value !== "" && paramsIn(code).has(name));
-  return { module: { code, files, params: Object.fromEntries(params) } };
+  return { module: { code, files, params: paramsOf(draft, code) } };
 }
+
+/** Returns the parameters of `code` that the user has set. */
+export const paramsOf = ({ params }: JobDraft, code: string): Record<string, string> =>
+  Object.fromEntries(Object.entries(params).filter(([name, value]) => value !== "" && paramsIn(code).has(name)));
 
 type Module = Extract<JobInput["app"], { module: unknown }>["module"];
 

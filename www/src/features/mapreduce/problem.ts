@@ -2,6 +2,8 @@
 
 import { count, cut } from "@splitbrain/shared/format.js";
 import { headerOf } from "@splitbrain/shared/jobs/advice.js";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
+import { placeOf } from "@splitbrain/shared/jobs/scripts.js";
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { Problem } from "../../model/job.js";
 
@@ -10,8 +12,12 @@ type Quoted = NonNullable<Problem["record"]>;
 const MAX_QUOTED = 200;
 
 /** Formats a position in the program as the prefix of an error: ` at line 3, column 7: `. Unknown parts are left out. */
-export function positionText({ line, column }: Pick<Problem, "line" | "column">): string {
+export function positionText({ line, column }: Pick<Problem, "line" | "column">, code: string | null): string {
   if (line === null) return ": ";
+  if (code !== null && isPython(code)) {
+    const place = placeOf(code, line);
+    return ` at line ${place.line} of ${place.name}: `;
+  }
   return column === null ? ` at line ${line}: ` : ` at line ${line}, column ${column}: `;
 }
 

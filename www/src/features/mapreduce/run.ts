@@ -2,8 +2,10 @@
 
 import { errorText, list } from "@splitbrain/shared/format.js";
 import { splitSizes } from "@splitbrain/shared/jobs/plan.js";
+import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import type { Action, Config, JobInput } from "splitbrain";
 import { type Connection, Handled } from "../../engine/connection.js";
+import { Cancelled, EngineLost } from "../../engine/watchdog.js";
 import { fractionDone } from "../../model/jobs.js";
 import { isInCharge, type View } from "../../model/view.js";
 import { breakdownOf, clusterOf, configFor, isSameCluster, isUnderWay } from "./cluster.js";
@@ -32,11 +34,13 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
   if (state.submission.kind === "preparing") return false;
   state.report({ kind: "preparing" });
   if (connection.busy) connection.cancel();
+  // The notice about opened scripts would take the room of the progress bar.
+  if (state.isPython) connection.dismiss();
   try {
     // A run that is still being opened is the one that the user means.
     await connection.refresh();
     const opened = connection.view?.opened;
-    const job = await state.job();
+    const { job, notes } = await checkedJob(connection);
     const objection = anyway ? null : await tryProgram(connection, job);
     if (objection) {
       state.report(objection);
@@ -47,7 +51,7 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     await connection.refresh();
     if (connection.view?.opened !== opened) throw new Error("Another run was opened meanwhile.");
     const remark = await prepareCluster(connection, job, config);
-    state.submitting(job);
+    state.submitting(job, notes);
     await connection.submit(job);
     state.report({ kind: "none" });
     if (toEnd) void runToEnd(connection);
@@ -55,12 +59,31 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     if (remark) connection.say(remark);
     return true;
   } catch (error) {
-    state.report(error instanceof Handled ? { kind: "none" } : { kind: "refused", message: errorText(error) });
+    state.report(refusalFor(error, state.isPython));
     return false;
   }
 }
 
-/** Checks a program in JavaScript, and tries it on a small input or on a sample of a large one, so that a bug shows at once. */
+function refusalFor(error: unknown, isPython: boolean): Submission {
+  if (!(error instanceof Handled)) return { kind: "refused", message: errorText(error) };
+  // Python counts no steps inside a built-in function, so only the watchdog ends a loop there.
+  const hasHung = isPython && error.cause instanceof EngineLost && !(error.cause instanceof Cancelled);
+  return hasHung
+    ? { kind: "refused", message: "The program did not finish. Look for a loop that never ends." }
+    : { kind: "none" };
+}
+
+/** Returns the draft's job. A user's mapper in Python that needs whole files gets them, and `notes` then says so. */
+export async function checkedJob(connection: Connection): Promise<{ job: JobInput; notes: string[] }> {
+  const state = jobStateOf(connection);
+  const needsCheck = state.isPython && !exampleNamed(state.draft.program);
+  const job = await state.job();
+  if (!needsCheck) return { job, notes: [] };
+  const { inputs, notes } = await connection.jobs.checkSplits(job);
+  return { job: { ...job, inputs }, notes };
+}
+
+/** Checks a user's program, and tries it on a small input or on a sample of a large one, so that a bug shows at once. */
 async function tryProgram(connection: Connection, job: JobInput): Promise<Submission | null> {
   if (!moduleOf(job)) return null;
   const isSmall =
@@ -68,6 +91,10 @@ async function tryProgram(connection: Connection, job: JobInput): Promise<Submis
   const problem = await connection.jobs.tryJob(isSmall ? job : { ...job, inputs: trialInputs(job) });
   // In a sample, reduce gets incomplete groups, on which a correct join can fail.
   if (!problem || (!isSmall && problem.task?.phase === "reduce")) return null;
+  // A script may need the rest of its file.
+  const isOfLine = job.inputs.some(({ name }) => problem.record?.kind === "input" && problem.record.file === name);
+  if (!isSmall && problem.task && problem.kind === "thrown" && !isOfLine && jobStateOf(connection).isPython)
+    return null;
   return { kind: problem.task ? "tried" : "invalid", problem };
 }
 

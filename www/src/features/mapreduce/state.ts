@@ -1,6 +1,7 @@
 // What the parts of the MapReduce place share: the next job, the followed key, and the part of the job that is opened.
 
-import { EXAMPLES, PLAIN_WORD_COUNT } from "@splitbrain/shared/jobs/programs.js";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
+import { EXAMPLES, exampleNamed, PLAIN_WORD_COUNT } from "@splitbrain/shared/jobs/programs.js";
 import { sideFileNames } from "@splitbrain/shared/jobs/side-data.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
 import type { Job, JobInput, Text } from "splitbrain";
@@ -12,7 +13,7 @@ import type { Draft } from "../../ui/drafts/draft.js";
 import { draftAt } from "../../ui/drafts/store.js";
 import { fingerprintOf, inputOf, jobsIn, optionsOf, programOf, type SavedJob } from "./brought.js";
 import { sideFilesOf, splitsOf } from "./input/splits.js";
-import { choiceOf, engineAppOf, FIRST_DRAFT, type JobDraft, sourceOf } from "./job-draft.js";
+import { choiceOf, codeChange, engineAppOf, FIRST_DRAFT, type JobDraft, paramsOf, sourceOf } from "./job-draft.js";
 import { entryOf, type StoredDraft, storedDraftIn } from "./stored-draft.js";
 
 export { type Cluster, clusterOf } from "./cluster.js";
@@ -50,6 +51,8 @@ export class JobState {
   /** The user's own program. */
   readonly code: Draft;
   readonly pasted: Draft;
+  /** Why the last job got other splits than the draft has. */
+  splitNotes: readonly string[] = [];
 
   #draft: JobDraft;
   #followedKey: string | null = null;
@@ -106,9 +109,18 @@ export class JobState {
     return this.#draft;
   }
 
-  /** The draft's program in JavaScript; null if it exists only in Rust. */
+  /** The code of the draft's program; null if it exists only in Rust. */
   get source(): string | null {
     return sourceOf(this.draft, this.code.text);
+  }
+
+  get isPython(): boolean {
+    return isPython(this.source ?? "");
+  }
+
+  get sideFileNames(): string[] {
+    const code = this.source ?? "";
+    return sideFileNames(code, paramsOf(this.draft, code));
   }
 
   get followedKey(): string | null {
@@ -147,23 +159,32 @@ export class JobState {
     store(this.#storageKey, entryOf(this.#draft, this.#lastFingerprint));
   }
 
-  chooseProgram(program: string): void {
-    this.change(choiceOf(program, this.draft));
+  /** Changes the input, with the options that suit it. A user's Python keeps its options, because its output may depend on them. */
+  chooseInput(change: Partial<JobDraft>): void {
+    const { program, reduceTasks, combine } = this.draft;
+    this.change(this.isPython && !exampleNamed(program) ? { ...change, reduceTasks, combine } : change);
+  }
+
+  /** `before` is the code of which the program is a new version, if it is one. */
+  chooseProgram(program: string, before = ""): void {
+    const code = exampleNamed(program) ? null : sourceOf({ ...this.draft, program }, this.code.text);
+    this.change({ ...choiceOf(program, this.draft), ...codeChange(before, code ?? "") });
   }
 
   /** Takes what the user has typed. An edited example becomes the user's own program, and the earlier one is set aside. */
   editProgram(code: string): void {
-    if (code !== this.source) this.#stopFollowing();
-    if (this.draft.program === "script") this.code.edit(code);
+    const { source, draft } = this;
+    if (code !== source) this.#stopFollowing();
+    if (draft.program === "script") this.code.edit(code);
     else this.code.replace(code);
-    this.chooseProgram("script");
+    this.chooseProgram("script", exampleNamed(draft.program) ? "" : (source ?? ""));
   }
 
   /** Makes `code` the user's own program, and sets the earlier one aside. */
-  replaceProgram(code: string): void {
+  replaceProgram(code: string, before = ""): void {
     this.#stopFollowing();
     this.code.replace(code);
-    this.chooseProgram("script");
+    this.chooseProgram("script", before);
   }
 
   follow(key: string | null): void {
@@ -189,7 +210,8 @@ export class JobState {
   }
 
   /** Notes that `job`, which was made from the draft, is submitted to the open run. */
-  submitting({ app, inputs }: JobInput): void {
+  submitting({ app, inputs }: JobInput, splitNotes: readonly string[] = []): void {
+    this.splitNotes = splitNotes;
     const { program, input } = this.draft;
     if (this.#followedIn !== "" && this.#followedIn !== `${program} ${input}`) this.#followedKey = null;
     this.#followedIn = `${program} ${input}`;
@@ -212,7 +234,7 @@ export class JobState {
       records,
       records === "whole" && program,
       this.pasted.text,
-      sideFileNames(code).join(),
+      this.sideFileNames.join(),
     ];
     if (this.#splits?.from.every((value, i) => value === from[i])) return this.#splits.texts;
     this.#splits = { from, texts: splitsOf(this.#draft, this.pasted.text, code) };
@@ -261,6 +283,7 @@ export class JobState {
     const [isFirst, stored, last] = [this.#run === 0, this.#stored, jobs.at(-1)];
     this.#run = run;
     this.#stored = null;
+    this.splitNotes = [];
     this.#opened = null;
     if (last) this.#followedKey = null;
     this.#lastFingerprint = last ? fingerprintOf(last.app, last.inputs) : "";

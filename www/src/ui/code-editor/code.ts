@@ -6,6 +6,7 @@ import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language
 import { type Diagnostic, lintGutter, setDiagnostics } from "@codemirror/lint";
 import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
 import { type CSSResultGroup, css, LitElement, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { ScriptProblem } from "splitbrain";
@@ -35,6 +36,7 @@ export class Code extends LitElement {
   /** Whether the editor scrolls to each new error. */
   protected readonly scrollsToProblem: boolean = true;
   readonly #naming = new Compartment();
+  readonly #language = new Compartment();
   #view: EditorView | null = null;
 
   /** CodeMirror's editor; null while the element is not in the page. */
@@ -62,6 +64,17 @@ export class Code extends LitElement {
       state: EditorState.create({ doc: this.code, extensions: this.#extensions() }),
     });
     this.#showProblem();
+    void this.#chooseLanguage();
+  }
+
+  /** The code decides. If Python's parser cannot be downloaded, the code has no colours. */
+  async #chooseLanguage() {
+    if (this.forms || import.meta.env.WITHOUT_PYTHON) return;
+    const { code } = this;
+    const language = isPython(code) ? (await import("./python.js").catch(() => null))?.python : javascriptLanguage;
+    const view = this.#view;
+    if (view && code === this.code && language !== this.#language.get(view.state))
+      view.dispatch({ effects: this.#language.reconfigure(language ?? []) });
   }
 
   /** Returns the CodeMirror configuration: language, highlighting, keys, and the listener that sends `edit` events. */
@@ -74,7 +87,7 @@ export class Code extends LitElement {
       indentOnInput(),
       bracketMatching(),
       highlightActiveLine(),
-      this.forms ? story(this.forms) : javascriptLanguage,
+      this.forms ? story(this.forms) : this.#language.of(javascriptLanguage),
       indentUnit.of("  "),
       EditorView.lineWrapping,
       EditorState.readOnly.of(this.readonly),
@@ -123,6 +136,7 @@ export class Code extends LitElement {
     if (changed.has("label")) view.dispatch({ effects: this.#naming.reconfigure(this.#attributes()) });
     if (changed.has("code") && view.state.doc.toString() !== this.code)
       view.dispatch({ changes: replacement(view.state.doc.toString(), this.code) });
+    if (changed.has("code")) void this.#chooseLanguage();
     if (changed.has("problem")) this.#showProblem();
   }
 

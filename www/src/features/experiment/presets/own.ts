@@ -6,7 +6,8 @@ import { mayCut } from "@splitbrain/shared/jobs/splits.js";
 import { mixOf } from "../../../model/load.js";
 import type { JobSetup, ServiceSetup } from "../../../model/trials/setup.js";
 import { filesOf, splitOptionsOf } from "../../mapreduce/input/splits.js";
-import { configOfDraft } from "../../mapreduce/run.js";
+import { paramsOf } from "../../mapreduce/job-draft.js";
+import { checkedJob, configOfDraft } from "../../mapreduce/run.js";
 import { jobStateOf } from "../../mapreduce/state.js";
 import type { Design, Experiment } from "../experiment.js";
 import {
@@ -65,11 +66,12 @@ export const OWN: Readonly<Record<string, Experiment>> = {
       const { frame } = connection.view;
       const state = jobStateOf(connection);
       const { draft, source, pasted } = state;
-      const job = await state.job();
+      const { job, notes } = await checkedJob(connection);
       const config = { ...(await configOfDraft(connection, job)), without: frame.rulesOff };
       const options = splitOptionsOf(draft);
-      const files = mayCut(options) ? await filesOf(draft, pasted.text) : [];
-      const splits = files.length > 0 ? [splitSize(separate(source ?? "", files).inputs, options)] : [];
+      const files = mayCut(options) && notes.length === 0 ? await filesOf(draft, pasted.text) : [];
+      const { inputs } = separate(source ?? "", files, paramsOf(draft, source ?? ""));
+      const splits = files.length > 0 ? [splitSize(inputs, options)] : [];
       const size = bytes(job.inputs.reduce((sum, { text }) => sum + text.length, 0));
       const uncut =
         splits.length > 0

@@ -2,6 +2,7 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
+import { hasCombiner as hasPythonCombiner } from "@splitbrain/shared/jobs/scripts.js";
 import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import type { View } from "../../../model/view.js";
@@ -25,7 +26,7 @@ export function drawCombiner(state: JobState) {
 
 export const drawCombinerNote = (state: JobState) =>
   state.draft.combine && !hasCombiner(state)
-    ? html`<p class="fine hold">This program has no <code>combine</code> function, so nothing is combined.</p>`
+    ? html`<p class="fine hold">This program has no ${state.isPython ? "combiner" : html`<code>combine</code> function`}, so nothing is combined.</p>`
     : nothing;
 
 export function drawMode(state: JobState, { config }: View) {
@@ -81,10 +82,13 @@ function reveal({ target }: Event): void {
 }
 
 export const drawRecords = (state: JobState) =>
-  drawSelect("Records", RECORDS, state.draft.records, (records) => state.change({ records }));
+  state.isPython
+    ? nothing
+    : drawSelect("Records", RECORDS, state.draft.records, (records) => state.change({ records }));
 
-const hasCombiner = ({ draft, source }: JobState): boolean =>
-  exampleNamed(draft.program)?.hasCombiner ?? /\bcombine\b/.test(source ?? "");
+const hasCombiner = ({ draft, source, isPython }: JobState): boolean =>
+  exampleNamed(draft.program)?.hasCombiner ??
+  (isPython ? hasPythonCombiner(source ?? "") : /\bcombine\b/.test(source ?? ""));
 
 const hasLocalDisks = ({ mapReduce, intermediate }: Cluster): boolean =>
   mapReduce === "lab" && intermediate === "local";

@@ -1,11 +1,11 @@
 // A program to read at a glance. Its comments are left to the editor, and its colours come when the parser has been downloaded.
 
-import { css, html } from "lit";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
+import { css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { guard } from "lit/directives/guard.js";
 import { markInvisible } from "../../../ui/code-editor/load.js";
 import { Styled } from "../../../ui/panel.js";
-import type { tokensOf } from "./tokens.js";
+import type { Token } from "./tokens.js";
 
 /** A longer program is read in the editor. */
 const MAX_LENGTH = 4_000;
@@ -37,23 +37,24 @@ export class Listing extends Styled {
   `;
 
   @property() code = "";
-  @state() private tokensOf: typeof tokensOf | null = null;
+  @state() private tokens: readonly Token[] = [];
 
-  protected override firstUpdated() {
-    import("./tokens.js").then(
-      ({ tokensOf }) => {
-        this.tokensOf = tokensOf;
-      },
-      // The code can be read without colours.
-      () => {},
-    );
+  protected override willUpdate(changed: PropertyValues) {
+    // The code can be read without colours.
+    if (changed.has("code")) this.#highlight(this.code).catch(() => {});
+  }
+
+  async #highlight(code: string) {
+    const text = markInvisible(code.length > MAX_LENGTH ? `${code.slice(0, MAX_LENGTH)}…` : code)
+      .replace(isPython(code) ? /^[ \t]*(#(?! ==> ).*)?\n/gm : /^[ \t]*(\/\/.*)?\n/gm, "")
+      .trimEnd();
+    this.tokens = [{ text, kind: "" }];
+    const tokens = await (await import("./tokens.js")).tokensOf(text, isPython(code));
+    if (code === this.code) this.tokens = tokens;
   }
 
   override render() {
-    const code = markInvisible(this.code.length > MAX_LENGTH ? `${this.code.slice(0, MAX_LENGTH)}…` : this.code);
-    const shown = code.replace(/^[ \t]*(\/\/.*)?\n/gm, "").trimEnd();
-    const draw = () =>
-      this.tokensOf?.(shown).map(({ text, kind }) => html`<span class=${kind}>${text}</span>`) ?? shown;
-    return html`<pre tabindex="0" role="group" aria-label="Code of the program">${guard([shown, this.tokensOf], draw)}</pre>`;
+    const spans = this.tokens.map(({ text, kind }) => html`<span class=${kind}>${text}</span>`);
+    return html`<pre tabindex="0" role="group" aria-label="Code of the program">${spans}</pre>`;
   }
 }

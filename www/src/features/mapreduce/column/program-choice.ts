@@ -44,7 +44,7 @@ export function drawChoice(state: JobState) {
     state.chooseProgram(textOf(event));
     if (textOf(event) === "script" || EXERCISES[textOf(event)]?.challenge) send(event.target, "sb-scene", "program");
   };
-  return html`<select class="choice" aria-label="Program" title=${exampleNamed(program)?.about ?? "map and reduce in JavaScript"} @change=${choose}>
+  return html`<select class="choice" aria-label="Program" title=${exampleNamed(program)?.about ?? "map and reduce in JavaScript or Python"} @change=${choose}>
     ${option("script", "My own program")}${broughtCode === "" ? nothing : option("run", "Program of this run")}${groups}</select>`;
 }
 

@@ -40,7 +40,7 @@ export class JobRemarks extends Panel {
     const { notes = [], wrong } = this.#answer.value ?? {};
     return html`${wrong === null ? html`<p class="good" role="status"><b>✓ Solved.</b> Every record is right.</p>` : nothing}
       ${wrong ? html`<p class="hold" role="status"><b>Not solved yet.</b> ${wrong}</p>` : nothing}
-      ${notes.map((note) => html`<p class="hold" role="note">${note}</p>`)}`;
+      ${[...state.splitNotes, ...notes].map((note) => html`<p class="hold" role="note">${note}</p>`)}`;
   }
 
   async #ask(input: string): Promise<Remarks> {

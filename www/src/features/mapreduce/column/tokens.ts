@@ -1,7 +1,7 @@
-// Highlights JavaScript with the editor's parser, but without the editor, which is four times as large.
+// Highlights a program with the editor's parser, but without the editor, which is four times as large.
 
 import { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
-import { parser } from "@lezer/javascript";
+import { parser as javascript } from "@lezer/javascript";
 
 const KINDS = tagHighlighter([
   { tag: tags.keyword, class: "keyword" },
@@ -11,8 +11,14 @@ const KINDS = tagHighlighter([
   { tag: tags.comment, class: "soft" },
 ]);
 
-export function tokensOf(code: string): { text: string; kind: string }[] {
-  const tokens: { text: string; kind: string }[] = [];
+export interface Token {
+  readonly text: string;
+  readonly kind: string;
+}
+
+export async function tokensOf(code: string, isPython: boolean): Promise<Token[]> {
+  const parser = !import.meta.env.WITHOUT_PYTHON && isPython ? (await import("@lezer/python")).parser : javascript;
+  const tokens: Token[] = [];
   const add = (text: string, kind = "") => tokens.push({ text, kind });
   highlightCode(code, parser.parse(code), KINDS, add, () => add("\n"));
   return tokens;

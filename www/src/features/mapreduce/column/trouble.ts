@@ -103,7 +103,7 @@ export class Trouble extends Panel {
     const anyway = () => void runDraft(this.connection, { anyway: true, toEnd: this.editing });
     return drawBox(
       role,
-      html`<p><b>The program failed</b>${positionText(problem)}${problem.message}</p>${drawQuote(problem)}
+      html`<p><b>The program failed</b>${positionText(problem, this.#job.state.source)}${problem.message}</p>${drawQuote(problem)}
         <div class="row">${this.#drawSkipHeader(problem)}${this.#drawEdit()}
           ${isTrial ? html`<button title="See what the cluster does when a task fails" @click=${anyway}>Run it anyway</button>` : nothing}</div>`,
     );
@@ -122,7 +122,7 @@ export class Trouble extends Panel {
     };
     return drawBox(
       "alert",
-      html`<p><b>The job failed</b> in ${placeOfFailure(job, this.view.flow?.job?.chain)}${positionText(failure)}${failure.message}</p>${problem && drawQuote(problem)}
+      html`<p><b>The job failed</b> in ${placeOfFailure(job, this.view.flow?.job?.chain)}${positionText(failure, job.code)}${failure.message}</p>${problem && drawQuote(problem)}
         <p class="soft">${whatNext(job, isRefused)}</p>
         <div class="row">${problem && this.#drawSkipHeader(problem)}${job.code === null || isRefused ? nothing : this.#drawEdit()}
           ${canSkip ? html`<button title="Run again, and leave out the records on which the program fails (§4.6)" @click=${skip}>Run without bad records</button>` : nothing}</div>`,

@@ -10,7 +10,7 @@ function* playJob(staging: JobStaging): Script<string> {
   const { job } = staging;
   yield* staging.until(() => staging.job.mapsDone > 0, "no map was completed");
   if (job.combine && staging.job.pairsEmitted > 0 && staging.job.pairsCombined === null)
-    throw new CannotStage("this program has no combiner. Choose Word count, or add a combine function");
+    throw new CannotStage("this program has no combiner. Choose Word count, or add one");
   yield* staging.stepDone();
   yield* staging.until(() => staging.job.mapsDone === staging.flow.maps.length, "the maps were not completed");
   yield* staging.stepDone();

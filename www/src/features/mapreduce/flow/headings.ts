@@ -24,7 +24,10 @@ export interface Caption {
 
 /** Returns how a key gets its partition, such as `hash("whale") mod 2 = 0`; null if it has none. */
 export function arithmetic(key: string, { by, reduces, reduce, hashed, firstByte }: Partitioning): string | null {
-  const quoted = (text: string) => `"\u2068${cut(printable(text), 12)}\u2069"`;
+  const quoted = (text: string) => {
+    const mark = text.startsWith('"') ? "'" : '"';
+    return `${mark}\u2068${cut(printable(text), 12)}\u2069${mark}`;
+  };
   if (reduce === null) return null;
   if (by === "range") return `⌊${firstByte ?? 0} × ${reduces} ÷ 128⌋ → ${reduce}`;
   if (by === "program") return `partition(${quoted(key)}) → ${reduce}`;

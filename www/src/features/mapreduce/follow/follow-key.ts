@@ -10,7 +10,7 @@ import { textOf } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
 import { hues } from "../../../ui/style/controls.js";
 import { jobStateOf } from "../state.js";
-import { LineageController } from "./lineage.js";
+import { LineageController, pythonJson } from "./lineage.js";
 import { quoted } from "./sentence.js";
 import { type Row, type Step, stepsOf } from "./steps.js";
 import { followStyle } from "./style.js";
@@ -32,6 +32,8 @@ export class FollowKey extends Panel {
   @query("input") private field!: HTMLInputElement;
   readonly #lineage = new LineageController(this);
   #typing: ReturnType<typeof setTimeout> | undefined;
+  /** The last key that was followed from here. It stays in the field if the job has it in quotes, so that the user can type on. */
+  #entered = "";
   #suggestedFor = "";
   /** The key whose steps were last scrolled into sight. */
   #revealed: string | null = null;
@@ -73,7 +75,7 @@ export class FollowKey extends Panel {
     return html`<form @submit=${this.#onSubmit}>
         <input class=${key === null ? "" : "followed"} aria-label="Key to follow" placeholder="Type a key, or click one in the picture"
           autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go"
-          .value=${live(this.typed ?? key ?? "")} @input=${this.#onInput} />
+          .value=${live(this.typed ?? (key === pythonJson(this.#entered) ? this.#entered : key) ?? "")} @input=${this.#onInput} />
         ${key === null ? nothing : html`<button type="button" aria-label="Stop following" title="Stop following this key" @click=${() => this.#choose(null)}>✕</button>`}
       </form>
       ${key === null ? this.#drawKeys(this.suggested) : this.#drawAnswer(key)}`;
@@ -125,6 +127,7 @@ export class FollowKey extends Panel {
   #follow(key: string | null) {
     clearTimeout(this.#typing);
     this.typed = null;
+    this.#entered = key ?? "";
     jobStateOf(this.connection).follow(key);
   }
 }

@@ -1,5 +1,6 @@
 // The one query for the followed key's lineage, which the column, the pictures and the headline share.
 
+import { isPython } from "@splitbrain/shared/jobs/language.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
 import type { Connection } from "../../../engine/connection.js";
 import { perConnection } from "../../../engine/per-connection.js";
@@ -10,6 +11,10 @@ import { headlineOf } from "./sentence.js";
 
 /** While the run plays, the engine gets this many times a query's duration for itself before the next one. */
 const REST_FACTOR = 3;
+
+/** Returns a string as Python's `json.dumps` writes it. */
+export const pythonJson = (text: string): string =>
+  JSON.stringify(text).replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 
 class LineageQuery {
   /** The latest answer about the followed key and the job in view. It stays until that of a newer moment has arrived. */
@@ -57,7 +62,12 @@ class LineageQuery {
     const start = performance.now();
     // A notice has shown any error. The next version of the job is asked again.
     const answer = await this.connection.jobs.lineage(key, { signal, progress }).catch(() => null);
+    // mrjob writes a key as JSON, so a word has quotes that a user does not type.
+    const json = pythonJson(key);
+    const mayBeJson = answer && !answer.found && isPython(this.connection.view?.frame.job?.code ?? "");
+    const other = mayBeJson ? await this.connection.jobs.lineage(json, { signal, progress }).catch(() => null) : null;
     if (signal.aborted) return;
+    if (other?.found) return jobStateOf(this.connection).follow(json);
     this.value = answer;
     this.progress = null;
     // The run may have moved before the engine got the question.

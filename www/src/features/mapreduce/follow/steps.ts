@@ -86,7 +86,7 @@ function input({ found, maps, lineCount, mapCount, mapsPending, linesBy }: Linea
   const splits = `${count(mapCount, "split")}${mapsPending > 0 ? " so far" : ""}`;
   const text =
     linesBy === "text-search"
-      ? `It comes from ${splits}. Map got whole files, where ${count(lineCount, "line contains", "lines contain")} its text.`
+      ? `It comes from ${splits}. Map did not emit it line by line, but ${count(lineCount, "line contains", "lines contain")} its text.`
       : `${count(lineCount, "line")} in ${splits}.`;
   const rows = lines.map(({ file, line, text, ranges }) => ({
     label: `${file}:${line}`,

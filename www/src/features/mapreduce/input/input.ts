@@ -5,7 +5,6 @@ import { type Advice, adviceFor } from "@splitbrain/shared/jobs/advice.js";
 import { MAX_PAGE_BYTES, refusal } from "@splitbrain/shared/jobs/plan.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { exerciseOf, SAMPLES, type SampleName } from "@splitbrain/shared/jobs/samples.js";
-import { sideFileNames } from "@splitbrain/shared/jobs/side-data.js";
 import { totalBytes } from "@splitbrain/shared/jobs/splits.js";
 import { hasSplitter, type TableProgram, tableProgramFor } from "@splitbrain/shared/jobs/table-program.js";
 import { css, html, nothing } from "lit";
@@ -21,7 +20,7 @@ import { JobStateController } from "../state.js";
 import { filesChange, inputChange } from "./choice.js";
 import "./file-list.js";
 import { type Intake, intakeOf, type Reading } from "./intake.js";
-import { filesOf, splitOptionsOf } from "./splits.js";
+import { filesOf, sideNameOf, splitOptionsOf } from "./splits.js";
 
 /** What is known about the chosen input once its files are there. */
 interface Findings {
@@ -140,11 +139,17 @@ export class JobInputElement extends Connected {
   }
 
   override render() {
-    const { input, brought, program } = this.#job.state.draft;
+    const { draft, sideFileNames, isPython } = this.#job.state;
+    const { input, brought, program } = draft;
     const samples = SAMPLES.filter(({ name }) => !exerciseOf(name) || name === input || name === `exercise/${program}`);
-    const side = sideFileNames(this.#job.state.source ?? "");
+    // In Python, any string that looks like a file's name may be one.
+    const side = isPython
+      ? draft.files.flatMap((file) => (input === "own" && sideNameOf(file, sideFileNames)) || [])
+      : sideFileNames;
     const { reading } = this.#intake;
-    const { advice, tooLarge } = this.findings;
+    const { tooLarge } = this.findings;
+    // A script reads its lines itself, so it can join those of a row.
+    const advice = this.findings.advice.filter(({ kind }) => !isPython || kind !== "quoted-line-break");
     const option = (name: string, title: string) =>
       html`<option value=${name} .selected=${live(input === name)}>${title}</option>`;
     const zone = dropZone(
@@ -168,7 +173,7 @@ export class JobInputElement extends Connected {
     const about = SAMPLES.find(({ name }) => name === input)?.about ?? `${count(brought.length, "split")}.`;
     const button = { label: "Use your own files", name: "Input files", style: "link", chooses: "files" } as const;
     return html`<p class="fine">${about}
-      ${drawFileButton({ ...button, title: "Choose files, or drop them anywhere on this page" }, this.#addChosen)}</p>`;
+      ${drawFileButton({ ...button, title: "Choose input files and Python scripts, or drop them anywhere on this page" }, this.#addChosen)}</p>`;
   }
 
   #drawOwn() {
@@ -206,7 +211,7 @@ export class JobInputElement extends Connected {
   #drawTable() {
     const { state } = this.#job;
     const { table, advice } = this.findings;
-    if (!table) return nothing;
+    if (!table || state.isPython) return nothing;
     const quoted = hasSplitter(state.source ?? "") ? null : advice.find(({ kind }) => kind === "quoted-delimiter");
     const start = () => {
       state.replaceProgram(table.code);
@@ -224,7 +229,8 @@ export class JobInputElement extends Connected {
   #drawHeader() {
     const { state } = this.#job;
     const { input, files, skipHeader } = state.draft;
-    const advice = this.findings.advice.find(({ kind }) => kind === "header");
+    // A script expects what a pipe gives it. If it skips the header itself, skipping it here too would lose a row.
+    const advice = state.isPython ? undefined : this.findings.advice.find(({ kind }) => kind === "header");
     const hasOwnText = input === "own" && (files.length > 0 || state.pasted.text !== "");
     if (!advice && !skipHeader && !hasOwnText && input !== "sales") return nothing;
     return html`<div class="header ${advice ? "advice" : ""}">
@@ -248,7 +254,9 @@ export class JobInputElement extends Connected {
     const input = textOf(event);
     if (input === "run") state.change({ input, skipHeader: false });
     else
-      state.change(input === "own" ? filesChange(draft.files, draft) : inputChange(input as SampleName, draft.program));
+      state.chooseInput(
+        input === "own" ? filesChange(draft.files, draft) : inputChange(input as SampleName, draft.program),
+      );
   }
 
   readonly #addChosen = (event: Event) => this.#intake.choose(chosenFiles(event));

@@ -2,14 +2,16 @@
 
 import { count, list } from "@splitbrain/shared/format.js";
 import { MAX_PAGE_BYTES } from "@splitbrain/shared/jobs/plan.js";
-import { type BadFile, readFiles } from "@splitbrain/shared/jobs/read.js";
+import { type BadFile, readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { Connection } from "../../../engine/connection.js";
 import { perConnection } from "../../../engine/per-connection.js";
-import { type Listing, listDropped, listFiles } from "../../../ui/files/listing.js";
+import { isScript, type Listing, listDropped, listFiles } from "../../../ui/files/listing.js";
 import { withDecoder } from "../../../ui/files/read.js";
+import { openScripts } from "../program/file.js";
 import { jobStateOf } from "../state.js";
 import { filesChange } from "./choice.js";
+import { sideNameOf } from "./splits.js";
 
 export interface Reading {
   readonly text: string;
@@ -73,9 +75,20 @@ export class Intake {
   async #read(list: () => Promise<Listing>, signal: AbortSignal): Promise<void> {
     const state = jobStateOf(this.connection);
     this.remarks = [];
-    state.change(filesChange(state.draft.files, state.draft));
     this.#show({ text: "Listing the files…", fraction: null });
-    const { sources, hidden } = await list();
+    const { sources: listed, hidden } = await list();
+    const [scripts, sources] = [listed.filter(isScript), listed.filter((one) => !isScript(one))];
+    if (scripts.length > 0) {
+      await openScripts(this.connection, scripts, signal);
+      if (sources.length === 0) return;
+    }
+    const replaced = this.#replacedBy(sources, scripts.length > 0);
+    state.chooseInput(
+      filesChange(
+        state.draft.files.filter((file) => !replaced.includes(file)),
+        state.draft,
+      ),
+    );
     const size = sources.reduce((sum, source) => sum + source.size, 0);
     const { files, bad } = await withDecoder((decode) =>
       readFiles(sources, {
@@ -95,13 +108,22 @@ export class Intake {
     const unread = sources.length - files.length - bad.length;
     this.bad = [...bad, ...this.bad.filter(({ name }) => !tried.has(name))];
     this.remarks = [
+      ...(replaced.length > 0 ? [`${count(replaced.length, "earlier file was", "earlier files were")} replaced.`] : []),
       ...(unread > 0 ? [`You cancelled, so ${count(unread, "file was", "files were")} not read.`] : []),
       ...(sources.length === 0 ? ["The folder has no files."] : []),
       ...(hidden.length > 0 ? [hiddenText(hidden)] : []),
     ];
     const all = [...state.draft.files, ...files];
     // The user may have chosen a sample meanwhile.
-    state.change(state.draft.input === "own" ? filesChange(all, state.draft) : { files: all });
+    state.chooseInput(state.draft.input === "own" ? filesChange(all, state.draft) : { files: all });
+  }
+
+  /** A side file replaces its earlier version. Scripts that come with an input are a whole job, so that replaces the earlier input. */
+  #replacedBy(sources: readonly Source[], hasScripts: boolean): InputFile[] {
+    const { draft, sideFileNames } = jobStateOf(this.connection);
+    const brought = new Set(sources.map((source) => sideNameOf(source, sideFileNames)));
+    if (!hasScripts) brought.delete(undefined);
+    return draft.files.filter((file) => brought.has(sideNameOf(file, sideFileNames)));
   }
 
   #show(reading: Reading | null): void {

@@ -12,7 +12,7 @@ import {
   totalBytes,
 } from "@splitbrain/shared/jobs/splits.js";
 import type { Text } from "splitbrain";
-import type { JobDraft } from "../job-draft.js";
+import { type JobDraft, paramsOf } from "../job-draft.js";
 import { sampleFiles } from "./samples.js";
 
 export const splitOptionsOf = ({ program, records, skipHeader }: JobDraft): SplitOptions => ({
@@ -34,12 +34,17 @@ export async function splitsOf(draft: JobDraft, pasted: string, code: string): P
   if (files.length === 0) throw new Error("There is no text yet: paste some, or add a file.");
   const tooLarge = refusal(totalBytes(files));
   if (tooLarge) throw new Error(tooLarge);
-  return inputsOf(separate(code, files).inputs, splitOptionsOf(draft));
+  return inputsOf(separate(code, files, paramsOf(draft, code)).inputs, splitOptionsOf(draft));
 }
 
-/** Returns the texts of the files that `code` reads with `readFile`. */
+/** Returns the one of `names` by which a program reads a file, if it does. */
+export const sideNameOf = ({ name }: Pick<InputFile, "name">, names: readonly string[]): string | undefined =>
+  names.find((one) => `/${name}`.endsWith(`/${one}`));
+
+/** Returns the texts of the side files of `code`. */
 export async function sideFilesOf(draft: JobDraft, pasted: string, code: string): Promise<Record<string, string>> {
   if (draft.input === "run") return draft.broughtSideFiles;
-  const files = sideFileNames(code).length > 0 ? await filesOf(draft, pasted) : [];
-  return Object.fromEntries([...separate(code, files).side].map(([name, { text }]) => [name, text]));
+  const params = paramsOf(draft, code);
+  const files = sideFileNames(code, params).length > 0 ? await filesOf(draft, pasted) : [];
+  return Object.fromEntries([...separate(code, files, params).side].map(([name, { text }]) => [name, text]));
 }

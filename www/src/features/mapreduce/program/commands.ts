@@ -1,19 +1,29 @@
 // The shell commands that run the draft outside the page.
 
+import { errorText, sentence } from "@splitbrain/shared/format.js";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
+import { pipeFor, shellPath } from "@splitbrain/shared/jobs/pipe.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
-import type { JobDraft } from "../job-draft.js";
+import { hasCombiner, scriptsOf } from "@splitbrain/shared/jobs/scripts.js";
+import { separate } from "@splitbrain/shared/jobs/side-data.js";
+import { type JobDraft, paramsOf } from "../job-draft.js";
+import { withArguments } from "./scripts.js";
 
 /** More files than this stand for a folder. */
 const MAX_NAMED_FILES = 3;
 
-export const programFileOf = ({ program }: JobDraft): string => `${exampleNamed(program) ? program : "program"}.js`;
+export const programFilesOf = ({ program }: JobDraft, code: string): string[] =>
+  isPython(code) ? scriptsOf(code).map(({ name }) => name) : [`${exampleNamed(program) ? program : "program"}.js`];
 
-export function commandsFor(draft: JobDraft): { job: string; stream: string } {
+export function commandsFor(draft: JobDraft, code = ""): { job: string; stream: string } {
   const { reduceTasks, records, combine, skipHeader, skipBadRecords } = draft;
-  const program = programFileOf(draft);
+  const program = (isPython(code) ? scriptsOf(code).map(withArguments) : programFilesOf(draft, code))
+    .map(shellPath)
+    .join(" ");
+  const combiner = combine ? "--combiner on" : isPython(code) && hasCombiner(code) && "--combiner off";
   const input = inputsOf(draft);
   const params = Object.entries(draft.params).map(
-    ([name, value]) => value !== "" && `--param ${quoted(`${name}=${value}`)}`,
+    ([name, value]) => value !== "" && `--param ${shellPath(`${name}=${value}`)}`,
   );
   const reading = [
     records === "whole" && "--records whole",
@@ -23,18 +33,22 @@ export function commandsFor(draft: JobDraft): { job: string; stream: string } {
   ];
   const command = (...words: (string | false)[]) => ["npx splitbrain", ...words.filter(Boolean)].join(" ");
   return {
-    job: command("job", program, input, `--reduce-tasks ${reduceTasks}`, combine && "--combiner on", ...reading),
-    stream: command("stream all", program, input, "--plain", ...reading),
+    job: command("job", program, input, `--reduce-tasks ${reduceTasks}`, combiner, ...reading),
+    stream: isPython(code) ? pipeOf(draft, code) : command("stream all", program, input, "--plain", ...reading),
   };
+}
+
+function pipeOf(draft: JobDraft, code: string): string {
+  const params = paramsOf(draft, code);
+  try {
+    const input = inputsOf({ ...draft, files: separate(code, draft.files, params).inputs }).replace(/\/$/, "/*");
+    return pipeFor(code, draft.skipHeader ? `<(tail -q -n +2 ${input})` : input, params);
+  } catch (error) {
+    return `# ${sentence(errorText(error))}`;
+  }
 }
 
 function inputsOf({ input, files }: JobDraft): string {
   if (input !== "own" || files.length === 0) return "input.txt";
-  return files.length > MAX_NAMED_FILES ? "input/" : files.map(({ name }) => quoted(name)).join(" ");
-}
-
-/** Quotes a file's name for a POSIX shell, so that it is neither expanded nor taken for an option. */
-function quoted(name: string): string {
-  const path = name.startsWith("-") ? `./${name}` : name;
-  return /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
+  return files.length > MAX_NAMED_FILES ? "input/" : files.map(({ name }) => shellPath(name)).join(" ");
 }

@@ -18,6 +18,23 @@ export class JobEditor extends Code {
       :host .cm-editor:not(.cm-focused) .cm-activeLine {
         background: none;
       }
+      /* In Python, a wrapped line would look like another level of indentation. */
+      :host .cm-editor .cm-scroller:has([data-language="python"]) {
+        overflow-x: auto;
+        scrollbar-width: thin;
+      }
+      :host .cm-editor .cm-content[data-language="python"] {
+        flex-shrink: 0;
+        white-space: pre;
+      }
+      :host .cm-editor [data-language="python"] .cm-line {
+        padding-left: 2px;
+        text-indent: 0;
+      }
+      :host .cm-editor:has([data-language="python"]) .cm-gutters {
+        background: var(--card);
+        background-clip: content-box;
+      }
     `,
   ];
 

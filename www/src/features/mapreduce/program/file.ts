@@ -1,11 +1,17 @@
-// A program as a file.
+// A program as files.
 
+import { list } from "@splitbrain/shared/format.js";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
+import { readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
+import { scriptsOf } from "@splitbrain/shared/jobs/scripts.js";
 import type { Connection } from "../../../engine/connection.js";
 import { download } from "../../../ui/dom/dom.js";
 import { LIMITS } from "../../../ui/files/limits.js";
-import { readText } from "../../../ui/files/read.js";
-import { type JobState, jobStateOf } from "../state.js";
-import { programFileOf } from "./commands.js";
+import { checkSize, readText, withDecoder } from "../../../ui/files/read.js";
+import { zipped } from "../records/download.js";
+import { jobStateOf } from "../state.js";
+import { programFilesOf } from "./commands.js";
+import { withScripts } from "./scripts.js";
 
 /** Makes a file the user's own program, and sets the earlier one aside. Throws an error for the user if the file cannot be read. */
 export async function openProgramFile(connection: Connection, file: File): Promise<void> {
@@ -17,5 +23,52 @@ export async function openProgramFile(connection: Connection, file: File): Promi
   connection.remark(note);
 }
 
-export const saveProgramFile = ({ draft, source }: JobState): void =>
-  download(programFileOf(draft), [source ?? ""], "text/javascript");
+/** Puts scripts in Python into the user's own program. Throws an error for the user, and changes nothing, if one cannot be read. */
+export async function openScripts(
+  connection: Connection,
+  sources: readonly Source[],
+  signal: AbortSignal,
+): Promise<void> {
+  const limit = LIMITS.jobProgram;
+  checkSize({ name: "The Python code", size: sources.reduce((sum, { size }) => sum + size, 0) }, limit);
+  const { files, bad } = await withDecoder((decode) => readFiles(sources, { decode, signal, maxBytes: limit.bytes }));
+  if (signal.aborted) return;
+  if (bad[0]) throw new Error(`${bad[0].name} was not opened. ${bad[0].problem}`);
+  const brought = files.map(({ name, text }) => ({ name: name.slice(name.lastIndexOf("/") + 1), text }));
+  const twice = brought.find(({ name }, i) => brought.findIndex((one) => one.name === name) < i);
+  if (twice) throw new Error(`Several files are named ${twice.name}. Choose the files of one job.`);
+
+  const state = jobStateOf(connection);
+  const before = state.draft.program === "script" && state.isPython ? state.code.text : "";
+  const present = before ? scriptsOf(before) : [];
+  const code = withScripts(present, brought);
+  const isWhole = code === withScripts([], brought);
+  // The earlier program is set aside only if it loses a script that no file has supplied.
+  const { supplied } = state.code;
+  if (present.every(({ text }) => code.includes(text.trim()) || supplied.has(text.trim()))) supplied.add(before);
+  for (const { text } of brought) supplied.add(text.trim());
+  const names = (text: string) => list(programFilesOf(state.draft, text));
+  const asides = state.code.asides.length;
+  state.replaceProgram(code, !isWhole || names(code) === names(before) ? before : "");
+  connection.say(
+    [
+      isWhole ? [] : `Opened ${list(brought.map(({ name }) => name))}.`,
+      `Your program is ${names(code)}.`,
+      state.code.asides.length > asides ? "The earlier one is set aside below the editor." : [],
+      files.flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`)),
+    ]
+      .flat()
+      .join(" "),
+  );
+}
+
+/** Several scripts are saved as one archive. Never rejects: a notice says what went wrong. */
+export async function saveProgram(connection: Connection): Promise<void> {
+  const { draft, source } = jobStateOf(connection);
+  const code = source ?? "";
+  const [name = "", other] = programFilesOf(draft, code);
+  if (!isPython(code)) return download(name, [code], "text/javascript");
+  const scripts = scriptsOf(code);
+  if (!other) return download(name, [scripts[0]?.text ?? ""], "text/x-python");
+  await zipped(scripts).then((zip) => download("program.zip", [zip], "application/zip"), connection.showError);
+}

@@ -2,13 +2,17 @@
 
 import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
-import type { Preview, PreviewRecord } from "../../../model/job.js";
+import type { PreviewRecord } from "../../../model/job.js";
 import { partitionHue } from "../../../model/partition-hue.js";
+import type { Previewer } from "./previewer.js";
 
 const MAX_PAIRS = 24;
 const MAX_TEXT = 160;
 
-export function drawPreview(preview: Preview | string | null) {
+export function drawPreview({ result: preview, loaded }: Previewer) {
+  if (loaded !== null)
+    return html`<div class="going hint"><span class="soft" role="status">${loaded < 1 ? "Downloading" : "Starting"} Python…</span>
+      <progress aria-label="Loading Python" value=${loaded}></progress></div>`;
   if (preview === null) return html`<p class="soft hint" role="status">Loading the interpreter…</p>`;
   if (typeof preview === "string") return html`<p class="soft hint" role="status">${preview}</p>`;
   const { records, logs, more, problem, notes } = preview;
@@ -21,7 +25,7 @@ export function drawPreview(preview: Preview | string | null) {
 function drawRecord({ key, text, cut: isCut, pairs, pairCount, logs, problem }: PreviewRecord) {
   const rest = pairCount - Math.min(pairs.length, MAX_PAIRS);
   return html`<li>
-    <div class="record"><samp>${cut(text, MAX_TEXT)}</samp><span class="soft" title="The key that map gets">${key}</span></div>
+    <div class="record"><samp>${cut(text, MAX_TEXT)}</samp><span class="soft" title="Where the record is from">${key}</span></div>
     <div class="pairs">
       ${pairs.slice(0, MAX_PAIRS).map(
         ({ key, value, partition }) =>
@@ -38,7 +42,7 @@ function drawRecord({ key, text, cut: isCut, pairs, pairCount, logs, problem }: 
 
 const drawLogs = (logs: readonly string[]) =>
   logs.length > 0
-    ? html`<div class="logs"><span class="soft">console</span> <samp>${logs.join("\n")}</samp></div>`
+    ? html`<div class="logs"><span class="soft">log</span> <samp>${logs.join("\n")}</samp></div>`
     : nothing;
 
 export const previewLook = css`

@@ -3,7 +3,8 @@
 import { errorText } from "@splitbrain/shared/format.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
 import { ExtrasWorker } from "../../../engine/extras.js";
-import { cutForPreview } from "../../../engine/job-queries.js";
+import { pythonFor } from "../../../engine/interpreters.js";
+import { codesOf, cutForPreview } from "../../../engine/job-queries.js";
 import type { Preview } from "../../../model/job.js";
 import type { JobDraft } from "../job-draft.js";
 import type { JobState } from "../state.js";
@@ -16,6 +17,9 @@ const MAX_PREVIEW_MS = 10_000;
 export class Previewer implements ReactiveController {
   /** The last preview, or the reason why there is none; null before the first. */
   result: Preview | string | null = null;
+  /** How much of Python has been downloaded, from 0 to 1; null unless the preview waits for Python. */
+  loaded: number | null = null;
+  #download = new AbortController();
   #shown: JobDraft | null = null;
   #wanted: JobDraft | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -45,6 +49,8 @@ export class Previewer implements ReactiveController {
   hostDisconnected(): void {
     clearTimeout(this.#timer);
     this.#wanted = null;
+    this.#download.abort();
+    this.#download = new AbortController();
     this.#worker.engine.discard();
   }
 
@@ -52,6 +58,7 @@ export class Previewer implements ReactiveController {
     const result = await this.#preview(draft).catch(errorText);
     if (draft !== this.#wanted) return;
     this.result = result;
+    this.loaded = null;
     this.#shown = draft;
     this.host.requestUpdate();
   }
@@ -61,9 +68,17 @@ export class Previewer implements ReactiveController {
     // Only the end of its worker stops a program that is still at an earlier preview.
     if (this.#isRunning) engine.discard();
     const job = await this.state().job();
+    const progress = (fraction: number) => {
+      if (draft !== this.#wanted) return;
+      this.loaded = fraction;
+      this.host.requestUpdate();
+    };
+    const python = await pythonFor(codesOf(job), { progress, signal: this.#download.signal });
+    if (python && !engine.interprets) progress(1);
     // After the element has gone, a call would start a worker that nobody ends.
-    if (draft === this.#wanted) await extras.allowPrograms();
+    if (draft === this.#wanted) await extras.allowPrograms(python);
     if (draft !== this.#wanted) return "";
+    if (python) engine.interprets = true;
     let isLate = false;
     const watchdog = setTimeout(() => {
       isLate = true;
@@ -71,7 +86,9 @@ export class Previewer implements ReactiveController {
     }, MAX_PREVIEW_MS);
     this.#isRunning = true;
     try {
-      return await extras.previewJob(cutForPreview(job, PREVIEWED_RECORDS), PREVIEWED_RECORDS);
+      return await (python
+        ? extras.previewPython({ ...job, inputs: job.inputs.slice(0, PREVIEWED_RECORDS + 1) }, PREVIEWED_RECORDS)
+        : extras.previewJob(cutForPreview(job, PREVIEWED_RECORDS), PREVIEWED_RECORDS));
     } catch (error) {
       if (!isLate) throw error;
       return `map did not finish the first records within ${MAX_PREVIEW_MS / 1000} seconds. Look for a loop that never ends.`;

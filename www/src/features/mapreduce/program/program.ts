@@ -5,9 +5,12 @@ import { customElement, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
 import type { ScriptProblem } from "splitbrain";
 import type { Problem } from "../../../model/job.js";
-import { fileOf, isNarrow, send } from "../../../ui/dom/dom.js";
+import { isNarrow, send } from "../../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
+import { chosenFiles, dropZone } from "../../../ui/files/drops.js";
+import { isScript } from "../../../ui/files/listing.js";
+import { intakeOf } from "../input/intake.js";
 import "../../../ui/drafts/status.js";
 import { drawFileButton } from "../../../ui/files/button.js";
 import { Panel } from "../../../ui/panel.js";
@@ -19,10 +22,10 @@ import "../input/input.js";
 import "../records/output.js";
 import { runDraft } from "../run.js";
 import { JobStateController } from "../state.js";
-import { programFileOf } from "./commands.js";
+import { programFilesOf } from "./commands.js";
 import type { JobEditor } from "./editor.js";
 import "./editor.js";
-import { openProgramFile, saveProgramFile } from "./file.js";
+import { openProgramFile, saveProgram } from "./file.js";
 import { drawPreview, previewLook } from "./preview.js";
 import { Previewer } from "./previewer.js";
 import { drawCommands, drawReference, referenceLook } from "./reference.js";
@@ -62,6 +65,14 @@ export class JobProgram extends Panel {
     this.addEventListener("keydown", (event) => {
       if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) consume(event, this.#run);
     });
+    // The editor would paste a dropped script or input into the middle of the program.
+    const zone = dropZone((...drop) => intakeOf(this.connection).drop(...drop));
+    const take = (event: DragEvent) => {
+      const files = [...(event.dataTransfer?.files ?? [])];
+      const isOnEditor = event.composedPath().some((one) => one === this.editor);
+      if (isOnEditor && files.some(({ name }) => !/\.m?js$/i.test(name))) zone(event);
+    };
+    this.addEventListener("drop", take, { capture: true });
   }
 
   override connectedCallback() {
@@ -138,20 +149,22 @@ export class JobProgram extends Panel {
     const { state } = this.#job;
     const { source, draft } = state;
     const open = (event: Event) => {
-      const file = fileOf(event);
-      if (file) openProgramFile(connection, file).catch(connection.showError);
+      const files = chosenFiles(event);
+      if (files.some(isScript)) intakeOf(connection).choose(files);
+      else if (files.length > 1) connection.say("A program in JavaScript is one file. Choose only that one.", "error");
+      else if (files[0]) openProgramFile(connection, files[0]).catch(connection.showError);
     };
     return html`<div class="pane code">
       <div class="top small">
-        <h2 class="mono">${programFileOf(draft)}</h2>
-        ${drawFileButton({ label: "Open…", title: "Open a program from a file", name: "Program file", accept: ".js,.mjs,text/javascript" }, open)}
-        <button title="Save the program as a file" ?disabled=${source === null} @click=${() => saveProgramFile(state)}>Save</button>
+        <h2 class="mono">${programFilesOf(draft, source ?? "").join(", ")}</h2>
+        ${drawFileButton({ label: "Open…", title: "Open a program in JavaScript, or scripts in Python", name: "Program file", accept: ".js,.mjs,.py,text/javascript", chooses: "files" }, open)}
+        <button title="Save the program as a file" ?disabled=${source === null} @click=${() => saveProgram(connection)}>Save</button>
         <button class="primary" title="Run the job and go straight to its output (Ctrl Enter)" @click=${this.#run}>Run program</button>
         <button class="close" aria-label="Close the editor" title="Back to the data flow" @click=${() => send(this, "sb-scene", "flow")}>✕</button>
       </div>
       ${
         source === null
-          ? html`<p class="soft hint">This program is built in, and has no JavaScript.
+          ? html`<p class="soft hint">This program is built in, and has no code to edit.
             <button class="link" @click=${() => state.chooseProgram("script")}>Write my own</button></p>`
           : keyed(
               this.#edited,
@@ -161,15 +174,15 @@ export class JobProgram extends Panel {
       }
       <div class="below">
         <sb-job-trouble editing .connection=${connection} .view=${view} .previewed=${this.#previewed}></sb-job-trouble>
-        <sb-draft-status .draft=${state.code} file="program.js"
+        <sb-draft-status .draft=${state.code} file=${state.isPython ? "program.py" : "program.js"}
           @restore=${({ detail }: CustomEvent<string>) => state.replaceProgram(detail)}></sb-draft-status>
       </div>
     </div>`;
   }
 
   #drawPreview() {
-    const { result, isCurrent } = this.#previewer;
-    return html`<div class="panel" role="group" aria-label="Preview" tabindex="0" aria-busy=${!isCurrent}>${drawPreview(result)}</div>`;
+    const { isCurrent } = this.#previewer;
+    return html`<div class="panel" role="group" aria-label="Preview" tabindex="0" aria-busy=${!isCurrent}>${drawPreview(this.#previewer)}</div>`;
   }
 
   #drawTabs() {
@@ -202,7 +215,7 @@ export class JobProgram extends Panel {
     const changed = state.changedSince(view.frame.job);
     switch (tab) {
       case "preview":
-        return drawPreview(this.#previewer.result);
+        return drawPreview(this.#previewer);
       case "input":
         return html`<div class="input"><sb-job-input .connection=${connection}></sb-job-input>${drawRecords(state)}</div>`;
       case "output":
@@ -210,9 +223,9 @@ export class JobProgram extends Panel {
           ${changed ? html`<p class="fine hold" role="note">The ${changed} has changed since this run. This is the earlier output.</p>` : nothing}
           <sb-job-output ?outdated=${changed !== null} .connection=${connection} .view=${view}></sb-job-output></div>`;
       case "reference":
-        return drawReference();
+        return drawReference(state.isPython);
       case "commands":
-        return drawCommands(state.draft, () => saveProgramFile(state));
+        return drawCommands(state, () => saveProgram(connection));
     }
   }
 }

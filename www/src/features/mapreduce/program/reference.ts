@@ -1,8 +1,8 @@
 // The functions that a program defines and calls, and the commands that run it outside the page.
 
-import { css, html } from "lit";
+import { css, html, nothing } from "lit";
 import { withCode } from "../../../ui/dom/inline-code.js";
-import type { JobDraft } from "../job-draft.js";
+import type { JobState } from "../state.js";
 import { commandsFor } from "./commands.js";
 
 const FUNCTIONS = [
@@ -33,15 +33,37 @@ const FUNCTIONS = [
   ["console.log(…)", "Prints beside the record in the preview."],
 ] as const;
 
-export const drawReference = () =>
+const PYTHON = [
+  [
+    "# ==> mapper.py <==",
+    "Begins a file. Its name says whether it is the mapper, the combiner or the reducer. Arguments may follow the name.",
+  ],
+  ["mapper.py", "Reads lines from `sys.stdin`, and prints a line for each pair: the key, a tab and the value."],
+  ["reducer.py", "Reads those lines, sorted by key, and prints the output."],
+  ["combiner.py", "Optional. With Combiner on, it merges the sorted lines of one map task."],
+  [
+    "class Job(MRJob)",
+    "Takes the place of the scripts. Its `mapper`, `combiner` and `reducer` yield pairs, and `steps` makes a chain.",
+  ],
+  ['open("stop.txt")', "Reads that input file, which becomes a side file."],
+  ['os.environ["K"]', "Reads a parameter, as mrjob's `add_passthru_arg` does. Its field appears under Program."],
+  [
+    "print(…, file=sys.stderr)",
+    "Prints beside the record in the preview. The line `reporter:counter:group,name,1` adds to a counter.",
+  ],
+] as const;
+
+export const drawReference = (isPython: boolean) =>
   html`<div class="reference">
-    ${FUNCTIONS.map(([call, what]) => html`<p><code class="call">${call}</code> ${withCode(what)}</p>`)}
-    <p class="soft">A program has no clock, no random numbers and no network, so that a task gives the same result when it runs again.</p>
+    ${(isPython ? PYTHON : FUNCTIONS).map(([call, what]) => html`<p><code class="call">${call}</code> ${withCode(what)}</p>`)}
+    <p class="soft">A program has ${isPython ? "Python 3's standard library, a fixed clock, a fixed random seed" : "no clock, no random numbers"}
+      and no network, so that a task gives the same result when it runs again.</p>
+    ${isPython ? nothing : html`<p class="soft">Python runs too: open or drop a mapper and a reducer, or an mrjob file.</p>`}
     <p class="soft">Tab indents. To leave the editor, press Escape and then Tab.</p>
   </div>`;
 
-export function drawCommands(draft: JobDraft, save: () => void) {
-  const { job, stream } = commandsFor(draft);
+export function drawCommands({ draft, source }: JobState, save: () => void) {
+  const { job, stream } = commandsFor(draft, source ?? "");
   const block = (name: string, text: string) => html`<pre tabindex="0" role="group" aria-label=${name}>${text}</pre>`;
   return html`<div class="reference">
     <p><button class="link" @click=${save}>Save the program</button> beside your input. This runs it on a simulated cluster:</p>

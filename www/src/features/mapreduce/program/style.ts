@@ -24,6 +24,9 @@ export const layoutAround = css`
     .layout:has(sb-job-program):not(.told) .column {
       display: none;
     }
+    .layout:has(sb-job-program):not(.told) .messages {
+      max-height: 30vh;
+    }
   }
 `;
 
@@ -70,6 +73,7 @@ export const programLook = css`
   }
   .top {
     flex: none;
+    min-height: 37px;
     display: flex;
     align-items: center;
     gap: 6px;

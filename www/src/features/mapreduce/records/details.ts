@@ -177,7 +177,7 @@ export class JobDetails extends Panel {
     if (part.kind === "intermediate")
       return html`The pairs that map ${part.map} wrote for ${this.#drawLink({ kind: "task", phase: "reduce", index: part.reduce })}. Click a key to follow it.`;
     if (part.kind === "emitted") return "What map emitted, before any combiner. Click a key to follow it.";
-    if (part.kind === "groups") return "The pairs fetched so far, by key. Each group is one call of reduce.";
+    if (part.kind === "groups") return "The pairs fetched so far, by key. Reduce gets one group at a time.";
     if (part.kind === "temporary") return "No task reads this file unless its attempt renames it.";
     return html`A part of ${this.#drawLink({ kind: "result" }, "the job's output")}. Click a key to follow it.`;
   }

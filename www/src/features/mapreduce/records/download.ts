@@ -1,7 +1,8 @@
 // Saves the output of the job in view.
 
 import { csvRow } from "@splitbrain/shared/csv.js";
-import type { OutputFile } from "splitbrain";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
+import type { Job, OutputFile } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { download } from "../../../ui/dom/dom.js";
 
@@ -11,15 +12,23 @@ const NAME = "mapreduce-output";
 /** Without a byte order mark, Excel does not read a CSV file as UTF-8. */
 const BYTE_ORDER_MARK = "\ufeff";
 
+/** A script often prints a ranking or a report, whose order matters. */
+export const outputOrderOf = (job?: Job | null): "file" | "key" => (isPython(job?.code ?? "") ? "file" : "key");
+
 /** Never rejects: a notice says what went wrong. */
 export async function downloadOutput(connection: Connection, format: Format = "text"): Promise<void> {
   try {
     const output = await connection.jobOutput();
     if (!output) return connection.say("The job is not done yet, so there is no output to download.");
     if (format === "files") return download(`${NAME}.zip`, [await zipped(output.files)], "application/zip");
+    const sort = outputOrderOf(connection.view?.frame.job);
+    if (format === "text" && sort === "file")
+      return download(
+        `${NAME}.txt`,
+        output.files.map(({ text }) => text),
+      );
     const source = { kind: "output", reduce: null } as const;
-    const { rows = [] } =
-      (await connection.jobs.records({ source, sort: "key", limit: output.lines, whole: true })) ?? {};
+    const { rows = [] } = (await connection.jobs.records({ source, sort, limit: output.lines, whole: true })) ?? {};
     if (format === "text")
       download(`${NAME}.txt`, [
         rows.map(({ key, value, group }) => `${key}${group === undefined ? " " : value && "\t"}${value}\n`).join(""),
@@ -33,7 +42,7 @@ export async function downloadOutput(connection: Connection, format: Format = "t
   }
 }
 
-async function zipped(files: readonly OutputFile[]): Promise<BlobPart> {
+export async function zipped(files: readonly Pick<OutputFile, "name" | "text">[]): Promise<BlobPart> {
   const { zipSync } = await import("./zip.js");
   const entries = files.map(({ name, text }) => [
     name.slice(name.lastIndexOf("/") + 1),

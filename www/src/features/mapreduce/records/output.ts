@@ -16,7 +16,7 @@ import "./table.js";
 const ALL_FILES: RecordSource = { kind: "output", reduce: null };
 
 const FORMATS: readonly (readonly [Format, name: string, about: string])[] = [
-  ["text", "One text file", "The lines of all files, sorted"],
+  ["text", "One text file", "The lines of all files together"],
   ["csv", "CSV", "Keys and values in two columns, for a spreadsheet"],
   ["files", "All files (zip)", "Each output file as its reduce task wrote it"],
 ];

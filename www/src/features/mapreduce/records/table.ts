@@ -9,6 +9,7 @@ import { Panel } from "../../../ui/panel.js";
 import { LineageController } from "../follow/lineage.js";
 import { JobStateController } from "../state.js";
 import { Answer } from "./answer.js";
+import { outputOrderOf } from "./download.js";
 import { drawKey, drawPages, drawSwatch, piecesStyle } from "./pieces.js";
 
 const PAGE_ROWS = 50;
@@ -86,7 +87,7 @@ export class JobRecords extends Panel {
   }
 
   get #order(): Order {
-    return this.order ?? { sort: this.#isWholeOutput ? "key" : "file", descending: false };
+    return this.order ?? { sort: this.#isWholeOutput ? outputOrderOf(this.view.frame.job) : "file", descending: false };
   }
 
   protected override willUpdate() {
@@ -161,6 +162,8 @@ export class JobRecords extends Panel {
           <td class="number fine">${line}</td><td class="mono">${value}</td></tr>`,
       );
     }
+    // A line without a tab is all key.
+    const isAllKey = (value: string) => source.kind === "output" && value === "";
     return rows.map(
       ({
         key,
@@ -169,9 +172,9 @@ export class JobRecords extends Panel {
         values,
         partition,
         group = key,
-      }) => html`<tr class=${group === state.followedKey ? "lit" : ""}><td>${drawKey(group, state, key)}</td>
+      }) => html`<tr class=${group === state.followedKey ? "lit" : ""}><td colspan=${isAllKey(value) ? 2 : nothing}>${drawKey(group, state, key)}</td>
         ${count === null ? nothing : html`<td>${count.toLocaleString("en")}</td>`}
-        <td class="mono">${values ? firstValues(values, count ?? 0) : value}</td>
+        <td class="mono" ?hidden=${isAllKey(value)}>${values ? firstValues(values, count ?? 0) : value}</td>
         ${source.kind === "emitted" && partition !== null ? html`<td class="number">${drawSwatch(partition)}${partition}</td>` : nothing}</tr>`,
     );
   }

@@ -1,0 +1,48 @@
+// A student's job in Python, from the drop to the output.
+
+import { expect } from "vitest";
+import { drop } from "./support/drop.js";
+import { JobPanel } from "./support/job.js";
+import { Lab } from "./support/lab.js";
+import { test } from "./support/visit.js";
+
+const MAPPER = `import json, sys
+stop = open("stop.txt").read().split()
+next(sys.stdin)
+for line in sys.stdin:
+    for word in line.split():
+        if word not in stop: print(json.dumps(word), 1, sep="\\t")
+`;
+const REDUCER = `import itertools, sys
+for word, lines in itertools.groupby(sys.stdin, lambda line: line.split()[0]):
+    print(word, len(list(lines)), sep="\\t")
+`;
+
+test("scripts and a text that are dropped on the first screen finish in two clicks, and a new reducer replaces only that", async ({
+  arrive,
+}) => {
+  const { page } = await Lab.at(await arrive({ hash: "" }));
+  const jobs = new JobPanel(page);
+  const files = { "stop.txt": "the", "sea.txt": `title\n${"the whale\n".repeat(2_000)}ship\n` };
+  await drop(page, { "reducer.py": REDUCER, "mapper.py": MAPPER, ...files });
+  await page.getByText(/^2 files/).waitFor();
+  await jobs.run.click();
+  await jobs.toTheEnd();
+  expect(await jobs.lines()).toEqual(['"ship"\t1', '"whale"\t2000']);
+  await page.getByText("each file is one map task").waitFor();
+  await page.getByRole("textbox", { name: "Key to follow" }).fill("ship");
+  await page.getByRole("list", { name: 'The path of “"ship"”' }).getByText("sea.txt:2002").waitFor();
+
+  await drop(page, { "reducer.py": REDUCER.replace("len(", "size(") });
+  await page.getByText("Opened reducer.py. Your program is mapper.py and reducer.py.").waitFor();
+  await jobs.edit();
+  await jobs.previewed.nth(1).locator(".pair", { hasText: "whale" }).waitFor();
+  expect(await jobs.previewed.first().innerText()).toContain("no pairs");
+  await page.getByRole("button", { name: "Run program" }).click();
+  await jobs.trouble.getByText(/at line 3 of reducer\.py: .*size/).waitFor();
+  await page.locator(".cm-line:has(.cm-lintRange-error)", { hasText: "size(" }).waitFor();
+
+  // This mapper fails on a part of its file, and emits only at the end.
+  await drop(page, { "mapper.py": "import sys\nprint(sys.stdin.readlines()[2001].strip())\n" });
+  await jobs.previewed.locator(".pair", { hasText: "ship" }).waitFor();
+});

@@ -1,0 +1,39 @@
+// What becomes of a program in Python when the user brings scripts.
+
+import { importsOf, inPipelineOrder, joinScripts, roleOf, type Script } from "@splitbrain/shared/jobs/scripts.js";
+
+type File = Pick<Script, "name" | "text">;
+
+const isMrjob = ({ text }: File): boolean => importsOf(text).includes("mrjob");
+
+const isModuleOf = (files: readonly File[], { name }: File): boolean =>
+  files.some(({ text }) => importsOf(text).includes(name.slice(0, -".py".length)));
+
+export const withArguments = ({ name, args }: Pick<Script, "name" | "args">): string =>
+  [name, ...args.map((word) => (/^\S+$/.test(word) ? word : `"${word}"`))].join(" ");
+
+/** Returns the code of the new program. A script keeps the arguments that its earlier version had. */
+export function withScripts(present: readonly Script[], brought: readonly File[]): string {
+  const versionOf = (files: readonly File[], file: File) => files.find(({ name }) => name === file.name);
+  const kept = present.filter(
+    (one) => versionOf(brought, one) || isModuleOf(brought, one) || stays(one, present, brought),
+  );
+  const added = brought.filter((one) => !versionOf(present, one)).map((one) => ({ ...one, args: [] }));
+  const scripts = added.length > 0 ? inPipelineOrder([...kept, ...added]) : kept;
+  return joinScripts(
+    scripts.map((one) => ({
+      name: withArguments(one),
+      text: (versionOf(brought, one) ?? one).text,
+    })),
+  );
+}
+
+/** Several scripts, or an mrjob job, are a whole program. A single script replaces only the one with its name, or else with its role. */
+function stays(script: Script, present: readonly Script[], brought: readonly File[]): boolean {
+  const [first, second] = brought.filter((one) => !isModuleOf([...present, ...brought], one));
+  if (!first) return true;
+  if (second) return false;
+  if (present.some(({ name }) => name === first.name)) return true;
+  if ([first, ...present].some(isMrjob)) return false;
+  return !roleOf(first) || roleOf(first) !== roleOf(script);
+}

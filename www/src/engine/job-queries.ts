@@ -10,9 +10,6 @@ import type { WorkerHost } from "./worker/contract.js";
 /** The real time for which the search for a lineage works before other calls get their turn. */
 const LINEAGE_SLICE_MS = 25;
 
-/** Somewhat more characters of a whole split than the engine gives to `map` in a preview. */
-const PREVIEW_LENGTH = 70_000;
-
 type Jobs = Remote<WorkerHost>["jobs"];
 
 interface LineageOptions {
@@ -78,23 +75,4 @@ export class JobQueries {
   #ask<T>(label: string, call: (jobs: Jobs) => Promise<T>): Promise<T> {
     return this.queue.query(label, (host) => call(host.jobs), LONG_CALL_MS);
   }
-}
-
-/** Returns the job with as much of its input as a preview of `limit` records needs. One more record tells the engine that there are more. */
-export function cutForPreview(job: JobInput, limit: number): JobInput {
-  const byLine = job.records === "lines";
-  const inputs = job.inputs
-    .filter(({ text }) => text !== "" || !byLine)
-    .slice(0, limit + 1)
-    .map((input) => ({
-      ...input,
-      text: byLine ? firstLines(input.text, limit + 1) : input.text.slice(0, PREVIEW_LENGTH),
-    }));
-  return { ...job, inputs };
-}
-
-function firstLines(text: string, count: number): string {
-  let end = 0;
-  for (let line = 0; line < count && end < text.length; line++) end = text.indexOf("\n", end) + 1 || text.length;
-  return text.slice(0, end);
 }

@@ -2,9 +2,10 @@
 
 import { errorText } from "@splitbrain/shared/format.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
+import type { JobInput } from "splitbrain";
 import { ExtrasWorker } from "../../../engine/extras.js";
 import { pythonFor } from "../../../engine/interpreters.js";
-import { codesOf, cutForPreview } from "../../../engine/job-queries.js";
+import { codesOf } from "../../../engine/job-queries.js";
 import type { Preview } from "../../../model/job.js";
 import type { JobDraft } from "../job-draft.js";
 import type { JobState } from "../state.js";
@@ -13,6 +14,8 @@ const PREVIEWED_RECORDS = 20;
 /** The pause in typing after which the preview is made. */
 const DEBOUNCE_MS = 300;
 const MAX_PREVIEW_MS = 10_000;
+/** Somewhat more characters of a whole split than the engine gives to `map` in a preview. */
+const PREVIEW_LENGTH = 70_000;
 
 export class Previewer implements ReactiveController {
   /** The last preview, or the reason why there is none; null before the first. */
@@ -97,4 +100,23 @@ export class Previewer implements ReactiveController {
       this.#isRunning = false;
     }
   }
+}
+
+/** Returns the job with as much of its input as a preview of `limit` records needs. One more record tells the engine that there are more. */
+function cutForPreview(job: JobInput, limit: number): JobInput {
+  const byLine = job.records === "lines";
+  const inputs = job.inputs
+    .filter(({ text }) => text !== "" || !byLine)
+    .slice(0, limit + 1)
+    .map((input) => ({
+      ...input,
+      text: byLine ? firstLines(input.text, limit + 1) : input.text.slice(0, PREVIEW_LENGTH),
+    }));
+  return { ...job, inputs };
+}
+
+function firstLines(text: string, count: number): string {
+  let end = 0;
+  for (let line = 0; line < count && end < text.length; line++) end = text.indexOf("\n", end) + 1 || text.length;
+  return text.slice(0, end);
 }

@@ -20,8 +20,10 @@ export const sortedLines = (text) => text.split("\n").slice(0, -1).sort();
 /** For a sample that only the page has. */
 const OTHER_TEXT = [inputFile("license.txt", readFileSync(ours("LICENSE-APACHE"), "utf8"))];
 
-/** Each example that has code: `words` name it for the command, and `files` are its input. */
-export const examples = EXAMPLES.filter(({ code, group }) => code !== null && group !== "challenges").map((example) => {
+/** Each example in JavaScript: `words` name it for the command, and `files` are its input. */
+export const examples = EXAMPLES.filter(
+  ({ code, group }) => code !== null && group !== "challenges" && group !== "python",
+).map((example) => {
   const files = (madeUpFiles(example.sample) ?? OTHER_TEXT).map((file) => ({
     ...file,
     name: `${example.sample}/${file.name}`,

@@ -271,7 +271,7 @@ test("gzip may be padded with zeros, and other formats are named", () => {
   for (const { stdout } of inBoth(WORDS + COUNT, "padded.gz")) assert.deepEqual(sortedLines(stdout), COUNTED);
   folder.run("tar czf all.tgz words.txt", 0);
   for (const { stderr } of inBoth(WORDS, "all.tgz", 2)) assert.match(stderr, /\btar\b/);
-  assert.match(folder.run("touch map.py; splitbrain job map.py words.txt", 2).stderr, /written in JavaScript/);
+  assert.match(folder.run("touch map.rb; splitbrain job map.rb words.txt", 2).stderr, /written in JavaScript/);
 });
 
 test("the examples of the guide print what it says", () => {

@@ -164,7 +164,7 @@ def run_steps(spark: SparkContext, options: argparse.Namespace, typed: list[str]
     name = os.path.basename(options.program)
     # The second place is that of `spark-submit --files`. An example is in neither.
     places = [path for path in [options.program, SparkFiles.get(name)] if os.path.isfile(path)]
-    program = {name: Path(path).read_bytes() for path in places[:1]}
+    program = {name: Path(places[0]).read_bytes()} if places else {}
     side = {f"side/{os.path.abspath(path)}": Path(path).read_bytes() for path in options.file}
 
     def round_at(state: dict) -> Round:

@@ -127,7 +127,7 @@ describe.each(EXAMPLES.filter(({ group }) => group === "paper"))("the JavaScript
 });
 
 // The exercises are tested in tests/cli.
-test.each(EXAMPLES.filter(({ name }) => !(name in EXERCISES)))(
+test.each(EXAMPLES.filter(({ name, group }) => group !== "python" && !(name in EXERCISES)))(
   "$name has output on its own input, and a combiner does not change it",
   (example) => {
     // Only the page has Moby Dick.

@@ -378,8 +378,11 @@ Each run has its own seed. The lowest seed that fails is reported, so the result
 
   splitbrain job word-count books/
   splitbrain job mean.js cities.csv.gz --skip-header --faults all --seed 7
+  splitbrain job mapper.py reducer.py books/
 
-${ABOUT_PROGRAMS}`,
+${ABOUT_PROGRAMS}
+
+A program in Python 3 is Hadoop Streaming scripts or an mrjob class, with one reduce task and its combiner by default. Programs in both languages run in a sandbox, and can read only their input and side files.`,
     options: {
       pattern,
       ...sideData,

@@ -2,8 +2,10 @@
 
 import { isUtf8 } from "node:buffer";
 import { existsSync, statSync } from "node:fs";
+import { basename } from "node:path";
 import { EXERCISES } from "@splitbrain/shared/jobs/exercises.js";
 import { codeOf, type Example, exampleNamed, type Records } from "@splitbrain/shared/jobs/programs.js";
+import { joinScripts } from "@splitbrain/shared/jobs/scripts.js";
 import { UsageError } from "../command.js";
 import { PROGRAMS } from "../commands/table.js";
 import { decodeText, MAX_TEXT, nameOf, readBytes, STANDARD_INPUT } from "../io/input.js";
@@ -17,8 +19,26 @@ export interface ProgramSource {
   readonly example: Example | null;
 }
 
+/** A script may be followed by its arguments, as in Hadoop's `-mapper`. */
+const SCRIPT = /^(.+?\.py)( .*)?$/;
+
+/** Takes the program from the front of the operands. A program in Python is all the scripts there. Throws `UsageError`. */
+export function programIn(
+  operands: readonly string[],
+  pattern: string | undefined,
+): { source: ProgramSource; named: string[] } {
+  const count = [...operands, ""].findIndex((word) => !SCRIPT.test(word));
+  if (count === 0) return { source: programNamed(operands[0] ?? "", pattern), named: operands.slice(1) };
+  const scripts = operands.slice(0, count).map((word) => {
+    const [, path = "", args = ""] = SCRIPT.exec(word) ?? [];
+    return { name: basename(path) + args, text: programNamed(path, pattern).code ?? "" };
+  });
+  const name = scripts.map(({ name }) => name).join(", ");
+  return { source: { name, code: joinScripts(scripts), example: null }, named: operands.slice(count) };
+}
+
 /** Finds the program. Throws `UsageError`. */
-export function programNamed(word: string, pattern: string | undefined): ProgramSource {
+function programNamed(word: string, pattern: string | undefined): ProgramSource {
   // An example wins over a file with its name, which `./name` reaches. The names of the exercises have always meant the file.
   const isFile = Object.hasOwn(EXERCISES, word) && existsSync(word) && statSync(word).isFile();
   const example = isFile ? null : (exampleNamed(word) ?? null);
@@ -26,10 +46,12 @@ export function programNamed(word: string, pattern: string | undefined): Program
   if (example?.name !== "grep" && pattern !== undefined) throw new UsageError("--pattern is only for grep.");
   if (example) return { name: word, code: codeOf(example, pattern), example };
   if (word !== STANDARD_INPUT && !/[./\\]/.test(word) && !existsSync(word)) {
-    throw new UsageError(`There is no program “${word}”. Name a .js file, or one of these: ${PROGRAMS.join(", ")}.`);
+    throw new UsageError(
+      `There is no program “${word}”. Name a .js or .py file, or one of these: ${PROGRAMS.join(", ")}.`,
+    );
   }
-  if (/\.(py|java|jar|go|scala|rb)$/.test(word))
-    throw new UsageError(`${word} cannot run here: a MapReduce program is written in JavaScript.`);
+  if (/\.(java|jar|go|scala|rb)$/.test(word))
+    throw new UsageError(`${word} cannot run here: a MapReduce program is written in JavaScript or Python.`);
   const bytes = readBytes(word, MAX_TEXT);
   // The engine's decoder would cost `stream` the start of a WebAssembly module.
   const isPlain = isUtf8(bytes) && !bytes.includes(0);

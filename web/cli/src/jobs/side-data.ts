@@ -25,7 +25,8 @@ export function sideDataOf(
   paths: readonly string[],
   { file = [], param = [], encoding }: Options,
 ): { side: SideData; inputs: string[] } {
-  const [ofInput, ofOption] = [separated(code, paths), separated(code, file)];
+  const params = Object.fromEntries(param.map(paramIn));
+  const [ofInput, ofOption] = [separated(code, paths, params), separated(code, file, params)];
   const inputs = ofInput.inputs.map(({ name }) => name);
   if (inputs.length < paths.length)
     void printNote(
@@ -42,14 +43,15 @@ export function sideDataOf(
     return decodeText(path, bytes).normalize();
   };
   const files = Object.fromEntries([...named].map(([name, path]) => [name, textOf(path)]));
-  return { side: { files, params: Object.fromEntries(param.map(paramIn)) }, inputs };
+  return { side: { files, params }, inputs };
 }
 
-function separated(code: string | null, paths: readonly string[]) {
+function separated(code: string | null, paths: readonly string[], params: SideData["params"]) {
   try {
     return separate(
       code ?? "",
       paths.map((name) => ({ name })),
+      params,
     );
   } catch (error) {
     throw new UsageError(errorText(error));

@@ -23,7 +23,7 @@ function pythonFiles(code: string, params: Params): string[] {
     ...[...places.matchAll(/["']([^"'\n]+)(?=["'])/g)].map(([, text = ""]) => text),
     ...scriptsOf(code).flatMap(({ args }) => args.map((word) => word.replace(/^-.*?=/, ""))),
     ...Object.values(params),
-  ].flatMap((text) => /^(?:\.\/)?([\w./-]*\w\.[a-z]\w*)$/i.exec(text)?.[1] ?? []);
+  ].flatMap((text) => /^(?:\.\/)?([^:*{}%]*[^\s/]\.[a-z]\w*)$/i.exec(text)?.[1] ?? []);
 }
 
 /** The arguments of an mrjob job, and the environment variables that Hadoop does not set. */
@@ -33,7 +33,7 @@ function pythonParams(code: string): [name: string, usual: string][] {
     /\badd_(?:passthru|file)_arg\([^)]*?["']--([\w-]+)["'](?:[^)]*?\bdefault\s*=\s*([^,)\n]*))?/g,
   );
   const variables = bare.matchAll(
-    /\b(?:environ\[|environ\.get\(|getenv\()["'](?!map(?:red|reduce)?_)(\w+)["'](?:,\s*([^)\n]*))?/g,
+    /\b(?:environ\[|environ\.get\(|getenv\(|jobconf_from_env\()["'](?!map(?:red|reduce)?[_.])([\w.]+)["'](?:,\s*([^)\n]*))?/g,
   );
   return [...options, ...variables].map(([, name = "", usual = ""]) => [name, usual]);
 }

@@ -15,10 +15,11 @@ interface Printed {
 export function withConsole(interpret: Interpreter, print: (lines: string[]) => void): Interpreter {
   const shown = new Set<string>();
   return (request) => {
+    // Both texts can have many megabytes, and most calls print nothing.
+    const response = interpret(`${request.replace(/(,"console":true)?}$/, "")},"console":true}`);
+    if (response.endsWith('"printed":{"lines":[],"omitted":0}}')) return response;
     const parsed: { call: string | Record<string, Items> } = JSON.parse(request);
-    const { printed, ...answer }: { printed?: Printed } = JSON.parse(
-      interpret(JSON.stringify({ ...parsed, console: true })),
-    );
+    const { printed, ...answer }: { printed?: Printed } = JSON.parse(response);
     const [name, items] = typeof parsed.call === "string" ? [] : (Object.entries(parsed.call)[0] ?? []);
     const all = items?.records ?? items?.groups ?? items?.keys ?? [];
     const calls = new Map<number | null, string>();

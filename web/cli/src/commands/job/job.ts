@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { bytes, count } from "@splitbrain/shared/format.js";
 import { adviceFor } from "@splitbrain/shared/jobs/advice.js";
-import { backupAfterFor, MAX_PAGE_BYTES, planFor, splitSizes } from "@splitbrain/shared/jobs/plan.js";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
+import { MAX_PAGE_BYTES, planFor } from "@splitbrain/shared/jobs/plan.js";
 import { appOf } from "@splitbrain/shared/jobs/programs.js";
 import { type InputFile, inputsOf, totalBytes } from "@splitbrain/shared/jobs/splits.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
@@ -17,7 +18,7 @@ import { Progress } from "../../io/progress.js";
 import { printNote, writeData } from "../../io/terminal.js";
 import { inputPaths } from "../../jobs/input-paths.js";
 import { problemLines } from "../../jobs/problem.js";
-import { type ProgramSource, programNamed, recordsIn } from "../../jobs/program-source.js";
+import { type ProgramSource, programIn, recordsIn } from "../../jobs/program-source.js";
 import { type SideData, sideDataOf } from "../../jobs/side-data.js";
 import { readInputs } from "./inputs.js";
 import { type Options, optionsOf, type Values } from "./options.js";
@@ -33,9 +34,9 @@ const OUT_OF_MEMORY =
   "The simulated cluster has run out of memory, because it keeps every pair. Try --combiner on, or “splitbrain stream all”, which takes any size.";
 
 export async function run({ values, operands }: Arguments<"job">): Promise<Outcome> {
-  const [program, ...named] = operands;
-  if (program === undefined) throw new UsageError(`Which program? Name an example or a .js file, ${EXAMPLE}.`);
-  const source = programNamed(program, values.pattern);
+  if (operands.length === 0)
+    throw new UsageError(`Which program? Name an example, a .js file or .py files, ${EXAMPLE}.`);
+  const { source, named } = programIn(operands, values.pattern);
   if (named.length === 0) throw new UsageError(`Which input? Name files, folders or -, ${EXAMPLE}.`);
   const options = optionsOf(values);
   const isPrinted = values.out === STANDARD_OUTPUT;
@@ -59,14 +60,15 @@ export async function run({ values, operands }: Arguments<"job">): Promise<Outco
     };
 
   const { job, output, failure, skipped, faults, fingerprint, savedRun, chain, reads } = result;
-  const isCombinerUnused = !source.example && !values.combiner && /\bcombine\s*[(=:]/.test(source.code ?? "");
+  const isCombinerUnused =
+    !source.example && !values.combiner && !isPython(source.code ?? "") && /\bcombine\s*[(=:]/.test(source.code ?? "");
   const notes = [
     ...result.notes,
     ...(isCombinerUnused ? ["The combiner is off. To use combine, add --combiner on."] : []),
   ];
   if (output || savedRun !== undefined) folder?.replace(output, savedRun);
   if (isPrinted) output?.files.every(({ text }) => writeData(text));
-  const input = { files: files.length, bytes: totalBytes(files), splits: task.job.inputs.length };
+  const input = { files: files.length, bytes: totalBytes(files), splits: result.splits };
   const lines = [
     ...summary(source.name, input, task, result),
     ...section(
@@ -128,12 +130,12 @@ function taskFor(
       ? appOf(example, { pattern: values.pattern, records })
       : { module: { code: code ?? "", ...side } },
     records,
-    ...planFor(files, { ...splitting, reduceTasks: options.reduceTasks, combine: options.combine }),
+    ...planFor(files, { ...splitting, code, reduceTasks: options.reduceTasks, combine: options.combine }),
     skipBadRecords: values["skip-bad-records"],
     inputs: inputsOf(files, splitting),
   };
   loadEngine();
-  const cluster: Omit<Task["config"], "taskTimeout"> = {
+  const config: Task["config"] = {
     servers: 0,
     clients: 0,
     workers: options.workers,
@@ -144,9 +146,16 @@ function taskFor(
     longPoll: true,
     stableFingerprint: true,
   };
-  const taskTimeout = options.taskTimeout ?? Playground.taskTimeout(cluster, splitSizes(job), job.reduceTasks);
-  const config = { ...cluster, taskTimeout, backupAfter: values["backup-tasks"] ? backupAfterFor(taskTimeout) : null };
-  return { job, config, faults: options.faults, savesRun: values["save-run"] };
+  const { faults, taskTimeout } = options;
+  return {
+    job,
+    config,
+    taskTimeout,
+    faults,
+    isOwn: !example,
+    hasBackups: values["backup-tasks"],
+    savesRun: values["save-run"],
+  };
 }
 
 const runInWorker = (task: Task, source: ProgramSource, progress: Progress): Promise<Result> =>

@@ -1,8 +1,11 @@
 // The worker of `splitbrain job`: it runs one job on the simulated cluster.
 
+import { runInNewContext } from "node:vm";
 import { parentPort, workerData } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";
 import { withTotals } from "@splitbrain/shared/jobs/chain.js";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
+import { backupAfterFor, splitSizes } from "@splitbrain/shared/jobs/plan.js";
 import { type Reads, readsOf } from "@splitbrain/shared/jobs/reads.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import {
@@ -24,7 +27,12 @@ import { type FaultKind, Faults, type InjectedFault } from "./faults.js";
 
 export interface Task {
   readonly job: JobInput;
-  readonly config: Partial<Config> & { seed: number; taskTimeout: Micros };
+  readonly config: Partial<Config> & { seed: number };
+  /** Undefined if the sizes of the splits decide. */
+  readonly taskTimeout: Micros | undefined;
+  readonly hasBackups: boolean;
+  /** False for an example. */
+  readonly isOwn: boolean;
   readonly faults: readonly FaultKind[];
   readonly savesRun: boolean;
 }
@@ -32,6 +40,7 @@ export interface Task {
 export interface Result {
   /** Its phase is `done` or `failed`, unless it has made no progress for a long time. */
   readonly job: Job;
+  readonly splits: number;
   readonly output: JobOutput | undefined;
   readonly chain: Chain | null;
   readonly reads: Reads | null;
@@ -59,14 +68,23 @@ const INPUT_BYTES_PER_STRIDE_MICRO = 100;
 const MAX_IDLE_TIMEOUTS = 50;
 const MIN_IDLE: Micros = 600_000_000;
 
+/** The real time for one call of Python, and for each character of its input. */
+const PYTHON_MS = 60_000;
+const PYTHON_MS_PER_CHARACTER = 0.02;
+
 const postToMain = (message: WorkerMessage) => parentPort?.postMessage(message);
 
 let isPrinting = true;
+const print = (printed: string[]) => isPrinting && postToMain({ printed });
 
-async function runTask({ job: input, config, faults: kinds, savesRun }: Task): Promise<WorkerMessage> {
+const sizeOf = (job: JobInput) => splitSizes(job).reduce((sum, size) => sum + size, 0);
+
+async function runTask({ faults: kinds, savesRun, ...task }: Task): Promise<WorkerMessage> {
   loadEngine();
-  const code = typeof input.app === "object" && "module" in input.app ? input.app.module.code : undefined;
-  if (code !== undefined) await loadInterpreter(code);
+  const { inputs = task.job.inputs, notes = [] } = await loadInterpreter(task.job, task.isOwn);
+  const input = { ...task.job, inputs };
+  const taskTimeout = task.taskTimeout ?? Playground.taskTimeout(task.config, splitSizes(input), input.reduceTasks);
+  const config = { ...task.config, taskTimeout, backupAfter: task.hasBackups ? backupAfterFor(taskTimeout) : null };
   let run: Playground;
   try {
     run = Playground.open(config);
@@ -78,8 +96,7 @@ async function runTask({ job: input, config, faults: kinds, savesRun }: Task): P
     return { refusal: { message: errorText(error), line: null, column: null, record: null } };
   }
   const faults = new Faults(kinds, config.seed, config.taskTimeout);
-  const size = input.inputs.reduce((sum, { text }) => sum + text.length, 0);
-  const stride = MIN_STRIDE + Math.floor(size / INPUT_BYTES_PER_STRIDE_MICRO);
+  const stride = MIN_STRIDE + Math.floor(sizeOf(input) / INPUT_BYTES_PER_STRIDE_MICRO);
   const job = runToEnd(run, faults, stride, Math.max(MIN_IDLE, MAX_IDLE_TIMEOUTS * config.taskTimeout));
   // The questions below call the program again.
   isPrinting = false;
@@ -90,9 +107,10 @@ async function runTask({ job: input, config, faults: kinds, savesRun }: Task): P
   return {
     result: {
       job: withTotals(job, chain),
+      splits: inputs.length,
       chain,
       reads: readsOf(flow?.maps ?? []),
-      notes: job.phase === "done" ? reader.notes(run) : [],
+      notes: [...notes, ...(job.phase === "done" ? reader.notes(run) : [])],
       difference: run.checks().find(({ name }) => name === "output-equals-sequential")?.violation?.why,
       output: run.jobOutput(),
       failure,
@@ -104,12 +122,35 @@ async function runTask({ job: input, config, faults: kinds, savesRun }: Task): P
   };
 }
 
-async function loadInterpreter(code: string): Promise<void> {
+/** For a user's own Python, it also checks the splits. */
+async function loadInterpreter(
+  job: JobInput,
+  isOwn: boolean,
+): Promise<{ inputs?: JobInput["inputs"]; notes?: string[] }> {
+  if (typeof job.app !== "object" || !("module" in job.app)) return {};
+  const { code } = job.app.module;
+  if (isPython(code)) {
+    const python = await (await import("../../python.js")).loadPython();
+    setInterpreter(withConsole((request) => inTime(request.length, () => python.run(request)), print));
+    return isOwn ? inTime(sizeOf(job), () => python.checkSplits(job)) : {};
+  }
   const script = await import("splitbrain/script");
   await script.default();
-  setInterpreter(
-    code.includes("console") ? withConsole(script.run, (printed) => isPrinting && postToMain({ printed })) : script.run,
-  );
+  setInterpreter(code.includes("console") ? withConsole(script.run, print) : script.run);
+  return {};
+}
+
+/** Python counts no steps inside a built-in function, so only a clock can end a loop there. That ends the thread. */
+function inTime<T>(characters: number, call: () => T): T {
+  const timeout = Math.round(PYTHON_MS + PYTHON_MS_PER_CHARACTER * characters);
+  try {
+    return runInNewContext("call()", { call }, { timeout });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") throw error;
+    const message = `a task did not end in ${Math.round(timeout / 1000)} s: look for an endless iterator, or a regular expression that backtracks`;
+    postToMain({ refusal: { message, line: null, column: null, record: null } });
+    process.exit();
+  }
 }
 
 function runToEnd(run: Playground, faults: Faults, stride: Micros, maxIdle: Micros): Job {

@@ -1,13 +1,14 @@
 // `splitbrain stream`: runs a phase of a MapReduce program as a filter, by the contract of Hadoop Streaming, or runs all of them.
 
 import { isatty } from "node:tty";
+import { isPython } from "@splitbrain/shared/jobs/language.js";
 import { sideFileNames } from "@splitbrain/shared/jobs/side-data.js";
 import type { Arguments } from "../../arguments.js";
 import { type Outcome, UsageError } from "../../command.js";
 import { MAX_PROGRAM, readBytes, STANDARD_INPUT, sizeOf } from "../../io/input.js";
 import { printNote } from "../../io/terminal.js";
 import { inputPaths } from "../../jobs/input-paths.js";
-import { programNamed } from "../../jobs/program-source.js";
+import { programIn } from "../../jobs/program-source.js";
 import { sideDataOf } from "../../jobs/side-data.js";
 import { numberIn } from "../../option-values.js";
 import { declarationOf, OF_MAP, OF_REDUCE, PHASES } from "../table.js";
@@ -23,12 +24,16 @@ type Phase = (typeof PHASES)[number];
 const EXAMPLE = "as in “splitbrain stream map word-count < book.txt”";
 
 export async function run({ values, given, operands }: Arguments<"stream">): Promise<Outcome> {
-  const [word, program, ...named] = operands;
+  const [word, ...rest] = operands;
   const phase = PHASES.find((known) => known === word);
   if (phase === undefined) throw new UsageError(`Name a phase first: all, map, combine or reduce, ${EXAMPLE}.`);
-  if (program === undefined) throw new UsageError(`Which program? Name an example or a .js file, ${EXAMPLE}.`);
+  if (rest.length === 0) throw new UsageError(`Which program? Name an example or a .js file, ${EXAMPLE}.`);
   refuseForeignOptions(phase, given);
-  const source = programNamed(program, values.pattern);
+  const { source, named } = programIn(rest, values.pattern);
+  if (isPython(source.code ?? ""))
+    throw new UsageError(
+      "stream runs only JavaScript. Run Python with “splitbrain job”, or in a pipe with your own python3.",
+    );
   if (phase === "files") return { lines: sideFileNames(source.code ?? ""), exitCode: 0 };
   if (named.length === 0 && isatty(0) && phase !== "next")
     throw new UsageError(`Which input? Name a file or pipe it in, ${EXAMPLE}. To type it, name - as the file.`);

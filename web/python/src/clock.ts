@@ -1,0 +1,61 @@
+// Time and random bytes, which are the same in every process. The time zone is UTC.
+
+export const START = "2026-01-01";
+/** Each reading advances the clock, so that `sleep` ends and no measured time is zero. */
+const TICK_MS = 1;
+const DAY_MS = 86_400_000;
+const CLOCK_REALTIME = 0;
+
+/** `onDate` is called when the process asks for the date. */
+export function clockCalls(memory: WebAssembly.Memory, onDate: () => void): object {
+  let [now, random] = [Date.parse(START), 1];
+  const read = () => (now += TICK_MS);
+  const view = () => new DataView(memory.buffer);
+  /** The integers of C's `struct tm`. */
+  const fields = (tm: number) => new Int32Array(memory.buffer, tm, 10);
+
+  function toFields(seconds: bigint, tm: number): void {
+    const date = new Date(Number(seconds) * 1000);
+    const year = date.getUTCFullYear();
+    const day = Math.floor((date.getTime() - new Date(0).setUTCFullYear(year)) / DAY_MS);
+    const time = [date.getUTCSeconds(), date.getUTCMinutes(), date.getUTCHours()];
+    fields(tm).set([...time, date.getUTCDate(), date.getUTCMonth(), year - 1900, date.getUTCDay(), day, 0, 0]);
+  }
+
+  function toSeconds(tm: number): bigint {
+    const [second, minute, hour = 0, day, month, year = 0] = fields(tm);
+    const ms = new Date(new Date(0).setUTCFullYear(year + 1900, month, day)).setUTCHours(hour, minute, second);
+    if (Number.isNaN(ms)) return -1n;
+    toFields(BigInt(ms / 1000), tm);
+    return BigInt(ms / 1000);
+  }
+
+  return {
+    clock_time_get(clock: number, _: bigint, result: number) {
+      if (clock === CLOCK_REALTIME) onDate();
+      view().setBigInt64(result, BigInt(read()) * 1_000_000n, true);
+      return 0;
+    },
+    clock_res_get(_: number, result: number) {
+      view().setBigInt64(result, BigInt(TICK_MS * 1_000_000), true);
+      return 0;
+    },
+    emscripten_get_now: read,
+    emscripten_date_now: read,
+    _gmtime_js: toFields,
+    _localtime_js: toFields,
+    _mktime_js: toSeconds,
+    _timegm_js: toSeconds,
+    _tzset_js(_offset: number, _daylight: number, ...names: number[]) {
+      for (const name of names) new TextEncoder().encodeInto("UTC\0", new Uint8Array(memory.buffer, name));
+    },
+    random_get(at: number, length: number) {
+      const bytes = new Uint8Array(memory.buffer, at, length);
+      for (let i = 0; i < length; i++) {
+        random = Math.imul(random, 1_664_525) + 1_013_904_223;
+        bytes[i] = random >>> 24;
+      }
+      return 0;
+    },
+  };
+}

@@ -1,0 +1,176 @@
+// Runs Pyodide's build of CPython without Pyodide's JavaScript. The module can do only what its imports do, and it gets none that leads outside.
+
+import { clockCalls } from "./clock.js";
+import { type FileSystem, fileCalls, MemoryFile } from "./files.js";
+
+const OWN_MODULES = import.meta.glob<string>("./lib/**/*.py", { query: "?raw", import: "default", eager: true });
+
+const ENVIRONMENT = {
+  PYTHONHOME: "/",
+  PYTHONPATH: "/lib",
+  PYTHONHASHSEED: "0",
+  PYTHONIOENCODING: "utf-8",
+  PYTHONDONTWRITEBYTECODE: "1",
+  PYTHONNOUSERSITE: "1",
+  LANG: "C.UTF-8",
+  HOME: "/",
+};
+
+export const MAX_MEMORY_MIB = 512;
+/** The interpreter checks for signals after so many calls and backward jumps. Functions such as `str` check each time. */
+const STEPS_PER_CHECK = 50;
+const PAGE_BYTES = 1 << 16;
+const GROWTH_BYTES = 16 << 20;
+
+interface Exports {
+  readonly memory: WebAssembly.Memory;
+  readonly __indirect_function_table: WebAssembly.Table;
+  readonly __stack_pointer: WebAssembly.Global;
+  readonly Py_EMSCRIPTEN_SIGNAL_HANDLING: WebAssembly.Global;
+  readonly _Py_emscripten_signal_clock: WebAssembly.Global;
+  __wasm_call_ctors(): void;
+  malloc(bytes: number): number;
+  sbrk(bytes: number): number;
+  setenv(name: number, value: number, overwrite: number): number;
+  Py_Initialize(): void;
+  PyRun_SimpleString(code: number): number;
+  Py_Finalize(): void;
+}
+
+type Import = (...values: unknown[]) => unknown;
+
+/** All that a process can observe. */
+export interface System extends FileSystem {
+  onDate(): void;
+  /** Counts steps. Returns a signal for the process, or 0. */
+  tick(steps: number): number;
+}
+
+export class Exit extends Error {
+  constructor(readonly status: number) {
+    super(`Python has exited with status ${status}`);
+  }
+}
+
+/** Its message is the name of an import that the module does not get. */
+export class Unsupported extends Error {}
+
+/**
+ * Runs `code` in a fresh process that has imported `modules`. Throws `Exit`, `Unsupported`, a trap, or what `system` throws; none of them affects
+ * the next process.
+ */
+export type Machine = (modules: readonly string[], code: string, system: System) => void;
+
+export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Promise<Machine> {
+  const library = Object.entries(OWN_MODULES).map(([path, text]): [string, Uint8Array] => [
+    path.slice(1),
+    new TextEncoder().encode(text),
+  ]);
+  library.push(["/lib/python314.zip", stdlib]);
+  let system: System;
+  let calls: Record<string, Import> = {};
+  const functions: Import[] = [];
+  const exit = (status: number) => {
+    throw new Exit(status);
+  };
+  const fixed = {
+    // CPython calls many functions with more arguments than they take, which only JavaScript allows.
+    _PyEM_TrampolineCall_JS(index: number, a: number, b: number, c: number) {
+      functions[index] ??= python.__indirect_function_table.get(index) as Import;
+      return functions[index](a, b, c);
+    },
+    _Py_CheckEmscriptenSignals_Helper: () => system.tick(countdown() === STEPS_PER_CHECK ? STEPS_PER_CHECK : 1),
+    emscripten_resize_heap(wanted: number) {
+      const size = Math.ceil((wanted >>> 0) / GROWTH_BYTES) * GROWTH_BYTES;
+      return size <= MAX_MEMORY_MIB << 20 && memory.grow((size - memory.buffer.byteLength) / PAGE_BYTES) > 0;
+    },
+    // With this error the C library starts without variables.
+    environ_sizes_get: () => 1,
+    // Start-up calls these, and needs no answer.
+    __hiwire_deduplicate_new: () => 0,
+    _try_fcntl64: () => 0,
+    _emscripten_get_progname: () => 0,
+    // So does `import selectors`.
+    _maybe_poll_async: () => null,
+    __syscall_poll: () => 0,
+    _Py_emscripten_runtime: () => 0,
+    __syscall_getuid32_js: () => 0,
+    exit,
+    proc_exit: exit,
+  };
+
+  const module = await WebAssembly.compile(wasm);
+  const imports: WebAssembly.Imports = {};
+  for (const { module: from, name, kind } of WebAssembly.Module.imports(module)) {
+    const forward: Import = (...values) => {
+      if (!calls[name]) throw new Unsupported(name);
+      return calls[name](...values);
+    };
+    imports[from] ??= { ...fixed };
+    imports[from][name] ??= kind === "global" ? new WebAssembly.Global({ value: "i32", mutable: true }) : forward;
+  }
+  const python = (await WebAssembly.instantiate(module, imports)).exports as unknown as Exports;
+  const { memory, __stack_pointer: stackPointer } = python;
+  let words = new Int32Array();
+  const countdownAt = python._Py_emscripten_signal_clock.value / 4;
+  const countdown = () => {
+    // When the memory grows, its views become empty.
+    if (words.length === 0) words = new Int32Array(memory.buffer);
+    return words[countdownAt];
+  };
+  const emptyStack = stackPointer.value;
+  functions.length = python.__indirect_function_table.length;
+
+  function attach(next: System): void {
+    system = next;
+    for (const [path, bytes] of library) system.files.set(path, new MemoryFile(bytes));
+    calls = { ...fileCalls(memory, system), ...clockCalls(memory, system.onDate) };
+  }
+
+  function cString(text: string): number {
+    const bytes = new TextEncoder().encode(`${text}\0`);
+    const at = python.malloc(bytes.length);
+    new Uint8Array(memory.buffer).set(bytes, at);
+    return at;
+  }
+
+  /** Runs our own code, and returns a snapshot of the memory, which is the whole state of the interpreter. */
+  function prepare(code: string, before: () => void): Uint8Array {
+    const errors = new MemoryFile();
+    attach({
+      files: new Map(),
+      streams: [{}, {}, { write: (bytes) => errors.write(bytes) }],
+      charge() {},
+      onMissing() {},
+      onDate() {},
+      tick: () => 0,
+    });
+    before();
+    if (python.PyRun_SimpleString(cString(code)) !== 0) throw new Error(new TextDecoder().decode(errors.bytes));
+    return new Uint8Array(memory.buffer).slice(0, python.sbrk(0));
+  }
+
+  function restore(snapshot: Uint8Array): void {
+    stackPointer.value = emptyStack;
+    new Uint8Array(memory.buffer).set(snapshot);
+  }
+
+  const started = prepare("import _splitbrain", () => {
+    python.__wasm_call_ctors();
+    for (const [name, value] of Object.entries(ENVIRONMENT)) python.setenv(cString(name), cString(value), 1);
+    python.Py_Initialize();
+    new Uint8Array(memory.buffer)[python.Py_EMSCRIPTEN_SIGNAL_HANDLING.value] = 1;
+  });
+  // The standard library is source code, and to compile a program's modules takes longer than most of its tasks.
+  let imported = { names: "", snapshot: started };
+
+  return (modules, code, system) => {
+    const names = JSON.stringify(modules);
+    if (names !== imported.names)
+      imported = { names, snapshot: prepare(`_splitbrain.preload(${names})`, () => restore(started)) };
+    restore(imported.snapshot);
+    attach(system);
+    if (python.PyRun_SimpleString(cString(code)) !== 0) exit(1);
+    python.Py_Finalize();
+  };
+}

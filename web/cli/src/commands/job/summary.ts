@@ -26,15 +26,20 @@ const FAULT_TEXTS: Record<FaultKind, string> = {
 export const section = (label: string, lines: readonly string[]): string[] =>
   lines.map((line, i) => `${(i === 0 ? label : "").padEnd(10)}${line}`);
 
-export function summary(name: string, input: InputSize, task: Task, { job, faults, chain, reads }: Result): string[] {
+export function summary(
+  name: string,
+  input: InputSize,
+  task: Task,
+  { job, faults, chain, reads, taskTimeout }: Result,
+): string[] {
   const { config } = task;
   const isPaper = config.mapReduce === "paper";
   const cluster = [
     `as in the ${config.mapReduce}`,
     count(config.workers ?? 0, "worker"),
     isPaper || config.intermediate === "local" ? "local disks" : "a shared file system",
-    ...(config.backupAfter ? ["backup tasks"] : []),
-    ...(isPaper ? [] : [`timeout ${span(config.taskTimeout)}`]),
+    ...(task.hasBackups ? ["backup tasks"] : []),
+    ...(isPaper ? [] : [`timeout ${span(taskTimeout)}`]),
     `seed ${config.seed}`,
   ];
   const combines = job.counters.some(({ name }) => name === "combine-output-pairs");

@@ -41,6 +41,7 @@ export interface Result {
   /** Its phase is `done` or `failed`, unless it has made no progress for a long time. */
   readonly job: Job;
   readonly splits: number;
+  readonly taskTimeout: Micros;
   readonly output: JobOutput | undefined;
   readonly chain: Chain | null;
   readonly reads: Reads | null;
@@ -108,6 +109,7 @@ async function runTask({ faults: kinds, savesRun, ...task }: Task): Promise<Work
     result: {
       job: withTotals(job, chain),
       splits: inputs.length,
+      taskTimeout,
       chain,
       reads: readsOf(flow?.maps ?? []),
       notes: [...notes, ...(job.phase === "done" ? reader.notes(run) : [])],

@@ -1,0 +1,28 @@
+// `splitbrain job` runs scripts in Python.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { Folder } from "./support.mjs";
+
+const folder = new Folder({
+  "mapper.py":
+    "\ufeffimport sys\r\nnext(sys.stdin)\r\nfor line in sys.stdin:\r\n\tprint(line.strip(), sys.argv[1], sep='\\t')\r\n",
+  "reducer.py": readFileSync(new URL("../../core/example-jobs/word-count-python/reducer.py", import.meta.url)),
+  "words.txt": `word\n${"whale\nship\n".repeat(2_000)}`,
+});
+
+test("a mapper that skips a header gives the records of a pipe, under faults", () => {
+  const { stdout, stderr } = folder.run("splitbrain job 'mapper.py 2' reducer.py words.txt --faults all --out -", 0);
+  assert.equal(stdout, "ship\t4000\nwhale\t4000\n");
+  assert.match(stderr, /1 split/);
+});
+
+test("an error has the line of its own file, and the key", () => {
+  const { stdout } = folder.run("splitbrain job 'mapper.py x' reducer.py words.txt", 1);
+  assert.match(stdout, /reducer\.py:11: ValueError.*total \+= int\(count\).*“ship”/s);
+});
+
+test("stream says how to run Python", () => {
+  assert.match(folder.run("splitbrain stream all mapper.py reducer.py words.txt", 2).stderr, /splitbrain job/);
+});

@@ -1,0 +1,211 @@
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
+import { madeUpFiles } from "@splitbrain/shared/jobs/samples.js";
+import { joinScripts } from "@splitbrain/shared/jobs/scripts.js";
+import initEngine, { type JobInput, JobReader, Playground, setInterpreter } from "splitbrain/extras";
+import initScript, { run as javaScript } from "splitbrain/script";
+import { beforeAll, describe, expect, test, vi } from "vitest";
+import { type Python, startPython, withPython } from "../src/interpreter.js";
+
+vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
+
+let python: Python;
+beforeAll(async () => {
+  const read = (name: string) => readFileSync(createRequire(import.meta.url).resolve(`pyodide/${name}`));
+  python = await startPython(read("pyodide.asm.wasm"), read("python_stdlib.zip"));
+  await Promise.all([initEngine(), initScript()]);
+  setInterpreter(withPython(javaScript, python));
+});
+
+const scripts = (files: Record<string, string>) =>
+  joinScripts(Object.entries(files).map(([name, text]) => ({ name, text: `import sys\n${text}` })));
+const call = (code: string, call: unknown, more = {}) =>
+  JSON.parse(python.run(JSON.stringify({ module: { code, ...more }, call, console: true })));
+const mapOf = (lines: string[], skipping = false) => ({
+  map: { records: lines.map((line, i) => [`in.txt:${i + 1}`, line]), skipping },
+});
+const map = (text: string, lines = ["a"], skipping = false) => call(`import sys\n${text}`, mapOf(lines, skipping));
+const reduce = (code: string, groups: Record<string, string[]>) =>
+  call(code, { reduce: { groups: Object.entries(groups) } });
+const codeOf = (name: string) => exampleNamed(name)?.code ?? "";
+const COPY = "for line in sys.stdin: print(line, end='')";
+
+const jobOf = (code: string, texts: string[], more: Partial<JobInput> = {}): JobInput => ({
+  app: { module: { code } },
+  records: "lines",
+  reduceTasks: 1,
+  inputs: texts.map((text, i) => ({ name: `${i}.txt`, text })),
+  ...more,
+});
+
+function finished(job: JobInput) {
+  const run = Playground.open({ servers: 0, clients: 0, workers: 3, seed: 1 });
+  run.submit(job);
+  while (!run.runUntil(60_000_000, 1_000).done);
+  const output = run.jobOutput();
+  return { run, equal: output?.equal, text: output?.files.map(({ text }) => text).join("") };
+}
+
+describe("Hadoop Streaming", () => {
+  test("a reducer gets the mapper's lines unchanged, in the order of sort", () => {
+    const lines = ["", "a", "a\t", "a\t\t", 'a\t"1"', "a\t10", "a\t2", "a\t\uffee", "a\t🐋", "a b,1"];
+    const { text } = finished(jobOf(scripts({ "m.py": COPY, "r.py": COPY }), [`${[...lines].reverse().join("\n")}\n`]));
+    expect(text).toBe(`${lines.join("\n")}\n`);
+  });
+
+  test("a combiner may write no line, several, or another key, and the job's check notices a wrong one", () => {
+    const combiner =
+      "for line in sys.stdin:\n if line[0] == 'b': print('z\\t1\\nb\\t2\\nb\\t3')\n elif line[0] == 'c': print('c')";
+    const code = scripts({ "mapper.py": COPY, "combiner.py": combiner, "reducer.py": COPY });
+    expect(finished(jobOf(code, ["a\nb\nc\n"], { combine: true }))).toMatchObject({
+      text: "b\t2\nb\t3\nc\nz\t1\n",
+      equal: false,
+    });
+  });
+
+  test("counters, side files, modules, arguments and variables reach a script", () => {
+    const mapper = `import os, tools
+print(tools.N, open(sys.argv[1]).read(), os.environ["K"], os.environ["map_input_file"], os.path.exists("lost.txt"))
+sys.stderr.write("reporter:counter:g,c,2\\nhello\\nreporter:counter:g,c,3\\n")`;
+    const answer = call(scripts({ "mapper.py d/s.txt": mapper, "tools.py": "N = 7" }), mapOf(["a"]), {
+      files: { "d/s.txt": "é" },
+      params: { K: "k" },
+    });
+    expect(answer).toMatchObject({
+      ok: { pairs: [["7 é k in.txt False", ""]], counters: [["g: c", 5]] },
+      printed: { lines: [{ text: "hello" }] },
+      details: { notes: [expect.stringContaining("lost.txt")] },
+    });
+  });
+
+  test("output belongs to the record or the key that caused it", () => {
+    const code = codeOf("word-count-python");
+    const groups = { a: ["1", "1"], b: ["1"], c: ["3"] };
+    expect(call(code, mapOf(["a b", "", "c"])).details.emitted).toEqual([2, 0, 1]);
+    expect(reduce(code, groups).ok.texts).toEqual(["a\t2\n", "b\t1\n", "c\t3\n"]);
+    expect(reduce(code.replaceAll("{last}\\t", ""), groups).ok.texts).toEqual(["2\n", "1\n", "3\n"]);
+    const atTheEnd = scripts({ "m.py": "", "r.py": "print(len(list(sys.stdin)))" });
+    expect(reduce(atTheEnd, groups).details.notes).toEqual([expect.stringContaining("cannot tell")]);
+  });
+
+  test("an error names its record only if that is known, and the record can be skipped", () => {
+    const lines = ["1", "x", "2"];
+    const each = "for line in sys.stdin:\n print(int(line))";
+    expect(map(each, lines).failed).toMatchObject({ kind: "thrown", line: 3, record: 1 });
+    expect(map(each, lines, true)).toMatchObject({ ok: { skipped: [1] }, details: { emitted: [1, 0, 1] } });
+    expect(map(each.replace("stdin", "stdin.readlines()"), lines, true).failed).not.toHaveProperty("record");
+    const inverse = codeOf("word-count-python").replaceAll("{total}", "{1 / total}");
+    expect(reduce(inverse, { a: ["0"], b: ["1"] }).failed.record).toBe(0);
+    expect(reduce(inverse, { a: ["1"], b: ["x"] }).failed.record).toBe(1);
+  });
+
+  test("a file is split only if that leaves the mapper's output as it is", () => {
+    const inputs = [
+      { name: "a", text: "head\n1\n" },
+      { name: "a", text: "2\n", firstLine: 3 },
+    ];
+    const check = (text: string) => python.checkSplits(jobOf(`import sys\n${text}`, [], { inputs }));
+    expect(check(COPY)).toEqual({ inputs, notes: [] });
+    expect(check(`next(sys.stdin)\n${COPY}`)).toEqual({
+      inputs: [{ name: "a", text: "head\n1\n2\n" }],
+      notes: [expect.stringContaining("one map task")],
+    });
+  });
+});
+
+describe("a process", () => {
+  test("starts with the same state, hashes, clock and random numbers", () => {
+    const text = `import os, random, time
+print(hasattr(sys, "seen"), os.listdir(), hash("a"), time.strftime("%F"), random.random())
+sys.seen = open("new.txt", "w")`;
+    const first = map(text);
+    expect(first.ok.pairs[0][0]).toMatch(/^False \['mapper.py'\] -468864544 2026-01-01 0\./);
+    expect(map(text)).toEqual(first);
+  });
+
+  test.each([
+    ["while True:\n try:\n  while True: pass\n except BaseException: pass", "fuel", /never ends/, 4],
+    ["while True: print('x' * 999)", "output", /wrote too much/, 2],
+    ["all = []\nwhile True: all.append(bytes(300 << 20))", "memory", /512 MiB/, 3],
+    ["print 'a'", "program", /Python 2/, 2],
+    ["{}.iteritems()", "program", /Python 2/, 2],
+    ["import numpy", "program", /module numpy/, 2],
+    ["open('stop.txt')", "program", /no side file “stop.txt”/, 2],
+    ["sys.exit(3)", "thrown", /SystemExit: 3/, 2],
+    ["sys.stdout.buffer.write(b'\\xff')", "wrong", /UTF-8/, undefined],
+    ["import _socket\n_socket.socket()", "program", /“socket”/, undefined],
+  ])("fails for %j, and the next one works", (text, kind, message, line) => {
+    const { failed } = map(text);
+    expect([failed.kind, failed.message, failed.line]).toEqual([kind, expect.stringMatching(message), line]);
+    expect(map(COPY).ok.pairs).toEqual([["a", ""]]);
+  });
+});
+
+describe("mrjob", () => {
+  const job = (body: string) =>
+    `from mrjob.job import MRJob\nfrom mrjob import protocol, step\nclass Job(MRJob):\n${body}\nJob.run()\n`;
+
+  test.each([
+    ["JSON", "['a']"],
+    ["Repr", "('a',)"],
+    ["Pickle", "('a',)"],
+  ])("steps, arguments, _init and _final work with %sProtocol", (name, key) => {
+    const code = job(` INTERNAL_PROTOCOL = protocol.${name}Protocol
+ def configure_args(self):
+  super().configure_args()
+  self.add_passthru_arg("--by", type=int)
+ def begin(self): self.n = 0
+ def count(self, _, line): self.n += self.options.by
+ def end(self): yield ("a",), self.n
+ def add(self, key, ns): yield key, sum(ns)
+ def show(self, key, ns):
+  self.increment_counter("a,b", "c")
+  yield repr(key), list(ns)
+ def steps(self):
+  first = step.MRStep(mapper_init=self.begin, mapper=self.count, mapper_final=self.end, combiner=self.add, reducer=self.add)
+  return [first, step.MRStep(reducer=self.show)]`);
+    const { run, ...output } = finished(
+      jobOf(code, ["x\ny\n", "z\n"], { app: { module: { code, params: { by: "2" } } }, combine: true }),
+    );
+    expect(output).toEqual({ text: `"${key}"\t[6]\n`, equal: true });
+    expect(run.frame().job?.counters).toContainEqual(expect.objectContaining({ name: "a;b: c", value: 1 }));
+  });
+
+  test("values are sorted only on request, and a note says if their order matters", () => {
+    const outcome = (sorts: string) => {
+      const { run, text } = finished(
+        jobOf(job(` SORT_VALUES = ${sorts}\n def reducer(self, _, lines): yield 0, next(lines)`), ["b\na\n"]),
+      );
+      return [text, new JobReader().notes(run)];
+    };
+    expect(outcome("False")).toEqual(['0\t"b"\n', [expect.stringContaining("order of a key's values")]]);
+    expect(outcome("True")).toEqual(['0\t"a"\n', []]);
+  });
+
+  test("printing and shared variables get notes, and a wrong yield is marked", () => {
+    const code = job(
+      " seen = []\n def mapper(self, _, line):\n  print(self.seen.append(line))\n  yield line, eval(line)",
+    );
+    expect(call(code, mapOf(["1"]))).toMatchObject({
+      ok: { pairs: [['"1"', "1"]] },
+      details: { notes: [expect.stringContaining("prints"), expect.stringContaining("changes seen")] },
+    });
+    expect(call(code, mapOf(["1", "{1}"])).failed).toMatchObject({ line: 7, record: 1 });
+  });
+
+  test.each(["mapper_raw", "reducer_cmd", "spark", "hadoop_input_format"])("%s is refused by its name", (name) => {
+    expect(call(job(` def ${name}(self): pass`), "check").failed.message).toContain(`${name} is not supported`);
+  });
+});
+
+test.each(["pagerank", "join"])("the example %s gives the records of its JavaScript", (name) => {
+  const inputs = (madeUpFiles(`exercise/${name}`) ?? []).map(({ name, text }) => ({ name, text }));
+  const outputOf = (code: string) =>
+    finished(jobOf(code, [], { inputs, reduceTasks: 2 }))
+      .text?.split("\n")
+      .sort();
+  const expected = outputOf(codeOf(name).replace("until }", "rounds: 5 }"));
+  expect(expected?.length).toBeGreaterThan(3);
+  expect(outputOf(codeOf(`${name}-python`))).toEqual(expected);
+});

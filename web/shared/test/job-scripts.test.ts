@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import { isPython } from "../src/jobs/language.js";
+import { EXAMPLES } from "../src/jobs/programs.js";
+import { joinScripts, pipelineOf, scriptsOf } from "../src/jobs/scripts.js";
+import { paramsIn, sideFileNames } from "../src/jobs/side-data.js";
+
+const stepsOf = (names: string) =>
+  [pipelineOf(scriptsOf(joinScripts(names.split(" ").map((name) => ({ name: `${name}.py`, text: "pass" })))))]
+    .flat()
+    .map((step) =>
+      Object.values(step)
+        .map((script) => script?.name.slice(0, -3) ?? "-")
+        .join(" "),
+    );
+
+test("only Python is taken for Python", () => {
+  for (const { code, group } of EXAMPLES) expect(isPython(code ?? "")).toBe(group === "python");
+  for (const code of ["#!/usr/bin/env node\n", 'import fs from "fs";', "class A {}", "/*\nimport sys\n*/"])
+    expect(isPython(code)).toBe(false);
+});
+
+test("roles come from the names, or else from the order", () => {
+  expect(stepsOf("mapreduce_red mapreduce_map")).toEqual(["mapreduce_map - mapreduce_red"]);
+  expect(stepsOf("map1 reduce1 map2 reduce2")).toEqual(["map1 - reduce1", "map2 - reduce2"]);
+  expect(stepsOf("mapper reducer reducer")).toEqual(["mapper reducer reducer"]);
+  expect(stepsOf("a b")).toEqual(["a - b"]);
+  for (const names of ["reducer", "map1 map2 reducer", "mapper test reducer"])
+    expect(() => stepsOf(names)).toThrow(/cannot tell/);
+});
+
+test("side files and parameters are found in the text, and the tables of a join stay input", () => {
+  expect(sideFileNames('# open("old.txt")\nNAME = "./a+b.csv"\nopen(NAME)', { f: "u.item" })).toEqual([
+    "a+b.csv",
+    "u.item",
+  ]);
+  const join = 'import os\nopen("stop.txt")\nos.environ["map_input_file"] == "shops.csv"\nos.getenv("K", "3")';
+  expect([sideFileNames(join), ...paramsIn(join)]).toEqual([["stop.txt"], ["K", "3"]]);
+});

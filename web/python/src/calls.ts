@@ -22,6 +22,7 @@ const UNORDERED =
   "A reducer's output depends on the order of a key's values, as with ties or sums of fractions. Another runner may give other records. SORT_VALUES = True fixes the order.";
 /** The engine asks for notes with at most this many groups. */
 const TRIAL_GROUPS = 100;
+const TRIAL_VALUES = 50_000;
 
 export function map(program: Program, step: number, records: readonly Pair[]): Outcome {
   const pieces = records.map(([, text]) => (text.endsWith("\n") ? text : `${text}\n`));
@@ -68,6 +69,7 @@ export function reduce(program: Program, step: number, groups: readonly Group[])
     roles?.includes("reducer") &&
     !result.failure &&
     groups.length <= TRIAL_GROUPS &&
+    groups.every(([, values]) => values.length <= TRIAL_VALUES) &&
     String(runGroups(program, step, "reducer", reversed()).output.sort()) !== String([...output].sort());
   const lines = groups.map((): string[] => []);
   let [at, isTraced] = [0, true];

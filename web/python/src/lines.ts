@@ -50,7 +50,9 @@ export function blocksOf(groups: readonly Group[], sortsValues: boolean): Block[
       else for (const line of value.split("\n").slice(1, -1)) linesOf(pairOf(line)[0]).push(line);
   });
   if (sortsValues) for (const { lines } of blocks.values()) lines.sort(byBytes);
-  return [...blocks.values()].filter(({ lines }) => lines.length > 0).sort((a, b) => byBytes(a.key, b.key));
+  return [...blocks.values()]
+    .filter(({ lines }) => lines.length > 0)
+    .sort((a, b) => byBytes(a.lines[0] ?? "", b.lines[0] ?? ""));
 }
 
 /** A block is two pieces of input: its first line, and the others. */

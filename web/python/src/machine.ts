@@ -152,7 +152,7 @@ export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Prom
 
   function restore(snapshot: Uint8Array): void {
     stackPointer.value = emptyStack;
-    new Uint8Array(memory.buffer).set(snapshot);
+    new Uint8Array(memory.buffer).fill(0, snapshot.length, python.sbrk(0)).set(snapshot);
   }
 
   const started = prepare("import _splitbrain", () => {

@@ -3,6 +3,7 @@
 import { errorText } from "@splitbrain/shared/format.js";
 import { pipelineOf, type Role, type Script, type StreamingStep, scriptsOf } from "@splitbrain/shared/jobs/scripts.js";
 import type { Module } from "../../script/src/module/host.js";
+import { resolve } from "./files.js";
 import type { Machine } from "./machine.js";
 import { type Result, runProcess, type Step } from "./process.js";
 
@@ -21,7 +22,7 @@ const SILENT: Result = { stdout: [], stderr: [], notes: [] };
 export function loadProgram(machine: Machine, { code, files = {}, params = {} }: Module): Program {
   const scripts = scriptsOf(code);
   // The reader of a link consents to the code, and sees no side file.
-  const hidden = Object.keys(files).find((name) => /\.pyc?$/.test(name));
+  const hidden = Object.keys(files).find((name) => /\.pyc?$/.test(resolve(name)));
   if (hidden) return refused(`${hidden} cannot be a side file: name it with the other files of the program`);
   let pipeline: ReturnType<typeof pipelineOf>;
   try {
@@ -47,9 +48,10 @@ export function loadProgram(machine: Machine, { code, files = {}, params = {} }:
     run(step, role, pieces, file) {
       if (!steps[step]?.roles.includes(role))
         return { ...SILENT, stdout: pieces.map((text, piece) => ({ piece, lines: text.split("\n").slice(0, -1) })) };
+      const address = isMrjob ? `file://${file}` : `${file}`;
       const environment = {
         mapreduce_task_ismap: String(role !== "reducer"),
-        ...(file !== undefined && { mapreduce_map_input_file: file, map_input_file: file }),
+        ...(file !== undefined && { mapreduce_map_input_file: address, map_input_file: address }),
       };
       return runProcess(machine, { ...command(step, role), step, role, environment }, pieces);
     },

@@ -46,6 +46,7 @@ export function checkSplits(program: Program, splits: readonly Text[]): CheckedS
   if (expected === null) return { inputs: files, notes: [] };
   const maySplit = files.length === splits.length || outputOf(splits) === expected;
   const notes = maySplit ? [] : [NOT_SPLIT];
+  if (expected === "") notes.push("The mapper prints nothing, so the reducer does not start.");
   // mrjob runs a mapper for each file too, and removes the CR.
   if (!program.isMrjob) {
     const joined = { name: files[0]?.name ?? "", text: files.map(({ text }) => ended(text)).join("") };

@@ -49,7 +49,20 @@ function finished(job: JobInput) {
 
 describe("Hadoop Streaming", () => {
   test("a reducer gets the mapper's lines unchanged, in the order of sort", () => {
-    const lines = ["", "a", "a\t", "a\t\t", 'a\t"1"', "a\t10", "a\t2", "a\t\uffee", "a\t🐋", "a b,1"];
+    const lines = [
+      "",
+      "0\x02\t1",
+      "0\t1",
+      "a",
+      "a\t",
+      "a\t\t",
+      'a\t"1"',
+      "a\t10",
+      "a\t2",
+      "a\t\uffee",
+      "a\t🐋",
+      "a b,1",
+    ];
     const { text } = finished(jobOf(scripts({ "m.py": COPY, "r.py": COPY }), [`${[...lines].reverse().join("\n")}\n`]));
     expect(text).toBe(`${lines.join("\n")}\n`);
   });
@@ -112,6 +125,10 @@ sys.stderr.write("reporter:counter:g,c,2\\nhello\\nreporter:counter:g,c,3\\n")`;
       notes: [expect.stringContaining("one map task")],
     });
   });
+});
+
+test.each(["tools.py", "tools.py/."])("code cannot hide in the side file %s", (name) => {
+  expect(call("import tools", "check", { files: { [name]: "" } }).failed.message).toContain("cannot be a side file");
 });
 
 describe("a process", () => {
@@ -192,6 +209,13 @@ describe("mrjob", () => {
       details: { notes: [expect.stringContaining("prints"), expect.stringContaining("changes seen")] },
     });
     expect(call(code, mapOf(["1", "{1}"])).failed).toMatchObject({ line: 7, record: 1 });
+  });
+
+  test("--jobconf reaches top-level code, and the input file is a URI", () => {
+    const code = job(
+      " from os import getenv\n found = getenv('a_b'), getenv('map_input_file')\n def mapper(self, *_): yield self.found",
+    );
+    expect(call(`# ==> j.py -D a.b=3 <==\n${code}`, mapOf(["a"])).ok.pairs).toEqual([['"3"', '"file://in.txt"']]);
   });
 
   test.each(["mapper_raw", "reducer_cmd", "spark", "hadoop_input_format"])("%s is refused by its name", (name) => {

@@ -24,7 +24,7 @@ test("roles come from the names, or else from the order", () => {
   expect(stepsOf("map1 reduce1 map2 reduce2")).toEqual(["map1 - reduce1", "map2 - reduce2"]);
   expect(stepsOf("mapper reducer reducer")).toEqual(["mapper reducer reducer"]);
   expect(stepsOf("a b")).toEqual(["a - b"]);
-  for (const names of ["reducer", "map1 map2 reducer", "mapper test reducer"])
+  for (const names of ["reducer", "map1 map2 reducer", "mapper test reducer", "mapper reducer1 reducer2"])
     expect(() => stepsOf(names)).toThrow(/cannot tell/);
 });
 

@@ -59,9 +59,9 @@ export const MAX_JOB_MB = 100;
 
 const INPUT = "Input:";
 const CLUSTER = "Cluster:";
-export const PROGRAMS = EXAMPLES.filter(({ code, group }) => code !== null && group !== "challenges").map(
-  ({ name }) => name,
-);
+export const PROGRAMS = EXAMPLES.filter(
+  ({ code, group }) => code !== null && group !== "challenges" && group !== "python",
+).map(({ name }) => name);
 const WHAT = "What to run:";
 const LAB_NAMES = LABS.map(({ name }) => name);
 const MODELS = "register kv queue stack set priority-queue max-priority-queue lock versions etcd".split(" ");
@@ -382,7 +382,7 @@ Each run has its own seed. The lowest seed that fails is reported, so the result
 
 ${ABOUT_PROGRAMS}
 
-A program in Python 3 is Hadoop Streaming scripts or an mrjob class, with one reduce task and its combiner by default. Programs in both languages run in a sandbox, and can read only their input and side files.`,
+A program in Python 3 is Hadoop Streaming scripts or an mrjob class, with one reduce task and its combiner by default. Its examples are word-count-python, join-python and pagerank-python. Programs in both languages run in a sandbox, and can read only their input and side files.`,
     options: {
       pattern,
       ...sideData,

@@ -21,6 +21,10 @@ PYTHON_2 = (
     r"|named '(cPickle|c?StringIO|urlparse|urllib2|HTMLParser|ConfigParser|Queue|sets)'"
 )
 CONVERT = "Only Python 3 runs here, so convert it first"
+NOTES = {
+    r"(?<!field_size_limit\()sys\.maxsize": "sys.maxsize is only 2147483647 here. For infinity, use math.inf.",
+    r"\b(import|from) [\w, ]*\b(random|uuid|secrets)\b": "Every task gets the same sequence of random numbers.",
+}
 
 # `Command` of process.ts.
 command: dict[str, Any] = {}
@@ -93,6 +97,9 @@ def check(name: str, text: str) -> None:
     """Finds what would stop a script on any input, without running it."""
     if re.match(r"#!.*python2", text):
         fail("program", f"the first line asks for Python 2. {CONVERT}", [(name, 1)])
+    for pattern, note in NOTES.items():
+        if re.search(pattern, text):
+            report(note=note)
     compile(text, name, "exec")
     tree: Any = compile(text, name, "exec", _ast.PyCF_ONLY_AST)
     for node in tree.body:

@@ -21,7 +21,7 @@ const HEADER = /^# ==> (.+?\.py)( .*)? <==[ \t\r]*(?:\n|(?![\s\S]))/gm;
 export const joinScripts = (files: readonly File[]): string =>
   files
     .map(({ name, text }) => (text.search(HEADER) === 0 ? text : `# ==> ${name} <==\n${text}`))
-    .map((text) => `${text.replace(/\r\n?/g, "\n").trimEnd()}\n`)
+    .map((text) => `${text.replace(/\r\n?/g, "\n").normalize().trimEnd()}\n`)
     .join("\n");
 
 export function scriptsOf(code: string): Script[] {
@@ -65,6 +65,11 @@ export function roleOf({ name }: File): Role | undefined {
   return word === undefined ? undefined : ROLES.find((role) => role.startsWith(word.toLowerCase()));
 }
 
+export const usesMrjob = ({ text }: File): boolean => importsOf(text).includes("mrjob");
+
+export const isModuleOf = (files: readonly File[], { name }: File): boolean =>
+  files.some((other) => other.name !== name && importsOf(other.text).includes(name.slice(0, -".py".length)));
+
 /** Orders files that came in no order of their own: by role, and then by name. */
 export function inPipelineOrder<T extends File>(files: readonly T[]): T[] {
   const rank = (file: File) => ROLES.indexOf(roleOf(file) ?? "combiner");
@@ -75,11 +80,11 @@ export function inPipelineOrder<T extends File>(files: readonly T[]): T[] {
 export function pipelineOf(all: readonly Script[]): Script | StreamingStep[] {
   const twice = all.find((one) => all.some(({ name, text }) => name === one.name && text.trim() !== one.text.trim()));
   if (twice) throw new Error(`two different files are named ${twice.name}: rename one`);
-  const isImported = ({ name }: File) =>
-    all.some((other) => other.name !== name && importsOf(other.text).includes(name.slice(0, -3)));
-  const isMrjob = all.some(({ text }) => importsOf(text).includes("mrjob"));
+  const isMrjob = all.some(usesMrjob);
   // A reducer may import a function of the mapper.
-  const scripts = all.filter((one) => !isImported(one) || (!isMrjob && roleOf(one) && /stdin|input\(/.test(one.text)));
+  const scripts = all.filter(
+    (one) => !isModuleOf(all, one) || (!isMrjob && roleOf(one) && /stdin|input\(/.test(one.text)),
+  );
   const names = scripts.map(({ name }) => name).join(", ");
   if (isMrjob) {
     if (scripts[0] && scripts.length === 1) return scripts[0];
@@ -100,7 +105,8 @@ export function pipelineOf(all: readonly Script[]): Script | StreamingStep[] {
   const [reducer, combiner] = [later.pop(), later.pop()];
   const canBe = (script: Script | undefined, role: Role) => !script || (roleOf(script) ?? role) === role;
   // Between mapper.py and reducer.py, a file such as test.py is no combiner.
-  const canCombine = !combiner || (roleOf(combiner) ? roleOf(combiner) !== "mapper" : !scripts.some(roleOf));
+  const canCombine =
+    !combiner || roleOf(combiner) === "combiner" || combiner.name === reducer?.name || !scripts.some(roleOf);
   if (mapper && later.length === 0 && canBe(mapper, "mapper") && canBe(reducer, "reducer") && canCombine)
     return [{ mapper, combiner, reducer }];
   throw new Error(

@@ -6,7 +6,7 @@ import { addressOf, PLACES, placeFor } from "../../model/places.js";
 import { dropped, droppedHistories, type Inbox } from "../../ui/files/drops.js";
 import { kindOf } from "../../ui/files/kind.js";
 import { LIMITS } from "../../ui/files/limits.js";
-import { isScript, listDropped } from "../../ui/files/listing.js";
+import { listDropped, programAmong } from "../../ui/files/listing.js";
 import { type RunFile, readText } from "../../ui/files/read.js";
 import type { Page } from "../page.js";
 import { loadWorkshop } from "../shell/load-later.js";
@@ -60,7 +60,7 @@ async function hasScripts(
   entries: (FileSystemEntry | null)[],
 ): Promise<boolean> {
   const keepsFolders = ["logs", "histories", "labs"].includes(route?.place ?? "");
-  return (keepsFolders ? files : (await listDropped(files, entries)).sources).some(isScript);
+  return (await programAmong(keepsFolders ? files : (await listDropped(files, entries)).sources)).length > 0;
 }
 
 async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: "labs" | "histories"): Promise<void> {

@@ -10,6 +10,20 @@ export interface Listing {
 
 export const isScript = ({ name }: Pick<Source, "name">): boolean => name.endsWith(".py");
 
+/** More scripts than this are a source tree. */
+const MAX_SCRIPTS = 20;
+
+/** Returns the files that are a MapReduce program. A plot.py in a folder of logs is none. */
+export async function programAmong(sources: readonly Source[]): Promise<Source[]> {
+  const scripts = sources.filter(isScript);
+  if (scripts.length > MAX_SCRIPTS) return [];
+  if (scripts.length === sources.length) return scripts;
+  const texts = await Promise.all(scripts.map((one) => new Response(one.stream()).text().catch(() => "")));
+  return [...texts, ...scripts.map(({ name }) => name)].some((text) => /stdin|input\(|mrjob|mapper|reducer/i.test(text))
+    ? scripts
+    : [];
+}
+
 const sourceOf = (file: File, name: string): Source => ({ name, size: file.size, stream: () => file.stream() });
 
 const unreadable = (name: string, error: unknown): Source => ({

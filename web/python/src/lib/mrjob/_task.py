@@ -41,6 +41,9 @@ class Console(io.TextIOBase):
 
 def run_module(code: CodeType, module: ModuleType) -> None:
     sys.stdout = Console()
+    # Top-level code can read these settings too.
+    for name, value in re.findall(r"(?m)^(?:-D\n?|--jobconf[=\n])(.+?)=(.*)", "\n".join(sys.argv)):
+        os.environ[name.replace(".", "_")] = value
     exec(code, vars(module))
     # run() does not return, so the file has not called it.
     classes = [one for one in vars(module).values() if isinstance(one, type) and one.__module__ == "__main__"]
@@ -84,6 +87,8 @@ def describe(job: Any) -> None:
     steps = job.steps()
     ignored = {name for step in steps for name in jobconf(job, step) if re.match(r"(map|stream\.|num\.key)", name)}
     ignored |= {name for name in ("PARTITIONER", "partitioner") if getattr(job, name, None)}
+    if ordering := sorted(name for name in ignored if "comparator" in name):
+        refuse(f"the setting {ordering[0]} is not supported: keys are sorted by their bytes")
     if ignored:
         report(note=f"These settings are for Hadoop, and have no effect here: {', '.join(sorted(ignored))}.")
     if re.search(r"(?m)^[^#\n]*\.run\(\).*\n(\s*#.*\n)*\s*\w", command["script"]["text"]):

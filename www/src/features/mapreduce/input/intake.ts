@@ -6,7 +6,7 @@ import { type BadFile, readFiles, type Source } from "@splitbrain/shared/jobs/re
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { Connection } from "../../../engine/connection.js";
 import { perConnection } from "../../../engine/per-connection.js";
-import { isScript, type Listing, listDropped, listFiles } from "../../../ui/files/listing.js";
+import { type Listing, listDropped, listFiles, programAmong } from "../../../ui/files/listing.js";
 import { withDecoder } from "../../../ui/files/read.js";
 import { openScripts } from "../program/file.js";
 import { jobStateOf } from "../state.js";
@@ -77,25 +77,21 @@ export class Intake {
     this.remarks = [];
     this.#show({ text: "Listing the files…", fraction: null });
     const { sources: listed, hidden } = await list();
-    const [scripts, sources] = [listed.filter(isScript), listed.filter((one) => !isScript(one))];
+    const scripts = await programAmong(listed);
+    const sources = listed.filter((one) => !scripts.includes(one));
     if (scripts.length > 0) {
       await openScripts(this.connection, scripts, signal);
-      if (sources.length === 0) return;
+      if (sources.length === 0 || signal.aborted) return;
     }
-    const replaced = this.#replacedBy(sources, scripts.length > 0);
-    state.chooseInput(
-      filesChange(
-        state.draft.files.filter((file) => !replaced.includes(file)),
-        state.draft,
-      ),
-    );
+    const outdated = this.#replacedBy(sources, scripts.length > 0);
+    state.chooseInput(filesChange(state.draft.files, state.draft));
     const size = sources.reduce((sum, source) => sum + source.size, 0);
     const { files, bad } = await withDecoder((decode) =>
       readFiles(sources, {
         decode,
         signal,
         maxBytes: MAX_PAGE_BYTES,
-        taken: state.draft.files,
+        taken: state.draft.files.filter((file) => !outdated.includes(file)),
         onProgress: ({ name, files, bytes }) =>
           this.#show(
             sources.length === 1
@@ -103,6 +99,10 @@ export class Intake {
               : { text: `Reading file ${files + 1} of ${sources.length}…`, fraction: bytes / Math.max(1, size) },
           ),
       }),
+    );
+    // After a cancel or an error, an earlier file stays unless a new one has taken its name.
+    const replaced = outdated.filter(
+      ({ name }) => files.length === sources.length || files.some((file) => file.name === name),
     );
     const tried = new Set(sources.map(({ name }) => name));
     const unread = sources.length - files.length - bad.length;
@@ -113,7 +113,7 @@ export class Intake {
       ...(sources.length === 0 ? ["The folder has no files."] : []),
       ...(hidden.length > 0 ? [hiddenText(hidden)] : []),
     ];
-    const all = [...state.draft.files, ...files];
+    const all = [...state.draft.files.filter((file) => !replaced.includes(file)), ...files];
     // The user may have chosen a sample meanwhile.
     state.chooseInput(state.draft.input === "own" ? filesChange(all, state.draft) : { files: all });
   }

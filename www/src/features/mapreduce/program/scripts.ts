@@ -1,13 +1,15 @@
 // What becomes of a program in Python when the user brings scripts.
 
-import { importsOf, inPipelineOrder, joinScripts, roleOf, type Script } from "@splitbrain/shared/jobs/scripts.js";
+import {
+  inPipelineOrder,
+  isModuleOf,
+  joinScripts,
+  roleOf,
+  type Script,
+  usesMrjob,
+} from "@splitbrain/shared/jobs/scripts.js";
 
 type File = Pick<Script, "name" | "text">;
-
-const isMrjob = ({ text }: File): boolean => importsOf(text).includes("mrjob");
-
-const isModuleOf = (files: readonly File[], { name }: File): boolean =>
-  files.some(({ text }) => importsOf(text).includes(name.slice(0, -".py".length)));
 
 export const withArguments = ({ name, args }: Pick<Script, "name" | "args">): string =>
   [name, ...args.map((word) => (/^\S+$/.test(word) ? word : `"${word}"`))].join(" ");
@@ -34,6 +36,6 @@ function stays(script: Script, present: readonly Script[], brought: readonly Fil
   if (!first) return true;
   if (second) return false;
   if (present.some(({ name }) => name === first.name)) return true;
-  if ([first, ...present].some(isMrjob)) return false;
+  if ([first, ...present].some(usesMrjob)) return false;
   return !roleOf(first) || roleOf(first) !== roleOf(script);
 }

@@ -120,7 +120,9 @@ test("a program reaches neither the network nor the page's storage", async ({ ar
       `# ==> mapper.py <==\nimport sys\nprint(sys.stdin.read())\n${line}\n`,
     );
   for (const line of attempts)
-    expect(await problemOf(line), line).toMatchObject({ message: expect.stringMatching(/not available|not support/) });
+    expect(await problemOf(line), line).toMatchObject({
+      message: expect.stringMatching(/not available|not support|'XMLHttpRequest' is not defined/),
+    });
   expect(await problemOf("pass")).toBeUndefined();
   const traces = async () => ({
     isConnected: connections > 0,

@@ -15,7 +15,7 @@ const folder = new Folder({
 test("a mapper that skips a header gives the records of a pipe, under faults", () => {
   const { stdout, stderr } = folder.run("splitbrain job 'mapper.py 2' reducer.py words.txt --faults all --out -", 0);
   assert.equal(stdout, "ship\t4000\nwhale\t4000\n");
-  assert.match(stderr, /1 split/);
+  assert.match(stderr, /1 map task, 1 reduce task/);
 });
 
 test("an error has the line of its own file, and the key", () => {

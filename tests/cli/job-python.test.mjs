@@ -9,6 +9,7 @@ const folder = new Folder({
   "mapper.py":
     "\ufeffimport sys\r\nnext(sys.stdin)\r\nfor line in sys.stdin:\r\n\tprint(line.strip(), sys.argv[1], sep='\\t')\r\n",
   "reducer.py": readFileSync(new URL("../../core/example-jobs/word-count-python/reducer.py", import.meta.url)),
+  "OLD.PY": "import sys\nprint 'a'\n",
   "words.txt": `word\n${"whale\nship\n".repeat(2_000)}`,
 });
 
@@ -21,6 +22,10 @@ test("a mapper that skips a header gives the records of a pipe, under faults", (
 test("an error has the line of its own file, and the key", () => {
   const { stdout } = folder.run("splitbrain job 'mapper.py x' reducer.py words.txt", 1);
   assert.match(stdout, /reducer\.py:11: ValueError.*total \+= int\(count\).*“ship”/s);
+});
+
+test("a script with its extension in capitals is no input", () => {
+  assert.match(folder.run("splitbrain job OLD.PY reducer.py words.txt", 2).stderr, /OLD\.PY:2.*Python 2/s);
 });
 
 test("stream says how to run Python", () => {

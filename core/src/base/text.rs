@@ -160,7 +160,8 @@ fn utf8_or_windows_1252(bytes: &[u8]) -> (Cow<'_, str>, Option<Flaw>) {
 fn is_binary(text: &str) -> bool {
     let rest = text.trim_start_matches('\0').as_bytes();
     let sample = &rest[..rest.len().min(SAMPLE_BYTES)];
-    let is_control = |byte: u8| byte < b' ' && !b"\t\n\r\x0c\x1a\x1b".contains(&byte);
+    // Hive separates fields with \x01.
+    let is_control = |byte: u8| byte < b' ' && !b"\x01\t\n\r\x0c\x1a\x1b".contains(&byte);
     let controls = sample.chunk_by(|&a, &b| a == 0 && b == 0).filter(|run| is_control(run[0])).count();
     controls * 20 > sample.len() || (rest.is_empty() && !text.is_empty())
 }
@@ -225,6 +226,11 @@ mod tests {
         for kept in ["1%\r2%\nb\nc\n", "a\r\r\nb\r\r\n"] {
             assert_eq!(decoded(kept.as_bytes()).0, kept);
         }
+    }
+
+    #[test]
+    fn a_table_from_hive_is_text() {
+        assert_eq!(decoded(b"a\x01b\x017\n").0, "a\x01b\x017\n");
     }
 
     #[test]

@@ -32,7 +32,11 @@ describe("reading", () => {
     expect(files.map(({ name, text, bytes }) => [name, text, bytes])).toEqual(
       ["old.txt", "wide.txt", "mac.txt"].map((name) => [name, "café\n", 6]),
     );
-    expect(files[0]?.notes?.join()).toContain("Windows-1252");
+    expect(files.map(({ notes }) => notes)).toEqual([
+      [expect.stringContaining("Windows-1252")],
+      [],
+      [expect.stringContaining("NFC")],
+    ]);
     expect(bad.map(({ name, problem }) => `${name}: ${problem}`)).toEqual([
       "picture.png: This is a picture, not a text.",
       "gone: The file could not be read (no access).",

@@ -20,7 +20,7 @@ export interface ProgramSource {
 }
 
 /** A script may be followed by its arguments, as in Hadoop's `-mapper`. */
-const SCRIPT = /^(.+?\.py)( .*)?$/;
+const SCRIPT = /^(.+?\.py)( .*)?$/i;
 
 /** Takes the program from the front of the operands. A program in Python is all the scripts there. Throws `UsageError`. */
 export function programIn(

@@ -72,7 +72,7 @@ def fail_with(error: BaseException, places: list[tuple[str, int]]) -> NoReturn:
         places.append((trace.tb_frame.f_code.co_filename, trace.tb_lineno or 1))
         trace = trace.tb_next
     kind, message, column = "thrown", f"{type(error).__name__}: {error}".removesuffix(": "), None
-    if isinstance(error, SyntaxError) and (error.filename or "").endswith(".py"):
+    if isinstance(error, SyntaxError) and (error.filename or "").lower().endswith(".py"):
         kind, message, column = "program", f"{type(error).__name__}: {error.msg}", max(1, error.offset or 1)
         places = [(error.filename or "", error.lineno or 1)]
     if re.search(PYTHON_2, message):

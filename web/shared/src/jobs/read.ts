@@ -40,6 +40,8 @@ export interface ReadOptions {
 /** The engine's limit is 256 bytes, and a name may get a number. */
 const MAX_NAME_BYTES = 240;
 
+const NORMALIZED = "The text was normalized to Unicode NFC, so lengths and sort order can differ from the file's.";
+
 class TooLarge extends Error {}
 
 export async function readFiles(
@@ -81,9 +83,12 @@ async function readFile(source: Source, name: string, room: number, options: Rea
   const problem = archiveProblem(content);
   if (problem) throw new Error(problem);
   // Without NFC one word would count as two: with a composed and with a decomposed accent.
-  const file = inputFile(name, text.normalize("NFC"));
+  const normalized = text.normalize("NFC");
+  const file = inputFile(name, normalized);
   if (file.bytes > room) throw new TooLarge();
-  const notes = [note, text === "" && "The file is empty."].filter((one) => typeof one === "string");
+  const notes = [note, normalized !== text && NORMALIZED, text === "" && "The file is empty."].filter(
+    (one) => typeof one === "string",
+  );
   return { ...file, notes };
 }
 

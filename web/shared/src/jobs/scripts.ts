@@ -15,7 +15,7 @@ const ROLES = ["mapper", "combiner", "reducer"] as const;
 export type Role = (typeof ROLES)[number];
 export type StreamingStep = Partial<Record<Role, Script>>;
 
-const HEADER = /^# ==> (.+?\.py)( .*)? <==[ \t\r]*(?:\n|(?![\s\S]))/gm;
+const HEADER = /^# ==> (.+?\.py)( .*)? <==[ \t\r]*(?:\n|(?![\s\S]))/gim;
 
 /** A name may be followed by arguments. A text that is already joined stays as it is. */
 export const joinScripts = (files: readonly File[]): string =>

@@ -51,6 +51,10 @@ export const paramsIn = (code: string): Map<string, string> =>
     ]),
   );
 
+/** Returns the one of `names` by which a program reads a file, if it does. */
+export const sideNameOf = ({ name }: { readonly name: string }, names: readonly string[]): string | undefined =>
+  names.find((one) => `/${name}`.endsWith(`/${one}`));
+
 /** Takes the side files out of the input, unless no input would remain. Throws if two files could be meant by one name. */
 export function separate<File extends { readonly name: string }>(
   code: string,
@@ -59,7 +63,7 @@ export function separate<File extends { readonly name: string }>(
 ): { inputs: readonly File[]; side: Map<string, File> } {
   const side = new Map<string, File>();
   for (const wanted of sideFileNames(code, params)) {
-    const [file, other] = files.filter(({ name }) => `/${name}`.endsWith(`/${wanted}`));
+    const [file, other] = files.filter((one) => sideNameOf(one, [wanted]));
     if (file && other)
       throw new Error(`Both ${file.name} and ${other.name} could be the side file ${wanted}. Remove one.`);
     if (file) side.set(wanted, file);

@@ -8,7 +8,7 @@ export interface Listing {
   readonly hidden: readonly string[];
 }
 
-export const isScript = ({ name }: Pick<Source, "name">): boolean => name.endsWith(".py");
+export const isScript = ({ name }: Pick<Source, "name">): boolean => /\.py$/i.test(name);
 
 /** More scripts than this are a source tree. */
 const MAX_SCRIPTS = 20;

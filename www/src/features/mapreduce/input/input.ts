@@ -5,6 +5,7 @@ import { type Advice, adviceFor } from "@splitbrain/shared/jobs/advice.js";
 import { MAX_PAGE_BYTES, refusal } from "@splitbrain/shared/jobs/plan.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { exerciseOf, SAMPLES, type SampleName } from "@splitbrain/shared/jobs/samples.js";
+import { sideNameOf } from "@splitbrain/shared/jobs/side-data.js";
 import { totalBytes } from "@splitbrain/shared/jobs/splits.js";
 import { hasSplitter, type TableProgram, tableProgramFor } from "@splitbrain/shared/jobs/table-program.js";
 import { css, html, nothing } from "lit";
@@ -20,7 +21,7 @@ import { JobStateController } from "../state.js";
 import { filesChange, inputChange } from "./choice.js";
 import "./file-list.js";
 import { type Intake, intakeOf, type Reading } from "./intake.js";
-import { filesOf, sideNameOf, splitOptionsOf } from "./splits.js";
+import { filesOf, splitOptionsOf } from "./splits.js";
 
 /** What is known about the chosen input once its files are there. */
 interface Findings {

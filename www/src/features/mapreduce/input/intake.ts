@@ -3,6 +3,7 @@
 import { count, list } from "@splitbrain/shared/format.js";
 import { MAX_PAGE_BYTES } from "@splitbrain/shared/jobs/plan.js";
 import { type BadFile, readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
+import { sideNameOf } from "@splitbrain/shared/jobs/side-data.js";
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { Connection } from "../../../engine/connection.js";
 import { perConnection } from "../../../engine/per-connection.js";
@@ -11,7 +12,6 @@ import { withDecoder } from "../../../ui/files/read.js";
 import { openScripts } from "../program/file.js";
 import { jobStateOf } from "../state.js";
 import { filesChange } from "./choice.js";
-import { sideNameOf } from "./splits.js";
 
 export interface Reading {
   readonly text: string;

@@ -37,10 +37,6 @@ export async function splitsOf(draft: JobDraft, pasted: string, code: string): P
   return inputsOf(separate(code, files, paramsOf(draft, code)).inputs, splitOptionsOf(draft));
 }
 
-/** Returns the one of `names` by which a program reads a file, if it does. */
-export const sideNameOf = ({ name }: Pick<InputFile, "name">, names: readonly string[]): string | undefined =>
-  names.find((one) => `/${name}`.endsWith(`/${one}`));
-
 /** Returns the texts of the side files of `code`. */
 export async function sideFilesOf(draft: JobDraft, pasted: string, code: string): Promise<Record<string, string>> {
   if (draft.input === "run") return draft.broughtSideFiles;

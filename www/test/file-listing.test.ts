@@ -1,0 +1,14 @@
+import { expect, test } from "vitest";
+import { programAmong } from "../src/ui/files/listing.js";
+
+const TREE = Object.fromEntries(Array.from({ length: 21 }, (_, i) => [`${i}.py`, "sys.stdin"]));
+
+test.each<[string, Record<string, string>, string[]]>([
+  ["scripts alone", { "a.py": "", "B.PY": "" }, ["a.py", "B.PY"]],
+  ["a script, its module and a text", { "a.py": "sys.stdin", "util.py": "", "in.txt": "" }, ["a.py", "util.py"]],
+  ["logs with a script that plots them", { "plot.py": "import matplotlib", "s1.log": "stdin" }, []],
+  ["a source tree", TREE, []],
+])("the program among %s", async (_, files, names) => {
+  const found = await programAmong(Object.entries(files).map(([name, text]) => new File([text], name)));
+  expect(found.map(({ name }) => name)).toEqual(names);
+});

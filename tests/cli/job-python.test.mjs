@@ -10,6 +10,7 @@ const folder = new Folder({
     "\ufeffimport sys\r\nnext(sys.stdin)\r\nfor line in sys.stdin:\r\n\tprint(line.strip(), sys.argv[1], sep='\\t')\r\n",
   "reducer.py": readFileSync(new URL("../../core/example-jobs/word-count-python/reducer.py", import.meta.url)),
   "OLD.PY": "import sys\nprint 'a'\n",
+  "rain.csv": "city,rain\nOslo,10\n",
   "words.txt": `word\n${"whale\nship\n".repeat(2_000)}`,
 });
 
@@ -26,6 +27,12 @@ test("an error has the line of its own file, and the key", () => {
 
 test("a script with its extension in capitals is no input", () => {
   assert.match(folder.run("splitbrain job OLD.PY reducer.py words.txt", 2).stderr, /OLD\.PY:2.*Python 2/s);
+});
+
+test("a script is not advised to have its header skipped, which would lose a row", () => {
+  const { stdout, stderr } = folder.run("splitbrain job 'mapper.py 2' rain.csv --out -", 0);
+  assert.equal(stdout, "Oslo,10\t2\n");
+  assert.doesNotMatch(stderr, /header/);
 });
 
 test("stream says how to run Python", () => {

@@ -1,9 +1,9 @@
 // The next job: what a choice changes, what a reload keeps, which cluster it needs, and what is said about it.
 
-import { inputFile } from "@splitbrain/shared/jobs/splits.js";
+import { inputFile, inputsOf } from "@splitbrain/shared/jobs/splits.js";
 import type { Config } from "splitbrain";
 import { expect, test } from "vitest";
-import { inputOf, jobsIn, optionsOf, programOf, type SavedJob } from "../src/features/mapreduce/brought.js";
+import { inputOf, jobsIn, optionsOf, ownInputOf, programOf, type SavedJob } from "../src/features/mapreduce/brought.js";
 import { clusterOf, configFor, isSameCluster } from "../src/features/mapreduce/cluster.js";
 import { choiceOf, FIRST_DRAFT, type JobDraft } from "../src/features/mapreduce/job-draft.js";
 import { isFromHeader } from "../src/features/mapreduce/problem.js";
@@ -32,6 +32,19 @@ test("a reload keeps the choices without the files, and leaves out what is damag
   const damaged = '{"program":"gone","reduceTasks":0,"combine":true,"files":1,"cluster":{"workers":1e9}}';
   expect(storedDraftIn(damaged)?.choices).toEqual({ combine: true, cluster: {} });
   for (const text of [null, "", "null", "{"]) expect(storedDraftIn(text)).toBeNull();
+});
+
+test("a reload gets the files back from the last job, if it has all their lines", () => {
+  const app = { module: { code: "", files: { "stop.txt": "the" } } };
+  const after = (skipHeader: boolean) =>
+    ownInputOf({
+      at: 0,
+      app,
+      reduce_tasks: 1,
+      inputs: inputsOf([CITIES], { records: "lines", splitBytes: 5, skipHeader }),
+    });
+  expect(after(false)).toEqual({ files: [CITIES, inputFile("stop.txt", "the")] });
+  expect(after(true)).toMatchObject({ input: "run", skipHeader: false });
 });
 
 test("a replicated coordinator brings its servers, and takes them away again", () => {

@@ -34,6 +34,7 @@ test.each([
   ["cr lea", "Crash the leader"],
   ["kill the leader", "Crash the leader"],
   ["leader crash", "Crash the leader"],
+  ["why is the leader of 5 replaced?", "The leader is replaced"],
   ["5.4.2", "Commit own term"],
   ["timeout", "The leader is replaced"],
   ["replication", "Key/value"],

@@ -15,6 +15,8 @@ export interface Outcome {
   readonly skipped?: readonly number[];
 }
 
+const NO_TABS = ". The mapper's lines have no tab, so each whole line is a key";
+
 const UNTRACED =
   "The reducer prints lines after it has read all keys. Following a key cannot tell which keys they came from, and lists them under a later one.";
 
@@ -49,13 +51,21 @@ function runGroups(program: Program, step: number, role: "combiner" | "reducer",
       (block) => block && kind === "thrown" && program.run(step, role, piecesOf([block])).failure?.message === message,
     );
   };
+  const lacksTabs =
+    failure &&
+    /values to unpack|index out of range/.test(failure.message) &&
+    blocks.every(({ lines }) => !lines.some((line) => line.includes("\t")));
   return {
     output: withGroups(stdout, blocks, program.isMrjob),
     stderr: stderr.map(({ piece, lines }) => ({
       piece: blocks[blockAt(piece)]?.group ?? (piece < 0 ? -1 : groups.length),
       lines,
     })),
-    failure: failure && { ...failure, record: blame(failure)?.group },
+    failure: failure && {
+      ...failure,
+      message: failure.message + (lacksTabs ? NO_TABS : ""),
+      record: blame(failure)?.group,
+    },
     notes,
   };
 }

@@ -1,6 +1,7 @@
 // Decides whether a mapper's input may be split. Scripts are written for a pipe, and for a Hadoop that splits no file under 128 MB, so many skip a
 // header or keep state between lines.
 
+import { joinSplits } from "@splitbrain/shared/jobs/splits.js";
 import type { Text } from "splitbrain";
 import { textOf } from "./lines.js";
 import type { Program } from "./program.js";
@@ -35,12 +36,7 @@ export function checkSplits(program: Program, splits: readonly Text[]): CheckedS
     return all;
   };
 
-  const files: Text[] = [];
-  for (const split of splits) {
-    const last = files.at(-1);
-    if (last?.name === split.name && split.firstLine) last.text += split.text;
-    else files.push({ ...split });
-  }
+  const files = joinSplits(splits);
   const expected = outputOf(files);
   // The job itself reports the failure, or skips the record.
   if (expected === null) return { inputs: files, notes: [] };

@@ -113,6 +113,12 @@ sys.stderr.write("reporter:counter:g,c,2\\nhello\\nreporter:counter:g,c,3\\n")`;
     expect(reduce(inverse, { a: ["1"], b: ["x"] }).failed.record).toBe(1);
   });
 
+  test("a reducer that fails on lines without a tab is told so", () => {
+    const code = scripts({ "m.py": "", "r.py": "a, b, c = input().split('\\t')" });
+    expect(reduce(code, { "a 1": [""] }).failed.message).toContain("no tab");
+    expect(reduce(code, { a: ["1"] }).failed.message).not.toContain("no tab");
+  });
+
   test("a file is split only if that leaves the mapper's output as it is", () => {
     const inputs = [
       { name: "a", text: "head\n1\n" },
@@ -149,6 +155,7 @@ sys.seen = open("new.txt", "w")`;
     ["{}.iteritems()", "program", /Python 2/, 2],
     ["import numpy", "program", /module numpy/, 2],
     ["open('stop.txt')", "program", /no side file “stop.txt”/, 2],
+    ["import zoneinfo\nzoneinfo.ZoneInfo('Europe/Oslo')", "program", /no time zones/, 3],
     ["sys.exit(3)", "thrown", /SystemExit: 3/, 2],
     ["sys.stdout.buffer.write(b'\\xff')", "wrong", /UTF-8/, undefined],
     ["import _socket\n_socket.socket()", "program", /“socket”/, undefined],
@@ -162,6 +169,12 @@ sys.seen = open("new.txt", "w")`;
 describe("mrjob", () => {
   const job = (body: string) =>
     `from mrjob.job import MRJob\nfrom mrjob import protocol, step\nclass Job(MRJob):\n${body}\nJob.run()\n`;
+
+  test("a pair that is returned is refused with the fix", () => {
+    expect(call(job(" def mapper(self, _, line): return line, 1"), mapOf(["a"])).failed.message).toContain(
+      "write yield",
+    );
+  });
 
   test.each([
     ["JSON", "['a']"],

@@ -37,6 +37,8 @@ export function problemLines({ name, code }: ProgramSource, { message, line, col
 function recordLine(record: QuotedRecord): string {
   if (record.kind === "input")
     return `  on the record  ${record.file}${record.line === null ? "" : `:${record.line}`}: ${cut(record.text, MAX_QUOTE)}`;
-  const values = [...record.values.slice(0, VALUES_QUOTED), ...(record.count > VALUES_QUOTED ? ["…"] : [])].join(", ");
+  const values = [...record.values.slice(0, VALUES_QUOTED), ...(record.count > VALUES_QUOTED ? ["…"] : [])]
+    .map((value) => value || '""')
+    .join(", ");
   return `  on the key     “${cut(record.key, MAX_QUOTE)}”, with ${count(record.count, "value")}: ${cut(values, MAX_QUOTE)}`;
 }

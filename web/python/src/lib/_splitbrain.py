@@ -80,6 +80,8 @@ def fail_with(error: BaseException, places: list[tuple[str, int]]) -> NoReturn:
     elif isinstance(error, ImportError) and (error.name or "").startswith("mrjob"):
         name = ".".join(filter(None, [error.name, error.name_from]))
         kind, message = "program", f"{name} is not supported"
+    elif "tzdata" in message or "ZoneInfoNotFound" in message:
+        kind, message = "program", "zoneinfo has no time zones here: use datetime.timezone with a fixed offset"
     elif isinstance(error, ModuleNotFoundError):
         kind = "program"
         message = (

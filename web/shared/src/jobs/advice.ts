@@ -32,10 +32,10 @@ const SERVER_LOG = /\] "[A-Z]+ \/\S* HTTP\//;
 
 type Adviser = (files: readonly InputFile[], options: SplitOptions) => Advice | null;
 
-export function adviceFor(files: readonly InputFile[], options: SplitOptions): Advice[] {
-  return [header, preamble, quotedLineBreak, quotedDelimiter, urls, needsLines, largeRecord, damage].flatMap(
-    (advise) => advise(files, options) ?? [],
-  );
+export function adviceFor(files: readonly InputFile[], options: SplitOptions, isPython = false): Advice[] {
+  // A script is written for a pipe, so it parses a table itself. Skipping the header for it too would lose a row.
+  const onTables = isPython ? [] : [header, preamble, quotedLineBreak, quotedDelimiter];
+  return [...onTables, urls, needsLines, largeRecord, damage].flatMap((advise) => advise(files, options) ?? []);
 }
 
 /** Returns the first line of a file if it looks like the header of a table: names, above rows with as many columns. */

@@ -70,6 +70,17 @@ function splitsOf({ name, text, bytes }: InputFile, splitBytes: number, skipHead
   return splits;
 }
 
+/** Puts the splits of each file together again. */
+export function joinSplits(splits: readonly Text[]): Text[] {
+  const files: Text[] = [];
+  for (const split of splits) {
+    const last = files.at(-1);
+    if (last?.name === split.name && (split.firstLine ?? 1) > 1) last.text += split.text;
+    else files.push({ ...split });
+  }
+  return files;
+}
+
 export function lineBreaksIn(text: string): number {
   let breaks = 0;
   for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) breaks++;

@@ -51,6 +51,8 @@ const SYNONYMS: readonly (readonly string[])[] = [
 ];
 
 const FILLER = new Set(["a", "an", "the", "to", "of", "my"]);
+/** A question is searched without these words. */
+const QUESTION_WORD = /^(?:why|what|how|do|does|is|are|can|i|than|\d+)$/;
 /** Words that begin with the same so many letters count as forms of one word: `replicated` and `replication`. */
 const STEM_LENGTH = 7;
 /** A group shows this many entries, unless no other group matches or the query names it. */
@@ -107,7 +109,8 @@ function score(entry: Findable, typed: readonly { word: string; synonyms: string
 /** Returns the entries that match `query`, in groups. The best entry comes first. An empty query matches nothing. */
 export function rank<T extends Findable>(entries: readonly T[], query: string): [Group, T[]][] {
   const all = wordsOf(query);
-  const meaningful = all.filter((word) => !FILLER.has(word));
+  const isQuestion = /^\s*(?:why|what|how) /i.test(query);
+  const meaningful = all.filter((word) => !FILLER.has(word) && !(isQuestion && QUESTION_WORD.test(word)));
   const words = meaningful.length > 0 ? meaningful : all;
   if (words.length === 0) return [];
   const typed = words.map((word) => ({ word, synonyms: synonymsOf(word) }));

@@ -151,7 +151,8 @@ export class Share extends Dialog {
     return html`
       <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and all actions until then.
         It opens paused there, and replays identically for every reader.
-        ${this.view?.config.protocol ? "It includes the running program, which the recipient can review before it runs." : nothing}</p>
+        ${this.view?.config.protocol ? "It includes the running program, which the recipient can review before it runs." : nothing}
+        ${this.view?.frame.job ? "It includes the program and the input of this job, and of every earlier job in the run." : nothing}</p>
       ${
         off.length > 0
           ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${names}.

@@ -2,6 +2,8 @@
 
 import { codeOf, EXAMPLES } from "@splitbrain/shared/jobs/programs.js";
 import { madeUpFiles, SAMPLES, type SampleName } from "@splitbrain/shared/jobs/samples.js";
+import { sideNameOf } from "@splitbrain/shared/jobs/side-data.js";
+import { inputFile, joinSplits } from "@splitbrain/shared/jobs/splits.js";
 import { collectionsIn } from "@splitbrain/shared/saved-run.js";
 import type { JobInput, Micros, Text } from "splitbrain";
 import { type JobDraft, moduleOf } from "./job-draft.js";
@@ -51,6 +53,17 @@ export function inputOf({ app, inputs }: SavedJob): Partial<JobDraft> {
   if (sample) return { input: sample, skipHeader: inputs[0]?.firstLine === 2 };
   const brought = inputs.map(({ name, text = "", firstLine = 1 }): Text => ({ name, text, firstLine }));
   return { input: "run", brought, broughtSideFiles, skipHeader: false };
+}
+
+/** Returns the input of the user's own job as files again, unless their headers were skipped: a job does not keep those. */
+export function ownInputOf(job: SavedJob): Partial<JobDraft> {
+  const input = inputOf(job);
+  const texts = joinSplits(input.brought ?? []);
+  if (texts[0]?.firstLine !== 1) return input;
+  const side = Object.entries(input.broughtSideFiles ?? {}).filter(
+    ([name]) => !texts.some((one) => sideNameOf(one, [name])),
+  );
+  return { files: [...texts.map(({ name, text }) => inputFile(name, text)), ...side.map((one) => inputFile(...one))] };
 }
 
 /** Whether `inputs` are the splits of a sample. They may lack its headers. */

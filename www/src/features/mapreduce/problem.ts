@@ -27,7 +27,8 @@ export function quoteOf(record: Quoted): { where: string; text: string } {
       where: record.line === null ? record.file : `${record.file}, line ${record.line}`,
       text: cut(record.text, MAX_QUOTED),
     };
-  const values = record.values.join(", ") + (record.count > record.values.length ? ", …" : "");
+  const values =
+    record.values.map((value) => value || '""').join(", ") + (record.count > record.values.length ? ", …" : "");
   return { where: `A key with ${count(record.count, "value")}`, text: cut(`${record.key} → [${values}]`, MAX_QUOTED) };
 }
 

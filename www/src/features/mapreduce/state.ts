@@ -11,7 +11,7 @@ import type { Problem } from "../../model/job.js";
 import { store, stored } from "../../ui/dom/storage.js";
 import type { Draft } from "../../ui/drafts/draft.js";
 import { draftAt } from "../../ui/drafts/store.js";
-import { fingerprintOf, inputOf, jobsIn, optionsOf, programOf, type SavedJob } from "./brought.js";
+import { fingerprintOf, inputOf, jobsIn, optionsOf, ownInputOf, programOf, type SavedJob } from "./brought.js";
 import { sideFilesOf, splitsOf } from "./input/splits.js";
 import { choiceOf, codeChange, engineAppOf, FIRST_DRAFT, type JobDraft, paramsOf, sourceOf } from "./job-draft.js";
 import { entryOf, type StoredDraft, storedDraftIn } from "./stored-draft.js";
@@ -290,17 +290,18 @@ export class JobState {
     // After a reload, the stored choices are newer than the jobs of the restored run.
     const isReload = stored?.after === this.#lastFingerprint;
     this.#brought = isReload ? [] : jobs;
-    this.#set(isFirst ? this.#lostParts(last) : { cluster: {} });
+    this.#set(isFirst ? this.#lostParts(last, isReload) : { cluster: {} });
     this.#lastInput = last && isReload ? this.#inputParts : [];
   }
 
   /** Returns a replacement for the files and the brought program, which a reload loses. `job` is the last one of the restored run. */
-  #lostParts(job: SavedJob | undefined): Partial<JobDraft> {
+  #lostParts(job: SavedJob | undefined, isReload: boolean): Partial<JobDraft> {
     const { program, input, files } = this.#draft;
     const hadFiles = input === "own" && files.length === 0 && this.pasted.text === "" && job !== undefined;
     return {
       ...(program === "run" && { program: FIRST_DRAFT.program, ...(job && this.#programOf(job)) }),
-      ...((input === "run" || hadFiles) && (job ? inputOf(job) : { input: FIRST_DRAFT.input })),
+      ...(input === "run" && (job ? inputOf(job) : { input: FIRST_DRAFT.input })),
+      ...(hadFiles && isReload && ownInputOf(job)),
     };
   }
 

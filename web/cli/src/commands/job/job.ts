@@ -118,8 +118,12 @@ function taskFor(
   const records = recordsIn(values.records) ?? example?.records ?? "lines";
   const splitting = { records, example, skipHeader: values["skip-header"] };
   void printNote(
-    adviceFor(files, splitting).map(({ kind, text, example }) =>
-      [text, kind === "header" && "Add --skip-header to leave it out.", example && `Try the program ${example}.`]
+    adviceFor(files, splitting, isPython(code ?? "")).map(({ kind, text, example }) =>
+      [
+        text,
+        kind === "header" && !splitting.skipHeader && "Add --skip-header to leave it out.",
+        example && `Try the program ${example}.`,
+      ]
         .filter(Boolean)
         .join(" "),
     ),

@@ -122,6 +122,8 @@ def run_task(job: Any, index: int, role: str) -> None:
                 key, value = result
                 STDOUT.write(write(key, value) + b"\n")
             except Exception as error:
+                if isinstance(results, tuple) and not isinstance(result, (tuple, list)):
+                    refuse(f"the {role} returns its pair: write yield in place of return")
                 # The line to mark is the yield, which is not in the traceback.
                 fail_with(error, stack(getattr(results, "gi_frame", None)))
 

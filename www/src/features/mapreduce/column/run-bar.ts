@@ -17,7 +17,8 @@ import { jobStateOf } from "../state.js";
 /** `latest` is the job as the picture has it. `showMe` leads to the demonstrations. */
 export function drawRunBar(connection: Connection, view: View, latest: Job | null, showMe: () => void) {
   const job = view.frame.job && (latest ?? view.frame.job);
-  const isPreparing = jobStateOf(connection).submission.kind === "preparing";
+  const { kind } = jobStateOf(connection).submission;
+  const isPreparing = kind === "preparing";
   // The column's view can be some frames old, and the earlier job's result must not pass for that of the new one.
   const isStale = isPreparing || keyOf(view) !== keyOf(connection.view ?? view);
   const isRunning = isUnderWay(view) || awaitsStandby(view);
@@ -41,7 +42,7 @@ export function drawRunBar(connection: Connection, view: View, latest: Job | nul
       ${isPreparing && !job ? html`<span class="fine" role="status">Getting ready…</span>` : nothing}
     </div>
     ${job ? drawProgress(job) : nothing}
-    ${isEarlier ? html`<p class="fine hold" role="note">The earlier job is still shown. Click Run.</p>` : nothing}
+    ${isEarlier && kind === "none" ? html`<p class="fine hold" role="note">The earlier job is still shown. Click Run.</p>` : nothing}
   </div>
   ${job && !(isEarlier && job.phase === "done") ? html`<div class="phase">${isStale ? html`<p>Getting ready…</p>` : drawPhase(job)}</div>` : nothing}`;
 }

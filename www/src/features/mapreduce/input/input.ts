@@ -124,8 +124,8 @@ export class JobInputElement extends Connected {
   }
 
   async #examine() {
-    const { draft, pasted } = this.#job.state;
-    const from = [draft.input, draft.files, draft.program, draft.records, draft.skipHeader, pasted.text];
+    const { draft, pasted, isPython } = this.#job.state;
+    const from = [draft.input, draft.files, draft.program, draft.records, draft.skipHeader, pasted.text, isPython];
     if (from.every((value, i) => value === this.#examined[i])) return;
     if (draft.input !== this.#examined[0]) this.findings = NO_FINDINGS;
     this.#examined = from;
@@ -133,7 +133,7 @@ export class JobInputElement extends Connected {
     const files = await filesOf(draft, pasted.text).catch(() => []);
     if (this.#examined !== from) return;
     this.findings = {
-      advice: exerciseOf(draft.input) ? [] : adviceFor(files, splitOptionsOf(draft)),
+      advice: exerciseOf(draft.input) ? [] : adviceFor(files, splitOptionsOf(draft), isPython),
       tooLarge: refusal(totalBytes(files)),
       table: draft.input === "own" ? tableProgramFor(files) : null,
     };
@@ -148,9 +148,7 @@ export class JobInputElement extends Connected {
       ? draft.files.flatMap((file) => (input === "own" && sideNameOf(file, sideFileNames)) || [])
       : sideFileNames;
     const { reading } = this.#intake;
-    const { tooLarge } = this.findings;
-    // A script reads its lines itself, so it can join those of a row.
-    const advice = this.findings.advice.filter(({ kind }) => !isPython || kind !== "quoted-line-break");
+    const { tooLarge, advice } = this.findings;
     const option = (name: string, title: string) =>
       html`<option value=${name} .selected=${live(input === name)}>${title}</option>`;
     const zone = dropZone(
@@ -230,8 +228,7 @@ export class JobInputElement extends Connected {
   #drawHeader() {
     const { state } = this.#job;
     const { input, files, skipHeader } = state.draft;
-    // A script expects what a pipe gives it. If it skips the header itself, skipping it here too would lose a row.
-    const advice = state.isPython ? undefined : this.findings.advice.find(({ kind }) => kind === "header");
+    const advice = this.findings.advice.find(({ kind }) => kind === "header");
     const hasOwnText = input === "own" && (files.length > 0 || state.pasted.text !== "");
     if (!advice && !skipHeader && !hasOwnText && input !== "sales") return nothing;
     return html`<div class="header ${advice ? "advice" : ""}">

@@ -60,7 +60,7 @@ export class MapReduce extends Panel {
         ${drawCluster(state, view, isLaboratory() && !connection.story)}</div>
       ${drawRunBar(connection, view, this.latest, this.#showMe)}
       ${editing ? nothing : html`<sb-job-remarks .connection=${connection} .view=${view}></sb-job-remarks>`}
-      ${drawNotes(view)}
+      ${"problem" in state.submission ? nothing : drawNotes(view)}
       ${editing ? nothing : html`<sb-job-trouble .connection=${connection} .view=${view}></sb-job-trouble>`}
       <div><div class="heading"><h2>Follow a key</h2></div><sb-follow-key .connection=${connection} .view=${view}></sb-follow-key></div>
       <sb-job-demonstrations .connection=${connection} .view=${view}></sb-job-demonstrations>

@@ -27,9 +27,9 @@ export function quoteOf(record: Quoted): { where: string; text: string } {
       where: record.line === null ? record.file : `${record.file}, line ${record.line}`,
       text: cut(record.text, MAX_QUOTED),
     };
-  const values =
-    record.values.map((value) => value || '""').join(", ") + (record.count > record.values.length ? ", …" : "");
-  return { where: `A key with ${count(record.count, "value")}`, text: cut(`${record.key} → [${values}]`, MAX_QUOTED) };
+  const values = record.values.join(", ") + (record.count > record.values.length ? ", …" : "");
+  const text = record.values.some(Boolean) ? `${record.key} → [${values}]` : record.key;
+  return { where: `A key with ${count(record.count, "value")}`, text: cut(text, MAX_QUOTED) };
 }
 
 /** Whether the record is the header of one of the tables `files`, or a group that only their headers can have made. */

@@ -11,7 +11,6 @@ const LAPTOP = { width: 1366, height: 680 };
 const PHONE = { width: 390, height: 750 };
 
 async function skipTo(lab: Lab, wanted: Locator) {
-  await lab.story.waitFor();
   for (await lab.fast(); (await wanted.count()) === 0; await lab.settled())
     await lab.story.getByRole("button", { name: /^(Skip|Continue)/ }).click();
 }
@@ -20,7 +19,7 @@ test("a question shows the picture and all its answers, and a task only what it 
   const lab = new Lab(await arrive({ hash: "#story=kv/retry" }));
   const { page, story } = lab;
   const question = story.getByRole("group", { name: "Question" });
-  await skipTo(lab, question);
+  await question.waitFor();
   for (const size of [PHONE, LAPTOP]) {
     await page.setViewportSize(size);
     for (const part of await question.locator("h3, label, button").all()) await comesIntoSight(part, "the question");

@@ -279,7 +279,9 @@ export class Lab {
 
   /** Ten times real time; a test has no eyes to strain. */
   async fast() {
-    if (await this.speed.isVisible()) return void (await this.speed.selectOption({ label: "10×" }));
+    // A story's question hides the control, and may come at any moment.
+    const hasControl = !(await this.story.isVisible()) && (await this.speed.isVisible());
+    if (hasControl) return void (await this.speed.selectOption({ label: "10×" }));
     await this.page.locator("sb-page").focus();
     for (let notch = 0; notch < 12; notch++) await this.page.keyboard.press(".");
   }

@@ -81,7 +81,7 @@ test("in an embedded cluster the history has a chart, and a bar leads to its way
   await lab.fast();
   await page.getByRole("button", { name: "Let the clients work" }).click();
   await verdict(page)
-    .getByText(/^\d\d+ operations/)
+    .getByText(/^\d[\d,]+ operations/)
     .waitFor();
   await lab.pause();
   await verdict(page).getByText("Linearizable.").waitFor();

@@ -1,5 +1,6 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
+import { withSlowEngine } from "./support/slow-engine.js";
 import { EVERY_SIZE, test } from "./support/visit.js";
 
 /** The stories that are in no chapter of the course. */
@@ -8,6 +9,21 @@ async function others(lab: Lab) {
   const lessons = new Set(course.flatMap((chapter) => chapter.lessons));
   return stories.filter((story) => !lessons.has(story.name));
 }
+
+test("a story is at its first beat as soon as it is shown", async ({ arrive }) => {
+  const lab = new Lab(await arrive({ hash: "#learn" }));
+  await withSlowEngine(lab.page, async () => {
+    await lab.page.goto(new URL("#story=raft/figure-8-d", lab.page.url()).href);
+    const first = await until(
+      async () => ((await lab.story.isVisible()) ? lab.now() : null),
+      (now) => now !== null,
+      "the story is shown",
+    );
+    await lab.settled();
+    expect(first).toBeGreaterThan(0);
+    expect(await lab.now()).toBe(first);
+  });
+});
 
 for (const size of EVERY_SIZE) {
   test(`a story is told beat by beat, shows nothing of what comes next, and ends with something to do (${size})`, async ({

@@ -195,6 +195,7 @@ export class Lab {
     const story = (await this.listing()).stories.find((one) => one.title.includes(title));
     await this.page.goto(new URL(`#story=${story?.name}`, this.page.url()).href);
     await this.story.getByRole("heading", { name: title }).waitFor();
+    await this.settled();
   }
 
   /** The stories and the course as the page fetches them. */

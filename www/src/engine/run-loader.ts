@@ -18,6 +18,8 @@ import type { Answer } from "./worker/contract.js";
 
 /** The real time that a newly opened protocol may replay before anything of it is shown. */
 const FIRST_SEEK_BUDGET_MS = 100;
+/** The same for a story, whose text fits only the moment at which it opens. */
+const STORY_SEEK_BUDGET_MS = 1_000;
 
 /** The visitor can go back to at most this many replaced runs. */
 const MAX_REPLACED_RUNS = 8;
@@ -179,13 +181,7 @@ export class RunLoader {
   openProtocol(script: string, to: { at: Micros; step?: number }): Promise<void> {
     return this.queue.exclusive("opening the protocol", async () => {
       const previous = this.store.view?.config.protocol ? null : this.#savedOwnRun();
-      const answer = await this.#load(script, "run");
-      const seeking = this.queue.engine.call(
-        (host) => host.seek(to.at, to.step, FIRST_SEEK_BUDGET_MS, this.store.ask(true, null)),
-        LONG_CALL_MS,
-      );
-      // The beginning of the run is not shown, so that the stage does not flicker at each pause in typing.
-      this.store.opened({ ...answer, ...(await seeking) }, "run");
+      this.store.opened(await this.#loadAt(script, "run", to, FIRST_SEEK_BUDGET_MS), "run");
       this.#rememberReplaced(previous);
       this.isOwnRun = true;
       this.stories.story = null;
@@ -201,7 +197,7 @@ export class RunLoader {
     return this.queue.exclusive("opening a story", async () => {
       const previous = this.#savedOwnRun();
       const consent = protocolIn(script) || script.includes('"app":{"module":') ? "run" : null;
-      const answer = await this.#load(script, consent);
+      const answer = await this.#loadAt(script, consent, from, STORY_SEEK_BUDGET_MS);
       this.player.pause();
       this.consent.pending = null;
       if (this.stories.story === null || this.stories.story.isQuiz) this.#rememberReplaced(previous);
@@ -209,6 +205,16 @@ export class RunLoader {
       this.store.opened(answer, consent);
       await this.player.seekNow(from.at, from.step, "Opening the story");
     });
+  }
+
+  /** Loads a saved run and moves it towards `to`, so that its beginning does not flash on the stage. A long run still needs a seek. */
+  async #loadAt(json: string, consent: Consent, to: { at: Micros; step?: number }, budgetMs: number): Promise<Answer> {
+    const loaded = await this.#load(json, consent);
+    const moved = await this.queue.engine.call(
+      (host) => host.seek(to.at, to.step, budgetMs, this.store.ask(true, null)),
+      LONG_CALL_MS,
+    );
+    return { ...loaded, ...moved };
   }
 
   /** Loads a saved run into the engine, with the input texts of its jobs. `consent` says whether its user programs may run. */

@@ -98,8 +98,7 @@ test("a saved run, a protocol and a story that are dropped on another page open 
   await page.getByRole("heading", { name: "Is your history linearizable?" }).waitFor();
   const config = { servers: 4, clients: 0, workers: 0, seed: 1 };
   await drop(page, { "run.json": JSON.stringify({ splitbrain: 2, engine: "1.0.0", config, acts: [] }) });
-  await lab.server("S4").waitFor();
-  expect(await lab.servers()).toHaveLength(4);
+  await expect.poll(() => lab.servers()).toHaveLength(4);
   await drop(page, { "mine.js": 'show(() => "dropped");' });
   await lab.server("N1").filter({ hasText: "dropped" }).waitFor();
   await drop(page, { "mine.txt": "title Mine\nservers 3\n> A dropped story.\nuntil a leader\n" });

@@ -55,7 +55,8 @@ test("a finger does what a mouse does: taps select and crash, a stroke parts the
   const heal = lab.button(/^Heal/).and(page.locator(":enabled"));
   await until(
     async () => {
-      if ((await heal.count()) > 0) await heal.tap();
+      await heal.tap();
+      await lab.settled();
       return heal.count();
     },
     (n) => n === 0,

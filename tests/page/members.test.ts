@@ -1,4 +1,3 @@
-import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
@@ -47,8 +46,7 @@ test("three servers become five and then three others, under three busy clients 
   await lab.doBreak("Crash the leader");
   await vote(lab, ["S6", "S7", "S8"]);
   await lab.doBreak("Repair all");
-  const last = await lab.leader(({ name }) => ["S6", "S7", "S8"].includes(name));
-  expect(last.committed).toBeGreaterThan(first.committed + 50);
+  await lab.leader(({ name, committed }) => ["S6", "S7", "S8"].includes(name) && committed > first.committed + 50);
 
   await lab.pause();
   await lab.show("History");

@@ -16,7 +16,7 @@ const litEntries = (lab: Lab) => lab.stage.getByRole("button", { name: /^Entry/,
 for (const size of PHONE_IN_PROOFS) {
   test(`an operation is followed from its call to its reply, and back from the logs (${size})`, async ({ arrive }) => {
     const run = new ServiceRun().put("x", "1", 1).put("y", "2", 1).wait(100);
-    const lab = await Lab.at(await arrive({ size, hash: await run.link() }));
+    const lab = await Lab.paused(await arrive({ size, hash: await run.link() }));
     const { page } = lab;
     const leader = (await lab.leader()).name;
     await pathOf(lab, "put y 2").waitFor();
@@ -61,7 +61,7 @@ for (const size of PHONE_IN_PROOFS) {
 test("a client's pending operation and a server's table lead to their operations", async ({ arrive }) => {
   const run = new ServiceRun().put("y", "2", 1).wait(100);
   run.act({ do: "put", client: run.clients[0] as number, key: "x", value: "1" });
-  const lab = await Lab.at(await arrive({ hash: await run.link() }));
+  const lab = await Lab.paused(await arrive({ hash: await run.link() }));
   const table = lab.stage.getByRole("group", { name: "S2's table of last requests" });
   await table.getByRole("button", { name: "Last request of C2: #1, answered ok" }).click();
   await pathOf(lab, "put y 2").getByRole("button", { name: "ok", exact: true }).waitFor();

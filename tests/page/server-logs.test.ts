@@ -58,11 +58,11 @@ test("dropped logs are drawn and hold, a line and its place lead to each other, 
   if (!box) throw new Error("There is no picture.");
   for (let x = box.width / 2; (await logs.chosenLine.count()) === 0 && x < box.width; x += 20)
     await logs.picture.click({ position: { x, y: 22 + (box.height - 42) / 6 } });
-  await logs.says(logs.caption, /\.log(\.gz)?:\d+/);
-  const [, name = "", number] = /(s\d)\.log(?:\.gz)?:(\d+)/.exec(await logs.caption.innerText()) ?? [];
+  const number = await logs.chosenLine.getAttribute("aria-posinset");
+  await logs.says(logs.caption, `s1.log:${number} `);
   await logs.says(
     logs.chosenLine,
-    readFileSync(etcd(name), "utf8").split("\n")[Number(number) - 1]?.slice(0, 200) ?? "no line",
+    readFileSync(etcd("s1"), "utf8").split("\n")[Number(number) - 1]?.slice(0, 200) ?? "no line",
   );
 
   const saving = page.waitForEvent("download");

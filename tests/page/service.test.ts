@@ -26,7 +26,7 @@ for (const size of EVERY_SIZE) {
     const run = new ServiceRun().put("x", "a");
     const old = run.leader;
     run.loseReply().answered().wait(100);
-    const lab = await Lab.at(await arrive({ size, hash: await run.link() }));
+    const lab = await Lab.paused(await arrive({ size, hash: await run.link() }));
     const row = rowOf(lab, run.leader);
     await expectReadable(row.getByText("duplicate: skipped"));
     await expectReadable(row.getByText("C1 #2 → ok"));
@@ -55,9 +55,9 @@ for (const size of EVERY_SIZE) {
     const run = new ServiceRun();
     const { leader, follower } = run;
     run.act({ do: "crash", node: follower }).put("x", "1").put("y", "2");
-    const lab = await Lab.at(await arrive({ size, hash: await run.link() }));
+    const lab = await Lab.paused(await arrive({ size, hash: await run.link() }));
     const entries = rowOf(lab, leader).getByRole("button", { name: /^Entry/ });
-    expect(await entries.count()).toBe(2);
+    await expect.poll(() => entries.count()).toBe(2);
     await rowOf(lab, leader)
       .getByRole("button", { name: /^Snapshot now/ })
       .click();
@@ -97,7 +97,7 @@ test("nine servers under load fit the box; the log is paged, and a store is sear
   const run = new ServiceRun({ servers: 9, clients: 32 });
   run.put("needle", "found");
   for (const client of run.clients) run.act({ do: "load", client, every: 5_000, keys: 1000, writes: 1000 });
-  const lab = await Lab.at(await arrive({ hash: await run.wait(1500).link() }));
+  const lab = await Lab.paused(await arrive({ hash: await run.wait(1500).link() }));
   const { page } = lab;
   const { commitIndex = 0, lastIndex = 0 } = run.frame.nodes[run.leader]?.server ?? {};
   const name = `S${run.leader + 1}`;

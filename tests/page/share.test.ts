@@ -13,6 +13,7 @@ async function moment(lab: Lab) {
   await lab.page.getByRole("list", { name: "Steps" }).getByRole("listitem").first().waitFor();
   const steps = await lab.stepsAfter(0);
   await lab.show("Console");
+  await lab.settled();
   const operations = await lab.transcript.innerText();
   return { now: await lab.now(), servers: await lab.servers(), logs, headline, steps, operations };
 }

@@ -7,7 +7,7 @@ const proofs = Boolean(process.env.PROOFS);
 export default defineConfig({
   test: {
     include: proofs ? ["*.test.ts", "*.proof.ts"] : ["*.test.ts"],
-    provide: { proofs },
+    provide: { proofs, slow: process.env.SLOW ?? "" },
     globalSetup: "./support/setup.mjs",
     // The state of a test is in the browser, so a worker loads Playwright once and not for each file.
     isolate: false,

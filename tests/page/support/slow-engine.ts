@@ -4,19 +4,21 @@ import type { Page } from "playwright-core";
 
 const DELAY_MS = 500;
 
-/** Runs `act` while each call reaches the engine late. The calls keep their order. */
+/** Makes each call reach the engine late, in order. It runs in the page, and returns a function that ends the delay. */
+export function delayCalls(delayMs: number): () => void {
+  const post = Worker.prototype.postMessage;
+  let last = Promise.resolve();
+  Worker.prototype.postMessage = function (...message: unknown[]) {
+    const due = new Promise((done) => setTimeout(done, delayMs));
+    last = last.then(() => due).then(() => Reflect.apply(post, this, message));
+  };
+  return () => {
+    delayMs = 0;
+  };
+}
+
 export async function withSlowEngine(page: Page, act: () => Promise<void>): Promise<void> {
-  const speedUp = await page.evaluateHandle((delay) => {
-    const post = Worker.prototype.postMessage;
-    let last = Promise.resolve();
-    Worker.prototype.postMessage = function (...message: unknown[]) {
-      const due = new Promise((done) => setTimeout(done, delay));
-      last = last.then(() => due).then(() => Reflect.apply(post, this, message));
-    };
-    return () => {
-      delay = 0;
-    };
-  }, DELAY_MS);
+  const speedUp = await page.evaluateHandle(delayCalls, DELAY_MS);
   await act();
   await speedUp.evaluate((call) => call());
 }

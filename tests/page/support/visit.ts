@@ -4,6 +4,7 @@
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { test as base, inject } from "vitest";
 import { limitFrameRate } from "./frames.mjs";
+import { delayCalls } from "./slow-engine.js";
 
 declare module "vitest" {
   export interface ProvidedContext {
@@ -11,6 +12,8 @@ declare module "vitest" {
     browser: string;
     /** Whether this is `make proofs`, which draws every frame and adds cases. */
     proofs: boolean;
+    /** The side that is delayed to find races: `page`, `test` or neither. */
+    slow: string;
     /** Programs that mean no good, as web/script/hostile.json lists them. */
     hostile: readonly Hostile[];
     /** A run with a program, recorded natively: tests/jobs/own-program.json. */
@@ -53,9 +56,11 @@ export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
   everyFrame?: boolean;
 }
 
+const SLOW_MS = 250;
+
 let shared: Promise<Browser> | undefined;
 const browser = () => {
-  shared ??= chromium.connect(inject("browser"));
+  shared ??= chromium.connect(inject("browser"), { slowMo: inject("slow") === "test" ? SLOW_MS : 0 });
   return shared;
 };
 
@@ -83,6 +88,13 @@ export function visits(): Visits {
     });
     context.setDefaultTimeout(45_000);
     if (!everyFrame && !inject("proofs")) await context.addInitScript(limitFrameRate);
+    if (inject("slow") === "page") {
+      await context.addInitScript(delayCalls, SLOW_MS);
+      await context.route("**/assets/*.js", async (route) => {
+        await new Promise((done) => setTimeout(done, SLOW_MS));
+        await route.fallback();
+      });
+    }
     await context.addInitScript(() => {
       document.addEventListener("securitypolicyviolation", (event) => {
         console.error(`content security policy: ${event.violatedDirective} refused ${event.blockedURI}`);

@@ -120,6 +120,7 @@ test("what does not open leaves a run with code as it was", async ({ arrive }) =
     "the run goes on",
   );
   expect(await notices(lab).count()).toBe(0);
+  await lab.fast();
   await jobs.text("one two one");
   await jobs.program("function map(key, value, emit) { emit(key, 1) }\nfunction reduce() { return 1 }");
   await jobs.run.click();

@@ -60,6 +60,7 @@ for (const size of ["laptop", "phone"] satisfies Size[]) {
     await task.getByRole("button", { name: "Try it yourself" }).click();
     await task.getByRole("button", { name: "Watch a solution" }).waitFor();
     expect(await solution.count()).toBe(0);
+    await lab.settled();
 
     // What the task allows is the only thing to do to a server, and stands in sight.
     await lab.server("S3").click();

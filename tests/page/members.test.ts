@@ -43,6 +43,12 @@ test("three servers become five and then three others, under three busy clients 
   await lab.doBreak("Repair all");
 
   await change(lab, ["S6", "S7", "S8"]);
+  // A request that is in no log yet would be lost with the leader.
+  await until(
+    () => lab.servers(),
+    (servers) => servers.some(({ name, role }) => name === "S6" && String(role) !== "spare"),
+    "the change has begun",
+  );
   await lab.doBreak("Crash the leader");
   await vote(lab, ["S6", "S7", "S8"]);
   await lab.doBreak("Repair all");

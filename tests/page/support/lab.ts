@@ -267,6 +267,13 @@ export class Lab {
     await until(() => this.time.evaluate(staysStill), Boolean, "the page comes to rest");
   }
 
+  /** Waits until the engine has answered every call so far. The run may go on playing. */
+  async answered() {
+    await this.page.locator("sb-page").evaluate(async (page: HTMLElement & { connection: { isIdle: boolean } }) => {
+      while (!page.connection.isIdle) await new Promise((done) => setTimeout(done));
+    });
+  }
+
   /** Moves the slider of a paused run to a moment in microseconds. */
   async goTo(at: number) {
     await this.time.fill(String(at));
@@ -303,6 +310,7 @@ export class Lab {
   async doBreak(item: string) {
     await this.page.getByRole("button", { name: /^More faults/ }).click();
     await this.page.getByRole("menuitem", { name: new RegExp(`^${item}`) }).click();
+    await this.answered();
   }
 
   /** Starts a new run with these settings, by their labels. */
@@ -318,6 +326,7 @@ export class Lab {
     }
     await dialog.getByRole("button", { name: "Start" }).click();
     await dialog.waitFor({ state: "hidden" });
+    await this.answered();
   }
 
   /** Types an operation into the console of a client; the key/value panel is in view. */

@@ -89,6 +89,10 @@ export class OpenStory {
   #unread: Question | null = null;
   /** The questions whose verdict the user has read. */
   readonly #read = new Set<Question>();
+  /** Counts the runs that the story has opened, so that a late verdict on an earlier one can be dropped. */
+  #runsOpened = 0;
+  /** Each verdict redraws the card, which asks for a check again. So a view is checked only once. */
+  #checkedView: View | null = null;
   #isChecking = false;
   #isFastForwarding = false;
 
@@ -386,6 +390,7 @@ export class OpenStory {
   async #open(script: string, from: RunPosition): Promise<void> {
     this.#divergedAt = null;
     this.branch = 0;
+    this.#runsOpened++;
     await this.#connection.openStory(this, script, from);
     this.changed();
   }
@@ -407,26 +412,19 @@ export class OpenStory {
    */
   async checkTask(): Promise<void> {
     const { listed } = this.context;
-    if (!this.goal || !listed || this.shown || this.#isChecking) return;
+    if (!this.goal || !listed || this.#isChecking) return;
     this.#isChecking = true;
     try {
-      let checkedMoment = "";
-      for (;;) {
+      while (!this.shown && this.judged?.state !== "solved") {
         const { view, story } = this.#connection;
-        const { at, step, branch } = view?.frame.moment ?? { at: 0, step: 0, branch: 0 };
-        const currentMoment = `${at} ${step} ${branch}`;
-        if (
-          !view ||
-          story !== this ||
-          currentMoment === checkedMoment ||
-          !this.isTask(view) ||
-          this.judged?.state === "solved"
-        )
-          break;
-        checkedMoment = currentMoment;
+        if (!view || story !== this || view === this.#checkedView || !this.isTask(view)) break;
+        this.#checkedView = view;
+        const run = this.#runsOpened;
+        const judged = await checkTask(listed, await this.#connection.script());
+        if (run !== this.#runsOpened) continue;
         const stateBefore = this.judged?.state ?? "open";
         const actionsBefore = this.judged?.spent ?? 0;
-        this.judged = await checkTask(listed, await this.#connection.script());
+        this.judged = judged;
         if (this.judged.state !== stateBefore && this.judged.state !== "open") this.#connection.pause();
         this.#fastForward(this.judged.due);
         if (this.judged.state === "solved") finish(listed.name, this.judged.spent);

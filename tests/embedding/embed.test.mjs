@@ -110,6 +110,22 @@ test("an element and a frame take the same commands from JavaScript and tell the
   await tab.close();
 });
 
+test("a story that is opened again reports its leader again", async () => {
+  write("again.html", page(ELEMENT, SCRIPT));
+  const { tab } = await open(`${await served(place)}again.html`);
+  const leaders = await tab.evaluate(async () => {
+    await customElements.whenDefined("split-brain");
+    const element = document.querySelector("split-brain");
+    await element.do("open challenges/no-leader");
+    const leaders = [];
+    element.addEventListener("leader", ({ detail }) => leaders.push(detail));
+    await element.do("open challenges/no-leader");
+    return leaders;
+  });
+  assert.deepEqual(leaders, [{ name: "S3", term: 1 }]);
+  await tab.close();
+});
+
 test("files of another origin need the policy that the reference gives", async () => {
   const server = createServer((request, response) => {
     const type = request.url.endsWith(".wasm") ? "application/wasm" : "text/javascript";

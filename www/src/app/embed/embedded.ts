@@ -179,6 +179,7 @@ export type Emit = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvent
  */
 function reporter(connection: Connection, emit: Emit): (beat: Beat) => void {
   const lastDetails = new Map<keyof ClusterEvents, string>();
+  let lastRun = 0;
   // Emits the event `name` if its detail differs from the last one. A null detail is remembered, but not emitted.
   const emitIfChanged = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"] | null) => {
     const json = JSON.stringify(detail);
@@ -189,6 +190,10 @@ function reporter(connection: Connection, emit: Emit): (beat: Beat) => void {
   return (beat) => {
     const { view, story } = connection;
     if (!view) return;
+    // A story opens at its first beat, so no view of the empty cluster resets these.
+    if (story && view.opened !== lastRun)
+      for (const name of ["leader", "commit", "violation"] as const) lastDetails.delete(name);
+    lastRun = view.opened;
     const { frame, checks } = view;
     emitIfChanged("beat", beat);
     const term = frame.nodes.find(({ id }) => id === frame.leader)?.server?.term;

@@ -115,7 +115,6 @@ test("a lesson has its own run and address, and Back returns to it where it was"
   const [first, second] = (course[0]?.lessons ?? []).map((name) => stories.find((story) => story.name === name));
   if (!first || !second) throw new Error("The first chapter has no two lessons");
   await lab.openStory(first.title);
-  await lab.settled();
   const begin = await lab.now();
   await lab.fast();
   await lab.button("Skip").click();

@@ -59,9 +59,11 @@ export class Panels extends Controller {
     const now = performance.now();
     if (this.workspace.place) this.#followStory(playing && !this.#wasPlaying);
     this.#wasPlaying = playing;
-    if (!view || (playing && now - this.#viewAt < PANELS_EVERY_MS && this.view !== null)) return null;
+    // The controls of the previous run would send actions to the wrong nodes.
+    const isNewRun = view?.opened !== this.view?.opened;
+    if (!view || (playing && now - this.#viewAt < PANELS_EVERY_MS && !isNewRun)) return null;
     this.#viewAt = now;
-    if (view.opened !== this.view?.opened) this.workspace.selection.clearFor(view);
+    if (isNewRun) this.workspace.selection.clearFor(view);
     this.view = view;
     return view;
   }

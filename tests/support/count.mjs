@@ -1,0 +1,12 @@
+// Counts what makes a test run long. tools/stage.mjs adds the counts up, and compares them with the stage's budget.
+
+import { appendFileSync } from "node:fs";
+
+/**
+ * Records one browser visit or one start of the command. Outside a stage it does nothing.
+ * @param {"visit" | "command"} kind
+ */
+export function count(kind) {
+  const file = process.env.SPLITBRAIN_COUNTS;
+  if (file) appendFileSync(file, `${kind}\n`);
+}

@@ -3,6 +3,7 @@
 
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { test as base, inject } from "vitest";
+import { count } from "../../support/count.mjs";
 import { limitFrameRate } from "./frames.mjs";
 import { delayCalls } from "./slow-engine.js";
 
@@ -78,6 +79,7 @@ export function visits(): Visits {
   const pages: Page[] = [];
   const home = new URL(inject("address"));
   const arrive: Arrive = async ({ size = "desk", hash = "#raft", excused, everyFrame, ...options } = {}) => {
+    count("visit");
     const context = await (await browser()).newContext({
       viewport: SIZES[size],
       // The service worker would copy the whole page into each new profile. The tests of use without a network allow it.

@@ -223,6 +223,10 @@ describe("Raft", () => {
     expect(cluster.stage(splitVote).conclusion).toContain("Nobody got 4 votes");
   });
 
+  test("the split vote offers to switch off the rule of one vote per term", () => {
+    expect(splitVote.rule?.(new Cluster({}).config)).toBe("one-vote-a-term");
+  });
+
   test("two leaders hold different values at one index, until the network heals", () => {
     const cluster = new Cluster({ servers: 5 });
     const values = () => new Set(cluster.run.logs(2, 1).map(({ entries }) => entries[0]?.text));

@@ -1,0 +1,33 @@
+// From a line of the console to its printed answer, in the real engine.
+
+import { expect, test } from "vitest";
+import { Outbox } from "../src/features/key-value/outbox.js";
+import { answerTo, listed } from "../src/features/key-value/transcript.js";
+import { parseOperation } from "../src/model/console-command.js";
+import { advance, connectTo, viewOf } from "./connection.js";
+
+/** Sends the lines through C1 of a new cluster, and returns what the console prints after each. */
+async function answersTo(...lines: string[]): Promise<string[]> {
+  const connection = await connectTo("kv");
+  connection.operations = lines.length;
+  const client = viewOf(connection).frame.nodes.findIndex(({ name }) => name === "C1");
+  const outbox = new Outbox(connection);
+  for (const line of lines) {
+    const operation = parseOperation(line);
+    if ("error" in operation) throw new Error(operation.error);
+    await outbox.send([{ client, operation }]);
+    await advance(connection, 1_000_000);
+  }
+  const view = viewOf(connection);
+  return listed(view.operations, undefined).map((way) => answerTo(way, view));
+}
+
+test("compare-and-set writes only over the expected value", async () => {
+  const answers = await answersTo("cas x nothing 1", "cas x 2 3", "cas x 1 4", "get x");
+  expect(answers).toEqual(["ok", "not equal", "ok", '"4"']);
+});
+
+test("a deleted key is missing, and an empty value is read back as empty", async () => {
+  const answers = await answersTo('x=""', "get x", "delete x", "get x");
+  expect(answers).toEqual(["ok", '""', "ok", "nothing"]);
+});

@@ -1,0 +1,165 @@
+// What the button Run does with the user's draft, in the real engine.
+
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { inputFile } from "@splitbrain/shared/jobs/splits.js";
+import type { Action, Job } from "splitbrain";
+import { expect, test, vi } from "vitest";
+import { exercises } from "../../tests/jobs/exercises.mjs";
+import { chapters } from "../build/texts.js";
+import type { Connection } from "../src/engine/connection.js";
+import { injectWorkerFault } from "../src/features/mapreduce/demonstrations/worker-faults.js";
+import { filesChange, inputChange } from "../src/features/mapreduce/input/choice.js";
+import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
+import { jobStateOf } from "../src/features/mapreduce/state.js";
+import { countDone } from "../src/model/jobs.js";
+import { connect, connectTo, runUntil, viewOf } from "./connection.js";
+
+// Moby Dick is the only file that these tests download.
+vi.stubGlobal("fetch", async () => Response.json(chapters()));
+
+/** Makes each part an input of the next job. */
+function paste(connection: Connection, ...parts: string[]): void {
+  const state = jobStateOf(connection);
+  state.chooseInput(filesChange([], state.draft));
+  state.pasted.edit(parts.join("\n\n"));
+}
+
+function chooseMobyDick(connection: Connection, sample: "chapters" | "eighths"): void {
+  const state = jobStateOf(connection);
+  state.chooseInput(inputChange(sample, state.draft.program));
+}
+
+async function start(connection: Connection): Promise<void> {
+  const isStarted = await runDraft(connection);
+  expect(isStarted, JSON.stringify([jobStateOf(connection).submission, connection.notice])).toBe(true);
+}
+
+/** Runs the started job to its end, and returns it. Its output must equal that of the sequential run. */
+async function finish(connection: Connection): Promise<Job> {
+  await runToEnd(connection);
+  const { job } = viewOf(connection).frame;
+  expect(job).toMatchObject({ phase: "done", equal: true });
+  return job as Job;
+}
+
+/** Runs the draft, and returns the lines of its output in order. */
+async function linesOfDraft(connection: Connection): Promise<string[]> {
+  await start(connection);
+  await finish(connection);
+  const output = await connection.jobOutput();
+  const lines = output?.files.flatMap(({ text }) => text.split("\n")) ?? [];
+  return lines.filter(Boolean).sort();
+}
+
+function crash(connection: Connection, worker: string): Promise<void> {
+  const node = viewOf(connection).frame.nodes.findIndex(({ name }) => name === worker);
+  return connection.act({ do: "crash", node });
+}
+
+test("all fourteen exercises give their answers, one after the other", async () => {
+  const connection = await connectTo("mapreduce");
+  const state = jobStateOf(connection);
+  expect(exercises).toHaveLength(14);
+  for (const { name, program, input, recordsIn, expected } of exercises) {
+    const files = readdirSync(input).map((file) => inputFile(file, readFileSync(join(input, file), "utf8")));
+    state.chooseInput(filesChange(files, state.draft));
+    state.editProgram(readFileSync(program, "utf8"));
+    const lines = await linesOfDraft(connection);
+    expect(recordsIn(lines.join("\n")).sort(), name).toEqual(expected.toSorted());
+  }
+});
+
+test("a join that fails on a sample of its input is not refused", async () => {
+  const connection = await connectTo("mapreduce");
+  paste(connection, `1,${"sale".repeat(6_000)}`, "1,shop");
+  jobStateOf(connection).editProgram(`const map = (key, line, emit) => emit(...line.split(","));
+const reduce = (id, rows) => rows.find((row) => row === "shop").length`);
+  expect(await linesOfDraft(connection)).toEqual(["1 4"]);
+});
+
+test("a user's own word count counts Moby Dick's words", async () => {
+  const connection = await connectTo("mapreduce");
+  chooseMobyDick(connection, "eighths");
+  jobStateOf(connection).editProgram(String.raw`function map(key, value, emit) {
+  for (const word of value.match(/\p{Alphabetic}+/gu) ?? []) emit(word, "1");
+}
+const reduce = (key, values) => values.length;`);
+  const words = chapters().flatMap(({ text }) => text.match(/\p{Alphabetic}+/gu) ?? []);
+  const whales = words.filter((word) => word === "whale");
+  expect(await linesOfDraft(connection)).toContain(`whale ${whales.length}`);
+});
+
+test("a job survives two crashes of workers whose disks hold its intermediate files", async () => {
+  const connection = await connectTo("mapreduce");
+  chooseMobyDick(connection, "chapters");
+  jobStateOf(connection).change({ cluster: { mapReduce: "paper" } });
+  await start(connection);
+  await runUntil(connection, ({ frame }) => countDone(frame.job?.maps ?? []) >= 20);
+  for (const worker of ["W1", "W3"]) await crash(connection, worker);
+
+  const { maps, reduces, lost } = await finish(connection);
+  expect([countDone(maps), countDone(reduces)]).toEqual([135, 6]);
+  expect(lost).toBeGreaterThan(0);
+});
+
+test("a slow worker stays slow in a new cluster, where its task gets a backup", async () => {
+  const connection = await connectTo("mapreduce");
+  await injectWorkerFault("slow-worker", connection);
+  await runUntil(connection, ({ frame }) => frame.nodes.some(({ worker }) => worker && worker.speed < 100));
+  chooseMobyDick(connection, "eighths");
+  jobStateOf(connection).change({ cluster: { backupTasks: true } });
+  await start(connection);
+
+  expect((await finish(connection)).backups).toBeGreaterThan(0);
+  const acts: { act: Action }[] = JSON.parse(await connection.script()).acts;
+  expect(acts.map(({ act }) => act.do)).toEqual(["speed", "submit"]);
+});
+
+test("Run starts the chosen job while another runs, after a rewind, and with every worker crashed", async () => {
+  const connection = await connectTo("mapreduce");
+  const expectCounted = async (word: string) => {
+    paste(connection, word);
+    expect(await linesOfDraft(connection)).toEqual([`${word} 1`]);
+  };
+  await start(connection);
+  await runUntil(connection, ({ frame }) => frame.job?.phase === "map");
+  await expectCounted("busy");
+  expect(connection.replacedRuns).toHaveLength(1);
+
+  await connection.seek(10_000);
+  await expectCounted("rewound");
+
+  jobStateOf(connection).change({ cluster: { workers: 1 } });
+  await expectCounted("alone");
+
+  await crash(connection, "W1");
+  await expectCounted("crashed");
+  expect(connection.notice?.text).toContain("The job runs on a new cluster, because no worker is up");
+});
+
+test("a saved job on a text of the page opens at its end, although it has only the text's hashes", async () => {
+  const mine = await connectTo("mapreduce");
+  chooseMobyDick(mine, "eighths");
+  await start(mine);
+  const job = await finish(mine);
+  const script = await mine.script();
+  expect(script).not.toContain("Ishmael");
+
+  const theirs = connect();
+  await theirs.openScript(script);
+  expect(viewOf(theirs).frame.job).toEqual(job);
+  expect(viewOf(theirs).frame.moment).toEqual(viewOf(mine).frame.moment);
+});
+
+test("the draft of a saved run has the program, the input and the options of its job", async () => {
+  const mine = await connectTo("mapreduce");
+  paste(mine, "one two");
+  jobStateOf(mine).chooseProgram("sort");
+  jobStateOf(mine).change({ reduceTasks: 3, combine: true });
+  await start(mine);
+
+  const theirs = connect();
+  await theirs.openScript(await mine.script());
+  expect(jobStateOf(theirs).draft).toMatchObject({ program: "sort", input: "run", reduceTasks: 3, combine: true });
+});

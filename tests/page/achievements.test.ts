@@ -37,18 +37,27 @@ for (const size of PHONE_IN_PROOFS) {
   });
 }
 
-test("an achievement covers no part of the picture, and goes when it has faded", async ({ arrive }) => {
+test("neither an achievement nor a notice moves or covers the picture, and an achievement goes when it has faded", async ({
+  arrive,
+}) => {
   const lab = await Lab.at(await arrive({ size: "laptop" }));
   await lab.fast();
   const column = await lab.column.boundingBox();
+  const stage = await lab.stage.boundingBox();
+  if (!stage) throw new Error("The cluster is not drawn");
   await lab.button("Cut off the leader").click();
   const card = lab.page.getByRole("region", { name: "Achievement" });
   await card.waitFor();
   await lab.pause();
-  const [note, stage] = [await card.boundingBox(), await lab.stage.boundingBox()];
-  expect(note?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? 0));
+  expect((await card.boundingBox())?.y).toBeGreaterThanOrEqual(stage.y + stage.height);
+  expect(await lab.stage.boundingBox()).toEqual(stage);
   expect(await lab.column.boundingBox()).toEqual(column);
   expect(await card.getByRole("link", { name: "More ideas" }).getAttribute("href")).toBe("#learn/free-play");
   await card.evaluate((one) => one.getAnimations()[0]?.finish());
   await card.waitFor({ state: "detached" });
+
+  await lab.page.keyboard.press("c");
+  const notice = await lab.page.getByText("Select a node first").boundingBox();
+  expect(notice && (notice.x + notice.width <= stage.x || notice.y >= stage.y + stage.height)).toBe(true);
+  expect(await lab.stage.boundingBox()).toEqual(stage);
 });

@@ -2,7 +2,9 @@
 
 import type { Locator, Page } from "playwright-core";
 import { describe, expect } from "vitest";
+import { JobPanel } from "./support/job.js";
 import { Lab } from "./support/lab.js";
+import { comesIntoSight } from "./support/sight.js";
 import { test } from "./support/visit.js";
 
 /** Returns the middle of an element. Fails unless all of it is in the viewport, and nothing covers or clips it. */
@@ -59,10 +61,12 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
 
   test("a job runs, and a third click follows a key", async ({ arrive }) => {
     const lab = await enter(await arrive(home), "MapReduce");
+    const jobs = new JobPanel(lab.page);
     const stage = (name: string) =>
       lab.page.getByRole("group", { name: "Data flow" }).getByRole("group", { name, exact: true });
     await seen(stage("split 0").getByRole("button", { name: "whale" }));
     await click(lab.page.getByRole("button", { name: "Run", exact: true }));
+    await comesIntoSight(jobs.phase("map"), "the progress");
     await lab.stage
       .getByRole("button", { name: /^W\d, worker, map/ })
       .first()
@@ -70,6 +74,10 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
     await click(stage("split 0").getByRole("button", { name: "whale" }));
     await seen(stage("split 2").getByRole("button", { name: "whale", pressed: true }));
     await stage("Intermediate files").getByRole("button", { name: "whale 1", pressed: true }).first().waitFor();
+
+    await jobs.reach("map", 1);
+    await lab.page.locator("sb-mapreduce summary").first().press("Enter");
+    await comesIntoSight(jobs.run, "Run, while the cluster's settings are unfolded");
   });
 
   test("a leader is replaced", async ({ arrive }) => {

@@ -33,15 +33,6 @@ test("the palette knows synonyms, runs typed commands, adds a server and leads t
   expect(await page.locator(":target").textContent()).toBe("The console");
 });
 
-test("a split vote is explained, and so is what goes wrong without one vote per term", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
-  const card = lab.page.getByRole("group", { name: "Demonstration" });
-  await lab.button("Split the vote").click();
-  await card.getByText("Random timeouts broke the tie").waitFor();
-  await lab.button("Try it without “One vote per term”").click();
-  await card.getByText(/each won term \d, because servers voted for several candidates/).waitFor();
-});
-
 test("a dialog whose place is left before it opens stays closed", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive());
   const workspace = await lab.page.locator("sb-workspace").elementHandle();

@@ -1,12 +1,12 @@
-// To agree to a run's code is to agree to that run's: whatever else is tried afterwards and does not open.
+// To agree to a run's code is to agree to that run's. www/test/opening-runs.test.ts has more ways in which another run does not open.
 
 import { expect, inject } from "vitest";
 import { encoded } from "./support/code.js";
 import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
-import { test, type Visits } from "./support/visit.js";
+import { test } from "./support/visit.js";
 
-/** The run with a program, changed; with none its job counts words. */
+/** The run with a program, changed. */
 function run(change: (script: Script) => void = () => {}): Promise<string> {
   const script: Script = JSON.parse(inject("ownProgram"));
   change(script);
@@ -14,17 +14,9 @@ function run(change: (script: Script) => void = () => {}): Promise<string> {
 }
 
 interface Script {
-  config: { servers: number; seed: number };
+  config: { seed: number };
   acts: { act: { job?: { app: unknown } } }[];
 }
-
-const absurd = (script: Script) => {
-  script.config.servers = 1_000;
-};
-
-const withoutProgram = (script: Script) => {
-  for (const { job } of script.acts.map(({ act }) => act)) if (job) job.app = "word-count";
-};
 
 const notices = ({ page }: Lab) => page.getByRole("alert").filter({ hasText: /\w/ });
 
@@ -33,57 +25,14 @@ async function told(lab: Lab, what: RegExp) {
   await lab.button("Dismiss").click();
 }
 
-/** The run with a program, opened by that choice. It has a server, unlike the cluster that the page shows until then. */
-async function opened(arrive: Visits["arrive"], choice: string) {
-  const page = await arrive({ hash: await run() });
-  await page.getByRole("button", { name: choice }).click();
-  const lab = new Lab(page);
-  await page.getByRole("navigation", { name: "Views" }).getByRole("link", { name: "Ring" }).waitFor();
-  return { page, lab, jobs: new JobPanel(page) };
-}
-
-/** Plays the run to its job, which fails for want of its code, and tries a program of one's own. */
-async function stillRunsNoCode(lab: Lab, jobs: JobPanel) {
-  await lab.fast();
-  await lab.play();
-  await jobs.trouble.waitFor();
-  await lab.pause();
-  expect(await jobs.trouble.textContent()).toMatch(/opened without running its code/);
-  await jobs.program("function map(key, value, emit) { emit(key, 1) }\nfunction reduce() { return 1 }");
-  await jobs.run.click();
-  await told(lab, /chose not to run/);
-}
-
-test("a run opened without its code still runs none after a new run was refused", async ({ arrive }) => {
-  const { page, lab, jobs } = await opened(arrive, "Open without running");
-  await page.locator("sb-page").focus();
-  await page.keyboard.press("n");
-  await page.getByText("More settings").click();
-  await page.getByLabel("Election timeout, ms, shortest").fill("60000");
-  await page.getByRole("button", { name: "Start", exact: true }).click();
-  await told(lab, /\w/);
-  await stillRunsNoCode(lab, jobs);
-});
-
-test("a run opened without its code still runs none after another, agreed to, did not open", async ({ arrive }) => {
-  const { page, lab, jobs } = await opened(arrive, "Open without running");
-  const home = page.url().replace(/#.*/, "");
-  await page.goto(home + (await run(absurd)));
-  await page.getByRole("button", { name: "Run this code" }).click();
-  await told(lab, /servers/);
-  await page.goto(
-    home +
-      (await run((script) => {
-        absurd(script);
-        withoutProgram(script);
-      })),
-  );
-  await told(lab, /servers/);
-  await stillRunsNoCode(lab, jobs);
-});
-
 test("a run opened without its code still runs none after another, agreed to, was cancelled", async ({ arrive }) => {
-  const { page, lab, jobs } = await opened(arrive, "Open without running");
+  const page = await arrive({ hash: await run() });
+  const lab = new Lab(page);
+  const jobs = new JobPanel(page);
+  await lab.button("Open without running").click();
+  // The run has a server, unlike the cluster that the page shows until it is open.
+  await page.getByRole("navigation", { name: "Views" }).getByRole("link", { name: "Ring" }).waitFor();
+
   // The interpreter is long in coming.
   await page.context().route(/script_bg/, () => {});
   const other = await run((script) => {
@@ -93,39 +42,15 @@ test("a run opened without its code still runs none after another, agreed to, wa
   await page.getByRole("button", { name: "Run this code" }).click();
   await page.getByRole("group", { name: "Opening a run" }).getByRole("button", { name: "Cancel" }).click();
   await told(lab, /Cancelled/);
-  await stillRunsNoCode(lab, jobs);
-});
 
-test("what does not open leaves a run with code as it was", async ({ arrive }) => {
-  const { page, lab, jobs } = await opened(arrive, "Run this code");
-  await jobs.equal.waitFor();
-  const before = await lab.now();
-  for (const change of [withoutProgram, () => {}]) {
-    await page.goto(
-      page.url().replace(/#.*/, "") +
-        (await run((script) => {
-          absurd(script);
-          change(script);
-        })),
-    );
-    if (change !== withoutProgram) await page.getByRole("button", { name: "Run this code" }).click();
-    await told(lab, /servers/);
-    expect(await lab.now()).toBe(before);
-  }
-  // It goes on, and its programs still run.
-  await lab.button("Step").click();
-  await until(
-    () => lab.now(),
-    (now) => now > before,
-    "the run goes on",
-  );
-  expect(await notices(lab).count()).toBe(0);
   await lab.fast();
-  await jobs.text("one two one");
+  await lab.play();
+  await jobs.trouble.waitFor();
+  await lab.pause();
+  expect(await jobs.trouble.textContent()).toMatch(/opened without running its code/);
   await jobs.program("function map(key, value, emit) { emit(key, 1) }\nfunction reduce() { return 1 }");
   await jobs.run.click();
-  await page.getByRole("table", { name: "Output" }).getByText("pasted-001").waitFor();
-  await jobs.equal.waitFor();
+  await told(lab, /chose not to run/);
 });
 
 test("a run agreed to before the engine has started is not replaced by the first one", async ({ arrive }) => {
@@ -190,11 +115,4 @@ test("what is not seen in code is marked, with and without the editor", async ({
   await without.context().route(/assets\/code-/, (route) => route.abort());
   await without.goto(new URL(hash, without.url()).href);
   await without.locator("sb-foreign pre").getByText("/* • */ function map").waitFor();
-});
-
-test("a story with its own job program does not offer to open without running it", async ({ arrive }) => {
-  const story = "title t\nworkers 1\ntext a: b\nsubmit program into 1 ---\nfunction map() {}\n---\n";
-  const page = await arrive({ hash: `#story=${await encoded(story)}` });
-  await page.getByRole("button", { name: "Run this code" }).waitFor();
-  expect(await page.getByRole("button", { name: "Open without running" }).count()).toBe(0);
 });

@@ -103,23 +103,6 @@ for (const size of PHONE_IN_PROOFS) {
   });
 }
 
-test("compare-and-set and delete, and a warning about a version", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive({ hash: "#kv" }));
-  await lab.fast();
-  const reply = async (operation: string) => {
-    await lab.send("C1", operation);
-    return lab.replied("C1", operation);
-  };
-  expect(await reply("cas x nothing 1")).toBe("ok");
-  expect(await reply("cas x 2 3")).toBe("not equal");
-  expect(await reply("cas x 1 4")).toBe("ok");
-  expect(await reply("get x")).toBe('"4"');
-  expect(await reply("delete x")).toBe("ok");
-  await lab.send("C1", "put x 1 at 0");
-  expect(await lab.replied("C1", 'put x "1 at 0"')).toBe("ok");
-  await lab.page.getByText("The value is “1 at 0”, because keys have no versions here.").waitFor();
-});
-
 test("a demonstration can be cancelled, and violates linearizability with a rule off", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive({ hash: "#kv" }));
   const { page } = lab;

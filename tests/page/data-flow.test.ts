@@ -83,7 +83,7 @@ test("the keys reach a word and a task", async ({ arrive }) => {
   await page.locator("sb-job-details").getByRole("heading", { name: /map 1/i }).waitFor();
 });
 
-test("a crashed attempt leaves a temporary file while its timeout runs down, and another attempt counts", async ({
+test("faults are drawn: a crashed attempt and its successor, lost output, and a backup that wins", async ({
   arrive,
 }) => {
   const run = new JobRun().until(({ maps }) => maps[1]?.attempts[0]?.temporary?.parts.every((bytes) => bytes > 0));
@@ -95,25 +95,19 @@ test("a crashed attempt leaves a temporary file while its timeout runs down, and
   await new Lab(page).stage.getByRole("button", { name: `${name}, worker, crashed` }).click();
   await page.getByRole("region", { name: "Inspector" }).getByRole("heading", { name }).waitFor();
 
-  const later = await arrive({ hash: await run.until(({ maps }) => maps[1]?.state === "done").link() });
-  await part(later, new RegExp(`^map 1, ${name} .*, W\\d committed`)).waitFor();
-  await part(later, /^mr-1-0, a temporary file that is never renamed/).waitFor();
-});
+  const show = async (other: JobRun) => page.goto(new URL(await other.link(), page.url()).href);
+  await show(run.until(({ maps }) => maps[1]?.state === "done"));
+  await part(page, new RegExp(`^map 1, ${name} .*, W\\d committed`)).waitFor();
+  await part(page, /^mr-1-0, a temporary file that is never renamed/).waitFor();
 
-test("output that is lost with its worker is struck out", async ({ arrive }) => {
-  const run = new JobRun({ intermediate: "local" }).until(({ maps }) => maps[0]?.state === "done");
-  run.act({ do: "crash", node: run.workerOf(0).id }).until(({ maps }) => maps[0]?.output?.state === "lost");
-  const page = await arrive({ hash: await run.link() });
+  const local = new JobRun({ intermediate: "local" }).until(({ maps }) => maps[0]?.state === "done");
+  local.act({ do: "crash", node: local.workerOf(0).id });
+  await show(local.until(({ maps }) => maps[0]?.output?.state === "lost"));
   const title = part(page, /^mr-0-0, lost with W\d/).locator(".name");
   expect(await title.evaluate((one) => getComputedStyle(one).textDecorationLine)).toBe("line-through");
-});
 
-test("a backup wins against a straggler, whose attempt is discarded, and a combiner saves pairs", async ({
-  arrive,
-}) => {
-  const run = new JobRun({ backupAfter: 100_000 }, { combine: true }).until(({ maps }) => maps[0]?.attempts[0]);
-  run.act({ do: "speed", node: run.workerOf(0).id, percent: 2 }).toTheEnd();
-  const page = await arrive({ hash: await run.link() });
+  const slow = new JobRun({ backupAfter: 100_000 }, { combine: true }).until(({ maps }) => maps[0]?.attempts[0]);
+  await show(slow.act({ do: "speed", node: slow.workerOf(0).id, percent: 2 }).toTheEnd());
   await part(page, /^map 0, W\d discarded, W\d backup won, 6 → 5 pairs/).waitFor();
   await drawing(page).getByText("combiner saved 4 pairs").waitFor();
   await new Lab(page).stage.getByRole("button", { name: /^W\d, worker, .*slow, 2%/ }).waitFor();

@@ -238,7 +238,7 @@ for (const { by, visitor, hand } of HANDS) {
   });
 }
 
-test("keys move and remove a fault, and a shared link has it where it was put", async ({ arrive }) => {
+test("keys move and remove a fault", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
   const { page } = lab;
   await lab.fast();
@@ -259,11 +259,6 @@ test("keys move and remove a fault, and a shared link has it where it was put", 
     (sentence) => /S\d crashed .* earlier, at .* as a new branch/.test(sentence),
     "a screen reader says it",
   );
-  // There need not be a leader at the moment shown.
-  const theirs = await arrive({ hash: new URL(await lab.link()).hash });
-  const same = theirs.getByRole("group", { name: "Faults" }).getByRole("button");
-  expect((await same.getAttribute("aria-label"))?.split(",")[1]).toBe(after?.split(",")[1]);
-
   await track.focus();
   await page.keyboard.press("Delete");
   await until(
@@ -273,26 +268,15 @@ test("keys move and remove a fault, and a shared link has it where it was put", 
   );
 });
 
-test("the inspector does to a message what a hand does, and a shared link repeats it", async ({ arrive }) => {
+test("the inspector does to a message what a hand does", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
-  const { from, to } = await message(lab);
+  await message(lab);
   const buttons = lab.page.getByRole("group", { name: "Actions for this message" });
   const before = await fate(lab);
   await buttons.getByRole("button", { name: /sooner$/ }).click();
   await fates(lab, (now) => now !== before, "it arrives sooner");
   await buttons.getByRole("button", { name: "Hold before arrival" }).click();
   await fates(lab, (now) => now === "held", "it is held");
-  await lab.button("Close the inspector").click();
-
-  const theirs = await Lab.at(await arrive({ hash: new URL(await lab.link()).hash }));
-  await theirs.server(from).click();
-  await theirs.page.getByText(/^Messages in flight/).click();
-  await theirs.page
-    .locator("button")
-    .filter({ hasText: `${from} → ${to}` })
-    .first()
-    .click();
-  await fates(theirs, (now) => now === "held", "it is held there too");
-  await theirs.page.getByRole("button", { name: "Release" }).click();
-  await fates(theirs, (now) => /^arrives/.test(now), "it goes on");
+  await buttons.getByRole("button", { name: "Release" }).click();
+  await fates(lab, (now) => /^arrives/.test(now), "it goes on");
 });

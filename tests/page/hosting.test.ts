@@ -3,11 +3,10 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join } from "node:path";
 import { chromium } from "playwright-core";
 import { expect, inject, onTestFinished } from "vitest";
 import { untilSiteIsKept } from "./support/kept.js";
-import { Lab, until } from "./support/lab.js";
+import { until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 /** A visitor at a host that can be switched off. If it `redirects`, it sends `x.html` to `x`, as `npx serve` does. */
@@ -59,14 +58,6 @@ test("a cache that refuses a file does not keep the file from the page", async (
   headers.vary = "*";
   const response = await page.goto(`${address}learn/your-raft.html`);
   expect([response?.fromServiceWorker(), response?.status()]).toEqual([true, 200]);
-});
-
-test("a user's Raft opens in a page that came by plain HTTP from another machine", async ({ arrive }) => {
-  const page = await arrive({ hash: "#your-raft" });
-  await page.evaluate(() => Reflect.deleteProperty(Crypto.prototype, "subtle"));
-  await page.getByLabel("Choose raft.wasm").setInputFiles(join(import.meta.dirname, "../../target/go/raft.wasm"));
-  await page.getByRole("button", { name: "Look for bugs" }).waitFor();
-  await (await Lab.at(page)).leader();
 });
 
 test("Help links to the third-party notices", async ({ arrive }) => {

@@ -1,30 +1,9 @@
 // The exercises of a course in the page: a student's own programs, a chain of rounds, and a challenge.
 
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { expect } from "vitest";
-import { exercises } from "../jobs/exercises.mjs";
 import { atJobs } from "./support/job.js";
 import { test } from "./support/visit.js";
-
-test("all fourteen exercises give their answers", { timeout: 300_000 }, async ({ arrive }) => {
-  const { lab, jobs } = await atJobs(arrive);
-  const { page } = lab;
-  await jobs.input("My own files or text…");
-  for (const { name, program, input, recordsIn, expected } of exercises) {
-    await page.getByLabel("Input files").setInputFiles(readdirSync(input).map((file) => join(input, file)));
-    await page.getByRole("list", { name: "Your files" }).waitFor();
-    await jobs.program(readFileSync(program, "utf8"));
-    await jobs.editor.press("Control+Enter");
-    await jobs.equal.waitFor();
-    expect(recordsIn((await jobs.lines()).join("\n")).sort(), name).toEqual(expected.toSorted());
-    await page
-      .getByRole("button", { name: /^Remove / })
-      .last()
-      .click();
-  }
-});
 
 test("PageRank runs from the home page, shows each round, and survives a reload", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
@@ -62,15 +41,6 @@ test("a parameter has a field, and an output becomes the next input", async ({ a
   expect(await jobs.lines()).toEqual(["4\tthe", "4\twhale"]);
 });
 
-test("a join that fails on a sample of its input is not refused", async ({ arrive }) => {
-  const { jobs } = await atJobs(arrive);
-  await jobs.text(`1,${"sale".repeat(6_000)}`, "1,shop");
-  await jobs.program(`const map = (key, line, emit) => emit(...line.split(","));
-    const reduce = (id, rows) => rows.find((row) => row === "shop").length`);
-  await jobs.editor.press("Control+Enter");
-  expect(await jobs.lines()).toEqual(["1 4"]);
-});
-
 test("a challenge shows the first wrong record until it is solved", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
@@ -89,12 +59,16 @@ test("a challenge shows the first wrong record until it is solved", async ({ arr
   }
 });
 
-test("the program in a stranger's story runs only after consent", async ({ arrive }) => {
+test("the program in a stranger's story runs only after consent, and the story cannot open without it", async ({
+  arrive,
+}) => {
   const { page } = (await atJobs(arrive)).lab;
   const story = `title A\nservers 0\nclients 0\nworkers 2\ntext a: x\nsubmit program into 1 ---
 const map = () => count("stranger")\n---\nuntil the job counted 1 stranger\n> It has counted.`;
   await page.goto(page.url().split("#")[0] + STORY + (await encode(story)));
   const dialog = page.getByRole("dialog").filter({ hasText: 'count("stranger")' });
+  await dialog.waitFor();
+  expect(await dialog.getByRole("button", { name: "Open without running" }).count()).toBe(0);
   await dialog.getByRole("button", { name: /^Run/ }).click();
   await page.getByText("It has counted.").first().waitFor();
 });

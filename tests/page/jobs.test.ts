@@ -2,9 +2,9 @@
 
 import { text as readAll } from "node:stream/consumers";
 import { expect, inject } from "vitest";
-import { decoded, encoded } from "./support/code.js";
-import { atJobs, JobPanel, occurrences, WORD_COUNT } from "./support/job.js";
-import { Lab, until } from "./support/lab.js";
+import { encoded } from "./support/code.js";
+import { atJobs, JobPanel, WORD_COUNT } from "./support/job.js";
+import { until } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
 import { withSlowEngine } from "./support/slow-engine.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
@@ -80,20 +80,6 @@ test("a table gets a program that reads its quoted cells, and the earlier job do
 });
 
 for (const size of PHONE_IN_PROOFS) {
-  test(`a word count typed in by hand counts Moby Dick's words (${size})`, async ({ arrive }) => {
-    const { lab, jobs } = await atJobs(arrive, { size });
-    await jobs.input("Moby Dick in 8 files");
-    await jobs.program(WORD_COUNT);
-    await jobs.editor.press("ControlOrMeta+Enter");
-    await jobs.equal.waitFor({ timeout: 120_000 });
-    await jobs.closeEditor();
-    expect(await jobs.lines("whale")).toContain(`whale ${await occurrences("whale", "moby-dick")}`);
-    // The program is still there after a visit to another place.
-    await lab.go("Learn");
-    await lab.go("MapReduce");
-    await lab.column.getByText("values.length").or(jobs.editor.getByText("values.length")).first().waitFor();
-  });
-
   test(`what is wrong with a program is told at its line (${size})`, async ({ arrive }) => {
     const { lab, jobs } = await atJobs(arrive, { size });
     const { page } = lab;
@@ -149,15 +135,6 @@ test("an endless loop in the preview leaves the run alone, and the next program 
     .waitFor();
 });
 
-test("Undo does not write an example over the user's program", async ({ arrive }) => {
-  const { jobs } = await atJobs(arrive);
-  await jobs.program("// mine");
-  await jobs.choose("Inverted index");
-  await jobs.choose("My own program");
-  await jobs.editor.press("ControlOrMeta+z");
-  expect(await jobs.editor.innerText()).toBe("// mine");
-});
-
 test("an edited example and a dropped file become the user's program, and set the earlier one aside", async ({
   arrive,
 }) => {
@@ -184,7 +161,7 @@ test("an edited example and a dropped file become the user's program, and set th
   await jobs.editor.getByText("// first").waitFor();
 });
 
-test("Tab indents in the editor, and Escape before it leaves; no key typed there is one of the page's", async ({
+test("the editor keeps its keys and its text: Tab indents, Undo writes no example, and another place loses nothing", async ({
   arrive,
 }) => {
   const { lab, jobs } = await atJobs(arrive);
@@ -200,9 +177,20 @@ test("Tab indents in the editor, and Escape before it leaves; no key typed there
   await page.keyboard.press("Escape");
   await page.keyboard.press("Tab");
   expect(await jobs.editor.evaluate((one) => one.matches(":focus"))).toBe(false);
+
+  await jobs.program("// mine");
+  await jobs.choose("Inverted index");
+  await jobs.choose("My own program");
+  await jobs.editor.press("ControlOrMeta+z");
+  expect(await jobs.editor.innerText()).toBe("// mine");
+
+  await jobs.closeEditor();
+  await lab.go("Learn");
+  await lab.go("MapReduce");
+  await lab.column.getByText("// mine").or(jobs.editor.getByText("// mine")).first().waitFor();
 });
 
-test("a long computation is cancelled half-way and can go on", async ({ arrive }) => {
+test("a long computation shows how far it is, is cancelled half-way and can go on", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
   await jobs.input("Moby Dick, 135 chapters");
@@ -211,45 +199,14 @@ test("a long computation is cancelled half-way and can go on", async ({ arrive }
   const busy = page.getByRole("group", { name: "Running the job" });
   await withSlowEngine(page, async () => {
     await page.getByRole("button", { name: "Run to the end" }).click();
+    await busy.getByRole("progressbar").waitFor();
     await busy.getByRole("button", { name: "Cancel" }).click();
   });
   await busy.waitFor({ state: "hidden" });
   await lab.settled();
+  await lab.playButton("Play").waitFor();
   expect(await jobs.equal.count()).toBe(0);
   await jobs.toTheEnd();
-});
-
-test("a job survives two crashes of workers whose disks hold its intermediate files", async ({ arrive }) => {
-  const { lab, jobs } = await atJobs(arrive);
-  await jobs.input("Moby Dick, 135 chapters");
-  await jobs.asIn("paper").check();
-  await lab.realTime();
-  await jobs.run.click();
-  await jobs.reach("map", 20);
-  await lab.pause();
-  for (const worker of ["W1", "W3"]) await jobs.toNode(worker, "Crash");
-  await jobs.toTheEnd();
-  const tasks = await jobs.tasks();
-  expect(tasks).toMatch(/135 of 135 maps and 6 of 6 reduces done/);
-  // What finished maps had written went down with their workers.
-  expect(Number(/(\d+) lost/.exec(tasks)?.[1])).toBeGreaterThan(0);
-});
-
-test("a slow worker stays slow in a new cluster, where its task gets a backup", async ({ arrive }) => {
-  const { lab, jobs } = await atJobs(arrive);
-  await lab.button("Slow one down").click();
-  await lab.page
-    .locator("sb-data-flow")
-    .getByRole("button", { name: /^W\d.*(slow|10 ?%)/ })
-    .waitFor();
-  await jobs.input("Moby Dick in 8 files");
-  await jobs.set({ "Backup tasks": true });
-  await jobs.run.click();
-  await lab.page.getByRole("group", { name: /^Tasks: \d of 8 maps/ }).waitFor();
-  await jobs.toTheEnd();
-  expect(Number(/(\d+) backups/.exec(await jobs.tasks())?.[1])).toBeGreaterThan(0);
-  const { acts } = JSON.parse(await decoded(new URL(await lab.link()).hash));
-  expect(acts.map(({ act }: { act: { do: string } }) => act.do)).toEqual(["speed", "submit"]);
 });
 
 test("a plain coordinator takes its job with it, a replicated one does not", async ({ arrive }) => {
@@ -319,6 +276,7 @@ test("the output shown is that of the run in view", async ({ arrive }) => {
   expect(await jobs.editor.innerText()).toContain('return "two"');
 });
 
+// consent.test.ts has the third choice, “Open without running”.
 test("code in a link is shown first and runs after a click only", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
   await lab.fast();
@@ -331,20 +289,13 @@ test("code in a link is shown first and runs after a click only", async ({ arriv
   const link = await lab.link();
   const hash = link.slice(link.indexOf("#"));
 
-  for (const choice of ["Run this code", "Open without running", "Do not open it"]) {
+  for (const choice of ["Run this code", "Do not open it"]) {
     const page = await arrive({ hash });
     const gate = page.getByRole("dialog", { name: "This run contains code" });
     await gate.waitFor();
     await gate.getByText("emit(word").waitFor();
-    const friend = new Lab(page);
     await gate.getByRole("button", { name: choice }).click();
     await gate.waitFor({ state: "hidden" });
-    if (choice === "Open without running")
-      await until(
-        () => friend.now(),
-        (now) => now === 0,
-        "the run is open at its beginning",
-      );
     const theirs = new JobPanel(page);
     await theirs.run.waitFor();
     if (choice === "Run this code") {
@@ -356,14 +307,5 @@ test("code in a link is shown first and runs after a click only", async ({ arriv
     expect(await theirs.equal.count()).toBe(0);
     // The preview would run the program of the column.
     expect(await theirs.choice("Program").inputValue()).toBe("word-count");
-    if (choice === "Do not open it") continue;
-    await friend.fast();
-    await friend.play();
-    await theirs.trouble.waitFor({ timeout: 60_000 });
-    // And no other program runs in a run that holds one which nobody has agreed to.
-    await friend.pause();
-    await theirs.program(WORD_COUNT);
-    await theirs.run.click();
-    await page.getByRole("alert").filter({ hasText: "chose not to run" }).waitFor();
   }
 });

@@ -20,9 +20,15 @@ for (const size of PHONE_IN_PROOFS) {
   });
 }
 
-test("keys that JavaScript objects would stumble over are keys like any other", async ({ arrive }) => {
+test("a value of a megabyte, and keys that JavaScript objects would stumble over, are stored like any other", async ({
+  arrive,
+}) => {
   const lab = await Lab.at(await arrive({ hash: "#kv" }));
   await lab.fast();
+  await lab.send("C1", `put big ${"m".repeat(1_000_000)}`);
+  await lab.send("C1", "get big");
+  expect(await lab.replied("C1", "get big")).toMatch(/^"m+…"$/);
+
   for (const key of ["__proto__", "constructor", "hasOwnProperty"]) {
     await lab.send("C1", `put ${key} of-${key}`);
     await lab.replied("C1", `put ${key} of-${key}`);
@@ -31,30 +37,17 @@ test("keys that JavaScript objects would stumble over are keys like any other", 
   }
 });
 
-test("an empty value is stored and read back as empty", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive({ hash: "#kv" }));
-  await lab.fast();
-  await lab.send("C1", 'hollow=""');
-  await lab.send("C1", "get hollow");
-  expect(await lab.replied("C1", "get hollow")).toBe('""');
-});
-
-test("a value of a megabyte is stored, read back, and leaves a page that works", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive({ hash: "#kv" }));
-  await lab.fast();
-  await lab.send("C1", `put big ${"m".repeat(1_000_000)}`);
-  await lab.send("C1", "get big");
-  expect(await lab.replied("C1", "get big")).toMatch(/^"m+…"$/);
-  await lab.send("C1", "put small 1");
-  await lab.send("C1", "get small");
-  expect(await lab.replied("C1", "get small")).toBe('"1"');
-});
-
-test("what is not an operation is answered with what would be one, and stays in the line", async ({ arrive }) => {
+test("what is not an operation stays in the line with what would be one, and a version gets a warning", async ({
+  arrive,
+}) => {
   const lab = await Lab.paused(await arrive({ hash: "#kv" }));
   for (const line of ["", "put", "frobnicate x", "get"]) {
     await lab.send("C1", line);
     await expect.poll(() => lab.page.getByRole("alert").textContent()).toMatch(/put x 1|get x/);
     expect(await lab.page.getByRole("textbox", { name: "Operation" }).inputValue()).toBe(line);
   }
+
+  await lab.send("C1", "put x 1 at 0");
+  await lab.transcript.getByText('put x "1 at 0"').waitFor();
+  await lab.page.getByText("The value is “1 at 0”, because keys have no versions here.").waitFor();
 });

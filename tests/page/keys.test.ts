@@ -123,7 +123,9 @@ test("a character is a key however a keyboard types it, and Ctrl leaves it to th
   expect((await page.getByRole("dialog").count()) + (await page.getByRole("menu").count())).toBe(0);
 });
 
-test("after a click the keys are still the page's, also when the button has disappeared", async ({ arrive }) => {
+test("after a click the keys are still the page's, also when the button has disappeared, but not in a field", async ({
+  arrive,
+}) => {
   const lab = await Lab.at(await arrive());
   const { page } = lab;
   const { keyboard } = page;
@@ -147,21 +149,14 @@ test("after a click the keys are still the page's, also when the button has disa
   await page.getByRole("button", { name: "Close why" }).press("Enter");
   await keyboard.press("5");
   await lab.section("Checks").waitFor();
-  // The console unfolds ready for typing.
+  // The console unfolds ready for typing, and keys typed there are no commands.
+  const wasPlaying = await lab.playButton("Pause").isVisible();
   await lab.show("Console");
   await page.getByRole("textbox", { name: "Operation" }).and(page.locator(":focus")).waitFor();
-  await keyboard.type("put x 1");
-  expect(await page.getByRole("textbox", { name: "Operation" }).inputValue()).toBe("put x 1");
-});
-
-test("keys typed into a field are text, not commands", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
-  await lab.show("Console");
-  await lab.page.getByRole("textbox", { name: "Operation" }).focus();
-  await lab.page.keyboard.type("put fish s? p");
-  expect(await lab.page.getByRole("textbox", { name: "Operation" }).inputValue()).toBe("put fish s? p");
-  expect((await lab.page.getByRole("dialog").count()) + (await lab.page.getByRole("menu").count())).toBe(0);
-  await lab.playButton("Pause").waitFor();
+  await keyboard.type("put fish s? p");
+  expect(await page.getByRole("textbox", { name: "Operation" }).inputValue()).toBe("put fish s? p");
+  expect(await page.getByRole("dialog").or(page.getByRole("menu")).count()).toBe(0);
+  expect(await lab.playButton("Pause").isVisible()).toBe(wasPlaying);
 });
 
 test("a server is reached, selected, crashed and restarted by keys alone", async ({ arrive }) => {

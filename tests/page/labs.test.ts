@@ -17,7 +17,9 @@ test("all of the course's tests run in the page and pass", async ({ arrive }) =>
 });
 
 for (const size of EVERY_SIZE) {
-  test(`a test shows the handout's figures beside its own, and opens as a run (${size})`, async ({ arrive }) => {
+  test(`a test shows the handout's figures beside its own, and opens as a run, after which a new run has clients (${size})`, async ({
+    arrive,
+  }) => {
     const lab = await Lab.paused(await arrive({ hash: "#your-raft", size }));
     const { page } = lab;
     const table = (suite: string) => page.getByRole("table", { name: `Tests of ${suite}` });
@@ -50,21 +52,14 @@ for (const size of EVERY_SIZE) {
       "the beginning is shown",
     );
     expect((await lab.servers()).every((one) => one.role === "follower")).toBe(true);
+
+    await lab.newRun({});
+    await lab.leader();
+    await lab.show("Console");
+    await lab.send("C1", "put x 1");
+    expect(await lab.replied("C1", "put x 1")).toBe("ok");
   });
 }
-
-test("a new run after a test of Raft has clients again, which are served", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive({ hash: "#your-raft" }));
-  const { page } = lab;
-  await page.getByRole("button", { name: "Run basic agreement" }).click();
-  await page.getByRole("button", { name: "Open basic agreement" }).click();
-  await lab.leader((one) => one.log > 0);
-  await lab.newRun({});
-  await lab.leader();
-  await lab.show("Console");
-  await lab.send("C1", "put x 1");
-  expect(await lab.replied("C1", "put x 1")).toBe("ok");
-});
 
 test("a student finds the lab of the week with two clicks, and the year is remembered", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive({ hash: "#your-raft" }));
@@ -84,14 +79,23 @@ test("a student finds the lab of the week with two clicks, and the year is remem
   expect(await year.inputValue()).toBe("2020");
 });
 
-test("a run of tests is cancelled half-way, and what has run keeps its result", async ({ arrive }) => {
+test("a run of tests keeps its seed during a visit to another place, is cancelled half-way, and others run after it", async ({
+  arrive,
+}) => {
   const lab = await Lab.paused(await arrive({ hash: "#your-raft" }));
   const { page } = lab;
   const tables = page.getByRole("table", { name: /^Tests of/ });
   await tables.first().waitFor();
   const cancel = page.getByRole("group", { name: "Running the tests" }).getByRole("button", { name: "Cancel" });
-  // In one go, before the next test is through.
+  const seed = page.getByRole("spinbutton", { name: "Seed of the tests" });
+  await seed.fill("7");
   await page.getByRole("button", { name: "Run all" }).click();
+  await cancel.waitFor();
+  expect(await seed.isDisabled()).toBe(true);
+
+  await lab.go("Histories");
+  await page.goBack();
+  expect(await seed.inputValue()).toBe("7");
   await cancel.click();
   await until(
     () => cancel.count(),
@@ -99,6 +103,7 @@ test("a run of tests is cancelled half-way, and what has run keeps its result", 
     "it stops",
   );
   expect(await tables.getByRole("img", { name: "passed" }).count()).toBeLessThan(100);
+  await seed.fill("8");
   await page.getByRole("button", { name: "Run 3A" }).click();
   await until(
     () => page.getByRole("table", { name: "Tests of 3A" }).getByRole("img", { name: "passed" }).count(),

@@ -6,18 +6,20 @@ import { barriers } from "./support/barriers.js";
 import { decoded } from "./support/code.js";
 import { Lab } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
-import { PHONE_IN_PROOFS, test } from "./support/visit.js";
+import { cases, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const tools = (page: Page): Locator => page.getByText("Latency and throughput", { exact: true });
 const list = (page: Page, name: string): Locator => page.getByRole("combobox", { name, exact: true });
 const chart = (page: Page, text: string): Locator =>
   page.getByRole("img", { name: new RegExp(`^Latency and throughput over time.*${text}`) });
 
-for (const [question, answer] of [
-  ["What must change across continents?", "Well above the round trip"],
-  ["Why are many clients faster than one?", "Requests share disk writes"],
-  ["Does a slow follower hurt?", "Only when the majority needs it"],
-] as const)
+for (const [question, answer] of cases<[string, string]>(
+  [["What must change across continents?", "Well above the round trip"]],
+  [
+    ["Why are many clients faster than one?", "Requests share disk writes"],
+    ["Does a slow follower hurt?", "Only when the majority needs it"],
+  ],
+))
   test(`three clicks from the first screen answer “${question}”`, async ({ arrive }) => {
     const page = await arrive({ hash: "", size: "laptop" });
     await page

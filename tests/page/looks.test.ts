@@ -9,7 +9,7 @@ import { inventory } from "./support/inventory.js";
 import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
 import { everyState } from "./support/states.js";
-import { EVERY_SIZE, test, visits } from "./support/visit.js";
+import { EVERY_SIZE, SIZES, test, visits } from "./support/visit.js";
 
 /** The smallest button, list, text area or tab: WCAG 2.2's 24 pixels with a mouse, the page's own 44 with a finger. */
 const SMALLEST = { desk: 24, phone: 44 } as const;
@@ -24,8 +24,10 @@ test("the navigation and the details are in sight on a small laptop, and the ins
   await details.first().waitFor();
   for (const one of await links.or(details).all()) await inSight(page, one);
   // The header is one row, here and on a larger screen.
-  for (const wide of [page, await arrive()])
-    expect((await wide.getByRole("banner").boundingBox())?.height).toBeLessThan(60);
+  for (const size of [SIZES.laptop, SIZES.desk]) {
+    await page.setViewportSize(size);
+    expect((await page.getByRole("banner").boundingBox())?.height).toBeLessThan(60);
+  }
   const phone = await Lab.at(await arrive({ size: "phone" }));
   await phone.server("S1").click();
   await inSight(phone.page, phone.page.getByRole("region", { name: "Inspector" }).getByRole("heading"));
@@ -37,15 +39,16 @@ test("logs of thousands of entries have room on the stage", async ({ arrive }) =
   const acts = [{ at: 700_000, after: 1_000_000, act: load }];
   const run = { splitbrain: 2, config: { clients: 2 }, acts, saved: { at: 58_000_000, step: 1_000_000 } };
   const hash = `#run=${await encoded(JSON.stringify(run))}`;
-  for (const size of ["desk", "laptop"] as const) {
-    const page = await arrive({ size, hash });
-    const lab = await Lab.at(page);
-    await lab.leader((leader) => leader.log >= 1000);
-    await until(
-      () => page.getByRole("progressbar").count(),
-      (n) => n === 0,
-      "the run is at its moment",
-    );
+  const page = await arrive({ hash });
+  const lab = await Lab.at(page);
+  await lab.leader((leader) => leader.log >= 1000);
+  await until(
+    () => page.getByRole("progressbar").count(),
+    (n) => n === 0,
+    "the run is at its moment",
+  );
+  for (const size of [SIZES.desk, SIZES.laptop]) {
+    await page.setViewportSize(size);
     await lab.settled();
     expect(await misplaced(page)).toEqual([]);
     // What a server shows on its body stays within it.
@@ -61,10 +64,11 @@ test("logs of thousands of entries have room on the stage", async ({ arrive }) =
 });
 
 test("a story about a job shows its workers, and its records, and no idle server", async ({ arrive }) => {
-  for (const size of ["desk", "laptop", "phone"] as const) {
-    const page = await arrive({ size, hash: "#learn" });
-    const lab = new Lab(page);
-    await lab.openStory("A job survives a crashed worker");
+  const page = await arrive({ hash: "#learn" });
+  const lab = new Lab(page);
+  await lab.openStory("A job survives a crashed worker");
+  for (const size of Object.values(SIZES)) {
+    await page.setViewportSize(size);
     await lab.stage.getByRole("button", { name: /^W1, worker/ }).waitFor();
     await lab.settled();
     await page.getByRole("group", { name: "Data flow" }).getByRole("group", { name: "split 2" }).waitFor();

@@ -1,7 +1,5 @@
 import { expect } from "vitest";
-import { atJobs } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
-import { withSlowEngine } from "./support/slow-engine.js";
 import { test } from "./support/visit.js";
 
 test("the theme follows the system until it is chosen, and the choice is kept", async ({ arrive }) => {
@@ -82,43 +80,16 @@ test("after the first visit the page works without a network", async ({ arrive }
   await page.getByRole("dialog", { name: "Share this run" }).waitFor();
 });
 
-test("a long job shows how far it is and can be cancelled", async ({ arrive }) => {
-  const { lab, jobs } = await atJobs(arrive);
-  const { page } = lab;
-  await jobs.input("233 addresses, 11 MB");
-  await jobs.run.click();
-  await jobs.phase("map").waitFor();
-  const busy = page.getByRole("group", { name: "Running the job" });
-  await withSlowEngine(page, async () => {
-    await page.getByRole("button", { name: "Run to the end" }).click();
-    await busy.getByRole("progressbar").waitFor();
-    await busy.getByRole("button", { name: "Cancel" }).click();
-  });
-  await until(
-    () => busy.count(),
-    (n) => n === 0,
-    "the run ahead is given up",
-  );
-  await lab.settled();
-  await lab.playButton("Play").waitFor();
-  await page.getByRole("button", { name: "Run to the end" }).waitFor();
-});
-
-test("a rule switched off brands the run wherever it goes", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
-  await lab.show("Rules");
-  await lab.section("Rules").getByRole("switch", { name: "Election restriction" }).press("Space");
-  const brand = lab.page.getByRole("note").filter({ hasText: "Not the real protocol" });
-  await brand.waitFor();
-  const hash = new URL(await lab.link()).hash;
-  const theirs = await Lab.at(await arrive({ hash }));
-  await theirs.page.getByRole("note").filter({ hasText: "Not the real protocol" }).waitFor();
-});
-
-test("a run is saved as a file and opened from it", async ({ arrive }) => {
+test("a run is saved as a file and opened from it, and a rule that is off brands it in both places", async ({
+  arrive,
+}) => {
   const lab = await Lab.at(await arrive());
   const { page } = lab;
   await lab.fast();
+  await lab.show("Rules");
+  await lab.section("Rules").getByRole("switch", { name: "Election restriction" }).press("Space");
+  const brandIn = ({ page }: Lab) => page.getByRole("note").filter({ hasText: "Not the real protocol" });
+  await brandIn(lab).waitFor();
   await lab.doBreak("Crash the leader");
   await lab.pause();
   const now = await lab.now();
@@ -139,4 +110,5 @@ test("a run is saved as a file and opened from it", async ({ arrive }) => {
     "the moment is back",
   );
   expect(await theirs.servers()).toEqual(servers);
+  await brandIn(theirs).waitFor();
 });

@@ -1,33 +1,13 @@
-// The column of the MapReduce place: from the first screen to a job's output, and what Run does in every state of the cluster.
+// The column of the MapReduce place. www/test/running-jobs.test.ts has what Run does in every state of the cluster.
 
 import type { Flow } from "splitbrain/extras";
 import { expect } from "vitest";
 import { decoded } from "./support/code.js";
-import { atJobs, JobPanel, occurrences } from "./support/job.js";
-import { type Lab, until } from "./support/lab.js";
-import { comesIntoSight } from "./support/sight.js";
+import { atJobs, occurrences } from "./support/job.js";
+import type { Lab } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const savedRun = async (lab: Lab) => JSON.parse(await decoded(new URL(await lab.link()).hash));
-
-for (const size of ["laptop", "phone"] as const) {
-  test(`a job starts in two clicks from the first screen, and its progress is in sight (${size})`, async ({
-    arrive,
-  }) => {
-    const page = await arrive({ size, hash: "" });
-    const jobs = new JobPanel(page);
-    await page
-      .getByRole("main")
-      .getByRole("link", { name: /^MapReduce/ })
-      .click();
-    await comesIntoSight(jobs.run, "the button that starts a job");
-    await jobs.run.click();
-    await comesIntoSight(jobs.phase("map"), "the progress");
-    await jobs.reach("map", 1);
-    await page.locator("sb-mapreduce summary").first().press("Enter");
-    await comesIntoSight(jobs.run, "Run, while the cluster's settings are unfolded");
-  });
-}
 
 test("the first job runs its reduce tasks side by side, and one switch runs it as in the paper", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive, { size: "laptop" });
@@ -111,39 +91,6 @@ test("a program brings its input, and the choices survive a reload, even after a
   expect((await savedRun(lab)).config).toMatchObject({ workers: 2, backupAfter: expect.any(Number) });
 });
 
-test("Run starts the chosen job while another runs, after a rewind, and with every worker crashed", async ({
-  arrive,
-}) => {
-  const { lab, jobs } = await atJobs(arrive);
-  const { page } = lab;
-  const count = async (word: string) => {
-    await jobs.text(word);
-    await jobs.run.click();
-    await until(
-      async () => (await jobs.equal.isVisible()) && (await jobs.tasks()).includes("1 of 1 maps") && jobs.lines(),
-      (lines) => String(lines) === `${word} 1`,
-      `“${word}” is counted`,
-    );
-    await lab.pause();
-  };
-  await lab.realTime();
-  await jobs.input("Moby Dick, 135 chapters");
-  await jobs.run.click();
-  await jobs.phase("map").waitFor();
-  await lab.pause();
-  await count("busy");
-  await page.getByRole("button", { name: /my run/ }).waitFor();
-
-  await lab.goTo(10_000);
-  await count("rewound");
-
-  await jobs.set({ Workers: 1 });
-  await count("alone");
-  await jobs.toNode("W1", "Crash");
-  await count("crashed");
-  await page.getByText("The job runs on a new cluster, because no worker is up").waitFor();
-});
-
 test("Cancel gives a job up, and “my run” brings it back", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
   await jobs.input("Moby Dick, 135 chapters");
@@ -152,21 +99,4 @@ test("Cancel gives a job up, and “my run” brings it back", async ({ arrive }
   await jobs.phase("map").waitFor({ state: "hidden" });
   await lab.page.getByRole("button", { name: /my run/ }).click();
   expect(await jobs.tasks()).toMatch(/ of 135 maps/);
-});
-
-test("the column of a link shows the program and the input of its job", async ({ arrive }) => {
-  const { lab, jobs } = await atJobs(arrive);
-  await jobs.text("one two");
-  await jobs.choose("Distributed sort");
-  await jobs.set({ "Reduce tasks": 3, Combiner: true });
-  await jobs.run.click();
-  await jobs.phase("map").waitFor();
-  await lab.pause();
-  const page = await arrive({ hash: new URL(await lab.link()).hash });
-  const theirs = new JobPanel(page);
-  await theirs.phase("map").waitFor();
-  expect(await theirs.choice("Program").inputValue()).toBe("sort");
-  expect(await theirs.choice("Input").inputValue()).toBe("run");
-  expect(await page.getByRole("switch", { name: "Combiner" }).isChecked()).toBe(true);
-  await page.getByText(/· 3 reduce tasks$/).waitFor();
 });

@@ -55,8 +55,12 @@ for (const size of PHONE_IN_PROOFS) {
   });
 }
 
-test("the servers of a visitor's program are crashed, cut off and asked like ours", async ({ arrive }) => {
+test("the servers of a visitor's program are crashed and asked like ours, also in a page that came by plain HTTP", async ({
+  arrive,
+}) => {
   const page = await arrive({ hash: "#your-raft" });
+  // Only a secure context has this.
+  await page.evaluate(() => Reflect.deleteProperty(Crypto.prototype, "subtle"));
   await page.getByLabel("Choose raft.wasm").setInputFiles(program("raft"));
   await page.getByRole("button", { name: "Look for bugs" }).waitFor();
   const lab = await Lab.at(page);

@@ -93,8 +93,16 @@ for (const size of PHONE_IN_PROOFS) {
   });
 }
 
-test("a test of Raft has only notes, and its own test here", async ({ arrive }) => {
+test("what is not understood in such a page is named, and a test of Raft has only notes and its own test here", async ({
+  arrive,
+}) => {
   const page = await arrive({ hash: "#histories" });
+  await open(page, pageOf([put, operation(0, 4, 5, "scan('x')")], NOTES));
+  await page.getByRole("alert").getByText("The first is `scan('x')`").waitFor();
+  await page.getByRole("application", { name: "Operations over time" }).waitFor();
+  await open(page, "<html>an ordinary page</html>");
+  await page.getByRole("alert").getByText("expected `const data = {…}`").waitFor();
+
   await open(
     page,
     pageOf(
@@ -118,13 +126,4 @@ test("a test of Raft has only notes, and its own test here", async ({ arrive }) 
     .getByRole("button", { name: "Open election after network failure" })
     .click();
   await page.getByText("seed 1, at the moment that the test is about").waitFor();
-});
-
-test("what is not understood in such a page is named, and nothing is checked silently", async ({ arrive }) => {
-  const page = await arrive({ hash: "#histories" });
-  await open(page, pageOf([put, operation(0, 4, 5, "scan('x')")], NOTES));
-  await page.getByRole("alert").getByText("The first is `scan('x')`").waitFor();
-  await page.getByRole("application", { name: "Operations over time" }).waitFor();
-  await open(page, "<html>an ordinary page</html>");
-  await page.getByRole("alert").getByText("expected `const data = {…}`").waitFor();
 });

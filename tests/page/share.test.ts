@@ -3,7 +3,8 @@ import { read } from "../../www/test/scanner.js";
 import { decoded, encoded } from "./support/code.js";
 import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
-import { type Arrive, PHONE_IN_PROOFS, test } from "./support/visit.js";
+import { ServiceRun } from "./support/service-run.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 /** Everything by which a person would tell one moment from another. */
 async function moment(lab: Lab) {
@@ -40,18 +41,6 @@ async function eventfulRun(lab: Lab) {
 }
 
 const hashOf = (link: string) => new URL(link).hash;
-
-let recorded: { link: string; now: number } | undefined;
-
-/** The link to an eventful run, and its moment. The run is played once, for all tests that only open it. */
-async function eventfulLink(arrive: Arrive): Promise<{ link: string; now: number }> {
-  if (!recorded) {
-    const lab = await Lab.at(await arrive());
-    await eventfulRun(lab);
-    recorded = { link: await lab.link(), now: await lab.now() };
-  }
-  return recorded;
-}
 
 for (const size of PHONE_IN_PROOFS) {
   test(`the link opened in a fresh profile shows the same moment (${size})`, async ({ arrive }) => {
@@ -113,23 +102,6 @@ test("the QR code holds the link, as large as the window if wanted, and a refuse
   expect(await page.getByRole("textbox", { name: "Link to copy" }).inputValue()).toBe(await link.inputValue());
 });
 
-test("a run with a job on a text of the page opens from its link", async ({ arrive }) => {
-  const mine = new Lab(await arrive({ hash: "#mapreduce" }));
-  const jobs = new JobPanel(mine.page);
-  await jobs.input("Moby Dick in 8 files");
-  await jobs.run.click();
-  await jobs.toTheEnd();
-  await mine.pause();
-  const now = await mine.now();
-  const theirs = new Lab(await arrive({ hash: hashOf(await mine.link()) }));
-  await until(
-    () => theirs.now(),
-    (at) => at === now,
-    "the replay arrives at the moment",
-  );
-  await new JobPanel(theirs.page).equal.waitFor();
-});
-
 test("a link to a run with a job shows the job as it was", async ({ arrive }) => {
   const mine = new Lab(await arrive({ hash: "#mapreduce" }));
   const jobs = new JobPanel(mine.page);
@@ -153,112 +125,50 @@ test("a link to a run with a job shows the job as it was", async ({ arrive }) =>
   expect(await theirs.page.getByRole("alert").count()).toBe(0);
 });
 
-const UNUSABLE: { what: string; hash: (link: string) => string | Promise<string>; says: RegExp }[] = [
-  { what: "cut short", hash: (link) => hashOf(link).slice(0, -40), says: /damaged/ },
-  { what: "with a letter changed", hash: (link) => hashOf(link).replace(/.{3}$/, "%%%"), says: /damaged/ },
-  { what: "that is empty", hash: () => "#run=", says: /damaged/ },
-  { what: "that is no link of ours", hash: () => "#run=hello", says: /damaged/ },
-  { what: "longer than any", hash: () => `#run=${"A".repeat(70_000)}`, says: /longer than any/ },
-  {
-    what: "that would inflate to ten megabytes",
-    hash: async () => `#run=${await encoded(" ".repeat(10_000_000))}`,
-    says: /larger than this page opens from a link/,
-  },
-  { what: "to a list", hash: async () => `#run=${await encoded("[]")}`, says: /\w+/ },
-  { what: "to something else", hash: async () => `#run=${await encoded('{"splitbrain":2}')}`, says: /config/ },
-  {
-    what: "from a later format",
-    hash: async () => `#run=${await encoded('{"splitbrain":999,"config":{}}')}`,
-    says: /format/,
-  },
-  {
-    what: "that asks for a cluster of absurd size",
-    hash: async (link) => {
-      const script = JSON.parse(await decoded(hashOf(link)));
-      script.config.servers = 1000;
-      return `#run=${await encoded(JSON.stringify(script))}`;
-    },
-    says: /servers/,
-  },
-];
+// www/test/opening-runs.test.ts has the other ways in which a link can be unusable.
+test("a link that cannot be used is answered with a sentence, also over another notice, and the page works", async ({
+  arrive,
+}) => {
+  const lab = await Lab.at(await arrive({ hash: `#run=${await encoded('{"splitbrain":2}')}` }));
+  const { page } = lab;
+  const alert = page.getByRole("alert").filter({ hasText: /\w/ });
+  await alert.filter({ hasText: "config" }).waitFor();
 
-test("a link that cannot be used is answered with a sentence, and the page works", async ({ arrive }) => {
-  const mine = await Lab.paused(await arrive());
-  const link = await mine.link();
-  for (const { what, hash, says } of UNUSABLE) {
-    const page = await arrive({ hash: await hash(link) });
-    const lab = await Lab.at(page);
-    const alert = page.getByRole("alert").filter({ hasText: /\w/ });
-    await alert.waitFor();
-    expect(await alert.innerText(), `a link ${what}`).toMatch(says);
-    await alert.getByRole("button", { name: "Dismiss" }).click();
-    await until(
-      () => alert.count(),
-      (n) => n === 0,
-      "the notice goes away",
-    );
-    const then = await lab.now();
-    await until(
-      () => lab.now(),
-      (now) => now > then,
-      `after a link ${what}, time goes on`,
-    );
-    await page.context().close();
-  }
-});
-
-test("a link whose run another engine recorded says so, and can be run anyway", async ({ arrive }) => {
-  const { link } = await eventfulLink(arrive);
-  const script = JSON.parse(await decoded(hashOf(link)));
-  expect(script.fingerprint).toMatch(/^[0-9a-f]{16}$/);
-  script.fingerprint = script.fingerprint.replace(/./g, (digit: string) => (digit === "0" ? "1" : "0"));
-  const lab = await Lab.at(await arrive({ hash: `#run=${await encoded(JSON.stringify(script))}` }));
-  const alert = lab.page.getByRole("alert").filter({ hasText: /\w/ });
-  await alert.waitFor();
-  expect(await alert.innerText()).toMatch(/the engine has changed/);
+  await page.goto(new URL("#run=hello", page.url()).href);
+  await alert.filter({ hasText: "damaged" }).waitFor();
+  await alert.getByRole("button", { name: "Dismiss" }).click();
+  await alert.waitFor({ state: "detached" });
   const then = await lab.now();
-  await lab.play();
   await until(
     () => lab.now(),
     (now) => now > then,
-    "the run goes on",
+    "time goes on",
   );
 });
 
-test("a link pasted into a page that is open already opens there", async ({ arrive }) => {
-  const { link, now } = await eventfulLink(arrive);
-  const theirs = await Lab.at(await arrive());
-  await theirs.page.goto(link);
-  await until(
-    () => theirs.now(),
-    (at) => at === now,
-    "the replay arrives at the moment",
-  );
-  await theirs.playButton("Play").waitFor();
-});
+test("a page that is open already opens a pasted link, and a file larger than any link", async ({ arrive }) => {
+  const lab = await Lab.at(await arrive());
+  const { page } = lab;
+  const run = new ServiceRun({ servers: 5 }).put("x", "1");
+  const arrives = () =>
+    until(
+      () => lab.now(),
+      (now) => now === run.frame.moment.at,
+      "the replay arrives at the moment",
+    );
 
-test("a file larger than any link opens", async ({ arrive }) => {
-  const { link, now } = await eventfulLink(arrive);
-  const json = await decoded(hashOf(link));
-  const theirs = await Lab.at(await arrive());
-  await theirs.page.getByRole("banner").getByRole("button", { name: "Share" }).click();
-  await theirs.page.getByLabel("Run file").evaluate((input: HTMLInputElement, text) => {
+  await page.goto(new URL(await run.link(), page.url()).href);
+  await arrives();
+  await lab.playButton("Play").waitFor();
+
+  const link = await run.put("y", "2").link();
+  const json = await decoded(link.replace(/&.*/, ""));
+  await page.getByRole("banner").getByRole("button", { name: "Share" }).click();
+  await page.getByLabel("Run file").evaluate((input: HTMLInputElement, text) => {
     const chosen = new DataTransfer();
     chosen.items.add(new File([text.padEnd(5_000_000)], "run.json"));
     input.files = chosen.files;
     input.dispatchEvent(new Event("change"));
   }, json);
-  await until(
-    () => theirs.now(),
-    (at) => at === now,
-    "the replay arrives at the moment",
-  );
-});
-
-test("a damaged link is told of though another notice is in view", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive({ hash: `#run=${await encoded("[]")}` }));
-  const alert = lab.page.getByRole("alert").filter({ hasText: /\w/ });
-  await alert.waitFor();
-  await lab.page.goto(lab.page.url().replace(/#.*/, "#run=hello"));
-  await alert.filter({ hasText: "damaged" }).waitFor();
+  await arrives();
 });

@@ -1,4 +1,3 @@
-import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import { decoded } from "./support/code.js";
 import { inventory } from "./support/inventory.js";
@@ -66,24 +65,9 @@ test("the key of the fault menu works on the first screen too", async ({ arrive 
   await page.getByRole("menu").waitFor();
 });
 
-test("neither an achievement nor a notice moves or covers the cluster", async ({ arrive }) => {
-  const page = await arrive({ size: "laptop" });
-  const lab = await Lab.at(page);
-  await lab.fast();
-  const before = await lab.stage.boundingBox();
-  if (!before) throw new Error("The cluster is not drawn");
-  const staysClear = async (message: Locator) => {
-    const box = await message.boundingBox();
-    expect(box && (box.x + box.width <= before.x || box.y >= before.y + before.height)).toBe(true);
-    expect(await lab.stage.boundingBox()).toEqual(before);
-  };
-  await lab.button("Cut off the leader").click();
-  await staysClear(page.getByRole("region", { name: "Achievement" }));
-  await page.keyboard.press("c");
-  await staysClear(page.getByText("Select a node first"));
-});
-
-test("a new run has the settings that were chosen", async ({ arrive }) => {
+test("a new run has the chosen settings, and the next one begins as usual, or like it on demand", async ({
+  arrive,
+}) => {
   const lab = await Lab.at(await arrive());
   await lab.newRun({
     Servers: "3",
@@ -108,19 +92,9 @@ test("a new run has the settings that were chosen", async ({ arrive }) => {
     reads: "lease",
     maxRaftState: null,
   });
-});
 
-test("a new run begins as the usual one, and like the last one on demand", async ({ arrive }) => {
-  const page = await arrive();
-  const lab = await Lab.at(page);
-  await lab.newRun({ Servers: "3" });
-  await until(
-    () => lab.servers(),
-    (servers) => servers.length === 3,
-    "the new run is shown",
-  );
-  await page.keyboard.press("n");
-  const dialog = page.getByRole("dialog", { name: "New run" });
+  await lab.button("New run").click();
+  const dialog = lab.page.getByRole("dialog", { name: "New run" });
   const servers = dialog.getByLabel("Servers", { exact: true });
   expect(await servers.inputValue()).toBe("5");
   await dialog.getByRole("button", { name: "Like the last run" }).click();

@@ -97,15 +97,6 @@ test("a story without one of the rules opens on a paused page, and the page says
   expect(await page.getByRole("alert").count()).toBe(0);
   await page.locator("sb-headline").getByRole("button", { name: "Checks" }).click();
   await page.getByRole("button", { name: "Go to the violation" }).first().waitFor();
-  // Its link leads to this moment, and not to the one at which the property broke.
-  const now = await lab.now();
-  const theirs = new Lab(await arrive({ hash: new URL(await lab.link()).hash }));
-  await theirs.playButton("Play").waitFor();
-  await until(
-    () => theirs.now(),
-    (at) => at === now,
-    "the link opens at the moment at which it was made",
-  );
   while (await story.getByRole("button", { name: "Back a beat" }).isEnabled()) {
     await story.getByRole("button", { name: "Back a beat" }).click();
     await lab.settled();

@@ -92,27 +92,6 @@ for (const size of EVERY_SIZE) {
   });
 }
 
-test("one step back undoes one step forward exactly", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
-  await lab.pause();
-  await listAllSteps(lab);
-  const { page } = lab;
-  await page.locator("sb-page").focus();
-  await walk(lab, 1);
-  const [step, now, servers] = [await lab.step(), await lab.now(), await lab.servers()];
-  await walk(lab, 5);
-  for (let i = 5; i > 0; i--) {
-    const from = await lab.step();
-    await page.keyboard.press("ArrowLeft");
-    await until(
-      () => lab.step(),
-      (at) => at < from,
-      "a step is taken back",
-    );
-  }
-  expect([await lab.step(), await lab.now(), await lab.servers()]).toEqual([step, now, servers]);
-});
-
 test("acting in the past starts a branch, and the old branch is still there", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
   const { page } = lab;

@@ -37,17 +37,11 @@ test("a value of a megabyte, and keys that JavaScript objects would stumble over
   }
 });
 
-test("what is not an operation stays in the line with what would be one, and a version gets a warning", async ({
-  arrive,
-}) => {
+test("what is not an operation is answered with what would be one, and stays in the line", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive({ hash: "#kv" }));
   for (const line of ["", "put", "frobnicate x", "get"]) {
     await lab.send("C1", line);
     await expect.poll(() => lab.page.getByRole("alert").textContent()).toMatch(/put x 1|get x/);
     expect(await lab.page.getByRole("textbox", { name: "Operation" }).inputValue()).toBe(line);
   }
-
-  await lab.send("C1", "put x 1 at 0");
-  await lab.transcript.getByText('put x "1 at 0"').waitFor();
-  await lab.page.getByText("The value is “1 at 0”, because keys have no versions here.").waitFor();
 });

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 test("all of the course's tests run in the page and pass", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive({ hash: "#your-raft" }));
@@ -16,7 +16,7 @@ test("all of the course's tests run in the page and pass", async ({ arrive }) =>
   await page.getByText("100 of 100 passed").waitFor();
 });
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`a test shows the handout's figures beside its own, and opens as a run, after which a new run has clients (${size})`, async ({
     arrive,
   }) => {

@@ -147,7 +147,9 @@ test("a failure that is dropped on the first screen waits for its program, and t
   expect(page.url()).toMatch(/#your-raft$/);
 });
 
-test("a panic has its line in the headline, and its whole trace at the server", async ({ arrive }) => {
+test("a panic is told in the headline and at its server, and a failed test of the user's own takes the cluster's place", async ({
+  arrive,
+}) => {
   const { page } = await Lab.paused(await arrive());
   await drop(page, failureOf("panic"), program("panic"));
   await page.getByRole("heading", { name: /nil map, in commit \(raft\.go:\d+\)/ }).waitFor();
@@ -157,6 +159,12 @@ test("a panic has its line in the headline, and its whole trace at the server", 
     .getByText(/goroutine \d+ \[running\]/)
     .waitFor();
   expect(await barriers(page)).toEqual([]);
+
+  await page.getByRole("button", { name: "Close the inspector" }).click();
+  await chooseOneSeed(page);
+  await page.getByRole("button", { name: "Run the tests in your folder" }).click();
+  await page.getByRole("group", { name: "The failed run" }).locator("pre").getByText(/panic/).waitFor();
+  expect(await page.getByRole("group", { name: "Cluster", exact: true }).count()).toBe(0);
 });
 
 test("a wrong answer of a service opens at the client that got it, which runs the user's clerk", async ({ arrive }) => {
@@ -194,17 +202,13 @@ test("the file of a failed job runs its test again, and shows what happened", as
   await page.getByRole("group", { name: "Cluster", exact: true }).waitFor();
 });
 
-test("a failed test of the user's own takes the place of the cluster", async ({ arrive }) => {
-  const { page } = await Lab.paused(await arrive({ hash: "#your-raft" }));
-  await openWithOneSeed(page, "panic");
-  await page.getByRole("button", { name: "Run the tests in your folder" }).click();
-  await page.getByRole("group", { name: "The failed run" }).locator("pre").getByText(/panic/).waitFor();
-  expect(await page.getByRole("group", { name: "Cluster", exact: true }).count()).toBe(0);
-});
-
 /** Opens a program in the place Go labs, and chooses one seed. */
 async function openWithOneSeed(page: Page, name: string) {
   await page.getByLabel("Choose raft.wasm").setInputFiles(program(name));
+  await chooseOneSeed(page);
+}
+
+async function chooseOneSeed(page: Page) {
   await page.getByLabel("Number of seeds").fill("1");
   await page.getByLabel("Number of seeds").blur();
 }

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, type Size, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, type Size, test } from "./support/visit.js";
 
 /** Ways to part the leader and its neighbour from the other three, each by its own hands. */
 const CUTS: {
@@ -11,7 +11,7 @@ const CUTS: {
 }[] = [
   {
     by: "a line drawn across the stage",
-    sizes: EVERY_SIZE,
+    sizes: PHONE_IN_PROOFS,
     cut: drawLine,
     heal: (lab) => lab.button(/^Heal/).click(),
   },

@@ -1,7 +1,6 @@
 import { expect } from "vitest";
 import { read } from "../../www/test/scanner.js";
 import { decoded, encoded } from "./support/code.js";
-import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { ServiceRun } from "./support/service-run.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
@@ -100,29 +99,6 @@ test("the QR code holds the link, as large as the window if wanted, and a refuse
   await code.waitFor();
   await page.keyboard.press("Enter");
   expect(await page.getByRole("textbox", { name: "Link to copy" }).inputValue()).toBe(await link.inputValue());
-});
-
-test("a link to a run with a job shows the job as it was", async ({ arrive }) => {
-  const mine = new Lab(await arrive({ hash: "#mapreduce" }));
-  const jobs = new JobPanel(mine.page);
-  await jobs.run.waitFor();
-  await mine.fast();
-  await jobs.text("one two", "two three");
-  await jobs.run.click();
-  await jobs.equal.waitFor({ timeout: 60_000 });
-  await mine.pause();
-  const { hash } = new URL(await mine.link());
-
-  const theirs = new Lab(await arrive({ hash }));
-  const seen = new JobPanel(theirs.page);
-  await seen.equal.waitFor({ timeout: 60_000 });
-  await theirs.settled();
-  expect(await seen.tasks()).toBe(await jobs.tasks());
-  expect(await seen.lines("two")).toEqual(["two 2"]);
-  expect(await theirs.now()).toBe(await mine.now());
-  const run = async (lab: Lab) => JSON.parse(await decoded(new URL(await lab.link()).hash));
-  expect(await run(theirs)).toEqual(await run(mine));
-  expect(await theirs.page.getByRole("alert").count()).toBe(0);
 });
 
 // www/test/opening-runs.test.ts has the other ways in which a link can be unusable.

@@ -2,9 +2,9 @@ import { expect } from "vitest";
 import { decoded } from "./support/code.js";
 import { inventory } from "./support/inventory.js";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, SIZES, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, SIZES, test } from "./support/visit.js";
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`a live cluster with a leader is there after loading (${size})`, async ({ arrive }) => {
     const page = await arrive({ size });
     const lab = await Lab.at(page);

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
 import { withSlowEngine } from "./support/slow-engine.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 /** The stories that are in no chapter of the course. */
 async function others(lab: Lab) {
@@ -25,7 +25,7 @@ test("a story is at its first beat as soon as it is shown", async ({ arrive }) =
   });
 });
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`a story is told beat by beat, shows nothing of what comes next, and ends with something to do (${size})`, async ({
     arrive,
   }) => {

@@ -150,6 +150,9 @@ test("a saved job on a text of the page opens at its end, although it has only t
   await theirs.openScript(script);
   expect(viewOf(theirs).frame.job).toEqual(job);
   expect(viewOf(theirs).frame.moment).toEqual(viewOf(mine).frame.moment);
+  expect(await theirs.jobOutput()).toEqual(await mine.jobOutput());
+  expect(await theirs.script()).toBe(script);
+  expect(theirs.notice).toBeNull();
 });
 
 test("the draft of a saved run has the program, the input and the options of its job", async () => {

@@ -1,28 +1,15 @@
 //! Tests of the coordinator's rules, one rule at a time.
 
-use super::simulator::{COORDINATOR, worker};
+use super::simulator::worker;
 use super::*;
-use crate::base::time::Span;
 use alloc::vec;
 
 /// Returns a coordinator with a job of four maps whose inputs are loaded.
 fn loaded(reduces: u32, config: &Config) -> Harness<Coordinator> {
-    let mut store = Harness::<Store>::boot(config, &Files::<Store>::new());
-    let mut harness = Harness::<Coordinator>::boot(config, &Files::<Coordinator>::new());
-    harness.submit(&super::job(Program::WordCount, reduces));
-    served(&mut harness, &mut store);
-    harness
+    Harness::loaded(&super::job(Program::WordCount, reduces), config)
 }
 
 impl Harness<Coordinator> {
-    pub(super) fn submit(&mut self, job: &Job) {
-        self.feed(Input::Call { request: Request::Submit(job.clone()), key: 0 });
-    }
-
-    fn job(&self) -> JobView {
-        self.node.view().job.expect("a job was submitted")
-    }
-
     /// Sends a worker's request for a task, and returns the answer.
     pub(super) fn asked(&mut self, by: u16, number: u64) -> Answer {
         self.hear(worker(by), Message::Ask { call: Call { incarnation: 1, number } });
@@ -60,14 +47,6 @@ impl Harness<Coordinator> {
             assert_eq!(self.given(1, number), Some((task, 1)));
             self.told(1, task, 1);
         }
-    }
-
-    pub(super) fn outputs(&self) -> Vec<Output> {
-        let outputs = self.effects.iter().filter_map(|effect| match effect {
-            Effect::Output(output) => Some(output.clone()),
-            _ => None,
-        });
-        outputs.collect()
     }
 }
 
@@ -275,4 +254,52 @@ fn what_a_coordinator_cannot_use_it_ignores() {
     assert!(harness.noted(Note::NotForMe) && harness.is_silent());
     harness.hear(COORDINATOR, Message::FileReply { call, outcome: FileOutcome::Done });
     assert!(harness.noted(Note::AnswerStale) && harness.is_silent());
+}
+
+#[test]
+fn the_journal_tells_a_restarted_coordinator_whether_its_job_was_running() {
+    let mut coordinator = Harness::loaded(&single_split(), &config());
+    let twice = coordinator.restarted(&config()).restarted(&config()).node.view();
+    assert_eq!((twice.died, twice.jobs, twice.incarnation), (Some(JobId(1)), 1, 3));
+    coordinator.completes_tasks(W1, 3);
+    assert_eq!(coordinator.restarted(&config()).node.view().died, None);
+}
+
+#[test]
+fn a_repeated_request_does_not_get_a_task_of_the_previous_job() {
+    let mut coordinator = Harness::loaded(&single_split(), &config());
+    assert_eq!(coordinator.given(1, 1), Some((TaskId::map(0), 1)));
+    coordinator.told(1, TaskId::map(0), 1);
+    coordinator.completes_tasks(W2, 2);
+    coordinator.loads(&single_split());
+    assert_eq!(coordinator.asked(1, 1), Answer::Wait);
+}
+
+#[test]
+fn a_repeated_request_does_not_get_an_attempt_that_has_timed_out() {
+    let mut coordinator = loaded(1, &config());
+    coordinator.given(1, 1);
+    coordinator.ring(Timer::Overdue);
+    coordinator.hands_out(W2);
+    assert_eq!(coordinator.asked(1, 1), Answer::Wait);
+}
+
+#[test]
+fn a_restarted_worker_is_answered_although_its_numbers_begin_again() {
+    let mut coordinator = loaded(1, &config());
+    coordinator.given(1, 9);
+    coordinator.hear(W1, Message::Ask { call: Call { incarnation: 2, number: 1 } });
+    assert!(matches!(coordinator.answer(), Answer::Run(run) if run.task == TaskId::map(1)));
+}
+
+#[test]
+fn a_late_report_of_the_previous_job_does_not_complete_the_task_with_its_number() {
+    let mut coordinator = Harness::loaded(&single_split(), &config());
+    let old = coordinator.completes_a_task(W1);
+    coordinator.completes_tasks(W1, 2);
+    assert!(coordinator.effects.contains(&Effect::CancelTimer(Timer::Overdue)));
+    coordinator.loads(&single_split());
+    coordinator.hands_out(W1);
+    let receipt = coordinator.hears_of(W1, &old, completed());
+    assert_eq!((coordinator.said(), coordinator.job().maps_completed), ([receipt].into(), 0));
 }

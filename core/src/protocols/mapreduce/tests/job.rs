@@ -2,7 +2,6 @@
 
 use super::simulator::{COORDINATOR, STORE, Simulator, Weather, worker};
 use super::*;
-use crate::base::time::Span;
 
 #[test]
 fn a_job_in_fair_weather_gives_the_right_output_and_runs_every_task_once() {

@@ -2,7 +2,6 @@
 
 use super::simulator::{Simulator, Weather, worker};
 use super::*;
-use crate::base::time::Span;
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
 
 fn failed(record: u32) -> Ending {
@@ -15,18 +14,9 @@ fn skipping(app: Program, reduce_tasks: u32) -> Job {
     Job::from(Spec { skip_bad_records: true, ..super::job(app, reduce_tasks).spec().clone() })
 }
 
-/// Returns a coordinator whose job is loaded. No worker has sent a request yet, so each worker's requests begin with number 1.
-fn loaded(job: &Job, config: &Config) -> Harness<Coordinator> {
-    let mut harness = Harness::<Coordinator>::boot(config, &Files::<Coordinator>::new());
-    let mut store = Harness::<Store>::boot(config, &Files::<Store>::new());
-    harness.submit(job);
-    served(&mut harness, &mut store);
-    harness
-}
-
 #[test]
 fn a_record_that_fails_twice_is_left_out_of_the_next_attempt() {
-    let mut harness = loaded(&skipping(Program::WordCount, 1), &config());
+    let mut harness = Harness::loaded(&skipping(Program::WordCount, 1), &config());
     let map = TaskId::map(0);
     for (number, skip) in [(1, &[][..]), (2, &[]), (3, &[5])] {
         let Answer::Run(run) = harness.asked(1, number) else { panic!("there are tasks") };
@@ -41,7 +31,7 @@ fn a_record_that_fails_twice_is_left_out_of_the_next_attempt() {
 
 #[test]
 fn a_task_that_fails_too_often_fails_the_job_and_says_where() {
-    let mut harness = loaded(&super::job(Program::WordCount, 1), &config());
+    let mut harness = Harness::loaded(&super::job(Program::WordCount, 1), &config());
     for number in 1..=4 {
         let Answer::Run(run) = harness.asked(1, number) else { panic!("there are tasks") };
         harness.heard_of(JobId(1), 1, run.task, run.attempt, failed(0));
@@ -59,7 +49,7 @@ fn a_task_that_fails_too_often_fails_the_job_and_says_where() {
 
 #[test]
 fn attempts_that_fail_after_their_time_has_run_out_have_failed_all_the_same() {
-    let mut harness = loaded(&super::job(Program::WordCount, 1), &config());
+    let mut harness = Harness::loaded(&super::job(Program::WordCount, 1), &config());
     for number in 1..=4 {
         let Answer::Run(run) = harness.asked(1, number) else { panic!("there are tasks") };
         assert_eq!(run.task, TaskId::map(0));
@@ -74,7 +64,7 @@ fn attempts_that_fail_after_their_time_has_run_out_have_failed_all_the_same() {
 
 #[test]
 fn a_failure_in_an_attempt_that_nobody_waits_for_is_ignored() {
-    let mut harness = loaded(&super::job(Program::WordCount, 1), &config());
+    let mut harness = Harness::loaded(&super::job(Program::WordCount, 1), &config());
     assert_eq!(harness.given(1, 1), Some((TaskId::map(0), 1)));
     harness.heard_of(JobId(1), 2, TaskId::map(0), 1, failed(0));
     assert!(harness.noted(Note::ReportLate), "it is another worker's");
@@ -86,7 +76,7 @@ fn a_failure_in_an_attempt_that_nobody_waits_for_is_ignored() {
 #[test]
 fn when_no_task_is_left_an_idle_worker_makes_a_second_attempt_at_the_one_that_takes_longest() {
     let config = Config { backup_after: Some(Span::secs(2)), ..config() };
-    let mut harness = loaded(&super::job(Program::WordCount, 1), &config);
+    let mut harness = Harness::loaded(&super::job(Program::WordCount, 1), &config);
     for map in 0..4 {
         harness.at = Time::ZERO + Span::millis(100 * u64::from(map));
         assert_eq!(harness.given(map as u16 + 1, 1), Some((TaskId::map(map), 1)));
@@ -109,7 +99,7 @@ fn when_no_task_is_left_an_idle_worker_makes_a_second_attempt_at_the_one_that_ta
 fn the_time_of_one_of_two_attempts_may_run_out() {
     let config = Config { backup_after: Some(Span::secs(2)), ..config() };
     let one = Job::new(Program::WordCount, 1, [JobInput::new("one", "text")]);
-    let mut harness = loaded(&one, &config);
+    let mut harness = Harness::loaded(&one, &config);
     harness.given(1, 1);
     harness.at = Time::ZERO + Span::secs(3);
     assert_eq!(harness.given(2, 1), Some((TaskId::map(0), 2)));
@@ -125,7 +115,7 @@ fn the_time_of_one_of_two_attempts_may_run_out() {
 #[test]
 fn a_map_whose_output_cannot_be_read_runs_again_and_counts_once() {
     let config = Config { disks: Disks::Local, ..config() };
-    let mut harness = loaded(&super::job(Program::WordCount, 2), &config);
+    let mut harness = Harness::loaded(&super::job(Program::WordCount, 2), &config);
     harness.completed((0..4).map(TaskId::map));
     let Answer::Run(run) = harness.asked(2, 1) else { panic!("there are reduces") };
     let source = Source { worker: worker(1), attempt: 1 };
@@ -149,7 +139,7 @@ fn a_worker_that_gets_no_answer_from_another_says_so_and_asks_for_another_task()
     let mut harness = Harness::<Worker>::boot(&config, &Files::<Worker>::new());
     let source = Some(Source { worker: NodeId(8), attempt: 4 });
     let given = |harness: &mut Harness<Worker>| {
-        let run = Assignment { sources: [source].into(), ..super::worker::assignment(TaskId::reduce(0)) };
+        let run = Assignment { sources: [source].into(), ..assignment(TaskId::reduce(0)) };
         harness.told(Answer::Run(run));
     };
     given(&mut harness);
@@ -220,4 +210,94 @@ fn backup_tasks_spare_a_job_the_wait_for_a_straggler() {
     let (with, without) = (took(Rules::ALL), took(Rules::ALL.without(Rule::BackupTasks)));
     assert!(with < Span::secs(6), "{with}");
     assert!(without > Span::secs(10), "{without}");
+}
+
+#[test]
+fn a_task_keeps_skipping_each_of_its_bad_records_and_no_other_task_does() {
+    let mut coordinator = Harness::loaded(&skipping(Program::WordCount, 1), &config());
+    for record in [5, 5, 7, 7, 9] {
+        let run = coordinator.hands_out(W1);
+        coordinator.hears_of(W1, &run, failed(record));
+    }
+    assert_eq!(*coordinator.hands_out(W1).skip, [5, 7], "five failures of records do not end the job");
+    let other = coordinator.hands_out(W2);
+    coordinator.hears_of(W2, &other, failed(9));
+    assert!(coordinator.hands_out(W2).skip.is_empty());
+}
+
+#[test]
+fn a_failure_that_no_single_record_causes_is_not_skipped() {
+    let mut coordinator = Harness::loaded(&skipping(Program::WordCount, 1), &config());
+    let endless = Rc::new(Failure { record: Some(5), ..Failure::new(FailureKind::Fuel, "too long") });
+    for _ in 0..config().max_failures {
+        let run = coordinator.hands_out(W1);
+        assert!(run.skip.is_empty());
+        coordinator.hears_of(W1, &run, Ending::Failed(endless.clone()));
+    }
+    assert_eq!(coordinator.outputs(), [Output::JobFailed { job: JobId(1) }]);
+}
+
+#[test]
+fn an_overdue_attempt_that_fails_does_not_count_against_a_completed_task() {
+    let config = Config { max_failures: 1, ..config() };
+    let mut coordinator = Harness::loaded(&super::job(Program::WordCount, 1), &config);
+    let slow = coordinator.hands_out(W1);
+    coordinator.ring(Timer::Overdue);
+    coordinator.completes_a_task(W2);
+    coordinator.hears_of(W1, &slow, failed(0));
+    assert!(coordinator.noted(Note::ReportLate) && coordinator.job().is_running());
+}
+
+#[test]
+fn a_task_has_one_backup_at_most_and_gets_another_if_that_fails() {
+    let config = Config { backup_after: Some(Span::ZERO), ..config() };
+    let mut coordinator = Harness::loaded(&single_split(), &config);
+    assert!(!coordinator.hands_out(W1).backup);
+    let backup = coordinator.hands_out(W2);
+    assert!(backup.backup);
+    assert_eq!(coordinator.is_asked(W3), Answer::Wait);
+    coordinator.hears_of(W2, &backup, failed(0));
+    assert_eq!(coordinator.workers_of(backup.task), [W1]);
+    assert_eq!(coordinator.hands_out(W3).attempt, 3);
+}
+
+#[test]
+fn a_late_report_of_unread_output_frees_its_reduce_and_spares_the_new_output() {
+    let config = Config { disks: Disks::Local, ..config() };
+    let mut coordinator = Harness::loaded(&single_split(), &config);
+    coordinator.completes_a_task(W1);
+    let (first, second) = (coordinator.hands_out(W2), coordinator.hands_out(W3));
+    coordinator.hears_of(W2, &first, Ending::Unread { map: 0, attempt: 1 });
+    coordinator.completes_a_task(W2);
+    coordinator.hears_of(W3, &second, Ending::Unread { map: 0, attempt: 1 });
+    assert_eq!((coordinator.job().lost, coordinator.job().stage), (1, Stage::Reduce));
+    for reduce in [first.task, second.task] {
+        let again = coordinator.hands_out(W3);
+        assert_eq!((again.task, &*again.sources), (reduce, &[Some(Source { worker: W2, attempt: 2 })][..]));
+    }
+}
+
+#[test]
+fn a_failed_job_acknowledges_the_reports_of_its_other_attempts_and_does_not_change() {
+    let mut coordinator =
+        Harness::loaded(&super::job(Program::WordCount, 1), &Config { max_failures: 1, ..config() });
+    let (first, other) = (coordinator.hands_out(W1), coordinator.hands_out(W2));
+    coordinator.hears_of(W1, &first, failed(0));
+    let job = coordinator.job();
+    for ending in [failed(0), Ending::Unread { map: 0, attempt: 1 }, completed()] {
+        let receipt = coordinator.hears_of(W2, &other, ending);
+        assert_eq!((coordinator.said(), coordinator.job()), ([receipt].into(), job.clone()));
+    }
+}
+
+#[test]
+fn a_backup_goes_to_the_oldest_attempt_and_not_to_the_lowest_task() {
+    let config = Config { backup_after: Some(Span::ZERO), ..config() };
+    let mut coordinator = Harness::loaded(&single_split(), &config);
+    coordinator.completes_a_task(W1);
+    let (lowest, oldest) = (coordinator.hands_out(W1), coordinator.hands_out(W2));
+    coordinator.at += Span::secs(1);
+    coordinator.hears_of(W1, &lowest, failed(0));
+    coordinator.hands_out(W1);
+    assert_eq!(coordinator.hands_out(W3).task, oldest.task);
 }

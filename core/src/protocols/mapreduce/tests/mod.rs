@@ -2,22 +2,34 @@
 
 pub(crate) mod simulator;
 
+mod harness;
+mod calls;
+#[cfg(all(splitbrain_unstable, feature = "modules"))]
+mod chains;
 mod coordinator;
 mod job;
+#[cfg(all(splitbrain_unstable, feature = "modules"))]
+mod key_order;
 mod lost;
+#[cfg(splitbrain_unstable)]
+mod paper;
 mod quick;
+mod records;
 mod replica;
 mod store;
+mod take_overs;
 mod worker;
 
 use super::job::Input as JobInput;
 use super::*;
-use crate::base::time::Time;
+use crate::base::time::{Span, Time};
 use crate::node::{Effect, Files, Input, Node, NodeId};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
+use harness::*;
+use simulator::{COORDINATOR, STORE};
 
 /// The beginning of *Moby Dick* (1851), one paragraph per input.
 pub(crate) const TEXT: [&str; 4] = [
@@ -40,14 +52,31 @@ pub(crate) fn job(app: Program, reduce_tasks: u32) -> Job {
     Job::new(app, reduce_tasks, inputs)
 }
 
+/// A word count with one map and two reduce tasks.
+fn single_split() -> Job {
+    Job::new(Program::WordCount, 2, [JobInput::new("p0", "the whale the sea")])
+}
+
 /// A configuration with small chunks, so that small texts take many messages.
 pub(crate) fn config() -> Config {
     Config { chunk: 64, ..Config::new(simulator::COORDINATOR, simulator::STORE) }
 }
 
+/// Returns this configuration for two replicated coordinators.
+fn replicated(config: Config) -> Config {
+    Config { replicated: true, coordinators: [COORDINATOR, OTHER].into(), ..config }
+}
+
 /// The ending of a completed attempt that has counted nothing.
 pub(crate) fn completed() -> Ending {
     Ending::Completed(Rc::default())
+}
+
+/// Returns the contents of an intermediate file.
+fn pairs(pairs: &[(&str, &str)]) -> String {
+    let mut file = Vec::new();
+    pairs.iter().for_each(|(key, value)| intermediate::write(key, value, &mut file));
+    String::from_utf8(file).unwrap()
 }
 
 /// The expected output of a word count, computed directly from the texts.
@@ -62,73 +91,6 @@ fn counted() -> Vec<String> {
         words.chunk_by(|a, b| a == b).map(|group| format!("{} {}", group[0], group.len())).collect();
     lines.sort();
     lines
-}
-
-/// A node under test. A test gives it one input at a time and looks at all effects of the last input.
-struct Harness<N: Node> {
-    node: N,
-    at: Time,
-    effects: Vec<Effect<N>>,
-}
-
-impl<N: Node<Message = Message, Timer = Timer, Config = Config, Note = Note>> Harness<N> {
-    /// Boots a node with the files of this disk.
-    fn boot(config: &Config, files: &Files<N>) -> Harness<N> {
-        let mut harness = Harness { node: N::boot(config, files), at: Time::ZERO, effects: Vec::new() };
-        harness.feed(Input::Start);
-        harness
-    }
-
-    fn feed(&mut self, input: Input<N>) {
-        self.effects.clear();
-        self.node.handle(self.at, input, &mut self.effects);
-    }
-
-    fn hear(&mut self, from: NodeId, body: Message) {
-        self.feed(Input::Message { from, body });
-    }
-
-    fn ring(&mut self, timer: Timer) {
-        self.feed(Input::Timer(timer));
-    }
-
-    /// Returns the messages that the node sent because of the last input.
-    fn said(&self) -> Vec<Message> {
-        let said = self.effects.iter().filter_map(|effect| match effect {
-            Effect::Send { body, .. } => Some(body.clone()),
-            _ => None,
-        });
-        said.collect()
-    }
-
-    fn noted(&self, note: Note) -> bool {
-        self.effects.contains(&Effect::Note(note))
-    }
-
-    fn is_silent(&self) -> bool {
-        self.said().is_empty()
-    }
-}
-
-/// Lets a store answer all requests of a node, and the requests that follow from these answers, until there are no more.
-/// Returns the requests.
-fn served<N: Node<Message = Message, Timer = Timer, Config = Config, Note = Note>>(
-    asker: &mut Harness<N>,
-    store: &mut Harness<Store>,
-) -> Vec<FileRequest> {
-    let mut requests = Vec::new();
-    let mut said = asker.said();
-    while let Some(message) = said.pop() {
-        if let Message::File { request, .. } = &message {
-            requests.push(request.clone());
-            store.hear(NodeId(9), message);
-            for answer in store.said() {
-                asker.hear(simulator::STORE, answer);
-                said.extend(asker.said());
-            }
-        }
-    }
-    requests
 }
 
 #[test]
@@ -175,7 +137,10 @@ fn every_note_has_a_story_that_reaches_it() {
         include_str!("replica.rs"),
         include_str!("store.rs"),
         include_str!("worker.rs"),
-        include_str!("../../../../../tests/engine/paper_jobs.rs"),
+        include_str!("paper/fetching.rs"),
+        include_str!("paper/pings.rs"),
+        include_str!("paper/placement.rs"),
+        include_str!("paper/replicas.rs"),
     ];
     for note in Note::all() {
         let name = format!("Note::{note:?}");

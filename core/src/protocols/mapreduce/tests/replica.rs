@@ -1,16 +1,13 @@
 //! Tests of replicated coordinators (§3.3). Each test has one coordinator at a time, and gives the answers of the replicated
 //! store by hand.
 
-use super::simulator::{COORDINATOR, worker};
+use super::simulator::worker;
 use super::*;
-use crate::base::time::Span;
 use crate::protocols::mapreduce::kept::{Shared, SharedJob};
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
 
-const OTHER: NodeId = NodeId(90);
-
 fn shared() -> Config {
-    Config { replicated: true, coordinators: [COORDINATOR, OTHER].into(), ..config() }
+    replicated(config())
 }
 
 impl Harness<Coordinator> {
@@ -328,4 +325,22 @@ fn whoever_can_keep_nothing_no_longer_says_that_it_is_in_charge() {
     harness.answered(Kept::Done);
     harness.ring(Timer::Alive);
     assert!(harness.said().contains(&Message::Alive { epoch: 1 }));
+}
+
+#[test]
+fn the_stores_silence_counts_from_its_last_answer_whatever_is_asked_meanwhile() {
+    let says_so = |harness: &mut Harness<Coordinator>| {
+        harness.ring(Timer::Alive);
+        !harness.is_silent()
+    };
+    let mut harness = in_charge();
+    harness.submit(&single_split());
+    harness.claims();
+    harness.at += Span::secs(3);
+    served(&mut harness, &mut Harness::new(&config()));
+    assert!(!says_so(&mut harness), "the second request is new, but the first is not");
+    harness.answered(Kept::Done);
+    assert!(says_so(&mut harness));
+    harness.at += Span::secs(3);
+    assert!(!says_so(&mut harness));
 }

@@ -1,7 +1,6 @@
 //! Tests of the guarantees of the shared file system.
 
 use super::*;
-use crate::node::FileOp;
 use alloc::rc::Rc;
 
 const TEMPORARY: FileName =
@@ -38,38 +37,17 @@ impl Harness<Store> {
     fn text(&self, file: FileName) -> Option<String> {
         self.node.view().text(file)
     }
-
-    /// Applies all writes of the last input to a disk.
-    fn wrote(&self, disk: &mut Files<Store>) {
-        for effect in &self.effects {
-            let Effect::Write(batch) = effect else { continue };
-            for op in batch.iter().cloned() {
-                match op {
-                    FileOp::Put(name, bytes) => disk.insert(name, bytes),
-                    FileOp::Remove(name) => drop(disk.remove(&name)),
-                    FileOp::Rename(old, new) => {
-                        let bytes = disk.remove(&old).expect("what is renamed is there");
-                        disk.insert(new, bytes);
-                    }
-                }
-            }
-        }
-    }
 }
 
 #[test]
 fn a_file_is_created_appended_to_read_and_renamed_and_survives_a_crash() {
     let mut store = store();
-    let mut disk = Files::<Store>::new();
     store.creates(TEMPORARY);
-    store.wrote(&mut disk);
     for (chunk, text) in ["Call me ", "Ishmael."].into_iter().enumerate() {
         assert_eq!(store.appends(TEMPORARY, chunk as u32, text), FileOutcome::Done);
-        store.wrote(&mut disk);
     }
     assert_eq!(store.renames(16), FileOutcome::Done);
-    store.wrote(&mut disk);
-    let mut again = Harness::<Store>::boot(&config(), &disk);
+    let mut again = store.restarted(&config());
     assert_eq!(again.node.view(), store.node.view());
     assert_eq!(again.text(FINAL).as_deref(), Some("Call me Ishmael."));
     let chunk = again.does(FileRequest::Read { file: FINAL, chunk: 1 });
@@ -125,19 +103,16 @@ fn several_files_are_renamed_together_or_not_at_all() {
 
 #[test]
 fn a_shorter_file_replaces_a_longer_one_whole() {
-    let (mut store, mut disk) = (store(), Files::<Store>::new());
+    let mut store = store();
     for texts in [&["one", "two", "three"][..], &["four"]] {
         store.creates(TEMPORARY);
-        store.wrote(&mut disk);
         for (chunk, text) in (0..).zip(texts) {
             store.appends(TEMPORARY, chunk, text);
-            store.wrote(&mut disk);
         }
         store.renames(texts.iter().map(|text| text.len() as u64).sum());
-        store.wrote(&mut disk);
     }
     assert_eq!(store.text(FINAL).as_deref(), Some("four"));
-    let booted = Harness::<Store>::boot(&config(), &disk);
+    let booted = store.restarted(&config());
     assert_eq!(booted.text(FINAL).as_deref(), Some("four"));
 }
 
@@ -167,7 +142,42 @@ fn removing_temporary_files_spares_everything_else() {
     for file in [TEMPORARY, FINAL, next_job] {
         store.creates(file);
     }
+    store.appends(TEMPORARY, 0, "Call me ");
+    store.appends(TEMPORARY, 1, "Ishmael.");
     store.does(FileRequest::RemoveTemporary { job: JobId(1) });
     let left: Vec<FileName> = store.node.view().files.iter().map(|(&name, _)| name).collect();
     assert_eq!(left, [FINAL, next_job]);
+    assert_eq!(store.restarted(&config()).node.view(), store.node.view());
+}
+
+#[test]
+fn an_empty_file_survives_its_renaming_and_a_crash() {
+    let mut store = store();
+    store.creates(TEMPORARY);
+    store.renames(0);
+    let store = store.restarted(&config());
+    assert_eq!((store.text(TEMPORARY), store.text(FINAL)), (None, Some(String::new())));
+}
+
+#[test]
+fn a_creation_empties_a_file_only_if_it_says_so() {
+    for (truncate, left) in [(false, "Call me Ishmael."), (true, "")] {
+        let mut store = store();
+        store.creates(TEMPORARY);
+        store.appends(TEMPORARY, 0, "Call me ");
+        store.appends(TEMPORARY, 1, "Ishmael.");
+        store.does(FileRequest::Create { files: [TEMPORARY].into(), truncate });
+        assert_eq!(store.text(TEMPORARY).as_deref(), Some(left));
+        store.appends(TEMPORARY, 0, "Call me ");
+        assert_eq!(store.restarted(&config()).node.view(), store.node.view());
+    }
+}
+
+#[test]
+fn a_renaming_counts_as_done_before_only_if_all_new_names_exist() {
+    let mut store = store();
+    store.creates(FINAL);
+    let absent = FileName { file: File::Intermediate { map: 0, reduce: 1 }, ..FINAL };
+    let moves = [FINAL, absent].map(|to| Move { from: TEMPORARY, to, len: 0 }).into();
+    assert_eq!(store.does(FileRequest::Rename { moves }), FileOutcome::Missing);
 }

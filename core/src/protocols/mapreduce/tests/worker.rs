@@ -1,53 +1,10 @@
 //! Tests of a worker: asking for tasks, and running attempts.
 
-use super::simulator::{COORDINATOR, STORE};
 use super::*;
-use crate::base::time::Span;
 use crate::protocols::mapreduce::program::ihash;
-
-const SPLIT: FileName = FileName { job: JobId(1), file: File::Split(0) };
-
-pub(super) fn assignment(task: TaskId) -> Assignment {
-    let input = (task.phase == Phase::Map).then(|| "p0".into());
-    Assignment {
-        job: JobId(1),
-        recipe: super::job(Program::WordCount, 2).recipe().clone(),
-        task,
-        attempt: 3,
-        maps: 1,
-        reduces: 2,
-        input,
-        sources: [].into(),
-        skip: [].into(),
-        backup: false,
-    }
-}
-
-fn store_with_split(text: &str) -> Harness<Store> {
-    let disk = [(Chunk { file: SPLIT, index: 0 }, Bytes::from(text))].into();
-    Harness::<Store>::boot(&config(), &disk)
-}
 
 fn worker() -> Harness<Worker> {
     Harness::<Worker>::boot(&config(), &Files::<Worker>::new())
-}
-
-impl Harness<Worker> {
-    /// Answers the worker's last request for a task.
-    pub(super) fn told(&mut self, answer: Answer) {
-        match self.said().pop() {
-            Some(Message::Ask { call }) => self.hear(COORDINATOR, Message::Answer { call, answer }),
-            other => panic!("it did not ask but said {other:?}"),
-        }
-    }
-
-    fn given(&mut self, task: TaskId) {
-        self.told(Answer::Run(assignment(task)));
-    }
-
-    fn doing(&self) -> Doing {
-        self.node.view().doing
-    }
 }
 
 #[test]
@@ -259,12 +216,7 @@ fn a_worker_that_crashed_takes_no_answer_meant_for_its_former_self() {
 fn a_worker_whose_disk_was_emptied_is_none_of_its_former_selves() {
     let disk = [(WorkerFile::Incarnation, WorkerContent::Incarnation(70))].into();
     let before = Harness::<Worker>::boot(&config(), &disk).node.view().incarnation;
-    let mut after = Harness {
-        node: Worker::boot(&config(), &Files::<Worker>::new()),
-        at: Time::ZERO + Span::secs(1),
-        effects: Vec::new(),
-    };
-    after.feed(Input::Start);
+    let after = Harness::<Worker>::boot_at(Time::ZERO + Span::secs(1), &config(), &Files::<Worker>::new());
     let Some(Message::Ask { call }) = after.said().pop() else { panic!("it asks") };
     assert!(call.incarnation > before, "a coordinator that knows the former one would not answer");
 }
@@ -283,5 +235,84 @@ fn an_assignment_that_makes_no_sense_is_not_taken() {
         worker.told(Answer::Run(wrong));
         assert!(worker.noted(Note::NotForMe));
         assert_eq!(worker.doing(), Doing::Asking);
+    }
+}
+
+#[test]
+fn a_timer_that_runs_out_late_does_not_disturb_an_attempt() {
+    let mut worker = worker();
+    worker.given(TaskId::map(0));
+    for timer in [Timer::Poll, Timer::Work] {
+        worker.ring(timer);
+        assert!(worker.is_silent());
+        assert_eq!(worker.doing(), Doing::Reading { got: 0, of: 1 });
+    }
+}
+
+#[test]
+fn each_restart_gives_a_worker_a_higher_incarnation() {
+    let second = worker().restarted(&config());
+    let third = second.restarted(&config());
+    assert!(matches!(third.said()[..], [Message::Ask { call }] if call.incarnation == 3));
+}
+
+#[test]
+fn an_attempt_whose_files_cannot_be_renamed_is_not_reported() {
+    let mut worker = worker();
+    worker.given(TaskId::reduce(0));
+    worker.reads(STORE, "", 0);
+    worker.ring(Timer::Work);
+    worker.file_reply(STORE, FileOutcome::Done);
+    assert_eq!(worker.doing(), Doing::Renaming);
+    worker.file_reply(STORE, FileOutcome::Missing);
+    assert!(worker.noted(Note::GivenUp) && worker.is_silent());
+    assert_eq!(worker.timer(Timer::Poll), Some(config().poll));
+}
+
+#[test]
+fn map_output_on_a_workers_disk_survives_a_restart_and_goes_only_when_a_newer_job_begins() {
+    let config = Config { id: W1, disks: Disks::Local, ..config() };
+    let of_job = |job| Answer::Run(Assignment { job: JobId(job), ..assignment(TaskId::map(0)) });
+    let file = |job| FileName { job: JobId(job), file: File::Intermediate { map: 0, reduce: 0 } };
+    for (job, is_kept) in [(2, true), (3, true), (4, false)] {
+        // The worker has given up a map of job 3. A late request has also created a file of job 1.
+        let mut running = Harness::<Worker>::new(&config);
+        running.told(of_job(3));
+        let request = FileRequest::Create { files: [file(1), file(3)].into(), truncate: false };
+        running.hear(W1, Message::File { call: Call::default(), request });
+        running.file_reply(STORE, FileOutcome::Missing);
+        running.ring(Timer::Poll);
+
+        for mut worker in [running.restarted(&config), running] {
+            worker.told(of_job(job));
+            assert_eq!(
+                worker.restarted(&config).node.view().disk.text(file(3)).is_some(),
+                is_kept,
+                "job {job}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_new_configuration_makes_a_worker_ask_only_if_it_had_stopped_asking() {
+    let mut worker =
+        Harness::<Worker>::new(&Config { rules: Rules::ALL.without(Rule::AskAgain), ..config() });
+    worker.told(Answer::Wait);
+    assert_eq!((worker.doing(), worker.timer(Timer::Poll)), (Doing::Gone, None));
+    worker.feed(Input::Configure(config()));
+    worker.given(TaskId::map(0));
+    worker.feed(Input::Configure(config()));
+    assert!(worker.is_silent() && worker.node.view().attempt.is_some());
+}
+
+#[test]
+fn with_local_disks_a_map_writes_to_its_own_worker_and_a_reduce_to_the_store() {
+    for (task, to) in [(TaskId::map(0), W1), (TaskId::reduce(0), STORE)] {
+        let mut worker = Harness::<Worker>::new(&Config { id: W1, disks: Disks::Local, ..config() });
+        worker.given(task);
+        worker.reads(STORE, "", 0);
+        worker.ring(Timer::Work);
+        assert!(matches!(worker.said_to(to)[..], [Message::File { .. }]), "{task}");
     }
 }

@@ -164,6 +164,17 @@ fn kv7_a_clerk_reaches_past_a_silent_leader_whose_follower_goes_on_naming_it() {
 }
 
 #[test]
+fn kv7_a_pause_is_not_cut_short_and_the_next_round_trusts_the_silent_servers_again() {
+    let mut clerk = Harness::clerk(Rules::ALL);
+    clerk.puts("x", "1");
+    (0..3).for_each(|_| drop(clerk.hears_nothing()));
+    let redirect = Outcome::NotLeader { leader: Some(S3) };
+    assert_eq!(notes(&clerk.is_answered(S1, 1, redirect.clone())), [Note::RedirectOutlived]);
+    assert_eq!(asked(&clerk.hears_nothing()), [(S1, 1)]);
+    assert_eq!(asked(&clerk.is_answered(S1, 1, redirect)), [(S3, 1)]);
+}
+
+#[test]
 fn kv7_without_retry_one_lost_message_ends_an_operation_for_ever() {
     let mut clerk = Harness::clerk(without(Rule::RetryUntilAnswered));
     clerk.puts("x", "1");

@@ -16,6 +16,23 @@ pub(super) const S3: NodeId = NodeId(2);
 pub(super) const C1: NodeId = NodeId(3);
 pub(super) const C2: NodeId = NodeId(4);
 
+/// The sender of a request: a client in its first session, or any other session, such as that of a stream.
+pub(super) trait Client: Copy {
+    fn session(self) -> Session;
+}
+
+impl Client for NodeId {
+    fn session(self) -> Session {
+        Session::new(self, 1)
+    }
+}
+
+impl Client for Session {
+    fn session(self) -> Session {
+        self
+    }
+}
+
 pub(super) fn get(key: &str) -> Op {
     Op::Get { key: key.into() }
 }
@@ -28,10 +45,10 @@ pub(super) fn append(key: &str, value: &str) -> Op {
 pub(super) fn value(text: &str) -> Reply {
     Reply::Value(Some(text.into()))
 }
-pub(super) fn session(client: NodeId) -> Session {
-    Session::new(client, 1)
+pub(super) fn session(client: impl Client) -> Session {
+    client.session()
 }
-pub(super) fn command(client: NodeId, number: u64, op: Op) -> Command {
+pub(super) fn command(client: impl Client, number: u64, op: Op) -> Command {
     Command { session: session(client), number, op }
 }
 pub(super) fn without(rule: Rule) -> Rules {
@@ -121,12 +138,14 @@ pub(super) fn said<N: Node<Message = Message>>(effects: &[Effect<N>]) -> Vec<(No
         .collect()
 }
 
-pub(super) fn done(client: NodeId, number: u64, reply: Reply) -> (NodeId, Message) {
-    (client, Message::Reply { session: session(client), number, outcome: Outcome::Done(reply) })
+pub(super) fn done(client: impl Client, number: u64, reply: Reply) -> (NodeId, Message) {
+    let session = client.session();
+    (session.client, Message::Reply { session, number, outcome: Outcome::Done(reply) })
 }
 
-pub(super) fn not_leader(client: NodeId, number: u64, leader: Option<NodeId>) -> (NodeId, Message) {
-    (client, Message::Reply { session: session(client), number, outcome: Outcome::NotLeader { leader } })
+pub(super) fn not_leader(client: impl Client, number: u64, leader: Option<NodeId>) -> (NodeId, Message) {
+    let session = client.session();
+    (session.client, Message::Reply { session, number, outcome: Outcome::NotLeader { leader } })
 }
 
 pub(super) fn log(entries: &[(u64, Command)]) -> Log<Command> {
@@ -169,14 +188,19 @@ impl Harness<Server> {
     }
 
     /// Gives the server a client's request and returns the messages that the service sends.
-    pub(super) fn is_asked(&mut self, client: NodeId, number: u64, op: Op) -> Vec<(NodeId, Message)> {
-        said(&self.receives(client, Message::Request { session: session(client), number, op }))
+    pub(super) fn is_asked(&mut self, client: impl Client, number: u64, op: Op) -> Vec<(NodeId, Message)> {
+        let session = client.session();
+        said(&self.receives(session.client, Message::Request { session, number, op }))
     }
 
     /// Lets S2 acknowledge all entries of S1. If S1 leads, this commits them.
     pub(super) fn replicates(&mut self) -> Vec<Effect<Server>> {
+        self.replicates_up_to(self.last_index())
+    }
+
+    pub(super) fn replicates_up_to(&mut self, index: u64) -> Vec<Effect<Server>> {
         let raft = self.node.view().raft;
-        let outcome = raft::Appended::Match(raft.log.last_index());
+        let outcome = raft::Appended::Match(index);
         let reply =
             raft::Message::AppendReply { term: raft.current_term, prev_log_index: 0, outcome, round: 0 };
         self.receives(S2, Message::Raft(reply))

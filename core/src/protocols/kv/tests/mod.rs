@@ -10,3 +10,8 @@ mod snapshots;
 mod switches;
 mod reads;
 mod versions;
+mod waiters;
+#[cfg(splitbrain_unstable)]
+mod streams;
+#[cfg(splitbrain_unstable)]
+mod writes;

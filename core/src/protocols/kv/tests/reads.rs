@@ -1,15 +1,15 @@
 //! Tests of reads that do not go through the log (ReadIndex and leases). The first read of a leader's term still goes
-//! through the log.
+//! through the log. They run for streams too: see `streams`.
 
 use super::harness::*;
 use crate::base::time::Span;
-use crate::node::{Effect, Input, Node};
+use crate::node::{Effect, Input, Node, NodeId};
 use crate::protocols::kv::server::{Config, Reads};
-use crate::protocols::kv::{Message, Note, Rules};
+use crate::protocols::kv::{Message, Note, Reply, Rule, Rules, Server};
 use crate::protocols::raft;
 use alloc::vec::Vec;
 
-fn leader(reads: Reads) -> Harness<crate::protocols::kv::Server> {
+fn leader(reads: Reads) -> Harness<Server> {
     let mut server = Harness::server(Rules::ALL);
     let mut config = Config { reads, ..server.config.clone() };
     config.raft.lease_drift = (reads == Reads::Lease).then_some(0);
@@ -23,12 +23,20 @@ fn leader(reads: Reads) -> Harness<crate::protocols::kv::Server> {
 }
 
 /// Lets S2 answer the last request that it was sent. This confirms that S1 was the leader at that time.
-fn confirms(server: &mut Harness<crate::protocols::kv::Server>) -> Vec<(crate::node::NodeId, Message)> {
+fn confirms(server: &mut Harness<Server>) -> Vec<(NodeId, Message)> {
+    confirms_round(server, last_round(server))
+}
+
+fn last_round(server: &Harness<Server>) -> u64 {
     let round = server.done.iter().rev().find_map(|effect| match effect {
         Effect::Send { body: Message::Raft(raft::Message::AppendEntries { round, .. }), .. } => Some(*round),
         _ => None,
     });
-    let (raft, round) = (server.node.view().raft, round.expect("something was sent"));
+    round.expect("something was sent")
+}
+
+fn confirms_round(server: &mut Harness<Server>, round: u64) -> Vec<(NodeId, Message)> {
+    let raft = server.node.view().raft;
     let outcome = raft::Appended::Match(raft.log.last_index());
     let reply = raft::Message::AppendReply { term: raft.current_term, prev_log_index: 0, outcome, round };
     said(&server.receives(S2, Message::Raft(reply)))
@@ -47,7 +55,7 @@ fn a_read_that_is_repeated_while_it_waits_is_answered_once() {
     let mut server = leader(Reads::ReadIndex);
     server.is_asked(C2, 1, get("x"));
     let request = Message::Request { session: session(C2), number: 1, op: get("x") };
-    assert_eq!(notes(&server.receives(C2, request)), [Note::AlreadyWaiting]);
+    assert_eq!(notes(&server.receives(session(C2).client, request)), [Note::AlreadyWaiting]);
     assert_eq!(confirms(&mut server), [done(C2, 1, value("1"))]);
 }
 
@@ -79,4 +87,82 @@ fn under_a_lease_a_read_is_answered_at_once_and_after_it_as_with_read_index() {
     server.now += Span::secs(1);
     assert_eq!(server.is_asked(C2, 2, get("x")), []);
     assert_eq!(confirms(&mut server), [done(C2, 2, value("1"))]);
+}
+
+#[test]
+fn a_confirmation_counts_only_for_the_reads_that_came_before_its_round() {
+    let mut server = leader(Reads::ReadIndex);
+    server.is_asked(C2, 1, get("x"));
+    let early = last_round(&server);
+    server.is_asked(C1, 2, get("y"));
+    assert_eq!(confirms_round(&mut server, early), [done(C2, 1, value("1"))]);
+    assert_eq!(confirms_round(&mut server, early), [], "a copy of the confirmation");
+    assert_eq!(confirms(&mut server), [done(C1, 2, Reply::Value(None))]);
+}
+
+#[test]
+fn a_new_read_does_not_get_the_confirmation_of_its_clients_previous_one() {
+    // Another server has answered the first read, so the client has sent the second.
+    let mut server = leader(Reads::ReadIndex);
+    server.is_asked(C2, 1, get("x"));
+    let early = last_round(&server);
+    server.is_asked(C2, 2, get("x"));
+    assert!(!confirms_round(&mut server, early).contains(&done(C2, 2, value("1"))));
+    assert_eq!(confirms(&mut server), [done(C2, 2, value("1"))]);
+}
+
+#[test]
+fn a_read_whose_answer_was_lost_is_confirmed_and_read_again() {
+    let mut server = leader(Reads::ReadIndex);
+    server.is_asked(C2, 1, get("x"));
+    confirms(&mut server);
+    server.is_asked(C1, 2, put("x", "2"));
+    server.replicates();
+    assert_eq!(server.is_asked(C2, 1, get("x")), []);
+    assert_eq!(confirms(&mut server), [done(C2, 1, value("2"))]);
+}
+
+#[test]
+fn a_read_and_a_write_that_wait_together_are_told_apart() {
+    let mut server = leader(Reads::ReadIndex);
+    // The third read and the second write both have the number 2 in their queues.
+    for number in 1..=2 {
+        server.is_asked(C2, number, get("x"));
+        confirms(&mut server);
+    }
+    server.is_asked(C1, 2, put("y", "2"));
+    server.is_asked(C2, 3, get("x"));
+    assert_eq!(said(&server.replicates()), [done(C1, 2, Reply::Done)]);
+    assert_eq!(confirms(&mut server), [done(C2, 3, value("1"))]);
+}
+
+#[test]
+fn a_deposed_leader_answers_no_read_from_its_store_even_if_it_releases_no_waiters() {
+    let mut server = leader(Reads::ReadIndex);
+    let rules = without(Rule::ReleaseWaiters);
+    server.happens(Input::Configure(Config { reads: Reads::ReadIndex, rules, ..server.config.clone() }));
+    server.is_asked(C2, 1, get("x"));
+    assert_eq!(said(&server.follows(9, raft::Log::new(), 0)), []);
+}
+
+#[test]
+fn a_follower_answers_no_read_from_its_store() {
+    for reads in [Reads::Log, Reads::ReadIndex, Reads::Lease, Reads::Local] {
+        let mut server = leader(reads);
+        confirms(&mut server);
+        server.follows(9, raft::Log::new(), 0);
+        assert_eq!(server.is_asked(C2, 1, get("x")), [not_leader(C2, 1, Some(S2))], "{reads:?}");
+    }
+}
+
+#[test]
+fn a_server_reads_as_it_is_configured_after_a_restart_too() {
+    let mut server = leader(Reads::ReadIndex);
+    server.config.reads = Reads::ReadIndex;
+    server.crashes_and_restarts();
+    server.is_elected();
+    server.is_asked(C1, 2, put("x", "2"));
+    server.replicates();
+    server.is_asked(C2, 1, get("x"));
+    assert_eq!((server.last_index(), confirms(&mut server)), (2, [done(C2, 1, value("2"))].into()));
 }

@@ -1,9 +1,9 @@
-//! Tests of the server, with its rules on and off.
+//! Tests of the server, with its rules on and off. They run for streams too: see `streams`.
 
 use super::harness::*;
 use crate::node::{Effect, Input, Node};
-use crate::protocols::kv::{Message, Note, Reply, Rule, Rules};
-use crate::protocols::raft::Log;
+use crate::protocols::kv::{Command, Message, Note, Op, Reply, Rule, Rules, Session};
+use crate::protocols::raft::{Content, Entry, Log, Members, Term};
 
 #[test]
 fn kv1_a_get_goes_through_the_log_and_is_answered_when_it_is_applied() {
@@ -129,20 +129,6 @@ fn kv4_a_request_that_its_client_has_outlived_is_not_answered() {
 }
 
 #[test]
-fn kv4_a_client_that_asks_for_more_no_longer_waits_for_less() {
-    let mut leader = Harness::leader(Rules::ALL);
-    leader.is_asked(C1, 1, put("x", "1"));
-    leader.is_asked(C1, 2, put("x", "2"));
-    let numbers = |leader: &Harness<_>| {
-        let view: crate::protocols::kv::ServerView =
-            Node::view(&leader.node as &crate::protocols::kv::Server);
-        view.waiting.iter().map(|waiter| waiter.number).collect::<alloc::vec::Vec<_>>()
-    };
-    assert_eq!(numbers(&leader), [2]);
-    assert_eq!(said(&leader.replicates()), [done(C1, 2, Reply::Done)]);
-}
-
-#[test]
 fn kv5_a_client_whose_place_in_the_log_went_to_another_is_sent_elsewhere() {
     // 1. S1 leads term 1 and puts C1's append at index 1 of its own log only.
     // 2. S2 leads term 2 and has committed C2's get at index 1.
@@ -183,11 +169,10 @@ fn kv6_a_leader_that_was_cut_off_answers_nothing_before_commit_and_lets_go_after
         for _ in 0..20 {
             told.extend(said(&leader.happens(Input::Timer(crate::protocols::raft::Timer::Heartbeat))));
         }
-        let waiting = leader.node.view().waiting.len();
-        (told, waiting, said(&leader.follows(2, Log::new(), 0)))
+        (told, said(&leader.follows(2, Log::new(), 0)))
     };
-    assert_eq!(told(Rules::ALL), (alloc::vec![], 1, alloc::vec![not_leader(C1, 1, Some(S2))]));
-    let (early, ..) = told(without(Rule::AnswerAfterApply));
+    assert_eq!(told(Rules::ALL), (alloc::vec![], alloc::vec![not_leader(C1, 1, Some(S2))]));
+    let (early, _) = told(without(Rule::AnswerAfterApply));
     assert_eq!(early, [done(C1, 1, Reply::Done)], "an answer that a new leader's log takes back");
 }
 
@@ -212,6 +197,58 @@ fn kv6_a_leader_elected_anew_owes_nothing_to_those_who_waited_before() {
     assert_eq!(leader.last_index(), 2);
     assert_eq!(said(&leader.replicates()), [done(C1, 1, Reply::Done)]);
     assert_eq!(leader.holds("x"), Some("1".into()));
+}
+
+#[test]
+fn kv3_the_command_of_a_restarted_client_is_no_retry_of_the_one_with_its_number() {
+    let restarted = Session { incarnation: 2, ..session(C1) };
+    let mut leader = Harness::leader(Rules::ALL);
+    leader.is_asked(C1, 1, append("x", "1"));
+    leader.is_asked(restarted, 1, append("x", "2"));
+    assert_eq!(said(&leader.replicates()), [done(C1, 1, Reply::Done), done(restarted, 1, Reply::Done)]);
+    assert_eq!(leader.holds("x"), Some("12".into()));
+}
+
+#[test]
+fn kv5_each_waiting_client_gets_its_own_answer_when_its_own_entry_is_applied() {
+    let mut leader = Harness::leader(Rules::ALL);
+    leader.is_asked(C1, 1, put("x", "1"));
+    leader.is_asked(C2, 1, get("x"));
+    assert_eq!(said(&leader.replicates_up_to(1)), [done(C1, 1, Reply::Done)]);
+    leader.is_asked(C1, 2, put("x", "2"));
+    assert_eq!(said(&leader.replicates()), [done(C2, 1, value("1")), done(C1, 2, Reply::Done)]);
+}
+
+fn assert_a_waiting_client_is_sent_elsewhere_by(content: Content<Command>) {
+    let mut leader = Harness::leader(Rules::ALL);
+    leader.is_asked(C1, 1, put("x", "1"));
+    let mut entries = Log::new();
+    entries.push(Entry { term: Term(2), content });
+    let effects = leader.follows(2, entries, 1);
+    assert!(notes(&effects).contains(&Note::TurnedAwayAtIndex));
+    assert_eq!((said(&effects), leader.node.view().last_applied), ([not_leader(C1, 1, None)].into(), 1));
+}
+
+#[test]
+fn kv5_a_client_whose_place_in_the_log_went_to_a_change_of_members_is_sent_elsewhere() {
+    assert_a_waiting_client_is_sent_elsewhere_by(Content::Members(Members::new([S1, S2, S3]).into()));
+}
+
+#[cfg(splitbrain_unstable)]
+#[test]
+fn kv5_a_client_whose_place_in_the_log_went_to_a_no_op_is_sent_elsewhere() {
+    assert_a_waiting_client_is_sent_elsewhere_by(Content::NoOp);
+}
+
+#[test]
+fn kv6_a_client_waits_for_its_latest_command_also_when_the_one_before_is_applied() {
+    // Another server has answered the first command, so the client has sent the second.
+    let mut leader = Harness::leader(Rules::ALL);
+    leader.is_asked(C1, 1, append("x", "1"));
+    leader.is_asked(C1, 2, append("x", "2"));
+    leader.replicates_up_to(1);
+    leader.is_asked(C1, 2, append("x", "2"));
+    assert_eq!((leader.last_index(), said(&leader.replicates())), (2, [done(C1, 2, Reply::Done)].into()));
 }
 
 #[test]
@@ -256,9 +293,9 @@ fn rules_may_change_while_a_server_runs() {
 #[test]
 fn a_server_takes_no_answers() {
     let mut server = Harness::server(Rules::ALL);
-    let (_, answer) = done(C1, 1, Reply::Done);
+    let (client, answer) = done(C1, 1, Reply::Done);
     let before = server.node.clone();
-    assert_eq!(server.receives(C1, answer), [Effect::Note(Note::NotForServer)]);
+    assert_eq!(server.receives(client, answer), [Effect::Note(Note::NotForServer)]);
     assert_eq!(server.node, before);
 }
 
@@ -271,4 +308,12 @@ fn kinds_of_messages_are_told_apart_and_only_answers_are_replies() {
         crate::protocols::raft::Message::VoteReply { term: crate::protocols::raft::Term(1), granted: true };
     let kinds = [request.kind(), reply.kind(), Message::Raft(vote).kind()];
     assert_eq!(kinds.map(|kind| (kind.class, kind.is_reply)), [(14, false), (15, true), (1, true)]);
+}
+
+#[test]
+fn the_network_may_copy_every_request_except_a_put_with_a_version() {
+    use crate::node::Message as _;
+    let request = |op| Message::Request { session: session(C1), number: 1, op };
+    assert!(request(put("x", "1")).can_be_copied());
+    assert!(!request(Op::PutAt { key: "x".into(), value: "1".into(), version: 0 }).can_be_copied());
 }

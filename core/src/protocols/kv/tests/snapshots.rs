@@ -1,11 +1,12 @@
-//! Tests of the service's snapshots, with the rules about them on and off.
+//! Tests of the service's snapshots, with the rules about them on and off. They run for streams too: see `streams`.
 
 use super::harness::*;
 use crate::node::{Input, Node};
 use crate::protocols::kv::server::Config;
 use crate::protocols::kv::state_machine::StateMachine;
-use crate::protocols::kv::{Note, Rule, Rules, snapshot};
+use crate::protocols::kv::{Note, Reply, Rule, Rules, Session, snapshot};
 use crate::protocols::raft;
+use alloc::vec::Vec;
 
 const LIMIT: u64 = 300;
 
@@ -47,7 +48,7 @@ fn kv8_a_snapshot_is_due_from_seven_eighths_of_the_limit_on_if_it_saves_half_of_
     let follower = |limit, committed| {
         let mut follower = Harness::server(Rules::ALL);
         follower.happens(Input::Configure(Config { max_raft_state: limit, ..follower.config.clone() }));
-        let entries: alloc::vec::Vec<_> =
+        let entries: Vec<_> =
             (1..=10).map(|number| (1, command(C1, number, put("x", "some value")))).collect();
         follower.follows(1, log(&entries), committed);
         follower.node.view().raft
@@ -136,4 +137,32 @@ fn bytes_that_are_no_snapshot_change_nothing() {
     assert!(notes(&server.installs(2, &torn)).contains(&Note::SnapshotUnreadable));
     assert!(server.node.view().store.is_empty());
     assert_eq!(server.is_asked(C1, 1, get("x")), [not_leader(C1, 1, Some(S2))]);
+}
+
+#[test]
+fn kv9_a_snapshot_releases_the_clients_up_to_its_index_and_the_new_term_those_after_it() {
+    let snapshot = Harness::leader_with_snapshot().node.view().raft.snapshot.unwrap();
+    let waiting = |index: u64| Session { incarnation: index, ..session(C2) };
+    let mut deposed = Harness::leader(Rules::ALL);
+    for index in 1..=snapshot.index + 1 {
+        deposed.is_asked(waiting(index), 1, put("y", "never"));
+    }
+    let covered = (1..=snapshot.index).map(|index| not_leader(waiting(index), 1, None));
+    let expected: Vec<_> = covered.chain([not_leader(waiting(snapshot.index + 1), 1, Some(S2))]).collect();
+    assert_eq!(said(&deposed.installs(2, &snapshot)), expected);
+}
+
+#[test]
+fn a_server_that_got_its_state_as_a_snapshot_answers_each_retry_as_the_first_time() {
+    let mut leader = Harness::leader_with_snapshot();
+    leader.is_asked(C2, 1, get("y"));
+    leader.replicates();
+    for number in 100..120 {
+        leader.is_asked(C1, number, put("y", "later"));
+        leader.replicates();
+    }
+    let mut follower = Harness::server(Rules::ALL);
+    follower.installs(2, &leader.node.view().raft.snapshot.unwrap());
+    assert_eq!(follower.is_asked(C2, 1, get("y")), [done(C2, 1, Reply::Value(None))]);
+    assert_eq!(follower.is_asked(C1, 100, put("y", "later")), [], "its client has moved on");
 }

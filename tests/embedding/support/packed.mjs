@@ -1,12 +1,25 @@
 // The npm package as a stranger gets it: packed, and installed in a folder outside the repository.
 
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const PACKAGE = fileURLToPath(new URL("../../../web/pkg", import.meta.url));
+/** Has one installation of the package, in a folder that is named by `packageState`. */
+const CACHE = fileURLToPath(new URL("../../../target/installed", import.meta.url));
 
 /** Returns a new, empty folder. It goes when the tests end. */
 export function scratch() {
@@ -21,17 +34,54 @@ export function scratch() {
  */
 export function installed(source) {
   const folder = scratch();
-  writeFileSync(join(folder, "package.json"), "{}");
-  execFileSync("npm", ["install", "--no-audit", "--no-fund", source], { cwd: folder });
-  return { folder, home: join(folder, "node_modules/splitbrain") };
+  install(source, folder);
+  return withHome(folder);
 }
 
-/** Packs the package as `make package` does, and installs that tarball. */
+/** Returns a new folder with the package, packed as `make package` does and then installed. All tests of one build share that work. */
 export function packed() {
+  const state = packageState();
+  if (!existsSync(join(CACHE, state))) fillCache(state);
   const folder = scratch();
-  const name = execFileSync("npm", ["pack", "--silent", "--ignore-scripts", "--pack-destination", folder], {
+  cpSync(join(CACHE, state), folder, { recursive: true, verbatimSymlinks: true });
+  return withHome(folder);
+}
+
+/** @param {string} folder */
+const withHome = (folder) => ({ folder, home: join(folder, "node_modules/splitbrain") });
+
+/** @type {(source: string, folder: string) => void} */
+function install(source, folder) {
+  writeFileSync(join(folder, "package.json"), "{}");
+  execFileSync("npm", ["install", "--no-audit", "--no-fund", source], { cwd: folder });
+}
+
+/** Returns a hash that changes whenever a file of the package is written, added or removed. */
+function packageState() {
+  const hash = createHash("sha256");
+  for (const name of readdirSync(PACKAGE, { recursive: true, encoding: "utf8" }).sort())
+    hash.update(`${name} ${statSync(join(PACKAGE, name)).ctimeMs}\n`);
+  return hash.digest("hex").slice(0, 16);
+}
+
+/** @param {string} state */
+function fillCache(state) {
+  mkdirSync(CACHE, { recursive: true });
+  for (const stale of readdirSync(CACHE).filter((name) => !name.startsWith(state)))
+    rmSync(join(CACHE, stale), { recursive: true, force: true });
+
+  const unfinished = mkdtempSync(join(CACHE, `${state}-`));
+  const tarballs = scratch();
+  const name = execFileSync("npm", ["pack", "--silent", "--ignore-scripts", "--pack-destination", tarballs], {
     cwd: PACKAGE,
     encoding: "utf8",
   });
-  return installed(join(folder, name.trim()));
+  install(join(tarballs, name.trim()), unfinished);
+  try {
+    renameSync(unfinished, join(CACHE, state));
+  } catch (error) {
+    // A test that runs at the same time may have been quicker.
+    if (!existsSync(join(CACHE, state))) throw error;
+    rmSync(unfinished, { recursive: true });
+  }
 }

@@ -5,10 +5,15 @@ import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { scratch } from "../embedding/support/packed.mjs";
-import { COMMAND, contentsOf, env, ours } from "../go/support/class.mjs";
+import { contentsOf, env, ours } from "../go/support/class.mjs";
+import { COMMAND, SHORT_RUN } from "../support/command.mjs";
+import { count } from "../support/count.mjs";
 
 /** The milliseconds after which a command is taken to hang. */
 const HANG = 300_000;
+
+/** Defines `splitbrain` in bash. Each start writes a byte to descriptor 4, a pipe, which a test's `ulimit -f` does not limit. */
+const PRELUDE = 'set -o pipefail; splitbrain() { printf . >&4; $AS "$NODE" $NODE_FLAGS "$COMMAND" "$@" 4>&-; }';
 
 /** A submission that gets no verdict. It gets all the files of a student, and takes no time. */
 export const NO_PROGRAM = "my homework";
@@ -67,13 +72,19 @@ export class Folder {
 
   /**
    * Runs a line of bash, in which `splitbrain` is the command, and asserts its exit code.
+   * A line that computes for many seconds should begin with `NODE_FLAGS=`, so that Node optimises the engine.
    * @param {string} line
    * @param {number} exitCode
    */
   run(line, exitCode) {
-    const script = `set -o pipefail; splitbrain() { $AS "$NODE" $NODE_FLAGS "$COMMAND" "$@"; }; ${line}`;
-    const options = { cwd: this.path, encoding: "utf8", env: { ...env, NODE: process.execPath, COMMAND } };
-    const { status, stdout, stderr } = spawnSync("bash", ["-c", script], { ...options, timeout: HANG });
+    const { status, stdout, stderr, output } = spawnSync("bash", ["-c", `${PRELUDE}; ${line}`], {
+      cwd: this.path,
+      encoding: "utf8",
+      env: { ...env, NODE: process.execPath, NODE_FLAGS: SHORT_RUN, COMMAND },
+      stdio: ["pipe", "pipe", "pipe", "ignore", "pipe"],
+      timeout: HANG,
+    });
+    for (const _start of output[4] ?? "") count("command");
     assert.equal(status, exitCode, `${line}\n${stdout}${stderr}`);
     return { stdout, stderr, all: stdout + stderr };
   }

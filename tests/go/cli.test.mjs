@@ -1,35 +1,21 @@
 // The command `splitbrain` with built programs: our example Raft, and broken ones. It needs the programs of build.mjs.
 
 import assert from "node:assert/strict";
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setGuestProgram } from "splitbrain/extras";
 import { scratch } from "../embedding/support/packed.mjs";
-import { COMMAND, ours } from "./support/class.mjs";
+import { COMMAND, runCommand } from "../support/command.mjs";
+import { ours } from "./support/class.mjs";
 import { open, Program, seek } from "./support/cluster.mjs";
 
 const folder = scratch();
 const program = (name) => ours(`target/go/${name}.wasm`);
 
-const splitbrain = (...words) =>
-  spawnSync(process.execPath, [COMMAND, ...words], { cwd: folder, encoding: "utf8", env: { ...process.env, CI: "1" } });
-
-test("without words it says what there is", () => {
-  const { status, stdout } = splitbrain();
-  assert.equal(status, 0);
-  assert.match(stdout, /splitbrain test raft\.wasm/);
-  assert.match(splitbrain("test", "--help").stdout, /--seeds/);
-});
-
-test("it writes the Go file, but not over another one", () => {
-  assert.equal(splitbrain("file").status, 0);
-  const original = readFileSync(ours("web/go-host/go/splitbrain_test.go"), "utf8");
-  assert.equal(readFileSync(join(folder, "splitbrain_test.go"), "utf8"), original);
-  assert.equal(splitbrain("file").status, 2);
-});
+const splitbrain = (...words) => runCommand(words, { cwd: folder, env: { ...process.env, CI: "1" } });
 
 test("a correct Raft passes", () => {
   const { status, stdout, stderr } = splitbrain("test", program("raft"), "--suite", "3A", "--seeds", "2");

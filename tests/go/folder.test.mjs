@@ -8,7 +8,8 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { test } from "node:test";
 import { scratch } from "../embedding/support/packed.mjs";
-import { COMMAND, commandIn, env, go, repository } from "./support/class.mjs";
+import { COMMAND } from "../support/command.mjs";
+import { commandIn, env, go, repository } from "./support/class.mjs";
 
 const GO_MOD = "module 6.5840\n\ngo 1.15\n";
 const ABSENT = "example.com/absent";

@@ -6,7 +6,8 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import { join } from "node:path";
 import { test } from "node:test";
 import { scratch } from "../embedding/support/packed.mjs";
-import { COMMAND, commandIn, contentsOf, edit, env, repository, started, submit } from "./support/class.mjs";
+import { COMMAND } from "../support/command.mjs";
+import { commandIn, contentsOf, edit, env, repository, started, submit } from "./support/class.mjs";
 
 const folder = scratch();
 const splitbrain = commandIn(folder);

@@ -1,12 +1,12 @@
 // Tests that start their servers as processes, as the course's do since 2026, run by the command. The program is in tests/go/processes.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { COMMAND, env, ours } from "./support/class.mjs";
+import { runCommand } from "../support/command.mjs";
+import { env, ours } from "./support/class.mjs";
 
 const here = ours("tests/go");
 
@@ -17,8 +17,8 @@ for (const path of ["src/labgob", "src/labrpc", "2026/labrpc", "processes/."])
 
 /** Runs `splitbrain test` on one seed, and returns the results by the names of the tests. */
 function resultsOf(...words) {
-  const args = [COMMAND, "test", "--own", "--seeds", "1", "--jobs", "1", "--json", ...words];
-  const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, env, encoding: "utf8" });
+  const args = ["test", "--own", "--seeds", "1", "--jobs", "1", "--json", ...words];
+  const { stdout, stderr } = runCommand(args, { cwd: folder, env });
   assert.notEqual(stdout, "", stderr);
   return Object.fromEntries(JSON.parse(stdout).tests.map((result) => [result.name, result]));
 }

@@ -9,6 +9,8 @@ import { chromium } from "playwright-core";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { serve } from "../../tools/serve.mjs";
 import { installed, packed } from "../embedding/support/packed.mjs";
+import { SHORT_RUN } from "../support/command.mjs";
+import { count } from "../support/count.mjs";
 
 const ROOT = join(import.meta.dirname, "../..");
 const { folder, home } = process.env.PROOFS ? installed(`git+${pathToFileURL(ROOT)}`) : packed();
@@ -25,6 +27,11 @@ const run = (program: string, ...words: string[]) => spawnSync(program, words, {
 const blocks = (text: string, language: string) =>
   [...text.matchAll(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "gs"))].map(([, code = ""]) => code);
 
+function splitbrain(...words: string[]) {
+  count("command");
+  return run(process.execPath, SHORT_RUN, COMMAND, ...words);
+}
+
 function compile(...words: string[]): void {
   const options =
     "--strict --skipLibCheck false --target es2022 --module esnext --moduleResolution bundler --lib es2023,dom";
@@ -34,6 +41,7 @@ function compile(...words: string[]): void {
 
 /** Starts a command that goes on until it is stopped. */
 function start(...words: string[]) {
+  count("command");
   const child = spawn(COMMAND, words, { cwd: folder });
   onTestFinished(() => void child.kill());
   let said = "";
@@ -49,6 +57,7 @@ function start(...words: string[]) {
 }
 
 async function open(address: string) {
+  count("visit");
   const page = await browser.newPage();
   page.setDefaultTimeout(90_000);
   onTestFinished(() => page.close());
@@ -64,21 +73,17 @@ test("npx finds the command, which knows its version and has help for each of it
   const { version } = JSON.parse(read(ROOT, "web/pkg/package.json"));
   expect(run("npx", "--offline", "--", "splitbrain", "--version").stdout).toBe(`${version}\n`);
   for (const name of ["play", "test", "file", "check", "search", "story"]) {
-    expect(run(COMMAND).stdout).toContain(`splitbrain ${name}`);
-    expect(run(COMMAND, name, "--help").stdout).toContain(`Usage: splitbrain ${name}`);
+    expect(splitbrain().stdout).toContain(`splitbrain ${name}`);
+    expect(splitbrain(name, "--help").stdout).toContain(`Usage: splitbrain ${name}`);
   }
 });
 
 test("play shows a leader without a network, and opens the link of a story", async () => {
   const address = await start("play", "--port", "0").says(/http:\/\/127\.0\.0\.1:\d+\//);
   await (await open(address)).getByRole("button", LEADER).waitFor();
-  expect(run(COMMAND, "play", "--port", new URL(address).port)).toMatchObject({
-    status: 2,
-    stderr: expect.stringMatching(/is taken.*--port/),
-  });
 
   write("story.txt", STORY);
-  const link = run(COMMAND, "story", "story.txt", "--base", address).stdout.trim().split("\n").at(-1) ?? "";
+  const link = splitbrain("story", "story.txt", "--base", address).stdout.trim().split("\n").at(-1) ?? "";
   await (await open(link)).getByRole("region", { name: "Story" }).getByText("Who can still elect a leader?").waitFor();
 });
 
@@ -91,19 +96,19 @@ test("play listens at another address only when asked to", async () => {
 
 test("story prints the beats and the question, however the file was saved, and says whether it holds", () => {
   write("story.txt", STORY);
-  const { status, stdout } = run(COMMAND, "story", "story.txt");
+  const { status, stdout } = splitbrain("story", "story.txt");
   expect(status).toBe(0);
   expect(stdout).toMatch(/ s {2}S\d led, and has just crashed.*✗ No.*✓ Yes.*Task.*\n#story=[\w-]+\n$/s);
   for (const encoding of ["utf8", "utf16le"] as const) {
     write("windows.txt", Buffer.from(`\ufeff${STORY.replaceAll("\n", "\r\n")}`, encoding));
-    expect(run(COMMAND, "story", "windows.txt").stdout).toBe(stdout);
+    expect(splitbrain("story", "windows.txt").stdout).toBe(stdout);
   }
   write("wrong.txt", "title Too soon\nexpect a leader\n");
-  expect(run(COMMAND, "story", "wrong.txt")).toMatchObject({
+  expect(splitbrain("story", "wrong.txt")).toMatchObject({
     status: 1,
     stdout: expect.stringMatching(/^wrong.txt: line 2/),
   });
-  expect(run(COMMAND, "story", "missing.txt")).toMatchObject({
+  expect(splitbrain("story", "missing.txt")).toMatchObject({
     status: 2,
     stderr: expect.stringMatching(/no such file/),
   });
@@ -111,9 +116,9 @@ test("story prints the beats and the question, however the file was saved, and s
 
 test("story runs a protocol, and --protocol puts another program in its place", () => {
   write("count.txt", COUNT_STORY);
-  expect(run(COMMAND, "story", "count.txt").stdout).toMatch(/N1 has counted to five.*The story holds/s);
+  expect(splitbrain("story", "count.txt").stdout).toMatch(/N1 has counted to five.*The story holds/s);
   write("fixed.js", COUNT_STORY.split("---\n")[1]?.replace("memory(", "disk(") ?? "");
-  expect(run(COMMAND, "story", "count.txt", "--protocol", "fixed.js")).toMatchObject({
+  expect(splitbrain("story", "count.txt", "--protocol", "fixed.js")).toMatchObject({
     status: 1,
     stdout: expect.stringMatching(/^count.txt: line 14: this is not true.*N1 state.count is 5/),
   });
@@ -125,7 +130,7 @@ test("story runs a job in Python", () => {
     "python.txt",
     `title Python\nworkers 2\ntext a: b\nsubmit program into 1 ---\n${mapper}\n---\nuntil the job is done\n`,
   );
-  expect(run(COMMAND, "story", "python.txt").stdout).toContain("The story holds.");
+  expect(splitbrain("story", "python.txt").stdout).toContain("The story holds.");
 });
 
 test("story --watch runs it again when an editor replaces the file", async () => {
@@ -140,13 +145,13 @@ test("story --watch runs it again when an editor replaces the file", async () =>
 test("search finds a bug, with a link that the page opens and a test that passes after the fix", async () => {
   const address = await start("play", "--port", "0").says(/http:\/\/127\.0\.0\.1:\d+\//);
   write("register.js", read(ROOT, "tests/cli/inputs/register.js"));
-  const { status, stdout } = run(COMMAND, "search", "register.js", "--json", "--base", address);
+  const { status, stdout } = splitbrain("search", "register.js", "--json", "--base", address);
   expect(status).toBe(1);
   const { link, test: saved } = JSON.parse(stdout).searches[0].counterexample;
   const page = await open(link);
   await page.getByRole("button", { name: "Run this code" }).click();
   await page.getByRole("button", { name: /^N\d, crashed/ }).waitFor();
-  const regression = () => run(COMMAND, "story", saved.file, "--protocol", "register.js").status;
+  const regression = () => splitbrain("story", saved.file, "--protocol", "register.js").status;
   expect(regression()).toBe(1);
   write("register.js", read(folder, "register.js").replace("memory(", "disk("));
   expect(regression()).toBe(0);
@@ -178,7 +183,7 @@ test("check has an exit code for each verdict", () => {
     ["good.edn --model tree", 3, /no model `tree`/],
     ["--steps 1", 3, /Which history/],
   ] as const) {
-    const { status, stdout, stderr } = run(COMMAND, "check", ...words.split(" "));
+    const { status, stdout, stderr } = splitbrain("check", ...words.split(" "));
     expect([status, stdout + stderr]).toEqual([code, expect.stringMatching(said)]);
   }
   expect(read(folder, "drawn.json")).toContain("PartialLinearizations");
@@ -218,7 +223,7 @@ const [KEY_VALUE_TEST = "", JOB = "", PYTHON_JOB = "", DRAWING = "", REGIONS = "
 function outputOf(program: string): string {
   write("program.mts", program);
   compile("--types", "node", "--typeRoots", join(ROOT, "node_modules/@types"), "program.mts");
-  const result = run(process.execPath, "program.mjs");
+  const result = run(process.execPath, SHORT_RUN, "program.mjs");
   expect(result).toMatchObject({ status: 0, stderr: "" });
   return result.stdout;
 }

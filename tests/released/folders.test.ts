@@ -1,21 +1,16 @@
 // The folders that the command of a release wrote, with today's command.
 
-import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { scratch } from "../embedding/support/packed.mjs";
+import { runCommand } from "../support/command.mjs";
 import { addLabs } from "./labs.js";
-import { having, type Release, ROOT, some, stillOpens } from "./promise.js";
+import { having, type Release, some, stillOpens } from "./promise.js";
 
 /** Runs the command, expects its exit code, and returns all that it printed. */
 function splitbrain(cwd: string, words: string, exitCode: number, PATH = process.env.PATH): string {
-  const args = [join(ROOT, "web/pkg/cli/splitbrain.js"), ...words.split(" ")];
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
-    cwd,
-    env: { ...process.env, PATH },
-    encoding: "utf8",
-  });
+  const { status, stdout, stderr } = runCommand(words.split(" "), { cwd, env: { ...process.env, PATH } });
   expect(status, stderr + stdout).toBe(exitCode);
   return stderr + stdout;
 }

@@ -7,8 +7,9 @@ import { before, test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { examples, inputFiles, sortedLines } from "../cli/examples.mjs";
 import { Folder } from "../cli/support.mjs";
-import { COMMAND, ours } from "../go/support/class.mjs";
+import { ours } from "../go/support/class.mjs";
 import { exercises } from "../jobs/exercises.mjs";
+import { COMMAND } from "../support/command.mjs";
 
 const RECIPES = ours("web/pkg/recipes");
 const SETTINGS = [

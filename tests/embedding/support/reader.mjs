@@ -5,6 +5,7 @@ import { after } from "node:test";
 import { chromium } from "playwright-core";
 import { serve } from "../../../tools/serve.mjs";
 import { limitFrameRate } from "../../page/support/frames.mjs";
+import { count } from "../../support/count.mjs";
 
 /** The beginning of a story that asks nothing. */
 export const STORY = "raft/figure-7";
@@ -40,6 +41,7 @@ export async function open(address) {
     browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--no-sandbox", "--disable-gpu"] });
     whenOver(() => browser.close());
   }
+  count("visit");
   const tab = await browser.newPage();
   await tab.addInitScript(limitFrameRate);
   // A busy machine takes its time, and so does the first kernel of a notebook.

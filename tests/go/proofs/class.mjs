@@ -5,9 +5,10 @@ import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { scratch } from "../../embedding/support/packed.mjs";
+import { COMMAND } from "../../support/command.mjs";
 import { bugs, habits } from "../bugs.mjs";
 import { build } from "../build.mjs";
-import { COMMAND, commandIn, contentsOf, edit, env, ours, repository, submit } from "../support/class.mjs";
+import { commandIn, contentsOf, edit, env, ours, repository, submit } from "../support/class.mjs";
 
 const VERSIONS = ["raft", "2026", ...Object.keys(bugs), ...Object.keys(habits)];
 const RUBRIC = [

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import { serve } from "../../../tools/serve.mjs";
+import { count } from "../../support/count.mjs";
 import { folder, programs } from "./cluster.mjs";
 
 const PAGE = `<!doctype html><title>Go</title><script type="module">
@@ -29,6 +30,7 @@ export async function fingerprintsInChromium(seeds, seconds) {
     args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking"],
   });
   try {
+    count("visit");
     const page = await browser.newPage();
     await page.goto(server.address);
     return await page.evaluate((what) => window.run(what), { seeds, seconds });

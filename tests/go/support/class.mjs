@@ -1,27 +1,36 @@
 // What the tests of `splitbrain grade` and `splitbrain test --watch` share: the command, students' submissions, and the contents of a folder.
 
-import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { COMMAND } from "../../support/command.mjs";
+import { count } from "../../support/count.mjs";
 
 /** Returns the path of a file of this repository. */
 export const ours = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 
-export const COMMAND = ours("web/pkg/cli/splitbrain.js");
-export const go = execFileSync(ours("tools/go.sh"), { encoding: "utf8" }).trim();
-export const env = { ...process.env, CI: "1", PATH: dirname(go) + delimiter + process.env.PATH };
+/** The path of Go; empty if there is none, which only the tests that build a lab notice. */
+export const go = spawnSync(ours("tools/go.sh"), { encoding: "utf8" }).stdout.trim();
+export const env = { ...process.env, CI: "1", PATH: (go && dirname(go) + delimiter) + process.env.PATH };
 
 /** Returns a function that runs the command in `folder` to its end. Its argument has the words, with spaces between them. */
 export const commandIn =
   (folder, environment = env) =>
-  (words) =>
-    spawnSync(process.execPath, [COMMAND, ...words.split(" ")], { cwd: folder, encoding: "utf8", env: environment });
+  (words) => {
+    count("command");
+    return spawnSync(process.execPath, [COMMAND, ...words.split(" ")], {
+      cwd: folder,
+      encoding: "utf8",
+      env: environment,
+    });
+  };
 
 /** Starts the command in `folder`. `next` waits for a match in what it has printed since the last match, and `stop` is Ctrl+C. */
 export function started(folder, words) {
+  count("command");
   const child = spawn(process.execPath, [COMMAND, ...words.split(" ")], { cwd: folder, env });
   const closed = once(child, "close");
   let [unread, hasEnded, wake] = ["", false, () => {}];

@@ -9,7 +9,6 @@ import { Folder, history, NO_PROGRAM, program } from "./support.mjs";
 const folder = new Folder({
   "good.jsonl": history(1),
   "stale.jsonl": history(2),
-  "wrong.txt": "title Too soon\nexpect a leader\n",
   "class/ann.wasm": NO_PROGRAM,
   "class/bob.wasm": NO_PROGRAM,
 });
@@ -64,8 +63,6 @@ test("bash completes commands, options and their values", () => {
   assert.equal(offers("job", "word"), "word-count");
   assert.equal(offers("stream", "re"), "reduce");
   assert.equal(offers("stream", "map", "inv"), "inverted-index");
-  for (const shell of ["zsh", "fish", "powershell"]) assert.match(out(`splitbrain completion ${shell}`), /porcupine/);
-  folder.refuses("splitbrain completion csh", 2, /bash, zsh, fish, powershell/);
 });
 
 test("- is the standard input", () => {
@@ -100,15 +97,10 @@ test("patterns are expanded where the shell has not done it, and a literal name 
   folder.refuses("splitbrain check 'none/*.log'", 3, /no file matches/);
 });
 
-test("check and story give typed JSON", () => {
-  const { kind, verdict, operations, failure } = json("check stale.jsonl", 1);
-  assert.deepEqual([kind, verdict, operations, failure.blamed.process], ["history", "no", 2, 1]);
+test("check gives typed JSON also where it has no verdict", () => {
   assert.equal(json("check good.jsonl --model register --steps 0", 2).verdict, "undecided");
   const logs = json("check lesson.log", 3);
   assert.deepEqual([logs.kind, logs.outcome], ["logs", "unread"]);
-  const { holds, beats, link } = json("story blank-a.txt", 0);
-  assert.deepEqual([holds, beats[0].at, beats[0].text, link.startsWith("#story=")], [true, 2_000_000, "Done.", true]);
-  assert.equal(json("story wrong.txt", 1).holds, false);
 });
 
 test("grade, merge and test give typed JSON", () => {

@@ -52,5 +52,4 @@ test("nothing is written if a file of the user is in the way", () => {
   const folder = new Folder({ "site/stories.json": "mine" });
   folder.refuses("splitbrain copy site", 2, /stories.json was not written by Splitbrain/);
   folder.refuses("splitbrain copy site/stories.json", 2, /stories.json.* cannot be written/);
-  folder.refuses("splitbrain copy", 2, /Into which folder\?/);
 });

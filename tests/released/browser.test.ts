@@ -6,6 +6,7 @@ import { chromium, type Locator, type Page } from "playwright-core";
 import { afterAll, expect } from "vitest";
 import { serve } from "../../tools/serve.mjs";
 import { limitFrameRate } from "../page/support/frames.mjs";
+import { count } from "../support/count.mjs";
 import { having, keepsWorking, type Release, ROOT, some, stillOpens } from "./promise.js";
 
 const site = await serve(join(ROOT, "www/dist"), 0);
@@ -19,6 +20,7 @@ async function visit(
   look: (page: Page) => Promise<void>,
 ): Promise<void> {
   const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
+  count("visit");
   const page = await browser.newPage({
     viewport: { width: 1440, height: 1400 },
     serviceWorkers: "block",
@@ -151,6 +153,40 @@ keepsWorking(
   having("programs/job.html"),
 );
 
+keepsWorking(
+  "an author's page has its snippet and its figures, with their attributes",
+  (release) =>
+    visit(release, {}, async (page) => {
+      await page.goto(`${site.address}figures.html`);
+      const snippet = page.frameLocator("iframe");
+      await snippet.locator("figcaption").getByText("The put is answered").waitFor();
+      await snippet.locator("sb-service .path").filter({ hasText: "put ship Rachel" }).waitFor();
+      await snippet.getByTitle("Simulated time").getByText("3.106 s").waitFor();
+
+      const election = page.locator("#election");
+      await election.locator("figcaption").getByText("Who leads?").waitFor();
+      await election.locator('sb-stage [aria-pressed="true"]').filter({ hasText: "S2" }).waitFor();
+      expect(await election.getByRole("button", { name: "Open in the playground" }).count()).toBe(0);
+      const picture = 'document.querySelector("#election").toBlob("svg").then((blob) => blob.text())';
+      expect(await page.evaluate(picture)).toContain("Who leads?");
+      await election.getByRole("slider").press("Home");
+      await election.getByTitle("Simulated time").getByText("0.200 s").waitFor();
+      await election.getByRole("slider").press("End");
+      await election.getByRole("button", { name: "Stop it" }).click();
+      await election.locator(".server.down").waitFor();
+
+      const logs = page.locator("#logs");
+      await logs.scrollIntoViewIfNeeded();
+      await logs.locator("sb-log-grid").first().waitFor();
+      await logs.getByRole("button", { name: /^Pause/ }).waitFor();
+      await page
+        .locator('#job sb-data-flow [aria-pressed="true"]')
+        .filter({ hasText: /rain\s*3/ })
+        .waitFor();
+    }),
+  having("programs/figures.html"),
+);
+
 /** Loads the page anew, also if only the fragment of the address changes. */
 async function load(page: Page, address: string): Promise<void> {
   await page.goto("about:blank");
@@ -170,6 +206,10 @@ interface Links {
   readonly protocols: Record<string, string>;
   /** The title of the page at each address, and the view or section that it shows. */
   readonly places?: Record<string, [title: string, part?: string]>;
+  /** A heading that the page has only at this address. */
+  readonly headings: Record<string, string>;
+  /** A run in which an operation is followed. */
+  readonly followed: string;
   readonly ownStory: string;
   readonly logs: string;
 }
@@ -220,6 +260,21 @@ stillOpens(
       await expectLogPattern(page, release);
     }),
   having("logs/ships.log"),
+);
+
+stillOpens(
+  "the links to a followed operation, a drawing of logs, an exercise and each experiment open",
+  (release) =>
+    visit(release, {}, async (page) => {
+      const { followed, headings } = release.json<Links>("links.json");
+      await page.goto(site.address + followed);
+      await page.locator("sb-service .path").filter({ hasText: "put ship Rachel" }).waitFor();
+      for (const [link, name] of some(Object.entries(headings))) {
+        await page.goto(site.address + link);
+        await page.getByRole("heading", { name }).waitFor();
+      }
+    }),
+  havingKey("links.json", "headings"),
 );
 
 // What a visitor sees is compared, and not what is stored, so that the page may move things to other keys.
@@ -358,7 +413,7 @@ stillOpens(
       await expectTyped(programIn(page, "Mine"), "// my protocol");
     });
   },
-  havingKey("storage.json", "splitbrain.job-options/"),
+  havingKey("storage.json", "splitbrain.history-text"),
 );
 
 stillOpens(
@@ -390,4 +445,26 @@ stillOpens(
       await page.getByRole("button", { name: /^N1, first/ }).waitFor();
     }),
   having("stored-logs.json"),
+);
+
+stillOpens(
+  "a tab that is reloaded has both branches of its run, its drawing of logs and the settings of its job",
+  (release) => {
+    const stored = release.json<Record<string, string>>("storage.json");
+    return visit(release, stored, async (page) => {
+      await restoreSession(page, release);
+      await page.goto(`${site.address}#kv`);
+      await page.getByText("C1> put ship Rachel").waitFor();
+      await page.getByRole("combobox", { name: "Branch" }).selectOption({ label: "Original run" });
+      await page.getByText("C1> put ship Rachel").waitFor({ state: "detached" });
+      await page.getByText("C1> put ship Pequod").waitFor();
+
+      await page.goto(`${site.address}#raft/logs`);
+      expect(await field(page, "Rows").inputValue()).toBe(stored["splitbrain.drawing"]);
+      await page.goto(`${site.address}#mapreduce`);
+      await page.getByRole("radio", { name: "as in the paper", checked: true }).waitFor();
+      expect(await field(page, "k").inputValue()).toBe("2");
+    });
+  },
+  havingKey("storage.json", "splitbrain.drawing"),
 );

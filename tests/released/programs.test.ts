@@ -1,12 +1,13 @@
 // Programs that were written against a release compile and run unchanged, and all that it declared is still there.
 
-import { cpSync, existsSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import init, { setProtocolInterpreter, story } from "splitbrain/labs";
 import initScript, { runProtocol } from "splitbrain/script";
 import { expect, test } from "vitest";
 import { packed, scratch } from "../embedding/support/packed.mjs";
+import { SHORT_RUN } from "../support/command.mjs";
 import { breaks } from "./declarations.js";
 import { addLabs } from "./labs.js";
 import { having, keepsWorking, LATEST, RELEASES, ROOT, run, some } from "./promise.js";
@@ -46,7 +47,7 @@ keepsWorking("a program in TypeScript compiles, and prints what it printed", ({ 
   cpSync(path("programs/library.mts"), join(folder, "library.mts"));
   const options = "--strict --skipLibCheck false --target es2022 --module nodenext --lib es2023,dom".split(" ");
   run([join(ROOT, "node_modules/.bin/tsc"), ...options, "library.mts"], folder);
-  expect(run([process.execPath, "library.mjs"], folder)).toBe(text("programs/library.txt"));
+  expect(run([process.execPath, SHORT_RUN, "library.mjs"], folder)).toBe(text("programs/library.txt"));
 });
 
 /** The examples of the story language, by the titles of its parts. */
@@ -96,10 +97,27 @@ keepsWorking(
   having("runs/shelf-paxos.json"),
 );
 
+keepsWorking(
+  "every newer name of a message or an example program is understood",
+  ({ text }) => expectUnderstood(text("story-lines.txt").trimEnd().split("\n")),
+  having("story-lines.txt"),
+);
+
 // This also builds the example `check-history`, which a shell script below calls.
 test("without the switch, the Rust programs of all releases compile and run, and their saved runs replay", () => {
   expect(run(["tests/released/outside/cargo.sh", "test", "--test", "promises"])).toMatch(/ok\. [1-9]\d* passed/);
 });
+
+/** Returns a folder whose `splitbrain` runs the installed command, and counts its starts as `count` does. */
+function commandFolder(): string {
+  const bin = scratch();
+  const script = `#!/bin/sh
+echo command >>"\${SPLITBRAIN_COUNTS:-/dev/null}"
+exec "${process.execPath}" ${SHORT_RUN} "${join(folder, "node_modules/.bin/splitbrain")}" "$@"
+`;
+  writeFileSync(join(bin, "splitbrain"), script, { mode: 0o755 });
+  return bin;
+}
 
 keepsWorking("a shell script finds every command, flag and exit code", (release) => {
   const { has, unpack } = release;
@@ -107,6 +125,6 @@ keepsWorking("a shell script finds every command, flag and exit code", (release)
   const cwd = scratch();
   unpack("programs", cwd);
   if (has("logs")) unpack("logs", join(cwd, "logs"));
-  const places = [join(folder, "node_modules/.bin"), examples, addLabs(cwd, release)].join(":");
+  const places = [commandFolder(), examples, addLabs(cwd, release)].join(":");
   run(["env", `PATH=${places}`, "bash", "commands.sh"], cwd);
 });

@@ -38,8 +38,13 @@ export class Release {
   };
 }
 
-export const LATEST = new Release("286b7fbf", "1.0.0");
-export const RELEASES = [new Release("37cb9c0", "0.1.0"), new Release("86b51139", "1.0.0"), LATEST];
+export const LATEST = new Release("4aedf8d1", "1.1.0");
+export const RELEASES = [
+  new Release("37cb9c0", "0.1.0"),
+  new Release("86b51139", "1.0.0"),
+  new Release("286b7fbf", "1.0.0"),
+  LATEST,
+];
 
 /** Returns the list, and throws if it is empty: a loop over nothing would pass. */
 export function some<T>(list: T[]): T[] {

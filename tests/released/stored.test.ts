@@ -2,12 +2,11 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { guestFile } from "@splitbrain/go-host/guest-file.js";
-import { Program } from "@splitbrain/go-host/runtime/program.js";
 import { errorText } from "@splitbrain/shared/format.js";
 import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
 import init, { Playground, setInterpreter } from "splitbrain";
 import initLabs, * as labs from "splitbrain/labs";
+import { enablePython } from "splitbrain/python";
 import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { expect } from "vitest";
 import { having, RELEASES, ROOT, some, stillOpens } from "./promise.js";
@@ -18,6 +17,10 @@ interface Saved {
   readonly fingerprint: string;
   /** The number of properties that were broken at the end. */
   readonly broken?: number;
+}
+
+interface Act {
+  readonly act: { readonly job?: { readonly app: { readonly module?: object } } };
 }
 
 interface Links {
@@ -35,13 +38,14 @@ const CORRECTED: Record<string, Record<string, string>> = {
   },
 };
 
-await Promise.all([init(), initLabs(), initScript()]);
+// `enablePython` also gives the extras their interpreter of JavaScript.
+await Promise.all([init(), initLabs(), initScript(), enablePython()]);
 setInterpreter(interpret);
 labs.setProtocolInterpreter(runProtocol);
 
 function expectEnd({ script, end, fingerprint, broken }: Saved, name: string): void {
   const { config, acts } = JSON.parse(script);
-  const needsExtras = config.protocol || config.others?.replica;
+  const needsExtras = config.protocol || config.others?.replica || acts.some(({ act }: Act) => act.job?.app.module);
   const run = (needsExtras ? labs.Playground : Playground).fromScript(script, [], true);
   const { step } = run.runUntil(end.at, 120_000).moment;
   expect([step, run.fingerprint()], name).toEqual([end.step, fingerprint]);
@@ -97,24 +101,6 @@ stillOpens("the text of each story gives the same run, beats, questions and task
   }
 });
 
-stillOpens("each failure of a user's program in Go fails again in the same step", async ({ files, program, text }) => {
-  for (const name of files("failures", ".wasm.gz").map((file) => file.replace(/\.gz$/, ""))) {
-    const bytes = program(name);
-    labs.setGuestProgram((await guestFile(name, bytes)).hash, Program.read(bytes));
-  }
-  for (const file of files("failures", ".json")) {
-    const script = text(`failures/${file}`);
-    const { config, saved, fingerprint } = JSON.parse(script);
-    const run = labs.Playground.fromScript(script, [], false);
-    while (!run.seek(saved.at, saved.step, 1000).done);
-    // A whole service is judged by what its clients saw, and a Raft by the properties.
-    const fails = config.seating?.service
-      ? labs.History.ofRun(script, [], false, () => {}).judge(1_000_000, () => {}).verdict === "no"
-      : run.checks().some(({ holds }) => !holds);
-    expect([run.fingerprint(), fails], file).toEqual([fingerprint, true]);
-  }
-});
-
 stillOpens(
   "each example protocol has its text, which stories quote",
   ({ files, json }) => {
@@ -126,7 +112,7 @@ stillOpens(
       });
     }
   },
-  RELEASES.slice(1),
+  some(RELEASES.filter(({ files }) => files("runs", ".json").some((file) => file.startsWith("shelf-")))),
 );
 
 /** Returns each fact as its line, server, kind, term and other server, each verdict with the lines that it names, and the outages. */

@@ -2,8 +2,13 @@
 //
 // The files are rustdoc's JSON. The program names every public path, method and field, matches each exhaustive enum without a wildcard, and
 // destructures each struct with only public fields without `..`. README.md says when to run this.
+//
+// With the switch, any type may grow. So `--growing` adds the wildcards, and leaves out the types of constants, which can be arrays.
 
 import { readFileSync } from "node:fs";
+import { parseArgs } from "node:util";
+
+const { values, positionals: files } = parseArgs({ options: { growing: { type: "boolean" } }, allowPositionals: true });
 
 /**
  * A node of rustdoc's JSON, whose format changes with the version of Rust.
@@ -13,9 +18,12 @@ import { readFileSync } from "node:fs";
 /** The traits of the standard library and of serde whose loss is noticed. They have no parameters. */
 const TRAITS = /^(Clone|Copy|Debug|Default|Display|Eq|Error|Hash|Iterator|Ord|PartialOrd|Send|Serialize|Sync)$/;
 
-const HEAD = `//! Compiles only while the crates have every public item of this release, and no exhaustive type has grown. Written by list-api.mjs.
+const CONDITION = values.growing
+  ? "that this release had with the switch"
+  : "of this release, and no exhaustive type has grown";
+const HEAD = `//! Compiles only while the crates have every public item ${CONDITION}. Written by list-api.mjs.
 
-#![allow(warnings)]
+#![allow(warnings, clippy::all)]
 
 use serde::{Deserialize, Serialize, de::{DeserializeOwned, MapAccess}};
 use splitbrain_mit as splitbrain_course;
@@ -35,7 +43,7 @@ const variantOf = (value) => (typeof value === "string" ? [value, null] : (Objec
 /** @type {(parts: string[]) => string} */
 const angled = (parts) => (parts.length > 0 ? `<${parts.join(", ")}>` : "");
 /** @type {(item: Json) => boolean} */
-const isExhaustive = (item) => !item.attrs.includes("non_exhaustive");
+const isExhaustive = (item) => !values.growing && !item.attrs.includes("non_exhaustive");
 
 class Crate {
   /** @type {string[]} */
@@ -87,7 +95,7 @@ class Crate {
     const it = `It${angled(parameters)}`;
     /** @type {string[]} */
     const uses = [];
-    if (kind === "constant") uses.push(`const _: ${this.#type(inner.type)} = It;`);
+    if (kind === "constant" && !values.growing) uses.push(`const _: ${this.#type(inner.type)} = It;`);
     if (kind === "trait") uses.push(...this.#useMembers(inner.items, "This", [inner.generics], [`This: ${it}`]));
     if (kind === "struct" || kind === "enum") {
       const impls = inner.impls.map((/** @type {number} */ id) => this.index[id].inner.impl);
@@ -220,5 +228,5 @@ class Crate {
   };
 }
 
-const crates = process.argv.slice(2).map((file) => new Crate(JSON.parse(readFileSync(file, "utf8"))));
+const crates = files.map((file) => new Crate(JSON.parse(readFileSync(file, "utf8"))));
 console.log([HEAD, ...crates.flatMap(({ lines }) => lines)].join("\n"));

@@ -43,12 +43,18 @@ fn the_programs_of_releases_run() {
 }
 
 /// `stored.test.ts` expects the same fingerprints of the WebAssembly modules, which are built with the switch.
+/// A run with a newer setting must be refused, and not replayed without that setting.
 #[test]
 fn the_saved_runs_of_releases_end_where_they_ended() {
     let mut replayed = 0;
     for (_, file) in released("runs", "json") {
         let recorded: Value = serde_json::from_str(&fs::read_to_string(&file).unwrap()).unwrap();
         let saved = SavedRun::<Watch>::from_json(recorded["script"].as_str().unwrap());
+        if recorded["needsSwitch"] == true {
+            let error = saved.err().unwrap_or_else(|| panic!("{file:?} opens without its newer setting"));
+            assert!(error.to_string().contains("--cfg splitbrain_unstable"), "{file:?}: {error}");
+            continue;
+        }
         let saved = saved.unwrap_or_else(|error| panic!("{file:?}: {error}"));
         // The interpreter of JavaScript is no part of the crate.
         if saved.to_json().unwrap().contains(r#""script":{"#) {

@@ -2,6 +2,19 @@
 /* tslint:disable */
 /* eslint-disable */
 
+/** A node's number, or its name: `S1`, `C1`, `coordinator`, `store`, `W1`. */
+export type NodeRef = NodeId | string;
+
+/** An argument in which each node may be given by its name. */
+export type WithNames<T> = {
+    [K in keyof T]: K extends "node" | "client" | "from" | "to" | "vote" ? T[K] | string
+        : K extends "voters" ? NodeRef[]
+        : K extends "groups" ? NodeRef[][]
+        : WithNames<T[K]>;
+};
+
+
+
 /** The settings with which a run begins. Missing ones are as in `Playground.defaultConfig()`. */
 export interface Config {
     /** Raft servers, 1 to 101; 0 with a `protocol`, or with workers, a plain coordinator and no clients. */
@@ -36,7 +49,7 @@ export interface Config {
     diskLatency: [Micros, Micros];
     /** How often an idle leader sends heartbeats. */
     heartbeat: Micros;
-    /** The shortest and the longest election time-out. */
+    /** The shortest and the longest election timeout. */
     electionTimeout: [Micros, Micros];
     /** The size of a server's Raft state, in bytes, near which it takes a snapshot; null if it never does. */
     maxRaftState?: number | null;
@@ -48,6 +61,10 @@ export interface Config {
     preVote?: boolean;
     /** Whether a leader that no majority answers steps down. */
     checkQuorum?: boolean;
+    /** Whether a new leader appends a no-op entry, and so commits the entries of earlier terms without waiting for a command. */
+    noOp?: boolean;
+    /** The state in which each server starts. `log` has the term of each entry, and `term` is by default the highest of all. */
+    logs?: { log?: number[]; term?: number; vote?: NodeId; commit?: number; leader?: boolean; crashed?: boolean }[];
     /** The protection against repeated requests: sessions, or versions of the keys, as in MIT's labs since 2025. */
     service?: "sessions" | "versions";
     /** How reads are answered: by way of the log, by asking a majority who leads, under a lease, or locally, against the rules. */
@@ -65,7 +82,7 @@ export interface Config {
      * `Snapshot` is called between two commands, as in MIT's tests, and a goroutine that waits in a loop lets the others run.
      * With `service` the program is a whole key/value service, and the clients run its `Clerk`.
      */
-    seating?: { datesApart?: boolean; snapshotsBetween?: boolean; parksBusyWaits?: boolean; service?: boolean };
+    seating?: { datesApart?: boolean; snapshotsBetween?: boolean; parksBusyWaits?: boolean; delaysGoroutines?: boolean; service?: boolean };
     /** How long a MapReduce task may be in progress before another worker gets it. */
     taskTimeout?: Micros;
     /** How long a task must be in progress before an idle worker makes a backup attempt at it; null for none. */
@@ -78,6 +95,43 @@ export interface Config {
     host?: "service" | "tester";
     /** The names of rules that are off from the beginning. */
     without?: string[];
+    /**
+     * Whether the run's fingerprint leaves out the texts and lines of errors in users' code, which a later release may word otherwise.
+     * Set it for a new run.
+     */
+    stableFingerprint?: boolean;
+    /** The bytes that each node can send in a second, and also receive: 1,000 to 10^12, or null for no limit. */
+    bandwidth?: number | null;
+    /** The bytes that each disk can write in a second; null for no limit. */
+    diskBandwidth?: number | null;
+    /** The racks or regions in which the nodes stand. See also `Playground.preset`. */
+    topology?: Topology | null;
+    /** Whether waiting entries share a disk write and a message. */
+    batching?: boolean;
+    /** Whether a leader writes entries to its disk while it sends them to its followers. */
+    parallelWrite?: boolean;
+    /** Whether MapReduce works as in MIT's lab, or as in the paper. */
+    mapReduce?: "lab" | "paper";
+    /** Whether a free worker gets a waiting task at once. The paper's MapReduce always does that. */
+    longPoll?: boolean;
+}
+
+/** The names that `Playground.preset` takes. */
+export type PresetName = "one-data-centre" | "three-regions" | "five-regions" | "racks";
+
+/** The settings of a preset. */
+export type Preset = Pick<Config, "latency" | "diskLatency" | "electionTimeout" | "bandwidth" | "diskBandwidth" | "topology">;
+
+/** The sites of a cluster. A site is a rack or a region. */
+export interface Topology {
+    /** The names of 1 to 32 sites. */
+    sites: string[];
+    /** The round trip between each two sites: the same in both directions, and 0 within a site. Half of it is added to `latency`. */
+    roundTrips: Micros[][];
+    /** The sites of nodes: `{ S1: "East US" }`. Otherwise the first node of each kind is in the first site, the second in the second, and so on. */
+    placement?: Record<string, string>;
+    /** The bytes that a site can send to all others in a second, and also receive from them; null for no limit. */
+    bandwidth?: number | null;
 }
 
 /** One thing done to the cluster. Ratios are per mille. */
@@ -91,6 +145,7 @@ export type Action =
 | { do: "put-at"; client: NodeId; key: string; value: string; version: number }
 | { do: "lock" | "unlock"; client: NodeId; key: string }
 | { do: "load"; client: NodeId; every: Micros; keys: number; writes: number; hot?: number; cas?: number; deletes?: number; locks?: number }
+| { do: "concurrent"; client: NodeId; requests: number; writes: number; valueBytes?: number }
 | { do: "quiet"; client: NodeId }
 | { do: "start"; node: NodeId; command: string }
 | { do: "snapshot"; node: NodeId; index: number }
@@ -102,18 +157,23 @@ export type Action =
 | { do: "network"; mode: "reliable" | "unreliable" | "reordering" }
 | { do: "rule"; rule: string; on: boolean };
 
-/** Rust's names, in which `Fault` is written. */
+/** A duration in microseconds. */
+type Span = Micros;
+/** The shortest and the longest duration. */
+type Range = [Span, Span];
+/** A link delivers its messages, loses them, or keeps them until it is opened. */
+type Gate = "open" | "cut" | "hold";
+/** The `id` of one of `frame().flights`. */
+type FlightId = number;
+type FlightAction = "drop" | "duplicate" | "corrupt" | "deliver" | "hold" | "release" | { delay: Span } | { hurry: Span };
+
+/** @deprecated These are Rust's names, in which release 1.0 wrote `Fault`. */
 type Option<T> = T | null;
 type Vec<T> = T[];
 type String = string;
 type i32 = number;
 type u32 = number;
 type u64 = number;
-type Span = Micros;
-type Range = [Span, Span];
-type Gate = "open" | "cut" | "hold";
-type FlightId = number;
-type FlightAction = "drop" | "duplicate" | "corrupt" | "deliver" | "hold" | "release" | { delay: Span } | { hurry: Span };
 
 
 
@@ -187,6 +247,10 @@ export interface Client {
      * Its random load, if it has one.
      */
     load: Load | null;
+    /**
+     * Its concurrent load, while it has one or still waits for answers to it.
+     */
+    concurrent?: ConcurrentLoad;
     /**
      * The locks that it has or wants.
      */
@@ -268,6 +332,24 @@ export interface Write {
 }
 
 /**
+ * A fault that led to a step without being among its causes, such as the crash before an election timeout.
+ */
+export interface BlamedFault {
+    /**
+     * The number of the fault's own step.
+     */
+    number: number;
+    /**
+     * The time of the fault.
+     */
+    at: Micros;
+    /**
+     * A sentence that names the fault and its effect.
+     */
+    text: string;
+}
+
+/**
  * A file that can be read.
  */
 export interface StoredFile {
@@ -322,9 +404,9 @@ export interface ShardGroup {
  */
 export interface JobInput {
     /**
-     * The program.
+     * The program. A `module` has the whole programming model, and needs `splitbrain/extras`. A `script` has that of release 1.0.
      */
-    app: "word-count" | "inverted-index" | "sort" | "url-frequency" | "reverse-links" | "map-timing" | "reduce-timing" | "job-count" | "early-exit" | "crash" | { grep: { pattern: string } } | { script: { code: string } };
+    app: "word-count" | "inverted-index" | "sort" | "url-frequency" | "reverse-links" | "map-timing" | "reduce-timing" | "job-count" | "early-exit" | "crash" | { grep: { pattern: string } } | { script: { code: string } } | { module: { code: string; files?: Record<string, string>; params?: Record<string, string> } };
     /**
      * The number of reduce tasks, and so of output files: 1 to 1,000.
      */
@@ -364,7 +446,7 @@ export interface Job {
      */
     code: string | null;
     /**
-     * The stage that the job has reached.
+     * The stage that the job has reached. A chain of jobs is done only after its last one.
      */
     phase: "loading" | "map" | "reduce" | "done" | "failed";
     /**
@@ -388,7 +470,7 @@ export interface Job {
      */
     doneAt: Micros | null;
     /**
-     * The number of times that a task became idle again because of a time-out.
+     * The number of times that a task became idle again because of a timeout.
      */
     reissued: number;
     /**
@@ -419,7 +501,7 @@ export interface Job {
 }
 
 /**
- * A key of a store. Long texts are cut and end in "…".
+ * A key of a store. Long texts are cut and end in "…", unless the query has `whole`.
  */
 export interface StoredKey {
     /**
@@ -460,6 +542,28 @@ export interface FollowerProgress {
      * The mode in which the leader sends entries to this follower.
      */
     sending: "replicating" | "probing" | "installing";
+}
+
+/**
+ * A load that keeps many requests open.
+ */
+export interface ConcurrentLoad {
+    /**
+     * The number of requests that it keeps open; 0 once it has been stopped.
+     */
+    requests: number;
+    /**
+     * The share of puts, per mille. The other operations are gets.
+     */
+    writes: number;
+    /**
+     * The length to which values are padded.
+     */
+    valueBytes: number;
+    /**
+     * The number of requests that are open now.
+     */
+    open: number;
 }
 
 /**
@@ -533,7 +637,7 @@ export interface Mark {
     /**
      * The kind of event.
      */
-    kind: "election" | "leader" | "term" | "commit" | "fault" | "violation" | "job" | "role" | "feat" | "duplicate" | "snapshot" | "install" | "retry" | "lost-reply" | "task-timeout" | "breach";
+    kind: "election" | "leader" | "term" | "commit" | "fault" | "violation" | "job" | "role" | "feat" | "duplicate" | "snapshot" | "install" | "retry" | "lost-reply" | "task-timeout" | "worker-failed" | "breach";
     /**
      * The node, if the event concerns a single node.
      */
@@ -700,7 +804,7 @@ export interface Frame {
      */
     nodes: Node[];
     /**
-     * All messages that are on their way, oldest first.
+     * All messages that are on their way, oldest first. Under a concurrent load, a sample of them.
      */
     flights: Flight[];
     /**
@@ -715,6 +819,10 @@ export interface Frame {
      * The number of properties that hold and that are violated.
      */
     verdict: Verdict;
+    /**
+     * The most serious violation so far. The properties of a user's protocol are not ranked, so it has none.
+     */
+    worst: Worst | null;
     /**
      * Whether the history of the clients is linearizable so far.
      */
@@ -822,6 +930,10 @@ export interface Node {
      */
     kind: string;
     /**
+     * The name of its rack or region, if the cluster has a topology.
+     */
+    site?: string;
+    /**
      * The other nodes with which it can exchange messages, in order.
      */
     peers: NodeId[];
@@ -838,7 +950,7 @@ export interface Node {
      */
     timers: Timer[];
     /**
-     * The disk writes that are not finished, oldest first.
+     * The disk writes that are not finished, oldest first. Under a concurrent load, at most 32.
      */
     writes: Write[];
     /**
@@ -1239,6 +1351,10 @@ export interface ToldStep {
      * The reasons that the node gave for its decisions.
      */
     notes: string[];
+    /**
+     * The fault behind a timeout or a lost message. Only `why` sets it, on the first step that has one.
+     */
+    fault?: BlamedFault;
 }
 
 /**
@@ -1536,7 +1652,7 @@ export interface Way {
      */
     number: number;
     /**
-     * The operation as users type it, for example `put x 1`.
+     * The operation as users type it, for example `put x 1`. Long keys and values are shortened.
      */
     text: string;
     /**
@@ -1628,7 +1744,7 @@ export interface UnexplainedOperation {
      */
     text: string;
     /**
-     * The answer.
+     * The answer, cut after 120 characters.
      */
     reply: string;
     /**
@@ -1670,7 +1786,7 @@ export interface Interval {
      */
     called: When;
     /**
-     * The times of its first eight time-outs.
+     * The times of its first eight timeouts.
      */
     retries: Micros[];
     /**
@@ -1779,6 +1895,10 @@ export interface MachineQuery {
      * The text with which all other keys must begin.
      */
     prefix?: string;
+    /**
+     * True to get long keys and values in full.
+     */
+    whole?: boolean;
 }
 
 /**
@@ -1794,6 +1914,36 @@ export interface ReplyDrop {
      * retry into its log too.
      */
     isolate?: boolean;
+}
+
+/**
+ * Statistics of the answers to clients in a range of time.
+ */
+export interface ServiceSummary {
+    /**
+     * The beginning of the range that was counted.
+     */
+    from: Micros;
+    /**
+     * Its end.
+     */
+    to: Micros;
+    /**
+     * The number of answers.
+     */
+    answers: number;
+    /**
+     * The number of answers in a second.
+     */
+    throughput: number;
+    /**
+     * The median latency, within 2 %; 0 if there was no answer.
+     */
+    median: Micros;
+    /**
+     * The 99th percentile, within 2 %.
+     */
+    p99: Micros;
 }
 
 /**
@@ -1816,6 +1966,14 @@ export interface Service {
      * The longest time for which a client had waited.
      */
     longest: Micros[];
+    /**
+     * The median of these times, within 2 %.
+     */
+    median: Micros[];
+    /**
+     * Their 99th percentile, within 2 %.
+     */
+    p99: Micros[];
 }
 
 /**
@@ -1823,13 +1981,21 @@ export interface Service {
  */
 export interface Returned {
     /**
-     * The reply.
+     * The reply as text, with the whole value that a get has read. Programs should read `kind` and `value`.
      */
     reply: string;
+    /**
+     * The value that a get has read.
+     */
+    value?: string;
     /**
      * The kind of reply. `missing` is the reply to a get of a key that does not exist.
      */
     kind: "ok" | "value" | "missing" | "refused" | "maybe";
+    /**
+     * The version that a get has read, if keys have versions.
+     */
+    version?: number;
     /**
      * The time at which the client received it.
      */
@@ -1899,6 +2065,32 @@ export interface LinearizationPoint {
 }
 
 /**
+ * The most serious violation of a run.
+ */
+export interface Worst {
+    /**
+     * The name of the property.
+     */
+    name: string;
+    /**
+     * True for the five guarantees in Figure 3 of the Raft paper.
+     */
+    isInFigure3: boolean;
+    /**
+     * The time of the violation.
+     */
+    at: Micros;
+    /**
+     * A sentence that describes it.
+     */
+    text: string;
+    /**
+     * The nodes concerned.
+     */
+    nodes: NodeId[];
+}
+
+/**
  * The number of properties that hold and that are violated.
  */
 export interface Verdict {
@@ -1952,6 +2144,10 @@ export interface FurtherOperations {
      * One more operation, if it is still kept.
      */
     pinned?: OperationId;
+    /**
+     * True to cut each reply after 120 characters and to leave out its `value`, so that long values do not slow down a drawing.
+     */
+    shorten?: boolean;
 }
 
 /**
@@ -1970,6 +2166,24 @@ export interface JobOutput {
      * True if the output equals that of a sequential run.
      */
     equal: boolean;
+}
+
+/**
+ * The parts of an operation's latency along its critical path. They add up to it exactly.
+ */
+export interface OperationTime {
+    /**
+     * The time of its messages, with redirects, and with their queueing for bandwidth.
+     */
+    network: Micros;
+    /**
+     * The time of the writes that saved its entry.
+     */
+    disk: Micros;
+    /**
+     * The rest: it waited for earlier writes or rounds of heartbeats, for a timeout, or for the end of a fault.
+     */
+    waiting: Micros;
 }
 
 /**
@@ -2319,32 +2533,97 @@ export interface Linearizability {
 }
 
 export type Fault =
-| { do: "crash"; node: NodeId }
-| { do: "restart"; node: NodeId }
-| { do: "pause"; node: NodeId }
-| { do: "resume"; node: NodeId }
-| { do: "slow"; node: NodeId; by: Span }
-| { do: "drift"; node: NodeId; ppm: i32 }
-| { do: "fire"; node: NodeId; timer: String }
-| { do: "postpone"; node: NodeId; timer: String; by: Span }
-| { do: "link"; from: NodeId; to: NodeId; state: Gate }
-| { do: "quality"; from?: Option<NodeId>; to?: Option<NodeId>; latency?: Option<Range>; loss?: Option<u32>; duplication?: Option<u32>; reordering?: Option<u32> }
-| { do: "partition"; groups: Vec<Vec<NodeId>> }
-| { do: "isolate"; node: NodeId }
-| { do: "heal" }
-| { do: "flight"; flight: FlightId; fate: FlightAction }
-| { do: "disk"; node: NodeId; latency: Range }
-| { do: "stall"; node: NodeId }
-| { do: "unstall"; node: NodeId }
-| { do: "wipe"; node: NodeId }
-| { do: "lie"; node: NodeId }
-| { do: "flush" }
-| { do: "reseed"; seed: u64 };
+| {
+    /** The process ends at once: volatile state, armed timers and writes that have not completed are gone. */
+    do: "crash"; node: NodeId;
+}
+| {
+    /** A crashed node boots from what its disk holds. */
+    do: "restart"; node: NodeId;
+}
+| {
+    /** The process stops taking inputs, and keeps them for later. */
+    do: "pause"; node: NodeId;
+}
+| {
+    /** A paused process goes on. */
+    do: "resume"; node: NodeId;
+}
+| {
+    /** The node takes `by` longer to handle each message. Zero restores its normal speed. */
+    do: "slow"; node: NodeId; by: Span;
+}
+| {
+    /** The node's clock runs fast (or slow, if negative) by `ppm` parts per million: -500,000 to 1,000,000. */
+    do: "drift"; node: NodeId; ppm: number;
+}
+| {
+    /** A running timer, such as `election` or `heartbeat`, fires now. */
+    do: "fire"; node: NodeId; timer: string;
+}
+| {
+    /** A running timer is delayed by `by`. */
+    do: "postpone"; node: NodeId; timer: string; by: Span;
+}
+| {
+    /** One direction of a link opens, is cut, or holds what is sent. Opening it releases what it held. */
+    do: "link"; from: NodeId; to: NodeId; state: Gate;
+}
+| {
+    /** Links change: of one pair, of all from or to a node, or of all nodes. What is left out stays as it is. `loss`, `duplication` and `reordering` count messages per thousand. */
+    do: "quality"; from?: NodeId | null; to?: NodeId | null; latency?: Range | null; loss?: number | null; duplication?: number | null; reordering?: number | null;
+}
+| {
+    /** Links between the groups are cut and those within each are opened. A node in no group keeps its links, so a client that is left out still reaches every side. In a world with holding partitions, the links hold their messages instead. */
+    do: "partition"; groups: NodeId[][];
+}
+| {
+    /** Every link of the node is cut, both ways, or holds its messages as in a partition. */
+    do: "isolate"; node: NodeId;
+}
+| {
+    /** Every link opens. */
+    do: "heal";
+}
+| {
+    /** The message in flight with the id `flight` is dropped, delayed or otherwise changed, as `fate` says. */
+    do: "flight"; flight: FlightId; fate: FlightAction;
+}
+| {
+    /** Writes of the node take this long from now on: the shortest and the longest time. */
+    do: "disk"; node: NodeId; latency: Range;
+}
+| {
+    /** The disk stops completing writes. */
+    do: "stall"; node: NodeId;
+}
+| {
+    /** A stalled disk completes its writes again. */
+    do: "unstall"; node: NodeId;
+}
+| {
+    /** The node crashes and its disk is emptied. Raft does not survive this, because it assumes stable storage. */
+    do: "wipe"; node: NodeId;
+}
+| {
+    /** The disk calls writes durable that are only in its cache: a crash loses them. Raft does not survive this either. */
+    do: "lie"; node: NodeId;
+}
+| {
+    /** Every disk writes down what is in its cache, and is honest again. */
+    do: "flush";
+}
+| {
+    /** From now on random numbers are drawn from another seed, at most 2^53 - 1. */
+    do: "reseed"; seed: number;
+};
 
 
 
 /**
  * A run of a simulated cluster. It can be stepped forward and back, changed by actions, inspected and branched.
+ *
+ * Times are in microseconds, and fractions are rounded. Call `free()` when you are done with a run, or declare it with `using`.
  */
 export class Playground {
     private constructor();
@@ -2353,12 +2632,12 @@ export class Playground {
     /**
      * Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a new branch and switches to it.
      */
-    act(action: Action): Moment;
+    act(action: WithNames<Action>): Moment;
     /**
      * Returns the timeline marks that will follow up to the time `at` if the user does not act before. Looks less far if the budget in
      * real milliseconds is used up. The run stays where it is.
      */
-    ahead(at: Micros, budgetMs: number): Ahead;
+    ahead(at: Micros, budgetMs?: number): Ahead;
     /**
      * Returns the attempts at the tasks of the last job, in the order in which they began. Only the last 4,096 attempts are
      * kept.
@@ -2384,9 +2663,9 @@ export class Playground {
     checks(): Check[];
     /**
      * Returns the operations that overlap the time from `from` to `to`, with their linearization points, up to the present moment. If
-     * there are more than `limit` or 2,000, returns only the latest of them.
+     * there are more than `limit` or 2,000, returns only the latest of them. `shorten` is as in `FurtherOperations`.
      */
-    clientHistory(from: Micros, to: Micros, limit: number): ClientHistory;
+    clientHistory(from: Micros, to: Micros, limit: number, shorten?: boolean): ClientHistory;
     /**
      * Returns the config of this run.
      */
@@ -2399,7 +2678,7 @@ export class Playground {
      * Has the next answer to a client dropped as soon as it is in flight, which is recorded as an ordinary action. `null` withdraws the
      * request, and so does going back in time.
      */
-    dropNextReply(how: ReplyDrop | null): void;
+    dropNextReply(how: WithNames<ReplyDrop> | null): void;
     /**
      * Returns all achievements, the instructive events that a user can cause in free play, with their occurrences in this run.
      */
@@ -2408,7 +2687,7 @@ export class Playground {
      * Returns up to `count` bytes of the file `name` on the disk of the node `at` as text, starting with byte `from`. Returns an empty
      * text if the file does not exist.
      */
-    file(at: NodeId, name: string, from: number, count: number): string;
+    file(at: NodeId | string, name: string, from: number, count: number): string;
     /**
      * Returns all files in the shared file system and on the workers' disks, except for the inputs.
      */
@@ -2448,16 +2727,25 @@ export class Playground {
     /**
      * Creates a new run. Missing fields of the config get their default values.
      */
-    static open(config: Partial<Config>): Playground;
+    static open(config: WithNames<Partial<Config>>): Playground;
+    /**
+     * Splits the latency of the operation that returned in this step into network, disk and waiting. Returns null if `clientHistory` has
+     * no such operation, or if the servers run a user's Raft. This replays the operation, so do not call it for every frame.
+     */
+    operationTime(step: number): OperationTime | null;
     /**
      * Like `operations`, with further ones that a steady load would push out of that list. The reply to a write is `ok`, not `done`.
      */
-    operationsWith(count: number, further: FurtherOperations): Way[];
+    operationsWith(count: number, further: WithNames<FurtherOperations>): Way[];
     /**
      * Returns the latest operations of clients, newest first, each with its path through the cluster. Returns at most
      * `count`, and never more than 256.
      */
     operations(count: number): Way[];
+    /**
+     * Returns the settings of a typical deployment, to be spread into a config.
+     */
+    static preset(name: PresetName): Preset;
     /**
      * Makes the engine trap, as a bug in it would. Only tests use this.
      */
@@ -2471,10 +2759,10 @@ export class Playground {
      */
     static runLocally(job: JobInput): string;
     /**
-     * Runs forward to a time, or until the budget in real milliseconds is used up. Each call makes some progress, even with a
+     * Runs forward to a time, or until the optional budget in real milliseconds is used up. Each call makes some progress, even with a
      * budget of zero.
      */
-    runUntil(at: Micros, budgetMs: number): Progress;
+    runUntil(at: Micros, budgetMs?: number): Progress;
     /**
      * Returns any branch of the run as a saved run, with the furthest moment of the branch as `saved`.
      */
@@ -2484,10 +2772,15 @@ export class Playground {
      */
     script(): string;
     /**
-     * Goes to any moment of this branch. Stops early when the budget in real milliseconds is used up: then call it again until the result
+     * Goes to any moment of this branch. Stops early when the optional budget in real milliseconds is used up: then call it again until the result
      * says `done`. If `step` is given, goes to the moment directly after that step.
      */
-    seek(at: Micros, step: number | undefined, budgetMs: number): Progress;
+    seek(at: Micros, step?: number | undefined, budgetMs?: number): Progress;
+    /**
+     * Returns the throughput and the latencies in the periods of `service` that begin at `from` or later and before `to`, up to the
+     * present moment. If no period begins there, it counts the one around `from`.
+     */
+    serviceBetween(from: Micros, to: Micros): ServiceSummary;
     /**
      * Returns how many answers clients received over time, and how long they had waited, up to the present moment.
      */
@@ -2517,6 +2810,10 @@ export class Playground {
      * Switches to the beginning of another branch. Call `seek` to go on from there.
      */
     switchBranch(id: number): void;
+    /**
+     * Returns a `taskTimeout` that the tasks of a job meet on the healthy workers of a cluster: a multiple of 10 s, and at most an hour.
+     */
+    static taskTimeout(config: Partial<Config>, splitBytes: number[], reduceTasks: number): Micros;
     /**
      * Tries a job sequentially, without a cluster, to find errors before it is submitted. Returns the problem of its program, or
      * undefined if there is none. A failure on a single record is not reported if the job skips bad records. Throws if the job's size is
@@ -2573,7 +2870,7 @@ export interface InitOutput {
     readonly playground_branches: (a: number) => [number, number, number];
     readonly playground_checkScript: (a: number, b: any) => [number, number, number];
     readonly playground_checks: (a: number) => [number, number, number];
-    readonly playground_clientHistory: (a: number, b: any, c: any, d: any) => [number, number, number];
+    readonly playground_clientHistory: (a: number, b: any, c: any, d: any, e: any) => [number, number, number];
     readonly playground_config: (a: number) => [number, number, number];
     readonly playground_defaultConfig: () => [number, number, number];
     readonly playground_dropNextReply: (a: number, b: any) => [number, number];
@@ -2588,8 +2885,10 @@ export interface InitOutput {
     readonly playground_logs: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_marks: (a: number, b: any) => [number, number, number];
     readonly playground_open: (a: any) => [number, number, number];
+    readonly playground_operationTime: (a: number, b: any) => [number, number, number];
     readonly playground_operations: (a: number, b: any) => [number, number, number];
     readonly playground_operationsWith: (a: number, b: any, c: any) => [number, number, number];
+    readonly playground_preset: (a: any) => [number, number, number];
     readonly playground_provokeTrap: (a: number) => void;
     readonly playground_rules: (a: number) => [number, number, number];
     readonly playground_runLocally: (a: any) => [number, number, number, number];
@@ -2598,12 +2897,14 @@ export interface InitOutput {
     readonly playground_scriptOf: (a: number, b: number) => [number, number, number, number];
     readonly playground_seek: (a: number, b: any, c: any, d: any) => [number, number, number];
     readonly playground_service: (a: number) => [number, number, number];
+    readonly playground_serviceBetween: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_stateMachines: (a: number, b: any) => [number, number, number];
     readonly playground_step: (a: number) => [number, number, number];
     readonly playground_stepBack: (a: number) => [number, number, number];
     readonly playground_stepsSince: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_submit: (a: number, b: any) => [number, number, number];
     readonly playground_switchBranch: (a: number, b: any) => [number, number];
+    readonly playground_taskTimeout: (a: any, b: any, c: any) => [number, number, number];
     readonly playground_tryJob: (a: number, b: any) => [number, number, number];
     readonly playground_why: (a: number, b: any) => [number, number, number];
     readonly say_where_it_failed: () => void;

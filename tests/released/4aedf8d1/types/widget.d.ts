@@ -1,8 +1,8 @@
 // <split-brain> as an anywidget module, in one file.
 
 /**
- * The widget's model in the notebook. It has the traits `story`, `protocol`, `nodes`, `controls`, `panel`, `picture`, `theme` and `height`. Custom
- * messages are commands.
+ * The widget's model in the notebook. Its traits are the element's attributes, such as `story` and `figure`, and `height`. `from` can be named `from_`.
+ * Custom messages are commands.
  */
 export interface Model {
   get(name: string): unknown;

@@ -13,6 +13,9 @@ export interface OwnModel {
 
 
 
+/** A picture that a story can ask for. */
+export type StoryPicture = "ring" | "logs" | "service" | "flow" | "diagram";
+
 /** A part of the language of scenarios, with examples of what can be written. */
 export interface Forms {
     title: string;
@@ -134,7 +137,7 @@ export interface OrderLimits {
     depth: number;
     /** The maximum number of states. A million take about 100 MB. */
     states: number;
-    /** The maximum numbers of time-outs, lost messages and crashes in one order of events; null for no limit. */
+    /** The maximum numbers of timeouts, lost messages and crashes in one order of events; null for no limit. */
     alarms: number | null;
     losses: number | null;
     crashes: number | null;
@@ -202,7 +205,7 @@ export interface Terms {
     lasts: number;
     /** The fault categories to inject. Without any, the runs differ only in their random timing. */
     troubles: ("crashes" | "partitions" | "messages" | "timers" | "disks")[];
-    /** Whether every client sends one operation after another. Otherwise clients go on as they do now. */
+    /** Whether every client sends one operation after another. Otherwise clients keep doing what they do now. */
     busy: boolean;
 }
 
@@ -217,6 +220,9 @@ export interface Share {
 
 /** What a history is one of. */
 export type HistoryModel = "register" | "kv" | "queue" | "versions" | "stack" | "set" | "priority-queue" | "max-priority-queue" | "lock" | "etcd";
+
+/** Why an answer is impossible. “At `at` `operation` `finding`” is a sentence; `at` is in microseconds, and `cause` is a stable phrase. */
+export interface HistoryDiagnosis { cause: string; at: number; key: string; operation: string; finding: string }
 
 /** Called now and then: steps taken, keys decided, keys in all. */
 export type HistoryProgress = (steps: number, decided: number, of: number) => void;
@@ -331,6 +337,20 @@ export interface HuntFind {
     property: string;
     why: string;
     script: string;
+}
+
+/**
+ * A drawing, with the answers that need no search.
+ */
+export interface DrawingAnswers {
+    drawing: Drawing;
+    assumptions: string[];
+    /**
+     * If there is one, no run can start from the drawing, and `entries` is empty.
+     */
+    contradictions: Contradiction[];
+    candidacies: Candidacy[];
+    entries: EntryVerdict[];
 }
 
 /**
@@ -460,6 +480,10 @@ export interface JudgedHistory {
 export interface JobPair {
     key: string;
     value: string;
+    /**
+     * As in `RecordRow`.
+     */
+    group?: string;
 }
 
 /**
@@ -474,7 +498,15 @@ export interface ReduceLineage {
      */
     values: string[];
     count: number;
+    /**
+     * The first of `outputs`.
+     */
     output: OutputLine | null;
+    /**
+     * The first 20 records that its call wrote.
+     */
+    outputs: OutputLine[];
+    outputCount: number;
 }
 
 /**
@@ -619,6 +651,10 @@ export interface RecordRow {
      * For a group: the number of its values.
      */
     count: number | null;
+    /**
+     * For a record that reduce has emitted: the key of that call. Such a record has a tab before its value.
+     */
+    group?: string;
 }
 
 /**
@@ -769,6 +805,17 @@ export interface Choice {
 }
 
 /**
+ * A program with several steps or rounds, as far as it has run.
+ */
+export interface Chain {
+    steps: ChainStep[];
+    /**
+     * One for each round that has begun. The last is the present job.
+     */
+    jobs: ChainJob[];
+}
+
+/**
  * A property, with the place in the paper that states it.
  */
 export interface BrokenRule {
@@ -837,6 +884,24 @@ export interface LogCause {
 }
 
 /**
+ * A reason why Raft cannot reach a state.
+ */
+export interface Contradiction {
+    /**
+     * The rule, with its section of the paper.
+     */
+    rule: string;
+    /**
+     * The argument.
+     */
+    why: string;
+    /**
+     * The row and the column of each cell concerned, from 0.
+     */
+    cells: [number, number][];
+}
+
+/**
  * A record of `map`, or a group of `combine`, `partition` or `reduce`.
  */
 export type QuotedRecord = { kind: "input"; file: string; line: number | null; text: string } | { kind: "group"; key: string; values: string[]; count: number };
@@ -894,6 +959,18 @@ export interface Story {
      * The panel that opens beside it, such as `logs`.
      */
     panel: string | null;
+    /**
+     * The picture that it asks for, with `picture` or with `panel kv`.
+     */
+    picture: StoryPicture | null;
+    /**
+     * What is selected, such as `S2`.
+     */
+    select: string | null;
+    /**
+     * The job's key or the client's operation that is highlighted.
+     */
+    follow: string | null;
     beats: Beat[];
     end: StoryEnd;
     /**
@@ -931,13 +1008,24 @@ export interface LogStatement {
 }
 
 /**
+ * A step of a program.
+ */
+export interface ChainStep {
+    name: string;
+    /**
+     * Null if a counter decides.
+     */
+    rounds: number | null;
+}
+
+/**
  * A task with its attempts and its output.
  */
 export interface FlowTask {
     phase: "map" | "reduce";
     number: number;
     /**
-     * What the coordinator believes: a task whose worker has crashed is running until its time-out.
+     * What the coordinator believes: a task whose worker has crashed is running until its timeout.
      */
     state: "idle" | "running" | "done";
     /**
@@ -1015,6 +1103,14 @@ export interface FlowWorker {
      */
     task: TaskRef | null;
     attempt: number | null;
+    /**
+     * Its reduce task while `task` is a map.
+     */
+    beside: TaskRef | null;
+    /**
+     * True if the coordinator has marked it as failed.
+     */
+    dead: boolean;
     /**
      * Null while it is down.
      */
@@ -1103,11 +1199,11 @@ export interface FlowAttempt {
      */
     note: string;
     /**
-     * The time of its time-out, as long as the coordinator waits for it.
+     * The time of its timeout, as long as the coordinator waits for it.
      */
     deadline: Micros | null;
     /**
-     * The time at which it timed out.
+     * The time at which it timed out, or its worker was marked as failed.
      */
     overdueAt: Micros | null;
     /**
@@ -1124,6 +1220,14 @@ export interface FlowAttempt {
      */
     fetching: number[] | null;
     transfers: AttemptTransfer[];
+    /**
+     * Null unless it is a map in the paper's MapReduce.
+     */
+    read: SplitRead | null;
+    /**
+     * For a reduce: the end of its shuffle.
+     */
+    fetchedAt: Micros | null;
 }
 
 /**
@@ -1213,6 +1317,17 @@ export interface AllRecords {
      * Null if the program fails in a map task.
      */
     sizes: FinalSizes | null;
+}
+
+/**
+ * From where a map reads its split.
+ */
+export interface SplitRead {
+    /**
+     * A worker with a replica, or the store.
+     */
+    from: NodeId;
+    locality: "local" | "rack" | "remote";
 }
 
 /**
@@ -1315,6 +1430,24 @@ export interface FaultCount {
 export type LinesBy = "record" | "line-alone" | "text-search";
 
 /**
+ * Lines at the level ERROR or above that differ only in numbers and ids.
+ */
+export interface LogUnmatchedError {
+    /**
+     * Who logged it, how often and when, with one quotation.
+     */
+    sentence: string;
+    /**
+     * The number of lines.
+     */
+    count: number;
+    /**
+     * The quoted line.
+     */
+    place: LogPlace;
+}
+
+/**
  * Lines that contradict a property.
  */
 export interface LogFinding {
@@ -1388,6 +1521,29 @@ export interface PreviewRecord {
 }
 
 /**
+ * One round of one step.
+ */
+export interface ChainJob {
+    id: number;
+    /**
+     * Both count from 0.
+     */
+    step: number;
+    round: number;
+    submittedAt: Micros;
+    /**
+     * The program's own counters; null until the job is done.
+     */
+    counters: Counter[] | null;
+    /**
+     * As in `Job`.
+     */
+    reissued: number;
+    backups: number;
+    lost: number;
+}
+
+/**
  * One sentence of what happened.
  */
 export interface LogBeat {
@@ -1403,6 +1559,20 @@ export interface LogBeat {
      * That fact's time, such as `06:04:50.123`. `None` without time stamps.
      */
     time: string | null;
+}
+
+/**
+ * One server's answer to a candidate.
+ */
+export interface PredictedVote {
+    /**
+     * False also if the server has crashed.
+     */
+    granted: boolean;
+    /**
+     * A sentence with the reason.
+     */
+    why: string;
 }
 
 /**
@@ -1464,6 +1634,11 @@ export interface LogVerdict {
  * The answer for one property.
  */
 export type LogOutcome = "holds" | "broken" | "unknown";
+
+/**
+ * The answer to whether a state can arise.
+ */
+export type Reachability = { verdict: "reachable"; steps: string[]; story: string } | { verdict: "impossible"; reasons: Contradiction[] } | { verdict: "not-found"; why: string };
 
 /**
  * The attempt whose output counts for a task.
@@ -1594,6 +1769,10 @@ export interface JobPreview {
      * What the program printed while it was loaded.
      */
     logs: string[];
+    /**
+     * Sentences about code that has no effect.
+     */
+    notes: string[];
 }
 
 /**
@@ -1639,6 +1818,10 @@ export interface FlowSplit {
      * True once it is in the store.
      */
     loaded: boolean;
+    /**
+     * The workers that have it on their disks.
+     */
+    replicas: NodeId[];
 }
 
 /**
@@ -1695,9 +1878,27 @@ export interface LogLength {
      */
     most: number | null;
     /**
-     * An estimate, if the leader failed without a line: `least` and the election time-out in which its followers waited.
+     * An estimate, if the leader failed without a line: `least` and the election timeout in which its followers waited.
      */
     likely: number | null;
+}
+
+/**
+ * The logs of a cluster, with whatever else is known of its servers.
+ */
+export interface Drawing {
+    /**
+     * The label of each row.
+     */
+    names: string[];
+    /**
+     * The rows. Their commit indexes count columns.
+     */
+    servers: (NonNullable<Config['logs']>[number] & { log: number[] })[];
+    /**
+     * The index of each column; empty if they count from 1.
+     */
+    indexes: number[];
 }
 
 /**
@@ -1723,6 +1924,7 @@ export interface DiscardedRuns {
 export interface FinalSizes {
     intermediate: number[][];
     groups: number[];
+    outputs: number[];
 }
 
 /**
@@ -1933,6 +2135,20 @@ export interface MemoryShortage {
 }
 
 /**
+ * The result if one server is the only candidate of a new term.
+ */
+export interface Candidacy {
+    /**
+     * True if a majority of the whole cluster votes for it.
+     */
+    wins: boolean;
+    /**
+     * The answer of each server, in order; empty if the candidate has crashed.
+     */
+    votes: PredictedVote[];
+}
+
+/**
  * The result of one random run.
  */
 export interface Future {
@@ -2009,6 +2225,11 @@ export interface FlowJob {
      */
     control: "running" | "waiting" | "aborted";
     intermediate: "shared" | "local";
+    mapReduce: "lab" | "paper";
+    /**
+     * The silence after which a worker is marked as failed. Null in the lab, where tasks time out instead.
+     */
+    pingTimeout: Micros | null;
     taskTimeout: Micros;
     backupAfter: Micros | null;
     submittedAt: Micros;
@@ -2039,6 +2260,10 @@ export interface FlowJob {
      * The task that made the job fail.
      */
     failed: TaskRef | null;
+    /**
+     * Null unless the program has several steps or rounds.
+     */
+    chain: Chain | null;
     /**
      * Changes whenever a record or a lineage may change.
      */
@@ -2151,6 +2376,28 @@ export interface HistoryReport {
 }
 
 /**
+ * The verdict on consecutive entries of one term.
+ */
+export interface EntryVerdict {
+    /**
+     * Their term.
+     */
+    term: number;
+    /**
+     * The first and the last of their columns, from 0.
+     */
+    columns: [number, number];
+    /**
+     * The verdict.
+     */
+    safety: Safety;
+    /**
+     * The argument.
+     */
+    why: string;
+}
+
+/**
  * The violation that ended a random run.
  */
 export interface FutureViolation {
@@ -2244,6 +2491,10 @@ export interface Lineage {
      * Null if the key has no single reduce task.
      */
     reduce: ReduceLineage | null;
+    /**
+     * In a chain: the earlier jobs, from the last to the first. It is empty until every map has output.
+     */
+    origins: Origin[];
 }
 
 /**
@@ -2281,11 +2532,28 @@ export interface ProtocolTrial {
 }
 
 /**
+ * What a key depends on in an earlier job of its chain.
+ */
+export interface Origin {
+    job: number;
+    /**
+     * The first 20 keys whose reduce calls wrote a line that the key depends on.
+     */
+    keys: string[];
+    keyCount: number;
+    /**
+     * The first 20 records of that job's input for which map emitted one of these keys, each as its place and its text.
+     */
+    lines: [string, string][];
+    lineCount: number;
+}
+
+/**
  * What a run says about a user's program.
  */
 export interface Judgement {
     /**
-     * An unlucky run fails as a correct Raft can fail too. A skipped one has reached a limit of the simulator.
+     * A skipped run has reached a limit of the simulator. "unlucky" does not occur, because such a run is repeated.
      */
     verdict: "passed" | "failed" | "unlucky" | "skipped";
     /**
@@ -2298,7 +2566,7 @@ export interface Judgement {
     figures: Figures;
     servers: number;
     /**
-     * The saved run, which opens at the failure.
+     * The saved run, which opens at the failure unless the finding has a trace.
      */
     script: string;
 }
@@ -2377,6 +2645,10 @@ export interface AttemptActivity {
      * The bytes to read or to write.
      */
     total: number;
+    /**
+     * While a reduce reads: the number of maps whose completion it waits for.
+     */
+    awaited: number;
     /**
      * The beginning of the computing time.
      */
@@ -2538,6 +2810,10 @@ export interface LogGuess {
  */
 export interface LogIncident {
     /**
+     * A short form of the first sentence, if it matters more than any outage that has ended.
+     */
+    headline: string | null;
+    /**
      * The sentences of the first paragraph.
      */
     summary: LogStatement[];
@@ -2569,6 +2845,14 @@ export interface LogIncident {
      * Sentences that name the lines or logs that would tell more.
      */
     missing: string[];
+    /**
+     * The errors of all files that no pattern matches: the fatal ones, and then the most frequent.
+     */
+    errors: LogUnmatchedError[];
+    /**
+     * The number of lines with such errors that `errors` leaves out.
+     */
+    errors_omitted: number;
 }
 
 /**
@@ -2598,6 +2882,11 @@ export interface LogIdentity {
 }
 
 /**
+ * Whether an entry survives every future.
+ */
+export type Safety = "safe" | "can-be-lost" | "unknown";
+
+/**
  * Who had no leader.
  */
 export type LogScope = "cluster" | "servers";
@@ -2623,6 +2912,10 @@ export interface RunFinding {
      * The property that a checker found violated; null for any other cause.
      */
     rule: BrokenRule | null;
+    /**
+     * Set if only a run with the course's conditions has failed, which cannot be saved: what the servers printed in it.
+     */
+    trace?: string[];
 }
 
 
@@ -2711,6 +3004,13 @@ export class History {
     private constructor();
     free(): void;
     [Symbol.dispose](): void;
+    /**
+     * Names the bug in the history of one of MIT's tests. Null for any other history, or if `steps` steps find no wrong answer.
+     *
+     * # Errors
+     * None that a caller could cause.
+     */
+    diagnose(steps: number): HistoryDiagnosis | null;
     /**
      * Checks if the history is linearizable, in at most `steps` steps, and returns the verdict on the whole and on each key. Calls
      * `progress` now and then.
@@ -2822,14 +3122,18 @@ export class JobReader {
      */
     heaviestKeys(run: Playground, reduce: number, limit: number): HeavyKeys | null;
     /**
-     * Follows a key through the job for about `milliseconds` of real time; null if there is no job. Call it again until the answer has a
+     * Follows a key through the job to its end, or for about `milliseconds` of real time; null if there is no job. Call it again until the answer has a
      * lineage, which describes the moment of the first call. Another key, or `afresh`, ends a search that is under way.
      */
-    lineage(run: Playground, key: string, milliseconds: number, afresh?: boolean | null): LineageProgress | null;
+    lineage(run: Playground, key: string, milliseconds?: number, afresh?: boolean | null): LineageProgress | null;
     /**
      * Creates a reader with empty caches.
      */
     constructor();
+    /**
+     * Returns sentences about a module's job: code that has no effect, and a combiner that changes results or their rounding.
+     */
+    notes(run: Playground): string[];
     /**
      * Returns why the job failed and which records it skipped, with the records quoted; null if there is no job.
      */
@@ -3030,7 +3334,17 @@ export class Smaller {
  * # Errors
  * If the saved run is not a run, or the line is not an action that can be done at that moment.
  */
-export function acts(script: string, line: string): Action[];
+export function acts(script: string, line: string, programs?: boolean | null): Action[];
+
+/**
+ * Reads rows such as `S1: 1 1 2`, and says who can win and which entries are safe. `drawing.servers` can be the `logs` of a configuration.
+ */
+export function askAboutLogs(rows: string): DrawingAnswers;
+
+/**
+ * Searches for a run from empty logs to these.
+ */
+export function canArise(rows: string): Reachability;
 
 /**
  * Returns the first difference between the runs in the saved runs `here` and `there`; null if they are equal. Both are
@@ -3041,6 +3355,11 @@ export function acts(script: string, line: string): Action[];
  * If a text is not a saved run, or if the runs began with different configurations.
  */
 export function difference(here: string, there: string, texts: string[], programs: boolean): Difference | null;
+
+/**
+ * Returns a story in which the server of this row, from 0, asks for votes.
+ */
+export function electionStory(rows: string, row: number): string;
 
 /**
  * Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted; null if there is none. Throws
@@ -3110,6 +3429,11 @@ export function judgeUnderFaults(seed: number, program: string, seconds: number)
 export function language(): Forms[];
 
 /**
+ * Returns a story that loses the entry of this term and column, from 0.
+ */
+export function lossStory(rows: string, term: number, column: number): string;
+
+/**
  * Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints for each.
  */
 export function previewJob(job: JobInput, limit: number): JobPreview;
@@ -3128,6 +3452,21 @@ export function printed(run: Playground, node: number): Printed[];
  * the code outside of its handlers.
  */
 export function protocolNodes(code: string): number | undefined;
+
+/**
+ * Formats a drawing as rows.
+ */
+export function rowsOfDrawing(drawing: Drawing): string;
+
+/**
+ * Returns the rows of a generated exercise.
+ */
+export function rowsOfExercise(seed: number, may_be_impossible: boolean): string;
+
+/**
+ * Returns the rows of a run's present moment.
+ */
+export function rowsOfRun(run: Playground): string;
 
 /**
  * Runs the test called `name` with this seed, and returns its report and the recorded run. The rules of the protocols that `without` names
@@ -3183,13 +3522,27 @@ export function shares(hits: Uint32Array | number[], of: number): Share[];
  *
  * A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an unchanged example, it runs only
  * if `programs` is true. `code` is a program from outside: for a story without one, or in the place of the story's own with its changes.
- * `nodes` run it, unless the story says how many.
+ * `nodes` run it, unless the story says how many. With `stableFingerprint`, a run that can have a user's code gets that setting of `Config`.
  *
  * # Errors
  * If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives the line and
  * what is wrong there.
  */
-export function story(text: string, programs?: boolean | null, code?: string | null, nodes?: number | null): Story;
+export function story(text: string, programs?: boolean | null, code?: string | null, nodes?: number | null, stableFingerprint?: boolean | null): Story;
+
+/**
+ * Returns the settings in a story's head, unchecked and without its protocol. It runs nothing.
+ *
+ * # Errors
+ * If a text or a program in the story has no end.
+ */
+export function storyConfig(text: string): Config;
+
+/**
+ * Returns undefined unless a story's jobs need `setInterpreter`. Otherwise returns its own MapReduce programs, which run only with
+ * `programs`.
+ */
+export function storyJobPrograms(text: string): string[] | undefined;
 
 /**
  * Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes` are as for `story`.
@@ -3236,12 +3589,13 @@ export function tryProtocol(code: string, nodes: number): ProtocolTrial;
 export function withProtocol(script: string, code: string, nodes: number): Rerun;
 
 /**
- * Converts the run in `script` to the text of a scenario with this title, to which an author can add explanations.
+ * Converts the run in `script` to the text of a scenario with this title, to which an author can add explanations. `shown` becomes the
+ * lines `picture`, `select` and `follow`.
  *
  * # Errors
  * If the saved run is not a run, or if the run cannot be written as a scenario that leads to the same state.
  */
-export function writeStory(script: string, title: string): string;
+export function writeStory(script: string, title: string, programs?: boolean | null, shown?: { picture?: StoryPicture | undefined; select?: string | undefined; follow?: string | undefined } | null): string;
 
 export interface InitOutput {
     readonly memory: WebAssembly.Memory;
@@ -3254,7 +3608,9 @@ export interface InitOutput {
     readonly __wbg_playground_free: (a: number, b: number) => void;
     readonly __wbg_serverlogs_free: (a: number, b: number) => void;
     readonly __wbg_smaller_free: (a: number, b: number) => void;
-    readonly acts: (a: number, b: number, c: number, d: number) => [number, number, number];
+    readonly acts: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly askAboutLogs: (a: number, b: number) => [number, number, number];
+    readonly canArise: (a: number, b: number) => [number, number, number];
     readonly decodeTextFile: (a: number, b: number) => [number, number, number];
     readonly diagram_between: (a: number, b: number, c: number) => [number, number, number];
     readonly diagram_causalChain: (a: number, b: number, c: number) => [number, number, number];
@@ -3267,10 +3623,12 @@ export interface InitOutput {
     readonly diagram_until: (a: number) => number;
     readonly diagram_words: () => [number, number, number];
     readonly difference: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
+    readonly electionStory: (a: number, b: number, c: number) => [number, number, number, number];
     readonly findJobProblem: (a: any) => [number, number, number];
     readonly freshSeed: () => [number, number, number];
     readonly future: (a: number, b: any, c: number) => [number, number, number, number];
     readonly futures: (a: number, b: any, c: number, d: number) => [number, number, number];
+    readonly history_diagnose: (a: number, b: number) => [number, number, number];
     readonly history_judge: (a: number, b: number, c: any) => [number, number, number];
     readonly history_ofRun: (a: number, b: number, c: number, d: number, e: number, f: any) => [number, number, number];
     readonly history_open: (a: number, b: number, c: any, d: number) => [number, number, number];
@@ -3289,6 +3647,7 @@ export interface InitOutput {
     readonly jobreader_heaviestKeys: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly jobreader_lineage: (a: number, b: number, c: any, d: any, e: number) => [number, number, number];
     readonly jobreader_new: () => number;
+    readonly jobreader_notes: (a: number, b: number) => [number, number];
     readonly jobreader_problems: (a: number, b: number) => [number, number, number];
     readonly jobreader_records: (a: number, b: number, c: any) => [number, number, number];
     readonly jobreader_task: (a: number, b: number, c: any) => [number, number, number];
@@ -3298,6 +3657,7 @@ export interface InitOutput {
     readonly language: () => [number, number, number];
     readonly longwait_advance: (a: number, b: number) => [number, number, number];
     readonly longwait_new: (a: number, b: number, c: number) => [number, number, number];
+    readonly lossStory: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly orders_advance: (a: number, b: number) => [number, number, number];
     readonly orders_new: (a: number, b: number, c: number, d: number, e: number, f: any) => [number, number, number];
     readonly playground_act: (a: number, b: any) => [number, number, number];
@@ -3307,7 +3667,7 @@ export interface InitOutput {
     readonly playground_branches: (a: number) => [number, number, number];
     readonly playground_checkScript: (a: number, b: any) => [number, number, number];
     readonly playground_checks: (a: number) => [number, number, number];
-    readonly playground_clientHistory: (a: number, b: any, c: any, d: any) => [number, number, number];
+    readonly playground_clientHistory: (a: number, b: any, c: any, d: any, e: any) => [number, number, number];
     readonly playground_config: (a: number) => [number, number, number];
     readonly playground_defaultConfig: () => [number, number, number];
     readonly playground_dropNextReply: (a: number, b: any) => [number, number];
@@ -3322,8 +3682,10 @@ export interface InitOutput {
     readonly playground_logs: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_marks: (a: number, b: any) => [number, number, number];
     readonly playground_open: (a: any) => [number, number, number];
+    readonly playground_operationTime: (a: number, b: any) => [number, number, number];
     readonly playground_operations: (a: number, b: any) => [number, number, number];
     readonly playground_operationsWith: (a: number, b: any, c: any) => [number, number, number];
+    readonly playground_preset: (a: any) => [number, number, number];
     readonly playground_provokeTrap: (a: number) => void;
     readonly playground_rules: (a: number) => [number, number, number];
     readonly playground_runLocally: (a: any) => [number, number, number, number];
@@ -3332,17 +3694,22 @@ export interface InitOutput {
     readonly playground_scriptOf: (a: number, b: number) => [number, number, number, number];
     readonly playground_seek: (a: number, b: any, c: any, d: any) => [number, number, number];
     readonly playground_service: (a: number) => [number, number, number];
+    readonly playground_serviceBetween: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_stateMachines: (a: number, b: any) => [number, number, number];
     readonly playground_step: (a: number) => [number, number, number];
     readonly playground_stepBack: (a: number) => [number, number, number];
     readonly playground_stepsSince: (a: number, b: any, c: any) => [number, number, number];
     readonly playground_submit: (a: number, b: any) => [number, number, number];
     readonly playground_switchBranch: (a: number, b: any) => [number, number];
+    readonly playground_taskTimeout: (a: any, b: any, c: any) => [number, number, number];
     readonly playground_tryJob: (a: number, b: any) => [number, number, number];
     readonly playground_why: (a: number, b: any) => [number, number, number];
     readonly previewJob: (a: any, b: any) => [number, number, number];
     readonly printed: (a: number, b: number) => [number, number, number];
     readonly protocolNodes: (a: number, b: number) => number;
+    readonly rowsOfDrawing: (a: any) => [number, number, number, number];
+    readonly rowsOfExercise: (a: number, b: number) => [number, number, number, number];
+    readonly rowsOfRun: (a: number) => [number, number, number, number];
     readonly run: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number) => [number, number, number];
     readonly say_where_it_failed: () => void;
     readonly searchProtocol: (a: number, b: number, c: number, d: any) => [number, number, number];
@@ -3372,14 +3739,16 @@ export interface InitOutput {
     readonly smaller_new: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly smaller_result: (a: number) => [number, number, number];
     readonly smaller_tried: (a: number) => number;
-    readonly story: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number];
+    readonly story: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
+    readonly storyConfig: (a: number, b: number) => [number, number, number];
+    readonly storyJobPrograms: (a: number, b: number) => [number, number];
     readonly storyProgram: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly tests: () => [number, number, number];
     readonly trial: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly tryProtocol: (a: number, b: number, c: number) => [number, number, number];
     readonly version: () => [number, number];
     readonly withProtocol: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
-    readonly writeStory: (a: number, b: number, c: number, d: number) => [number, number, number, number];
+    readonly writeStory: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number, number];
     readonly __wbindgen_malloc: (a: number, b: number) => number;
     readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
     readonly __wbindgen_free: (a: number, b: number, c: number) => void;

@@ -21,7 +21,7 @@ export interface Cluster extends EventTarget {
    *
    * - `open raft/election`: opens a story, a story's file such as `lost-leader.txt`, or the part after `#` of a shared link
    * - `play`, `pause`, `step`, `back`, `skip 2 s`
-   * - `picture diagram`, `picture ring`, and `picture` for the usual one
+   * - `picture diagram`, likewise `ring`, `logs`, `service` and `flow`, and `picture` for the usual one
    * - `beat 3`: plays to a beat of the story if it is the next one, else jumps there
    * - `crash leader`, `put C1 x 1`, `partition S1 S2 | others` …: any action of the scenario language
    * - with workers also `run`, `run inverted-index`, `follow whale` and `follow`, which follows no key
@@ -42,11 +42,21 @@ export interface Cluster extends EventTarget {
   ): void;
 }
 
+export type ImageFormat = "svg" | "png" | "gif";
+
+/** A GIF takes a while: `signal` cancels it, and `progress` gets a number from 0 to 1. */
+export interface ImageOptions {
+  signal?: AbortSignal;
+  progress?(fraction: number): void;
+}
+
 /**
  * `<split-brain story="raft/election" controls="step crash" panel="logs"></split-brain>`
  *
  * It starts when it comes near the window, and pauses while it is away. `story` is the name of a story, the address of a story's file, or a link.
  * A story can also be written between the tags, in `<script type="text/splitbrain-story">`.
+ *
+ * `<split-brain figure story="kv/retry" from="beat 2" autoplay></split-brain>` is a figure: one picture, a scrubber and a caption.
  *
  * `<split-brain panel="mapreduce"></split-brain>` shows the data flow of a job that the reader or the command `run` starts.
  *
@@ -54,8 +64,10 @@ export interface Cluster extends EventTarget {
  * address of a file or the name of an example, such as `paxos`. The program can also be in `<script type="text/splitbrain-protocol">`.
  */
 export declare class SplitBrain extends HTMLElement implements Cluster {
-  /** Reflects the attribute: `diagram` for the space-time diagram, `ring`, or empty for the usual picture. */
+  /** Reflects the attribute: `ring`, `logs`, `service`, `flow`, `diagram`, or empty for the usual picture. */
   picture: string;
+  /** Returns a figure with its caption as an image: the moment shown as SVG or PNG, or its whole range as a GIF. */
+  toBlob(format: ImageFormat, options?: ImageOptions): Promise<Blob>;
   do(command: string): Promise<void>;
   addEventListener<E extends keyof ClusterEvents>(
     type: E,
@@ -82,6 +94,43 @@ export declare function connect(frame: HTMLIFrameElement): Cluster;
  * `#splitbrain:crash-leader`. This happens for the whole page once it has loaded, and whenever a cluster is added; call it for text added later.
  */
 export declare function steer(root: ParentNode): void;
+
+/** The attributes of the element, as docs/embedding.md and docs/figures.md describe them. */
+export interface SplitBrainAttributes {
+  story?: string;
+  protocol?: string;
+  nodes?: number | string;
+  controls?: string;
+  panel?: string;
+  picture?: string;
+  select?: string;
+  follow?: string;
+  theme?: string;
+  confirm?: boolean | string;
+  figure?: true | "";
+  from?: string;
+  to?: string;
+  caption?: string;
+  autoplay?: boolean | "";
+  loop?: boolean | "";
+  actions?: string;
+  playground?: string;
+}
+
+// biome-ignore lint/suspicious/noTsIgnore: only a project without React's types has an error here.
+// @ts-ignore
+declare module "react" {
+  // biome-ignore lint/suspicious/noTsIgnore: as above.
+  // @ts-ignore
+  type SplitBrainProps = HTMLAttributes<HTMLElement> & (ClassAttributes<SplitBrain> | ClassAttributes<HTMLElement>);
+  interface SplitBrainElements {
+    "split-brain": SplitBrainProps & SplitBrainAttributes & { class?: string };
+  }
+  namespace JSX {
+    // The element is inherited, so that a project's own declaration of it is no duplicate.
+    interface IntrinsicElements extends SplitBrainElements {}
+  }
+}
 
 declare global {
   interface HTMLElementTagNameMap {

@@ -375,6 +375,15 @@ mod tests {
     }
 
     #[test]
+    fn a_prefix_selects_the_keys_that_begin_with_it() {
+        let mut store = Store::default();
+        for key in ["a", "b", "ba", "c"] {
+            store.apply(&put(key, ""));
+        }
+        assert!(store.with_prefix(&"b".into()).map(|(key, _)| key.as_str()).eq(["b", "ba"]));
+    }
+
+    #[test]
     fn people_are_given_pairs_so_that_no_key_is_special() {
         let mut store = Store::default();
         store.apply(&put("__proto__", "1"));

@@ -100,6 +100,32 @@ fn kv4_a_clerk_has_one_operation_outstanding_and_keeps_the_order() {
 }
 
 #[test]
+fn kv4_an_operation_joins_the_end_of_a_queue_that_has_moved_on() {
+    let mut clerk = Harness::clerk(Rules::ALL);
+    for value in ["1", "2", "3"] {
+        clerk.puts("x", value);
+    }
+    clerk.is_answered(S1, 1, DONE);
+    clerk.puts("x", "4");
+    assert_eq!(clerk.node.queued().cloned().collect::<Vec<_>>(), [put("x", "3"), put("x", "4")]);
+}
+
+#[test]
+fn kv4_the_timer_of_a_load_begins_nothing_while_an_operation_is_outstanding() {
+    let mut clerk = Harness::clerk(Rules::ALL);
+    clerk.is_told(load(1, 1_000));
+    assert_eq!(clerk.happens(Input::Timer(Timer::Load)), [Effect::Note(Note::TimerOutOfPlace)]);
+}
+
+#[test]
+fn a_clerk_that_finds_a_lock_taken_sets_a_timer_to_look_again() {
+    let mut clerk = Harness::clerk(Rules::ALL);
+    clerk.is_told(Request::Lock { key: "lock".into() });
+    let effects = clerk.is_answered(S1, 1, Outcome::Done(Reply::Versioned("another".into(), 1)));
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::SetTimer { which: Timer::Lock, .. })));
+}
+
+#[test]
 fn kv7_a_clerk_asks_first_whoever_answered_last() {
     let mut clerk = Harness::clerk(Rules::ALL);
     clerk.puts("x", "1");

@@ -5,7 +5,7 @@ use super::harness::*;
 use crate::base::time::Span;
 use crate::node::{Effect, Input, Node, NodeId};
 use crate::protocols::kv::server::{Config, Reads};
-use crate::protocols::kv::{Message, Note, Reply, Rule, Rules, Server};
+use crate::protocols::kv::{Message, Note, Op, Reply, Rule, Rules, Server};
 use crate::protocols::raft;
 use alloc::vec::Vec;
 
@@ -165,4 +165,25 @@ fn a_server_reads_as_it_is_configured_after_a_restart_too() {
     server.replicates();
     server.is_asked(C2, 1, get("x"));
     assert_eq!((server.last_index(), confirms(&mut server)), (2, [done(C2, 1, value("2"))].into()));
+}
+
+#[test]
+fn the_reads_of_two_clients_are_both_answered_although_they_have_the_same_number() {
+    let mut server = leader(Reads::ReadIndex);
+    server.is_asked(C1, 2, get("x"));
+    server.is_asked(C2, 2, get("x"));
+    let answers = [confirms(&mut server), confirms(&mut server)].concat();
+    assert_eq!(answers, [done(C1, 2, value("1")), done(C2, 2, value("1"))]);
+}
+
+#[test]
+fn under_a_lease_every_kind_of_write_still_waits_for_its_entry() {
+    let cas = Op::Cas { key: "x".into(), expected: Some("1".into()), value: "2".into() };
+    let put_at = Op::PutAt { key: "y".into(), value: "2".into(), version: 0 };
+    for write in [put("x", "2"), append("x", "2"), cas, Op::Delete { key: "x".into() }, put_at] {
+        let mut server = leader(Reads::Lease);
+        confirms(&mut server);
+        assert_eq!(server.is_asked(C2, 1, write), []);
+        assert_eq!(said(&server.replicates()), [done(C2, 1, Reply::Done)]);
+    }
 }

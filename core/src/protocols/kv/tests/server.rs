@@ -13,6 +13,7 @@ fn kv1_a_get_goes_through_the_log_and_is_answered_when_it_is_applied() {
     assert_eq!(leader.is_asked(C1, 2, get("x")), []);
     assert_eq!(leader.last_index(), 2);
     assert_eq!(said(&leader.replicates()), [done(C1, 2, value("1"))]);
+    assert_eq!(leader.node.view().last_applied, 2);
 }
 
 #[test]
@@ -98,6 +99,16 @@ fn kv3_a_repeated_request_is_answered_from_the_table_and_not_put_in_the_log_agai
     leader.replicates();
     assert_eq!(leader.is_asked(C1, 1, append("x", "1")), [done(C1, 1, Reply::Done)]);
     assert_eq!((leader.last_index(), leader.holds("x")), (1, Some("1".into())));
+}
+
+#[test]
+fn kv3_a_refused_command_is_refused_again_although_it_would_succeed_now() {
+    let cas = || Op::Cas { key: "x".into(), expected: Some("1".into()), value: "2".into() };
+    let mut leader = Harness::leader(Rules::ALL);
+    leader.is_asked(C1, 1, cas());
+    leader.is_asked(C2, 1, put("x", "1"));
+    leader.replicates();
+    assert_eq!(leader.is_asked(C1, 1, cas()), [done(C1, 1, Reply::NotEqual)]);
 }
 
 #[test]

@@ -135,3 +135,14 @@ fn a_new_job_does_not_take_the_answer_to_a_request_of_the_previous_one() {
     coordinator.hear(STORE, Message::FileReply { call, outcome: FileOutcome::Done });
     assert!(coordinator.noted(Note::AnswerStale));
 }
+
+#[test]
+fn a_restarted_coordinator_does_not_take_an_answer_from_before_its_crash() {
+    let mut before = Harness::<Coordinator>::new(&config());
+    before.submit(&single_split());
+    let [Message::File { call, .. }] = before.said()[..] else { panic!("it creates the split") };
+    let mut after = before.restarted(&config());
+    after.submit(&single_split());
+    after.hear(STORE, Message::FileReply { call, outcome: FileOutcome::Done });
+    assert!(after.noted(Note::AnswerStale));
+}

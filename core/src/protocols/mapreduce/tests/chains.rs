@@ -250,7 +250,7 @@ fn no_worker_is_near_the_output_of_the_previous_step() {
 fn a_step_that_fails_ends_its_chain() {
     let mut coordinator = Harness::loaded(&chain(), &Config { max_failures: 1, ..chained() });
     let run = coordinator.hands_out(W1);
-    coordinator.hears_of(W1, &run, Ending::Failed(Failure::new(FailureKind::Thrown, "no").into()));
+    coordinator.hears_of(W1, &run, thrown());
     Stores::new().serve(&mut coordinator);
     assert_eq!(coordinator.outputs(), [Output::JobFailed { job: JobId(1) }]);
 }
@@ -264,4 +264,18 @@ fn a_later_step_has_the_settings_and_parameters_of_the_first() {
     let JobView { id, job, .. } = coordinator.job();
     assert!(id == JobId(2) && job.spec().combine && job.spec().skip_bad_records);
     assert_eq!(job.spec().app.module().unwrap().params["sea"], "calm");
+}
+
+#[test]
+fn a_coordinator_that_is_deposed_between_two_steps_refuses_no_job() {
+    let (config, mut stores) = (replicated(chained()), Stores::new());
+    let mut first = stores.start(&chain(), &config);
+    stores.complete_tasks(&mut first, W1, FIRST_TASKS - 1);
+    first.completes_a_task(W1);
+    // The last task is recorded, the files are cleaned up, and the number of the next job is claimed.
+    stores.serve_at_most(2, &mut first);
+    for answer in [Kept::Done, Kept::NotEqual] {
+        first.feed(Input::Call { request: Request::Kept(answer), key: 0 });
+    }
+    assert!(first.noted(Note::Deposed) && first.outputs().is_empty());
 }

@@ -303,3 +303,11 @@ fn a_late_report_of_the_previous_job_does_not_complete_the_task_with_its_number(
     let receipt = coordinator.hears_of(W1, &old, completed());
     assert_eq!((coordinator.said(), coordinator.job().maps_completed), ([receipt].into(), 0));
 }
+
+#[test]
+fn the_timeout_of_a_task_can_be_configured() {
+    let timeout = Span::secs(3);
+    let mut coordinator = loaded(1, &Config { timeout, ..config() });
+    coordinator.hands_out(W1);
+    assert_eq!(coordinator.timer(Timer::Overdue), Some((timeout, timeout)));
+}

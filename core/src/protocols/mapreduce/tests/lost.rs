@@ -283,7 +283,9 @@ fn a_failed_job_acknowledges_the_reports_of_its_other_attempts_and_does_not_chan
         Harness::loaded(&super::job(Program::WordCount, 1), &Config { max_failures: 1, ..config() });
     let (first, other) = (coordinator.hands_out(W1), coordinator.hands_out(W2));
     coordinator.hears_of(W1, &first, failed(0));
+    assert_eq!(coordinator.said_to(STORE).len(), 1, "its temporary files are removed");
     let job = coordinator.job();
+    assert!(!job.stage.has_output());
     for ending in [failed(0), Ending::Unread { map: 0, attempt: 1 }, completed()] {
         let receipt = coordinator.hears_of(W2, &other, ending);
         assert_eq!((coordinator.said(), coordinator.job()), ([receipt].into(), job.clone()));
@@ -300,4 +302,30 @@ fn a_backup_goes_to_the_oldest_attempt_and_not_to_the_lowest_task() {
     coordinator.hears_of(W1, &lowest, failed(0));
     coordinator.hands_out(W1);
     assert_eq!(coordinator.hands_out(W3).task, oldest.task);
+}
+
+#[test]
+fn a_report_ends_the_attempt_that_it_names_and_no_other_of_the_same_worker() {
+    let mut coordinator = Harness::loaded(&single_split(), &Config { disks: Disks::Local, ..config() });
+    coordinator.completes_a_task(W1);
+    let first = coordinator.hands_out(W2);
+    coordinator.hears_of(W2, &first, failed(0));
+    let second = coordinator.hands_out(W2);
+    coordinator.hears_of(W2, &first, failed(0));
+    assert!(coordinator.noted(Note::ReportLate));
+    coordinator.hears_of(W2, &second, Ending::Unread { map: 0, attempt: 1 });
+    assert_eq!(coordinator.workers_of(second.task), []);
+}
+
+#[test]
+fn a_backup_skips_the_same_records() {
+    let config = Config { backup_after: Some(Span::ZERO), ..config() };
+    let job = Spec { skip_bad_records: true, ..single_split().spec().clone() };
+    let mut coordinator = Harness::loaded(&job.into(), &config);
+    for _ in 0..2 {
+        let run = coordinator.hands_out(W1);
+        coordinator.hears_of(W1, &run, failed(5));
+    }
+    coordinator.hands_out(W1);
+    assert_eq!(*coordinator.hands_out(W2).skip, [5]);
 }

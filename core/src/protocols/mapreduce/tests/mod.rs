@@ -72,6 +72,11 @@ pub(crate) fn completed() -> Ending {
     Ending::Completed(Rc::default())
 }
 
+/// The ending of an attempt whose program has thrown an exception.
+fn thrown() -> Ending {
+    Ending::Failed(script::Failure::new(script::FailureKind::Thrown, "no").into())
+}
+
 /// Returns the contents of an intermediate file.
 fn pairs(pairs: &[(&str, &str)]) -> String {
     let mut file = Vec::new();

@@ -344,3 +344,19 @@ fn the_stores_silence_counts_from_its_last_answer_whatever_is_asked_meanwhile() 
     harness.at += Span::secs(3);
     assert!(!says_so(&mut harness));
 }
+
+#[test]
+fn a_stored_job_that_a_client_has_overwritten_dies_with_its_coordinator() {
+    let no_reduce_tasks = serde_json::to_string(&super::job(Program::WordCount, 0)).unwrap();
+    let job = SharedJob { loaded: true, ..SharedJob::new(JobId(1), Time(5)) };
+    let state = Shared { epoch: 1, jobs: 1, died: None, job: Some(job) };
+    for description in ["whale", &no_reduce_tasks] {
+        let mut harness = Harness::<Coordinator>::new(&shared());
+        harness.hear(OTHER, Message::Alive { epoch: 1 });
+        harness.ring(Timer::TakeOver);
+        harness.answered(Kept::Value(Some(state.text())));
+        harness.answered(Kept::Value(Some(description.into())));
+        harness.answered(Kept::Done);
+        assert_eq!(harness.node.view().died, Some(JobId(1)));
+    }
+}

@@ -124,6 +124,7 @@ fn a_torn_chunk_is_written_again_in_its_place() {
     assert_eq!(store.text(TEMPORARY).as_deref(), Some("whole, to"));
     assert_eq!(store.appends(TEMPORARY, 1, "torn"), FileOutcome::Done);
     assert_eq!(store.text(TEMPORARY).as_deref(), Some("whole, torn"));
+    assert_eq!(store.renames(11), FileOutcome::Done);
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! Tests of what survives when one replicated coordinator follows another (§3.3), also more than once.
 
 use super::*;
-use crate::protocols::mapreduce::script::{Failure, FailureKind};
 
 const MAP_0_UNREAD: Ending = Ending::Unread { map: 0, attempt: 1 };
 
@@ -52,8 +51,14 @@ fn a_job_is_over_for_a_successor_only_after_its_last_reduce() {
 fn a_successor_runs_the_next_job_under_the_next_number_and_its_successor_finds_it() {
     let (mut stores, _) = begun(&single_split(), 3);
     let next = super::job(Program::InvertedIndex, 1);
-    stores.start(&next, &shared());
-    let run = stores.elect(&shared()).hands_out(W1);
+    let mut second = stores.elect(&shared());
+    second.at += Span::secs(7);
+    second.submit(&next);
+    stores.serve(&mut second);
+
+    let mut third = stores.elect(&shared());
+    assert_eq!(third.job().submitted_at, second.at);
+    let run = third.hands_out(W1);
     assert_eq!((run.job, run.task, &run.recipe), (JobId(2), TaskId::map(0), next.recipe()));
 }
 
@@ -62,7 +67,7 @@ fn a_failed_job_stays_failed() {
     let (mut stores, mut first) = begun(&single_split(), 0);
     for _ in 0..config().max_failures {
         let run = first.hands_out(W1);
-        first.hears_of(W1, &run, Ending::Failed(Failure::new(FailureKind::Thrown, "no").into()));
+        first.hears_of(W1, &run, thrown());
     }
     stores.serve(&mut first);
     let job = stores.elect(&shared()).job();

@@ -316,3 +316,19 @@ fn with_local_disks_a_map_writes_to_its_own_worker_and_a_reduce_to_the_store() {
         assert!(matches!(worker.said_to(to)[..], [Message::File { .. }]), "{task}");
     }
 }
+
+#[test]
+fn a_restarted_worker_serves_every_chunk_of_its_map_output() {
+    let (call, file) = (Call::default(), FileName { file: File::of(TaskId::map(0), 0), ..SPLIT });
+    let append = |chunk, text| FileRequest::Append { file, chunk, bytes: Bytes::from(text) };
+    let mut worker = worker();
+    for request in
+        [FileRequest::Create { files: [file].into(), truncate: false }, append(0, "a"), append(1, "b")]
+    {
+        worker.hear(W1, Message::File { call, request });
+    }
+    let mut worker = worker.restarted(&config());
+    worker.hear(W2, Message::File { call, request: FileRequest::Read { file, chunk: 1 } });
+    let outcome = FileOutcome::Chunk { bytes: Bytes::from("b"), of: 2 };
+    assert_eq!(worker.sent(), [(W2, Message::FileReply { call, outcome })]);
+}

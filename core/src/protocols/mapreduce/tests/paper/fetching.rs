@@ -139,10 +139,11 @@ fn a_missing_file_is_reported_only_if_the_coordinator_does_not_notice_in_time() 
 
 #[test]
 fn a_report_of_unread_output_names_the_attempt_of_the_latest_status() {
-    let mut worker = reducing(&[on(W2)]);
-    worker.is_told_of_maps(4, &[Some(Source { worker: W3, attempt: 2 })]);
+    let mut worker = reducing(&[on(W1), on(W2)]);
+    worker.fetches(W1, "sea", 1);
+    worker.is_told_of_maps(4, &[on(W1), Some(Source { worker: W3, attempt: 2 })]);
     (0..=config().patience).for_each(|_| worker.ring(Timer::ReduceRetry));
-    assert_eq!(worker.reported(), Some(Ending::Unread { map: 0, attempt: 2 }));
+    assert_eq!(worker.reported(), Some(Ending::Unread { map: 1, attempt: 2 }));
 }
 
 #[test]

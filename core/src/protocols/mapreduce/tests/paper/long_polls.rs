@@ -57,6 +57,15 @@ fn a_task_that_times_out_wakes_a_worker_only_with_long_polls() {
 }
 
 #[test]
+fn the_idle_tasks_of_a_failed_job_wake_nobody() {
+    let mut coordinator = Harness::loaded(&single_split(), &Config { max_failures: 1, ..long_polling() });
+    let map = coordinator.hands_out(W1);
+    coordinator.is_asked(W2);
+    coordinator.hears_of(W1, &map, thrown());
+    assert_eq!(woken(&coordinator), []);
+}
+
+#[test]
 fn each_slot_of_a_worker_is_woken_for_its_own_kind_of_task() {
     let mut coordinator = Harness::loaded(&single_split(), &paper());
     let map = coordinator.hands_out(W1);

@@ -60,6 +60,16 @@ fn each_completion_and_each_loss_is_announced_to_the_reducers_under_a_higher_ver
 }
 
 #[test]
+fn every_reducer_is_told() {
+    let mut coordinator = coordinator(&paper());
+    coordinator.completes_a_task(W1);
+    coordinator.hands_out_reduce(W2);
+    coordinator.hands_out_reduce(W3);
+    coordinator.completes_a_task(W1);
+    assert!(matches!(announced(&coordinator)[..], [(W2, _), (W3, _)]));
+}
+
+#[test]
 fn an_unchanged_status_goes_out_only_with_the_pings() {
     let mut coordinator = coordinator(&paper());
     coordinator.completes_a_task(W1);
@@ -71,8 +81,8 @@ fn an_unchanged_status_goes_out_only_with_the_pings() {
 
 #[test]
 fn a_reducer_of_the_previous_job_is_not_told_of_the_maps_of_this_one() {
-    let mut coordinator = Harness::loaded(&single_split(), &paper());
-    coordinator.completes_a_task(W1);
+    let mut coordinator = coordinator(&paper());
+    coordinator.completes_tasks(W1, 4);
     coordinator.completes_reduce_tasks(W2, 2);
     coordinator.loads(&job(Program::WordCount, 2));
     coordinator.completes_a_task(W1);

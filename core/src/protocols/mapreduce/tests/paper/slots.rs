@@ -21,7 +21,14 @@ fn a_ping_is_answered_with_the_incarnation_and_only_that_answer_passes_the_disk(
     let [pong, ask] = &worker.said_to(COORDINATOR)[..] else { panic!("it answers and asks") };
     assert_eq!(*pong, Message::Pong { incarnation: 2 });
     assert!(matches!(ask, Message::AskForReduce { call } if call.incarnation == 2));
-    assert!(Worker::leaves_early(&paper(), pong) && !Worker::leaves_early(&paper(), ask));
+    assert!(Worker::leaves_early(&paper(), pong));
+    let call = Call::default();
+    let written = Message::FileReply { call, outcome: FileOutcome::Done };
+    let report =
+        Message::Report { call, job: JobId(1), task: TaskId::map(0), attempt: 1, ending: completed() };
+    for promise in [ask, &written, &report] {
+        assert!(!Worker::leaves_early(&paper(), promise), "{promise:?}");
+    }
 }
 
 #[test]

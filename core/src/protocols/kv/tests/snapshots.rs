@@ -1,4 +1,5 @@
-//! Tests of the service's snapshots, with the rules about them on and off. They run for streams too: see `streams`.
+//! Tests of the service's snapshots, with the rules about them on and off. They run for streams too: see
+//! `streams`.
 
 use super::harness::*;
 use crate::node::{Input, Node};

@@ -1,4 +1,5 @@
-//! Tests of requests on an unreliable network: the window, retries, and answers that come twice or do not fit.
+//! Tests of requests on an unreliable network: the window, retries, and answers that come twice or do not
+//! fit.
 
 use super::*;
 

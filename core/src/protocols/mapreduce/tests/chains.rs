@@ -1,4 +1,5 @@
-//! Tests of chains of jobs (§3.1): what each step reads, and how a coordinator gets from one step to the next.
+//! Tests of chains of jobs (§3.1): what each step reads, and how a coordinator gets from one step to the
+//! next.
 
 use super::simulator::{Simulator, Weather};
 use super::*;
@@ -9,7 +10,8 @@ use crate::protocols::mapreduce::script::{self, Failure, FailureKind, Interprete
 ///
 /// 0. counts the words of the inputs, except the one in the side file `stop`;
 /// 1. reads that output, keeps the words that occur more than once, and counts them as `frequent`;
-/// 2. reads the original inputs again, and lists for each word of the previous output its inputs, its count and that counter.
+/// 2. reads the original inputs again, and lists for each word of the previous output its inputs, its count
+///    and that counter.
 ///
 /// It throws when it is asked what follows the step that its parameter `fail-after` names.
 struct FrequentWords;
@@ -49,7 +51,7 @@ fn next_step(module: &Module, done: Position) -> Result<Option<Position>, Failur
         return Err(Failure::new(FailureKind::Thrown, "no next step"));
     }
     let step = done.step + 1;
-    Ok((step < 3).then(|| Position { step, reads_original: step == 2, is_done: false, ..done }))
+    Ok((step < 3).then_some(Position { step, reads_original: step == 2, is_done: false, ..done }))
 }
 
 fn map(module: &Module, position: &Position, name: &str, text: &str) -> Vec<(String, String)> {
@@ -190,7 +192,8 @@ fn a_later_step_cannot_be_submitted() {
 #[test]
 fn a_successor_runs_the_next_step_once_wherever_its_predecessor_crashed() {
     let config = replicated(chained());
-    // The predecessor records the last task, cleans up, stores the next job, claims its number, and removes what is old.
+    // The predecessor records the last task, cleans up, stores the next job, claims its number, and removes
+    // what is old.
     for answers in 1..=6 {
         let mut stores = Stores::new();
         let mut first = stores.start(&chain(), &config);

@@ -253,12 +253,14 @@ impl Stores {
         Stores { files: Harness::new(&config()), values: BTreeMap::new() }
     }
 
-    /// Answers the requests among a coordinator's effects, and those that follow. Its `effects` then have all that it did meanwhile.
+    /// Answers the requests among a coordinator's effects, and those that follow. Its `effects` then have all
+    /// that it did meanwhile.
     pub(super) fn serve(&mut self, coordinator: &mut Harness<Coordinator>) {
         self.serve_at_most(usize::MAX, coordinator);
     }
 
-    /// Like `serve`, but the answers are slow: the coordinator first gets other inputs, whose effects are dropped.
+    /// Like `serve`, but the answers are slow: the coordinator first gets other inputs, whose effects are
+    /// dropped.
     pub(super) fn serve_after(
         &mut self,
         coordinator: &mut Harness<Coordinator>,
@@ -389,7 +391,8 @@ impl Harness<Worker> {
         self.node.view().doing
     }
 
-    /// Returns the chunks that the worker asked for because of the last input: the node, the file and the chunk's number.
+    /// Returns the chunks that the worker asked for because of the last input: the node, the file and the
+    /// chunk's number.
     pub(super) fn requested(&self) -> Vec<(NodeId, File, u32)> {
         let requested = self.sent().into_iter().filter_map(|(to, message)| match message {
             Message::File { request: FileRequest::Read { file, chunk }, .. } => Some((to, file.file, chunk)),

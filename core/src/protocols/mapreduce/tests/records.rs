@@ -1,10 +1,11 @@
-//! Tests of what a task gives its program and what it does with the answers: skipped records (§4.6), the program's own
-//! partition (§4.1), its combiner (§4.3) and its counters (§4.9).
+//! Tests of what a task gives its program and what it does with the answers: skipped records (§4.6), the
+//! program's own partition (§4.1), its combiner (§4.3) and its counters (§4.9).
 
 use super::*;
 use crate::protocols::mapreduce::script::{self, Failure, FailureKind, Interpreter};
 
-/// A program that counts equal lines. It sends the lines that begin with `s` to reduce task 1, and throws for a line or a key `bad`.
+/// A program that counts equal lines. It sends the lines that begin with `s` to reduce task 1, and throws for
+/// a line or a key `bad`.
 struct LineCount;
 
 impl Interpreter for LineCount {
@@ -37,7 +38,8 @@ fn throw_at_bad<'a>(records: impl Iterator<Item = &'a str>) -> Result<(), Failur
     }
 }
 
-/// Lets a worker make an attempt whose only input is this text. Returns its report, and the files that it has left.
+/// Lets a worker make an attempt whose only input is this text. Returns its report, and the files that it has
+/// left.
 fn attempt(task: TaskId, input: &str, skip: &[u32], combine: bool) -> (Ending, Vec<String>) {
     let program = Program::Script { code: "line count".into() };
     let recipe = Rc::new(Recipe { program, records: Records::Lines, combine });

@@ -1,7 +1,8 @@
 //! Tests of the streams of concurrent loads.
 //!
-//! A server keeps waiting streams apart from other clients, so it has a second path for each request. The server's tests are
-//! therefore compiled a second time here, with a harness in which `C1` and `C2` are two streams of one client.
+//! A server keeps waiting streams apart from other clients, so it has a second path for each request. The
+//! server's tests are therefore compiled a second time here, with a harness in which `C1` and `C2` are two
+//! streams of one client.
 
 #![expect(clippy::duplicate_mod)]
 

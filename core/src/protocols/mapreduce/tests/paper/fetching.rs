@@ -1,4 +1,5 @@
-//! Tests of the worker's part in the early shuffle (§5.3): a reduce task fetches while maps run, fail and run again.
+//! Tests of the worker's part in the early shuffle (§5.3): a reduce task fetches while maps run, fail and run
+//! again.
 
 use super::*;
 

@@ -16,7 +16,8 @@ use crate::protocols::mapreduce::message::JobStatus;
 
 const WORKERS: [NodeId; 3] = [W1, W2, W3];
 
-/// Returns the configuration for three workers in one rack. Each of them has every split, so maps are handed out in order.
+/// Returns the configuration for three workers in one rack. Each of them has every split, so maps are handed
+/// out in order.
 pub(super) fn paper() -> Config {
     paper_in(Racks::new(WORKERS.map(|worker| (worker, 0)).into()))
 }

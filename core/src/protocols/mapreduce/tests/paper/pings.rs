@@ -2,8 +2,8 @@
 
 use super::*;
 
-/// Returns a coordinator for which `W1` has completed maps 0 and 2, and runs map 3 and reduce 0. `W2` has completed map 1, and runs
-/// reduce 1.
+/// Returns a coordinator for which `W1` has completed maps 0 and 2, and runs map 3 and reduce 0. `W2` has
+/// completed map 1, and runs reduce 1.
 fn busy(config: &Config) -> Harness<Coordinator> {
     let mut coordinator = coordinator(config);
     for worker in [W1, W2, W1] {

@@ -1,4 +1,5 @@
-//! Tests of where a coordinator puts the replicas of splits, and of which map it gives to which worker (§3.4).
+//! Tests of where a coordinator puts the replicas of splits, and of which map it gives to which worker
+//! (§3.4).
 
 use super::*;
 use crate::protocols::mapreduce::locality::Locality;

@@ -1,4 +1,5 @@
-//! Tests of the coordinator's part in the early shuffle (§5.3): when it hands out reduce tasks, and what it tells their workers (§3.2).
+//! Tests of the coordinator's part in the early shuffle (§5.3): when it hands out reduce tasks, and what it
+//! tells their workers (§3.2).
 
 use super::*;
 

@@ -6,7 +6,8 @@ fn shared() -> Config {
     replicated(paper())
 }
 
-/// Returns the stores, and the first coordinator with a job of which `W1` has completed two maps and `W2` one.
+/// Returns the stores, and the first coordinator with a job of which `W1` has completed two maps and `W2`
+/// one.
 fn begun() -> (Stores, Harness<Coordinator>) {
     let mut stores = Stores::new();
     let mut first = stores.start(&job(Program::WordCount, 2), &shared());

@@ -20,7 +20,7 @@ fn a_file_has_one_subject_and_so_an_end() {
     for (name, path) in ["core", "web", "tests", "www", "tools"].into_iter().flat_map(files) {
         let is_code =
             [".rs", ".ts", ".mjs", ".sh"].iter().any(|end| name.ends_with(end)) && !name.ends_with(".d.ts");
-        let is_generated = name.ends_with("/programs/api.rs");
+        let is_generated = name.ends_with("/programs/api.rs") || name.ends_with("/unstable-api.rs");
         let Some(text) = text(&path).filter(|_| is_code && !is_generated) else { continue };
         let lines = text.lines().count();
         assert!(lines <= MAX_LINES, "{name} has {lines} lines: look for the second idea in it");

@@ -17,6 +17,16 @@ fn begun() -> (Stores, Harness<Coordinator>) {
 }
 
 #[test]
+fn a_reducer_is_told_of_a_map_only_when_its_completion_is_recorded() {
+    let (mut stores, mut first) = begun();
+    first.hands_out_reduce(W3);
+    first.completes_a_task(W1);
+    assert!(first.is_silent());
+    stores.serve(&mut first);
+    assert!(matches!(first.said_to(W3)[..], [Message::MapOutputs(_)]));
+}
+
+#[test]
 fn a_successor_pings_at_once_with_the_status_that_its_predecessor_had() {
     let (mut stores, mut first) = begun();
     first.loses(&[W1]);

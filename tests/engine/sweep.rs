@@ -47,6 +47,7 @@ fn what_cannot_be_meant_is_refused_with_a_hint() {
     for (args, hint) in [
         ("--without gravity", "there is no rule `gravity`: cargo sweep --rules lists them"),
         ("--profile calm", "there is no profile `calm`"),
+        ("--tier some", "use test, test-all or proofs"),
         ("--count many", "many"),
         ("--count 0", "--count at least 1"),
         ("--seconds 0", "--seconds"),
@@ -64,6 +65,30 @@ fn one_rule_can_be_proved_on_its_own() {
     let output = sweep("--prove --only majority-to-commit --from 3");
     assert_eq!(output.status.code(), Some(0), "{}", told(&output));
     assert!(told(&output).contains("majority-to-commit") && told(&output).contains("1 of 1 rules"));
+}
+
+#[test]
+fn a_proof_begins_at_the_recorded_seed_unless_another_is_given() {
+    // Seed 1 does not show that this rule is needed.
+    let prove =
+        |flags: &str| sweep(&format!("--prove --only reissue-after-timeout --most 1 {flags}")).status.code();
+    assert_eq!((prove(""), prove("--from 1")), (Some(0), Some(1)));
+}
+
+#[test]
+fn a_proof_searches_from_seed_1_if_the_recorded_seed_shows_nothing() {
+    // The seed was recorded for another profile, and this one has no jobs.
+    let output = sweep("--prove --only reissue-after-timeout --profile transactions --most 2");
+    let row = told(&output).lines().nth(1).map(String::from).expect("the rule has a row");
+    assert_eq!(row.split_whitespace().take(5).collect::<Vec<_>>()[2..], ["NOTHING", "-", "3"]);
+}
+
+#[test]
+fn a_job_that_waits_for_a_failed_worker_is_noticed() {
+    for rule in ["reissue-after-timeout", "reset-dead-workers"] {
+        let output = sweep(&format!("--profile outages --count 8 --without {rule}"));
+        assert!(told(&output).contains("no job has ended since"), "{rule}: {}", told(&output));
+    }
 }
 
 #[test]

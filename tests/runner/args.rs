@@ -7,6 +7,8 @@ use splitbrain::cluster::rules::AnyRule;
 #[derive(Default)]
 pub(crate) struct CommonArgs {
     pub(crate) from: u64,
+    /// True if the command line has `--from`.
+    pub(crate) has_from: bool,
     pub(crate) count: u64,
     pub(crate) threads: u32,
     pub(crate) without: Vec<String>,
@@ -28,7 +30,10 @@ impl CommonArgs {
                 other => return Err(other.unexpected()),
             };
             match flag.as_str() {
-                "from" => args.from = parser.value()?.parse()?,
+                "from" => {
+                    args.from = parser.value()?.parse()?;
+                    args.has_from = true;
+                }
                 "count" => args.count = parser.value()?.parse()?,
                 "threads" => args.threads = parser.value()?.parse()?,
                 "without" => args.without.push(rule(&mut parser)?),

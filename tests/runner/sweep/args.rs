@@ -1,9 +1,9 @@
 //! The command line of `cargo sweep`.
 
+use super::profiles::{self, Swept, Tier};
 use crate::args::{CommonArgs, rule};
 use lexopt::prelude::*;
 use lexopt::{Error, Parser};
-use splitbrain::swarm::{Profile, profile};
 use std::path::PathBuf;
 
 pub(crate) const USAGE: &str = "\
@@ -14,7 +14,10 @@ cargo sweep --from SEED --count N --seconds S   run N seeds of S simulated secon
   --json             print the report as JSON
   --resume FILE      record progress in FILE, and continue from it
   --shard N          record progress every N seeds (500)
-cargo sweep --prove [--from SEED]                mutation test: switch off each rule in turn and check that this is detected
+cargo sweep --tier test|test-all|proofs          sweep every profile, with the seeds of that make target
+cargo sweep --prove                              mutation test: switch off each rule in turn and check that this is detected
+  --from SEED        search from this seed on, and not first at the rule's recorded seed
+  --record           record the seeds that were found
   --only RULE        test only this rule
   --most N           try at most N seeds (2000)
 cargo sweep --shrink [--only RULE]               switch off each safety rule in turn, and shrink a counterexample
@@ -30,7 +33,7 @@ pub(super) struct Args {
     pub(super) common: CommonArgs,
     pub(super) command: Command,
     pub(super) seconds: u32,
-    pub(super) profile: Option<&'static Profile>,
+    pub(super) swept: Option<&'static Swept>,
     /// The file in which finished seeds are recorded.
     pub(super) resume: Option<PathBuf>,
     /// The number of seeds in each record.
@@ -39,12 +42,15 @@ pub(super) struct Args {
     pub(super) only: Option<String>,
     /// The limit of seeds for each rule that is switched off.
     pub(super) max_seeds: u64,
+    /// True if the seeds that prove the rules are to be recorded.
+    pub(super) record: bool,
 }
 
 #[derive(Default)]
 pub(super) enum Command {
     #[default]
     Sweep,
+    Tier(Tier),
     Prove,
     Shrink,
     Rules,
@@ -68,9 +74,11 @@ impl Args {
             "seconds" => self.seconds = parser.value()?.parse()?,
             "only" => self.only = Some(rule(parser)?),
             "most" => self.max_seeds = parser.value()?.parse()?,
-            "profile" => self.profile = Some(profile_named(&parser.value()?.string()?)?),
+            "profile" => self.swept = Some(profile_named(&parser.value()?.string()?)?),
             "shard" => self.shard = parser.value()?.parse::<u32>()?.max(1),
             "resume" => self.resume = Some(parser.value()?.into()),
+            "record" => self.record = true,
+            "tier" => self.command = Command::Tier(tier_named(&parser.value()?.string()?)?),
             "prove" => self.command = Command::Prove,
             "shrink" => self.command = Command::Shrink,
             "rules" => self.command = Command::Rules,
@@ -83,14 +91,23 @@ impl Args {
     }
 
     /// Returns the profile from the command line, or the one with all kinds of fault.
-    pub(super) fn profile(&self) -> &'static Profile {
-        self.profile.unwrap_or(&profile::SWARM)
+    pub(super) fn swept(&self) -> &'static Swept {
+        self.swept.or(Swept::named("swarm")).expect("there is such a profile")
     }
 }
 
-fn profile_named(name: &str) -> Result<&'static Profile, Error> {
-    Profile::named(name).ok_or_else(|| {
-        let names: Vec<&str> = profile::ALL.iter().map(|profile| profile.name).collect();
+fn profile_named(name: &str) -> Result<&'static Swept, Error> {
+    Swept::named(name).ok_or_else(|| {
+        let names: Vec<&str> = profiles::ALL.iter().map(|swept| swept.profile.name).collect();
         format!("there is no profile `{name}`: there are {}", names.join(", ")).into()
     })
+}
+
+fn tier_named(name: &str) -> Result<Tier, Error> {
+    match name {
+        "test" => Ok(Tier::Test),
+        "test-all" => Ok(Tier::TestAll),
+        "proofs" => Ok(Tier::Proofs),
+        _ => Err(format!("there is no tier `{name}`: use test, test-all or proofs").into()),
+    }
 }

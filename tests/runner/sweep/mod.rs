@@ -1,6 +1,8 @@
 //! `cargo sweep`: runs many seeds with swarm faults, and tests that every rule is needed.
 
 mod args;
+mod profiles;
+mod outages;
 mod sums;
 mod shards;
 mod report;
@@ -12,9 +14,13 @@ pub(crate) use args::USAGE;
 use crate::{Status, pool, print};
 use args::{Args, Command};
 use cpu_time::ProcessTime;
+use outages::Outages;
+use profiles::{Swept, Tier};
+use report::Report;
 use splitbrain::base::rules::Promise;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::swarm::{Plan, Run};
+use splitbrain::swarm::{Outcome, Plan, Run};
+use sums::Sums;
 
 pub(crate) fn run(parser: lexopt::Parser) -> Status {
     let args = Args::parse(parser)?;
@@ -22,9 +28,10 @@ pub(crate) fn run(parser: lexopt::Parser) -> Status {
         Command::Help => print(USAGE),
         Command::Rules => print(&rules()),
         Command::Sweep => sweep(&args),
+        Command::Tier(tier) => sweep_tier(tier, &args),
         Command::Prove => prove::prove(&args),
         Command::Shrink => shrink::shrink(&args),
-        Command::SavedRun => print(&(start(args.common.from, &args).saved_run().to_json()? + "\n")),
+        Command::SavedRun => print_saved_run(&args),
         Command::Fingerprints => print(&fingerprints(&args)),
     }
 }
@@ -42,29 +49,68 @@ fn rules() -> String {
     AnyRule::all().map(line).collect()
 }
 
-fn start(seed: u64, args: &Args) -> Run {
-    let mut plan = Plan::draw(seed, args.profile(), args.seconds);
-    plan.config.without.clone_from(&args.common.without);
-    Run::new(plan)
-}
-
 fn sweep(args: &Args) -> Status {
-    let started = ProcessTime::now();
-    let sums = shards::each(args, |from, count| {
-        let mut sums = sums::Sums::default();
-        pool::each(from, count, args.common.threads, |seed| start(seed, args).until(|_| true))
-            .for_each(|outcome| sums.count(&outcome));
-        sums
-    })?;
-    let report = report::Report::new(args, sums);
+    let (swept, started) = (args.swept(), ProcessTime::now());
+    let sums = shards::each(args, |from, count| sum(swept, from, count, args))?;
+    let report = Report::new(args, swept.profile, args.common.from, sums);
     print(&if args.common.json { report.json(started.elapsed()) } else { report.text(started.elapsed()) })?;
     Ok(report.is_sound())
+}
+
+/// Sweeps every profile. Prints a line for each, or the whole report if it is not sound.
+fn sweep_tier(tier: Tier, args: &Args) -> Status {
+    let mut is_sound = true;
+    for swept in profiles::ALL {
+        let (seeds, started) = (swept.seeds(tier), ProcessTime::now());
+        if seeds.is_empty() {
+            continue;
+        }
+        let sums = sum(swept, seeds.start, seeds.end - seeds.start, args);
+        let report = Report::new(args, swept.profile, seeds.start, sums);
+        let cpu = started.elapsed();
+        print(&if report.is_sound() { report.line(cpu) } else { report.text(cpu) })?;
+        is_sound &= report.is_sound();
+    }
+    Ok(is_sound)
+}
+
+/// Runs `count` seeds from `from`, and adds up their outcomes.
+fn sum(swept: &Swept, from: u64, count: u64, args: &Args) -> Sums {
+    let mut sums = Sums::default();
+    for outcome in pool::each(from, count, args.common.threads, |seed| outcome(swept, seed, args)) {
+        sums.count(&outcome);
+    }
+    sums
+}
+
+/// Runs a seed until its end or its first violation.
+fn outcome(swept: &Swept, seed: u64, args: &Args) -> Outcome {
+    let plan = plan(swept, seed, args);
+    match swept.outages {
+        Some(jobs) => Outages::new(plan, jobs).trial().0,
+        None => Run::new(plan).until(|_| true),
+    }
+}
+
+fn plan(swept: &Swept, seed: u64, args: &Args) -> Plan {
+    let mut plan = swept.plan(seed, args.seconds);
+    plan.config.without.clone_from(&args.common.without);
+    plan
+}
+
+fn print_saved_run(args: &Args) -> Status {
+    let plan = plan(args.swept(), args.common.from, args);
+    let saved = match args.swept().outages {
+        Some(jobs) => Outages::new(plan, jobs).trial().1,
+        None => Run::new(plan).saved_run(),
+    };
+    print(&(saved.to_json()? + "\n"))
 }
 
 /// Returns the fingerprint of each seed, one on each line. Other targets must give the same list.
 fn fingerprints(args: &Args) -> String {
     let outcomes = pool::each(args.common.from, args.common.count, args.common.threads, |seed| {
-        (seed, Run::new(Plan::draw(seed, args.profile(), args.seconds)).to_the_end().fingerprint)
+        outcome(args.swept(), seed, args)
     });
-    outcomes.map(|(seed, fingerprint)| format!("{seed} {fingerprint:016x}\n")).collect()
+    outcomes.map(|outcome| format!("{} {:016x}\n", outcome.seed, outcome.fingerprint)).collect()
 }

@@ -1,4 +1,7 @@
 //! `cargo sweep --prove`: shows for every rule that a checker or a budget detects when the rule is off.
+//!
+//! The seed that showed this last time is tried first, which saves nine tenths of the time. If it no longer does, or if the rule has no
+//! recorded seed, the search begins at seed 1. `cargo sweep --prove --record` updates the record.
 
 use super::args::Args;
 use crate::{Status, pool};
@@ -9,6 +12,10 @@ use std::fmt::Write as _;
 use std::io::{self, Write as _};
 use std::time::Duration;
 
+/// A line for each rule, with its name and the seed that shows it to be needed.
+const RECORD: &str = include_str!("proved-seeds.txt");
+const RECORD_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/runner/sweep/proved-seeds.txt");
+
 /// The result for one rule.
 struct Proved {
     proof: MutationTest,
@@ -16,7 +23,7 @@ struct Proved {
     noticed: Option<(u64, Evidence)>,
     /// A seed that failed although the rule was on, and why.
     unsound: Option<(u64, String)>,
-    seeds: u64,
+    seeds: usize,
     cpu: (Duration, Duration),
 }
 
@@ -28,13 +35,13 @@ pub(super) fn prove(args: &Args) -> Status {
         swept.filter(|rule| args.only.as_deref().is_none_or(|only| only == rule.name())).collect();
     let all: Vec<Proved> = pool::each(0, rules.len() as u64, args.common.threads, |index| {
         let proof = MutationTest::of(rules[index as usize]);
-        attempt(
-            MutationTest { profile: args.profile.unwrap_or(proof.profile), ..proof },
-            args.common.from,
-            args.max_seeds,
-        )
+        let profile = args.swept.map_or(proof.profile, |swept| swept.profile);
+        attempt(MutationTest { profile, ..proof }, &seeds_to_try(proof.rule, args))
     })
     .collect();
+    if args.record {
+        std::fs::write(RECORD_PATH, updated_record(&all))?;
+    }
     let out = &mut io::stdout().lock();
     writeln!(
         out,
@@ -56,15 +63,39 @@ pub(super) fn prove(args: &Args) -> Status {
     Ok(missed == 0)
 }
 
+/// Returns the seeds for a rule, in the order in which they are tried.
+fn seeds_to_try(rule: AnyRule, args: &Args) -> Vec<u64> {
+    let recorded = recorded_seed(rule).filter(|_| !args.common.has_from);
+    let others = (args.common.from..).take(args.max_seeds as usize).filter(|&seed| Some(seed) != recorded);
+    recorded.into_iter().chain(others).collect()
+}
+
+fn recorded_seed(rule: AnyRule) -> Option<u64> {
+    let mut rows = RECORD.lines().filter_map(|line| line.split_once(' '));
+    rows.find(|&(name, _)| name == rule.name())?.1.parse().ok()
+}
+
+/// Returns the record with the seeds that were just found. The other rules keep their seeds.
+fn updated_record(all: &[Proved]) -> String {
+    let line = |rule: AnyRule| {
+        let proved = all.iter().find(|proved| proved.proof.rule == rule);
+        let found = proved.and_then(|proved| proved.noticed.as_ref()).map(|(seed, _)| *seed);
+        Some(format!("{} {}\n", rule.name(), found.or(recorded_seed(rule))?))
+    };
+    AnyRule::all().filter_map(line).collect()
+}
+
 /// Tries seeds without the rule until something is detected, then the same seeds with the rule.
-fn attempt(proof: MutationTest, from: u64, max_seeds: u64) -> Proved {
+fn attempt(proof: MutationTest, seeds: &[u64]) -> Proved {
     let started = ThreadTime::now();
-    let noticed =
-        (from..from + max_seeds).find_map(|seed| proof.without(seed).1.map(|notice| (seed, notice)));
+    let mut tried = Vec::new();
+    let noticed = seeds.iter().find_map(|&seed| {
+        tried.push(seed);
+        proof.without(seed).1.map(|notice| (seed, notice))
+    });
     let without = started.elapsed();
-    let seeds = noticed.as_ref().map_or(max_seeds, |(seed, _)| seed - from + 1);
-    let unsound = (from..from + seeds).find_map(|seed| proof.with(seed).err().map(|why| (seed, why)));
-    Proved { proof, noticed, unsound, seeds, cpu: (without, started.elapsed() - without) }
+    let unsound = tried.iter().find_map(|&seed| proof.with(seed).err().map(|why| (seed, why)));
+    Proved { proof, noticed, unsound, seeds: tried.len(), cpu: (without, started.elapsed() - without) }
 }
 
 impl Proved {

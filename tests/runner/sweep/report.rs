@@ -24,9 +24,8 @@ pub(super) struct Report {
 }
 
 impl Report {
-    pub(super) fn new(args: &Args, sums: Sums) -> Report {
-        let (profile, without) = (args.profile(), args.common.without.clone());
-        Report { from: args.common.from, seconds: args.seconds, profile, without, sums }
+    pub(super) fn new(args: &Args, profile: &'static Profile, from: u64, sums: Sums) -> Report {
+        Report { from, seconds: args.seconds, profile, without: args.common.without.clone(), sums }
     }
 
     /// Returns true if no property was violated and everything happened that should happen.
@@ -71,6 +70,16 @@ impl Report {
         let crashes = [Kind::CrashServer, Kind::CrashWorker, Kind::CrashTransaction, Kind::CrashReplica];
         let restarts = crashes.into_iter().any(drawn);
         Kind::ALL.iter().copied().filter(move |&kind| drawn(kind) || restarts && kind == Kind::Restart)
+    }
+
+    /// Returns one line, for a sweep of many profiles.
+    pub(super) fn line(&self, cpu: Duration) -> String {
+        let (name, from) = (self.profile.name, self.from);
+        let (seeds, steps) = (grouped(self.sums.seeds), grouped(self.sums.steps));
+        format!(
+            "{name:18} {seeds:>5} seeds from {from:<4} {steps:>11} steps {:>7.2} CPU s\n",
+            cpu.as_secs_f64()
+        )
     }
 
     pub(super) fn text(&self, cpu: Duration) -> String {

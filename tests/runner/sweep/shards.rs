@@ -62,7 +62,7 @@ pub(super) fn each(args: &Args, sweep: impl Fn(u64, u64) -> Sums) -> io::Result<
 fn open(path: &Path, args: &Args) -> io::Result<(Vec<Shard>, File)> {
     let swept = Sweep {
         seconds: args.seconds,
-        profile: args.profile().name.into(),
+        profile: args.swept().profile.name.into(),
         without: args.common.without.clone(),
         engine: swarm::fingerprint(1, 2),
     };

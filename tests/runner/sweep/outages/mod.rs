@@ -1,0 +1,259 @@
+//! Runs of MapReduce in which failed nodes stay away.
+//!
+//! Every fault of a swarm ends after a while, so the return of a worker rescues a coordinator that has missed its failure. These runs begin
+//! with such faults too. Where a swarm's recovery phase would begin, nodes start to fail until further notice: time repairs nothing, and only
+//! the progress of a job brings the next failure or repair. A job that needs a failed node therefore hangs, which violates `job-in-time`.
+
+mod failures;
+mod chain;
+
+use failures::Failures;
+use splitbrain::base::time::{Span, Time};
+use splitbrain::check::{Property, StepTime, Verdicts};
+use splitbrain::cluster::config::{Coordination, MapReduce};
+use splitbrain::cluster::member::View;
+use splitbrain::cluster::roster::{coordinator, in_charge};
+use splitbrain::cluster::{Act, Member, Watch};
+use splitbrain::protocols::mapreduce::{CoordinatorRole, CoordinatorView, Engine, JobId, Stage, StoreView};
+use splitbrain::sim::World;
+use splitbrain::sim::timeline::{SavedRun, Subject};
+use splitbrain::swarm::effect::Effects;
+use splitbrain::swarm::play::{Observer, Play, Turn};
+use splitbrain::swarm::rng::Rng;
+use splitbrain::swarm::tally::Counter;
+use splitbrain::swarm::trigger::{self, Trigger};
+use splitbrain::swarm::{Kind, Outcome, Plan, Profile};
+use splitbrain_script::QuickJs;
+use std::rc::Rc;
+
+/// The time in which a job must end after the last failure, repair or job. A take-over needs up to 6 s, and each lost map about 4 s.
+const JOB_LIMIT: Span = Span::secs(90);
+
+/// The most steps of a run, so that it also ends if time stops advancing.
+const MAX_STEPS: u64 = 2_000_000;
+
+/// The purpose of this module's random draws. It differs from all purposes of a plan.
+const DRAWS: u64 = 100;
+
+/// The seeds take turns at these designs: the lab, the lab with long polling, and the paper, which has the most code for failures.
+const DESIGNS: [Option<MapReduce>; 4] =
+    [None, Some(MapReduce::Lab), Some(MapReduce::Paper), Some(MapReduce::Paper)];
+
+/// The jobs of a run.
+#[derive(Clone, Copy)]
+pub(super) enum Jobs {
+    /// The built-in programs, as in a swarm.
+    BuiltIn,
+    /// A user's program of several steps.
+    Chains,
+}
+
+/// A run at one moment.
+pub(super) struct Outages {
+    play: Play,
+    observers: Observers,
+    jobs: Jobs,
+    failures: Failures,
+    rng: Rng,
+    /// The first job that ends after this time is the last.
+    end: Time,
+    submitted: u32,
+    /// The earliest time for the next submission.
+    next_submission: Time,
+    /// The latest job that has ended, by itself or as a step of a chain.
+    ended: JobId,
+    /// The time from which [`JOB_LIMIT`] counts.
+    waiting_since: Time,
+    /// The violations that this module has found. The cluster's own checkers report to its `Watch`.
+    verdicts: Verdicts,
+}
+
+struct Observers {
+    effects: Effects,
+    counter: Counter,
+    /// The highest epoch that any coordinator has had.
+    epoch: u32,
+}
+
+/// Draws the plan of a seed.
+pub(super) fn plan(seed: u64, profile: &Profile, seconds: u32) -> Plan {
+    let scheduling = DESIGNS[(seed % DESIGNS.len() as u64) as usize];
+    let mut plan = Plan::draw(seed, &Profile { scheduling, calm: 1_000, ..*profile }, seconds);
+    plan.config.engine = Engine::new(Rc::new(QuickJs));
+    plan.config.stable_fingerprint = true;
+    plan
+}
+
+impl Outages {
+    pub(super) fn new(mut plan: Plan, jobs: Jobs) -> Outages {
+        let (watch, world) = Watch::open(&plan.config).expect("a drawn cluster is valid");
+        // This run submits the jobs and decides when it is over, not the adversary.
+        plan.has_jobs = false;
+        let end = std::mem::replace(&mut plan.end, Time(u64::MAX));
+        Outages {
+            observers: Observers {
+                effects: Effects::new(&plan),
+                counter: Counter::new(&plan.config),
+                epoch: 0,
+            },
+            jobs,
+            failures: Failures::new(&plan.config),
+            rng: Rng::new(plan.seed, DRAWS),
+            end,
+            submitted: 0,
+            next_submission: Time::ZERO,
+            ended: JobId(0),
+            waiting_since: plan.calm_from.expect("the plan has a recovery phase"),
+            verdicts: Verdicts::new(),
+            play: Play::new(plan, watch.only_checks(), world, Vec::new()),
+        }
+    }
+
+    /// Runs until the last job has ended, or until a property is violated. Returns the outcome and the saved run.
+    pub(super) fn trial(mut self) -> (Outcome, SavedRun<Watch>) {
+        while self.verdicts.all_hold() && self.play.watch.verdicts().all_hold() && self.advance() {}
+        let Play { plan, world, watch, .. } = &self.play;
+        let violations = watch.verdicts().violations().iter().chain(self.verdicts.violations());
+        let outcome = Outcome {
+            seed: plan.seed,
+            steps: world.steps(),
+            at: world.now(),
+            fingerprint: world.fingerprint(),
+            tally: self.observers.counter.tally(),
+            costs: self.observers.counter.costs(),
+            faults: self.observers.effects.counts().clone(),
+            led_after: None,
+            violations: violations.map(|violation| (**violation).clone()).collect(),
+            trace: Vec::new(),
+        };
+        (outcome, self.play.saved_run())
+    }
+
+    /// Takes one turn, and reacts to it. Returns false after the last job.
+    fn advance(&mut self) -> bool {
+        let turn = self.play.turn(&mut self.observers);
+        let now = self.play.world.now();
+        self.verdicts.begin_step(StepTime { step: self.play.world.steps(), at: now });
+        self.check_progress();
+        if turn != Turn::Stepped {
+            return true;
+        }
+        if self.play.plan.calm_from < Some(now) {
+            self.fail_or_repair();
+        }
+        if now < self.next_submission {
+            return true;
+        }
+        let Some((idle, store)) = self.idle_coordinator().cloned().zip(self.store().cloned()) else {
+            return true;
+        };
+        // A coordinator that was deposed without knowing has an outdated job. It learns of that when it gets the next one.
+        if idle.epoch == self.observers.epoch {
+            self.check_last_job(&idle, &store);
+            if now >= self.end {
+                return false;
+            }
+        }
+        self.submit();
+        true
+    }
+
+    /// Reports a violation if no job has ended for too long.
+    fn check_progress(&mut self) {
+        let Play { world, watch, .. } = &self.play;
+        if let Some(job) = watch.known_job(None).filter(|job| job.id > self.ended && !job.is_running()) {
+            self.ended = job.id;
+            self.waiting_since = self.waiting_since.max(world.now());
+        }
+        if world.now() > self.waiting_since + JOB_LIMIT {
+            let (since, failed) = (self.waiting_since, self.failures.describe());
+            let why = || format!("no job has ended since {since}. These nodes have failed: {failed}.");
+            self.verdicts.broken(Property::JobInTime, &[], why);
+        }
+        if world.steps() > MAX_STEPS {
+            let why = || format!("the run has taken more than {MAX_STEPS} steps.");
+            self.verdicts.broken(Property::PacedRetries, &[], why);
+        }
+    }
+
+    /// Lets a node fail or return, if the last step was the progress for which that has waited.
+    fn fail_or_repair(&mut self) {
+        let world = &self.play.world;
+        if !matches!(trigger::after(world.last_step()), Some((Trigger::Worked, _))) {
+            return;
+        }
+        for fault in self.failures.after_progress(world, &mut self.rng) {
+            self.play.act(fault.into(), None, &mut self.observers);
+            self.waiting_since = self.play.world.now();
+        }
+    }
+
+    /// Returns the coordinator in charge, if it is ready for a job.
+    fn idle_coordinator(&self) -> Option<&CoordinatorView> {
+        let Play { world, watch, .. } = &self.play;
+        let view = coordinator(world, in_charge(world, watch.roster())?)?;
+        let leads = matches!(view.seat, CoordinatorRole::Alone | CoordinatorRole::InCharge);
+        let is_idle = !view.is_running() && !view.is_claiming;
+        (leads && is_idle).then_some(view)
+    }
+
+    /// Returns the shared file system, if it is up.
+    fn store(&self) -> Option<&StoreView> {
+        match self.play.world.view(self.play.watch.roster().store()?)? {
+            View::Store(store) => Some(store),
+            _ => None,
+        }
+    }
+
+    /// Checks how the last job of an idle coordinator has ended.
+    fn check_last_job(&mut self, idle: &CoordinatorView, store: &StoreView) {
+        let Play { plan, watch, .. } = &self.play;
+        if let (Some(last), Jobs::Chains) = (&idle.job, self.jobs)
+            && let Err(why) = chain::compare(last, store, watch, &plan.config.engine)
+        {
+            self.verdicts.broken(Property::OutputEqualsSequential, &[], || why);
+        }
+        if let Some(lost) = idle.died
+            && plan.config.coordinator == Coordination::Replicated
+            && was_loaded(lost, watch)
+        {
+            let why = || format!("{lost} was lost in a take-over, although its inputs were in the store.");
+            self.verdicts.broken(Property::NoTaskForgotten, &[], why);
+        }
+    }
+
+    fn submit(&mut self) {
+        let built_in = self.play.plan.job(self.submitted);
+        let job = match self.jobs {
+            Jobs::BuiltIn => built_in,
+            Jobs::Chains => chain::draw(&built_in, &mut self.rng),
+        };
+        self.submitted += 1;
+        self.next_submission = self.play.world.now() + self.rng.within(Span::millis(1), Span::secs(2));
+        self.failures.begin_job(&mut self.rng);
+        self.play.act(Act::Submit { job }, None, &mut self.observers);
+    }
+}
+
+/// Returns true if the inputs of a job have reached the store. Until then, only the coordinator that accepted the job has them.
+fn was_loaded(job: JobId, watch: &Watch) -> bool {
+    match watch.known_job(Some(job)) {
+        Some(known) => known.stage != Stage::Loading,
+        // The job has not begun. In a chain, its inputs are the output of the job before.
+        None => watch.known_job(Some(JobId(job.0 - 1))).is_some_and(|before| before.stage.is_between_steps()),
+    }
+}
+
+impl Observer for Observers {
+    fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
+        self.effects.before(act, kind, world);
+    }
+
+    fn see(&mut self, world: &World<Member>, _: &Watch) {
+        self.effects.see(world);
+        self.counter.see(world.last_step());
+        if let Some(view) = world.last_step().node().and_then(|node| coordinator(world, node)) {
+            self.epoch = self.epoch.max(view.epoch);
+        }
+    }
+}

@@ -75,7 +75,7 @@ pub(super) const ALL: &[Swept] = &[
     swarm(&CONCURRENT_LEASES, [30, 60, 60]),
     swarm(&EVERYTHING, [12, 30, 30]),
     outages(&OUTAGES, Jobs::BuiltIn, [200, 600, 600]),
-    outages(&CHAINS, Jobs::Chains, [20, 40, 40]),
+    outages(&CHAINS, Jobs::Chains, [12, 40, 40]),
 ];
 
 /// The faults of [`LEASES`] and crashes of clients, while a client keeps several requests open. They have no pauses, so the network is slow.

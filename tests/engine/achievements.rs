@@ -169,7 +169,7 @@ fn a_seek_a_step_back_and_a_branch_know_the_achievements_of_their_moment() {
 #[test]
 fn what_happens_by_itself_is_nobodys_achievement() {
     let mut elections = 0;
-    for seed in 0..100 {
+    for seed in 0..crate::scaled(100) {
         let lossy = Config { loss: 250, backup_after: Some(Span::millis(200)), seed, ..Config::default() };
         let mut run = Timeline::<Watch>::open(lossy).expect("the config is sound");
         let inputs = ["a b", "b c"].map(|text| Input::new(text, text));
@@ -181,7 +181,7 @@ fn what_happens_by_itself_is_nobodys_achievement() {
         elections += run.marks().filter(|mark| matches!(mark.kind, MarkKind::Role(Lane::Leader, _))).count();
         assert_eq!(managed(&run), [], "seed {seed}");
     }
-    assert!(elections > 120, "leaders were replaced without a fault: {elections}");
+    assert!(elections > crate::scaled(120), "leaders were replaced without a fault: {elections}");
 }
 
 #[test]

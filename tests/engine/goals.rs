@@ -161,7 +161,7 @@ fn a_run_that_begins_in_another_way_is_refused_with_a_reason() {
 fn a_run_that_grows_or_goes_back_is_checked_like_one_that_is_read_anew() {
     let text = TEXT.replace("allow crash 2, cut 2, restart", "allow wipe 1, anything");
     let mut seen = [0; 3];
-    for seed in 0..60 {
+    for seed in 0..crate::scaled(60) {
         let rng = KeyedRng::new(seed);
         let mut run = begin(&text);
         let began = run.timeline.now();
@@ -193,5 +193,5 @@ fn a_run_that_grows_or_goes_back_is_checked_like_one_that_is_read_anew() {
             seen[judged.standing as usize] += 1;
         }
     }
-    assert!(seen.iter().all(|&times| times > 20), "each verdict is given: {seen:?}");
+    assert!(seen.iter().all(|&times| times > crate::scaled(20)), "each verdict is given: {seen:?}");
 }

@@ -123,10 +123,10 @@ fn the_real_protocol_is_not_broken_and_a_search_can_be_repeated() {
     let here = healthy(None);
     let search = |seed| {
         let mut hunt = GuidedSearch::from(&here, seed);
-        while hunt.tried() < 3_000 && hunt.advance() {}
+        while hunt.tried() < crate::scaled(3_000) && hunt.advance() {}
         assert_eq!(hunt.found(), None, "seed {seed}");
         hunt.situations()
     };
     assert_eq!(search(1), search(1));
-    assert!(search(2) > 500);
+    assert!(search(2) > crate::scaled(500));
 }

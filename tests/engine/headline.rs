@@ -186,14 +186,17 @@ fn run(seed: u64) -> Result<[usize; 3], String> {
 fn nothing_that_matters_waits_for_its_headline_for_more_than_a_second() {
     let mut seen = [0; 3];
     let mut failures = Vec::new();
-    for seed in 1..=200 {
+    for seed in 1..=crate::scaled(200) {
         match run(seed) {
             Ok(counts) => counts.iter().zip(&mut seen).for_each(|(count, seen)| *seen += count),
             Err(why) => failures.push(format!("seed {seed}: {why}")),
         }
     }
-    assert!(failures.is_empty(), "{} runs of 200\n{}", failures.len(), failures.join("\n"));
-    assert!(seen.iter().all(|&count| count >= 50), "too little happened to prove anything: {seen:?}");
+    assert!(failures.is_empty(), "{} runs fail\n{}", failures.len(), failures.join("\n"));
+    assert!(
+        seen.iter().all(|&count| count >= crate::scaled(50)),
+        "too little happened to prove anything: {seen:?}"
+    );
 }
 
 #[test]

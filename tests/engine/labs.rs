@@ -193,7 +193,7 @@ fn a_rule_that_is_off_is_noticed_by_the_test_that_is_about_it() {
 #[test]
 fn slow_back_up_is_noticed_by_one_test_of_lab_2_only() {
     let options = Options { without: vec!["fast-backup".into()], course_only: true, ..Options::default() };
-    for seed in 1..=3 {
+    for seed in 1..=if crate::is_proof() { 3 } else { 1 } {
         for test in ["2A", "2B", "2C", "2D"].into_iter().flat_map(of_suite) {
             let passed = test.run(seed, &options).expect("a rule of that name").report.passed();
             assert_eq!(passed, test.function != "TestFigure8Unreliable2C", "{} on seed {seed}", test.name);

@@ -46,3 +46,8 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn is_proof() -> bool {
     std::env::var_os("PROOFS").is_some()
 }
+
+/// Returns `count` under `make proofs`, and otherwise a quarter of it. Use it for a number of cases, and for what must be seen in them.
+fn scaled<T: From<u8> + std::ops::Div<Output = T>>(count: T) -> T {
+    if is_proof() { count } else { count / T::from(4) }
+}

@@ -310,7 +310,7 @@ fn slow_links_and_disks_cause_no_second_transfer_and_no_second_attempt() {
 #[test]
 fn jobs_under_random_faults_end_as_they_should() {
     for profile in [&profile::LONG_POLLS, &profile::PAPER, &profile::PAPER_STANDBYS] {
-        for seed in 1..=15 {
+        for seed in 1..=crate::scaled(15) {
             let outcome = Run::new(Plan::draw(seed, profile, 20)).to_the_end();
             assert_eq!(outcome.violations, [], "{}, seed {seed}", profile.name);
         }

@@ -45,7 +45,7 @@ fn a_random_run_that_breaks_a_property_opens_as_a_branch_and_breaks_it_there() {
 fn a_correct_cluster_breaks_nothing_in_any_random_run() {
     let terms = Options { lasts: Span::secs(3), troubles: FaultCategory::ALL.to_vec(), busy: true };
     let here = StartState::at(&run(Config { max_raft_state: Some(1_000), ..Config::default() }, 1_000));
-    for seed in 1..=200 {
+    for seed in 1..=crate::scaled(200) {
         assert_eq!(here.random_run(&terms, seed).broken, None, "seed {seed}");
     }
 }
@@ -67,7 +67,7 @@ fn clients_of_either_service_are_busy_in_every_random_run() {
     let terms = Options { lasts: Span::secs(3), troubles: Vec::new(), busy: true };
     for service in [Service::Sessions, Service::Versions] {
         let here = StartState::at(&run(Config { service, ..Config::default() }, 1_000));
-        for seed in 1..=30 {
+        for seed in 1..=crate::scaled(30) {
             let future = here.random_run(&terms, seed);
             assert!(future.answers > 10, "{service:?}, seed {seed}: {future:?}");
         }

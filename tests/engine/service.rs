@@ -145,7 +145,7 @@ fn check_verdict(run: &Run) -> Option<bool> {
 #[test]
 fn the_points_give_one_valid_order_with_every_safe_way_to_read() {
     let mut points = 0;
-    for seed in 0..120 {
+    for seed in 0..crate::scaled(120) {
         let reads = [Reads::Log, Reads::ReadIndex, Reads::Lease][seed as usize % 3];
         let service = if seed % 4 == 0 { Service::Versions } else { Service::Sessions };
         let run = play_with_faults(Config { seed, reads, service, ..Config::default() }, &mut |_| {});
@@ -153,7 +153,7 @@ fn the_points_give_one_valid_order_with_every_safe_way_to_read() {
         assert_valid_order(&run);
         points += history(&run).iter().filter(|one| one.point.is_some()).count();
     }
-    assert!(points > 5_000, "{points}");
+    assert!(points > crate::scaled(5_000), "{points}");
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn with_a_rule_off_the_verdict_never_contradicts_the_full_checker() {
         "versions-checked",
     ];
     let (mut violated, mut missed) = (0, 0);
-    for seed in 0..100 {
+    for seed in 0..crate::scaled(100) {
         let rule = rules[seed as usize % rules.len()];
         let service = if rule == "versions-checked" { Service::Versions } else { Service::Sessions };
         let run = play_with_faults(
@@ -179,7 +179,7 @@ fn with_a_rule_off_the_verdict_never_contradicts_the_full_checker() {
             _ => missed += usize::from(truth == Some(false)),
         }
     }
-    assert!(violated >= 30 && missed * 4 <= violated, "{violated} found, {missed} missed");
+    assert!(violated >= crate::scaled(30) && missed * 4 <= violated, "{violated} found, {missed} missed");
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn the_verdict_is_right_with_wiped_disks_locks_and_switched_rules_also_after_a_s
         "maybe-after-retry",
     ];
     let (mut holds, mut violated) = (0, 0);
-    for seed in 0..100 {
+    for seed in 0..crate::scaled(100) {
         let mut rng = Rng::new(seed, 4);
         let mut more = || {
             let (node, key) = (NodeId(rng.below(6) as u16), "x".into());
@@ -229,7 +229,10 @@ fn the_verdict_is_right_with_wiped_disks_locks_and_switched_rules_also_after_a_s
         play(&mut run, 1_000);
         check_verdict(&run);
     }
-    assert!(holds >= 10 && violated >= 10, "{holds} hold, {violated} are violated");
+    assert!(
+        holds >= crate::scaled(10) && violated >= crate::scaled(10),
+        "{holds} hold, {violated} are violated"
+    );
 }
 
 #[test]

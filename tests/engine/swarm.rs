@@ -16,7 +16,7 @@ fn plan(seed: u64, seconds: u32) -> Plan {
 #[test]
 fn the_same_seed_gives_the_same_run_and_another_seed_another() {
     let mut fingerprints = BTreeSet::new();
-    for seed in 1..=20 {
+    for seed in 1..=crate::scaled(20) {
         let once = Run::new(plan(seed, 4)).to_the_end();
         assert_eq!(once, Run::new(plan(seed, 4)).to_the_end());
         assert!(once.steps > 0 && fingerprints.insert(once.fingerprint));
@@ -45,7 +45,7 @@ fn a_run_has_the_same_fingerprint_wherever_it_is_made() {
 
 #[test]
 fn a_run_that_was_written_down_replays_to_the_same_fingerprint() {
-    for seed in 1..=12 {
+    for seed in 1..=crate::scaled(12) {
         let outcome = Run::new(plan(seed, 6)).to_the_end();
         let script = Run::new(plan(seed, 6)).saved_run();
         assert!(script.acts.len() > 1, "seed {seed}: something was done to the cluster");
@@ -137,7 +137,7 @@ fn a_cost_rule_that_is_kept_keeps_its_budget() {
     for rule in AnyRule::all().filter(|rule| rule.about().promise == Promise::Cost) {
         assert!(Budget::of(rule).is_some(), "{} has no budget", rule.name());
         let proof = MutationTest::of(rule);
-        for seed in 1..=12 {
+        for seed in 1..=crate::scaled(12) {
             let outcome = proof.with(seed);
             assert!(outcome.is_ok(), "{}, seed {seed}: {outcome:?}", rule.name());
         }

@@ -387,7 +387,7 @@ fn foreign(rng: &mut Rng) -> SavedRun<Watch> {
 
 #[test]
 fn what_a_run_exports_can_be_opened_and_goes_on_in_the_same_way() {
-    for seed in 0..300 {
+    for seed in 0..crate::scaled(300) {
         let mut rng = Rng::new(seed, 0);
         let mut run = Timeline::from_saved_run(foreign(&mut rng)).expect("the config is sound");
         for _ in 0..3 {

@@ -61,7 +61,7 @@ fn every_example_protocol_is_short_and_keeps_its_properties_under_faults() {
         assert!(code(&name).lines().count() <= 150, "{name}");
         let config = cluster(&code(&name), nodes);
         assert_eq!(trial(&config), Ok(None), "{name}");
-        for seed in 1..=20 {
+        for seed in 1..=crate::scaled(20) {
             let run = run(&config, seed).unwrap();
             assert_eq!(run.broken(), None, "{name}, seed {seed}");
             let claims = run.subject.claims().unwrap();

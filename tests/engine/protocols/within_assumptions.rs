@@ -114,7 +114,7 @@ fn broken_statements(saved: SavedRun<Watch>) -> BTreeSet<&'static str> {
 
 #[test]
 fn no_searched_or_shrunk_run_breaks_its_assumptions() {
-    let cases = if std::env::var_os("PROOFS").is_some() { 1_000 } else { 40 };
+    let cases = if crate::is_proof() { 1_000 } else { 40 };
     let (mut seen, mut shrunk, mut discarded) = (BTreeSet::new(), 0, 0);
     for case in 0..cases {
         let mut rng = Rng::new(case, 0);

@@ -108,7 +108,7 @@ fn small_states() -> Vec<State> {
 fn a_small_state_can_arise_exactly_if_the_model_reaches_it() {
     // On the way, a log may be longer than three entries.
     let reached = reachable(5);
-    for state in small_states() {
+    for state in small_states().into_iter().step_by(stride()) {
         let drawing = drawing_of(&state);
         assert_eq!(can_arise(&drawing), Some(reached.contains(&state)), "{drawing}");
     }
@@ -117,7 +117,9 @@ fn a_small_state_can_arise_exactly_if_the_model_reaches_it() {
 #[test]
 fn the_winners_and_the_safe_entries_are_those_of_the_model() {
     let mut known = HashMap::new();
-    for state in reachable(3) {
+    let mut states = Vec::from_iter(reachable(3));
+    states.sort();
+    for state in states.into_iter().step_by(stride()) {
         let (drawing, kept) = (drawing_of(&state), always_kept(&state, &mut known));
         for (server, candidacy) in state.iter().zip(drawing.candidacies()) {
             assert_eq!(

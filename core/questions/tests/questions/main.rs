@@ -7,6 +7,11 @@ mod runs;
 
 use splitbrain_questions::{Drawing, Reachability, Safety};
 
+/// Returns 1 under `make proofs`, where the tests take every case. Otherwise they take one case in so many.
+fn stride() -> usize {
+    if std::env::var_os("PROOFS").is_some() { 1 } else { 5 }
+}
+
 fn draw(rows: &str) -> Drawing {
     Drawing::parse(&rows.replace('/', "\n")).unwrap()
 }

@@ -20,25 +20,26 @@ fn states(seed: u64, think: (u64, u64)) -> Vec<Drawing> {
 }
 
 #[test]
-fn a_thousand_states_of_random_runs_can_arise() {
+fn the_states_of_random_runs_can_arise() {
     let is_whole_and_uneven = |one: &Drawing| {
         one.indexes.is_empty() && one.servers.iter().any(|server| server.log != one.servers[0].log)
     };
+    let count = 1_000 / stride();
     let mut found = 0;
     for drawing in
-        (1..).flat_map(|seed| states(seed, (1_000_000, 4_000_000))).filter(is_whole_and_uneven).take(1_000)
+        (1..).flat_map(|seed| states(seed, (1_000_000, 4_000_000))).filter(is_whole_and_uneven).take(count)
     {
         let answer = can_arise(&drawing);
         assert_ne!(answer, Some(false), "{drawing}");
         found += usize::from(answer.is_some());
     }
-    println!("{found} of 1000 have a run");
-    assert!(found >= 950);
+    println!("{found} of {count} have a run");
+    assert!(found * 100 >= count * 95);
 }
 
 #[test]
 fn in_long_runs_every_entry_has_a_verdict_and_the_committed_are_safe() {
-    for drawing in (1..=20).flat_map(|seed| states(seed, SWARM.think)) {
+    for drawing in (1..=20).step_by(stride()).flat_map(|seed| states(seed, SWARM.think)) {
         assert_eq!(draw(&drawing.to_string()), drawing);
         assert_eq!(entries(&drawing, Safety::Unknown), [], "{drawing}");
         let commit = drawing.servers.iter().map(|server| server.commit).max().unwrap();

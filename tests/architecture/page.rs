@@ -1,4 +1,5 @@
-//! Rules for the imports of the TypeScript code: the page's layers and features, and the packages under `web`.
+//! Rules for the TypeScript code: the imports of the page's layers and features and of the packages under `web`, and
+//! the page's one clock.
 
 use crate::{files, root, text};
 
@@ -7,6 +8,21 @@ const LAYERS: [&str; 5] = ["app", "features", "ui", "engine", "model"];
 
 /// The packages under `web`, from top to bottom. The page is above them, but may not import the command.
 const PACKAGES: [&str; 4] = ["cli", "go-host", "python", "shared"];
+
+/// The page's one source of time.
+const CLOCK: &str = "www/src/engine/clock.ts";
+
+/// The browser's own timers and readings of time.
+const OTHER_CLOCKS: [&str; 8] = [
+    "setTimeout",
+    "setInterval",
+    "requestAnimationFrame",
+    "requestIdleCallback",
+    "AbortSignal.timeout",
+    "performance.now",
+    "Date.now",
+    "new Date()",
+];
 
 /// Each feature with the features that it may import.
 type Features = Vec<(String, Vec<String>)>;
@@ -181,5 +197,50 @@ fn each_rule_refuses_what_it_should_and_no_more() {
     ] {
         let found = violations(file, &format!("import \"{specifier}\";"), &features);
         assert_eq!(found.len(), usize::from(is_refused), "{file} imports {specifier}");
+    }
+}
+
+/// Returns what a file uses that a test could neither hold nor wait for: other clocks, and untracked dynamic imports.
+fn unheld(file: &str, source: &str) -> Vec<&'static str> {
+    let is_on_main_thread = !file.starts_with("www/src/engine/worker/") && !file.ends_with(".d.ts");
+    if !is_on_main_thread || file == CLOCK {
+        return Vec::new();
+    }
+
+    let mut found: Vec<_> = OTHER_CLOCKS.into_iter().filter(|name| source.contains(name)).collect();
+    let is_untracked = |at: usize| {
+        let before = source[..at].trim_end();
+        !["tracked(", "typeof", "`"].iter().any(|word| before.ends_with(word))
+    };
+    if source.match_indices("import(").any(|(at, _)| is_untracked(at)) {
+        found.push("import() without tracked()");
+    }
+    found
+}
+
+#[test]
+fn the_page_has_one_clock() {
+    let mut wrong = Vec::new();
+    for (name, path) in files("www/src") {
+        let found = unheld(&name, &text(&path).unwrap_or_default());
+        wrong.extend(found.into_iter().map(|what| format!("{name} uses {what}: see {CLOCK}")));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn another_clock_and_an_untracked_import_are_found_on_the_main_thread_only() {
+    for (file, source, is_refused) in [
+        ("www/src/ui/x.ts", "window.setTimeout(done, 5);", true),
+        ("www/src/ui/x.ts", "await new Promise(requestAnimationFrame);", true),
+        ("www/src/ui/x.ts", "const today = new Date();", true),
+        ("www/src/ui/x.ts", "const then = new Date(at);", false),
+        ("www/src/ui/x.ts", r#"await import("./y.js");"#, true),
+        ("www/src/ui/x.ts", r#"await tracked(import("./y.js"));"#, false),
+        ("www/src/ui/x.ts", r#"type Y = typeof import("./y.js");"#, false),
+        ("www/src/engine/worker/x.ts", "performance.now();", false),
+        (CLOCK, "performance.now();", false),
+    ] {
+        assert_eq!(!unheld(file, source).is_empty(), is_refused, "{file}: {source}");
     }
 }

@@ -2,6 +2,7 @@
 
 import { html, svg } from "lit";
 import { customElement, state } from "lit/decorators.js";
+import { tracked } from "../engine/clock.js";
 import { PLACES, type PlaceId } from "../model/places.js";
 import { Styled } from "../ui/panel.js";
 import { progress } from "../ui/progress.js";
@@ -38,8 +39,8 @@ export class Home extends Styled {
 
   async #findNextLesson() {
     const [{ firstUnfinished, lessons }, { listing }] = await Promise.all([
-      import("../features/lessons/contents.js"),
-      import("../engine/stories.js"),
+      tracked(import("../features/lessons/contents.js")),
+      tracked(import("../engine/stories.js")),
     ]);
     const story = firstUnfinished(lessons(await listing()), progress())?.story;
     this.next = story ? { title: story.title, address: `#story=${story.name}` } : null;

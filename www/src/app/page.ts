@@ -4,6 +4,7 @@
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { cache } from "lit/directives/cache.js";
+import { tracked } from "../engine/clock.js";
 import type { Connection } from "../engine/connection.js";
 import { PARTS } from "../model/parts.js";
 import { type FullPage, hasRun, PLACES, type PlaceId, type Route, type RunPlace } from "../model/places.js";
@@ -174,7 +175,7 @@ export class Page extends LitElement {
     workspace.setShown(true);
     await workspace.opener.open(place, route, anew);
     if (route.section) {
-      const { openExample } = await import("../features/mapreduce/example.js");
+      const { openExample } = await tracked(import("../features/mapreduce/example.js"));
       workspace.scenes.chosen = openExample(connection, route.section);
     }
     if (!isFirst) return;
@@ -216,7 +217,7 @@ export class Page extends LitElement {
   /** Opens the command palette, after downloading its code, or closes it. */
   async togglePalette(): Promise<void> {
     this.#typedAhead = "";
-    const isLoaded = await import("./palette/palette.js").catch(() => null);
+    const isLoaded = await tracked(import("./palette/palette.js")).catch(() => null);
     const typed = this.#typedAhead ?? "";
     this.#typedAhead = null;
     if (isLoaded) await this.renderRoot.querySelector<Palette>("sb-palette")?.toggle(typed);

@@ -2,6 +2,7 @@
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
 import type { Remote } from "comlink";
+import { realClock, tracked } from "./clock.js";
 import { Handled, type Notices } from "./notices.js";
 import { Cancelled, Engine, EngineLost } from "./watchdog.js";
 import type { Answer, Ask, WorkerHost } from "./worker/contract.js";
@@ -14,7 +15,7 @@ const SLOW_MS = 700;
 export const LONG_CALL_MS = 60_000;
 
 export class CallQueue {
-  engine = new Engine();
+  engine = this.#newEngine();
   waiting = 0;
   /** Whether the user has cancelled. A task that makes many calls resets this, and checks it between calls. */
   cancelled = false;
@@ -66,7 +67,7 @@ export class CallQueue {
   /** Within a task: lets the engine run these programs. */
   async loadInterpreters(codes: readonly string[]): Promise<void> {
     this.engine.interprets = true;
-    await (await import("./interpreters.js")).loadInterpreters(this, codes);
+    await (await tracked(import("./interpreters.js"))).loadInterpreters(this, codes);
   }
 
   /** The timeout of a call that advances the run: long if user programs or jobs may run, else undefined for the default. */
@@ -77,7 +78,7 @@ export class CallQueue {
   /** Opens a run with user programs in a new engine, since they may take long or make it trap. If that fails, the old run stays open. */
   async inFreshEngine<T>(open: () => Promise<T>): Promise<T> {
     const old = this.engine;
-    this.engine = new Engine();
+    this.engine = this.#newEngine();
     this.engine.interprets = true;
     this.#isOpening = true;
     try {
@@ -108,20 +109,26 @@ export class CallQueue {
     if (this.engine.interprets && this.engine.silence > SLOW_MS) this.engine.giveUp();
   }
 
+  #newEngine(): Engine {
+    return new Engine(() => this.notices.busy !== null);
+  }
+
   /** Runs `task`. If it is slow while user programs may run, shows a progress bar, so that the user can cancel. */
   async #withProgressBar<T>(label: string, task: () => Promise<T>): Promise<T> {
     let isBarShown = false;
-    // The task may show a bar of its own at first, and go on after that.
-    const timer = setInterval(() => {
+    const showBar = () => {
+      // The task may show a bar of its own at first, and go on after that.
+      timer = realClock.after(SLOW_MS, showBar);
       if (!this.engine.interprets || this.notices.busy !== null) return;
       isBarShown = true;
       // `sentence` adds a capital letter and a full stop. The label needs only the capital letter.
       this.notices.setBusy({ label: sentence(label).slice(0, -1), fraction: 0 });
-    }, SLOW_MS);
+    };
+    let timer = realClock.after(SLOW_MS, showBar);
     try {
       return await task();
     } finally {
-      clearInterval(timer);
+      realClock.cancel(timer);
       if (isBarShown) this.notices.setBusy(null);
     }
   }

@@ -26,12 +26,17 @@ let handleCount = 0;
 
 /** A worker that runs the extras. It starts at the first call. After a trap or a timeout the next call starts another one. */
 export class ExtrasWorker {
-  readonly engine = new Engine();
+  readonly engine: Engine;
   readonly extras = this.#makeProxy("extras", []) as Extras;
   readonly player = this.#makeProxy("player", []) as PlayerModule;
 
-  /** `timeout` is the timeout of each call in milliseconds. */
-  constructor(readonly timeout = 60_000) {}
+  /** `timeout` is the timeout of each call in milliseconds. The worker of a search shows its progress. */
+  constructor(
+    readonly timeout = 60_000,
+    { showsProgress = false } = {},
+  ) {
+    this.engine = new Engine(() => showsProgress);
+  }
 
   /** Returns the smallest module that can replay a run with this configuration. */
   readonly moduleFor = (config: Partial<Config> = {}): PlayerModule =>

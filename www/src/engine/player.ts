@@ -7,6 +7,7 @@ import { basePace, paced, QUICK, type SlowStretch, stretchesOf } from "../model/
 import { DEFAULT_NOTCH, MAX_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
 import { hasConcurrentRequests, type View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
+import { clock, realClock } from "./clock.js";
 import type { Notices } from "./notices.js";
 import type { ViewStore } from "./view-store.js";
 
@@ -69,14 +70,14 @@ export class Player {
     this.#awaitsJob = false;
     this.#wasSafe = !this.store.view?.frame.worst?.isInFigure3;
     this.notices.dropInfo();
-    this.#lastTick = performance.now();
-    this.#animationFrame = requestAnimationFrame(this.#onAnimationFrame);
+    this.#lastTick = clock.now();
+    this.#animationFrame = clock.requestFrame(this.#onAnimationFrame);
     this.changed();
   }
 
   /** Plays to a moment and pauses there. Playback speeds up over time; `headStartMs` gives that a head start in real milliseconds. */
   playTo(at: Micros, step?: number, headStartMs = 0): void {
-    this.#target = { at, step, since: performance.now() - headStartMs };
+    this.#target = { at, step, since: clock.now() - headStartMs };
     this.play();
   }
 
@@ -104,7 +105,7 @@ export class Player {
   /** Stops playback without redrawing the page. */
   halt(): void {
     this.playing = false;
-    cancelAnimationFrame(this.#animationFrame);
+    clock.cancelFrame(this.#animationFrame);
   }
 
   setSpeed(notch: number): void {
@@ -139,7 +140,7 @@ export class Player {
   /** Advances the run for one animation frame. `at` is the frame's timestamp in real milliseconds. */
   readonly #onAnimationFrame = (at: number): void => {
     if (!this.playing) return;
-    this.#animationFrame = requestAnimationFrame(this.#onAnimationFrame);
+    this.#animationFrame = clock.requestFrame(this.#onAnimationFrame);
     // The frame is skipped while the engine has other work.
     if (this.queue.waiting > 0 || this.store.view === null) {
       this.#lastTick = at;
@@ -177,7 +178,7 @@ export class Player {
   /** Makes a new violation of Figure 3 the target. A story or a demonstration stops where it has planned to. */
   #stopAtViolation({ frame: { worst } }: View): void {
     if (worst?.isInFigure3 && this.#wasSafe && !this.director)
-      this.#target ??= { at: worst.at + AFTER_VIOLATION, step: undefined, since: performance.now() };
+      this.#target ??= { at: worst.at + AFTER_VIOLATION, step: undefined, since: clock.now() };
     this.#wasSafe = !worst?.isInFigure3;
   }
 
@@ -191,7 +192,7 @@ export class Player {
   #advance(to: Micros, withPanels: boolean): void {
     // Under load the engine is the limit, and drawing more often would only slow the run down.
     const { view } = this.store;
-    const budget = view && hasConcurrentRequests(view.frame) ? SEEK_BUDGET_MS : FRAME_BUDGET_MS;
+    const budget = clock.frameBudget(view && hasConcurrentRequests(view.frame) ? SEEK_BUDGET_MS : FRAME_BUDGET_MS);
     void this.queue.exclusive("running", async () => {
       const answer = await this.queue.engine.call(
         (host) => host.seek(to, undefined, budget, this.store.ask(withPanels)),
@@ -245,7 +246,7 @@ export class Player {
     this.queue.cancelled = false;
     // A jump past a violation must not be pulled back to it.
     this.#wasSafe = false;
-    const started = performance.now();
+    const started = realClock.now();
     for (;;) {
       const answer = await this.queue.engine.call(
         (host) => host.seek(at, step, SEEK_BUDGET_MS, this.store.ask(true)),
@@ -253,7 +254,7 @@ export class Player {
       );
       this.store.take(answer, answer.done ? Math.max(at, answer.frame.moment.at) : undefined);
       if (answer.done || this.queue.cancelled) break;
-      if (performance.now() - started > 200) this.notices.setBusy({ label, fraction: answer.fraction });
+      if (realClock.now() - started > 200) this.notices.setBusy({ label, fraction: answer.fraction });
     }
     this.notices.setBusy(null);
   }
@@ -292,7 +293,7 @@ export class Player {
       const end = (this.store.view?.now ?? 0) + within;
       let stride = MIN_STRIDE;
       while (this.store.view !== null && !goal(this.store.view) && this.store.view.now < end && !this.queue.cancelled) {
-        const started = performance.now();
+        const started = clock.now();
         const to: Micros = Math.min(end, this.store.view.now + stride);
         const answer = await this.queue.engine.call(
           (host) =>

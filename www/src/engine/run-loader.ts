@@ -6,6 +6,7 @@ import { codesIn, configIn, failureIn, programsIn, protocolIn, savedMoment } fro
 import type { Config, Micros } from "splitbrain";
 import type { RunPosition } from "../model/narration.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
+import { tracked } from "./clock.js";
 import type { Consent, ConsentPrompt } from "./consent.js";
 import type { Notices } from "./notices.js";
 import type { Player } from "./player.js";
@@ -123,7 +124,7 @@ export class RunLoader {
   /** Loads a saved run of the visitor, replays each branch to its end, and goes to the saved moment. The run is then paused. */
   async #reopen(run: SuspendedRun): Promise<void> {
     const { script, programs, branches } = run;
-    const { replay } = await import("./replay.js");
+    const { replay } = await tracked(import("./replay.js"));
     this.player.pause();
     const load = () => this.#load(branches?.[0]?.script ?? script, programs);
     this.store.opened(await (programs === "run" ? this.queue.inFreshEngine(load) : load()), programs);

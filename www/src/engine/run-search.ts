@@ -5,6 +5,7 @@ import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import { addFaults, type FaultCount } from "@splitbrain/shared/search-verdict.js";
 import type { Config } from "splitbrain";
 import type { HuntFind, HuntProgress, Playground, SmallRun } from "splitbrain/extras";
+import { realClock } from "./clock.js";
 import type { Connection } from "./connection.js";
 import { type Progress, Search, type WorkerPool } from "./search.js";
 import type { Extras, Remote } from "./worker/contract.js";
@@ -115,12 +116,12 @@ export abstract class RunSearch<Result> extends Search {
     // No consent is needed, because a run with a protocol is open only if its code may run.
     if (protocolIn(script)) await extras.allowPrograms();
     const shrinker = await new extras.Smaller(script, property);
-    const until = performance.now() + maxMs;
+    const until = realClock.now() + maxMs;
     const before = await shrinker.acts();
     do {
       const [acts, tried] = await Promise.all([shrinker.acts(), shrinker.tried()]);
       this.report({ words: `${prefix}${count(before, "action")} → ${acts}, after ${count(tried, "smaller run")}` });
-    } while (!this.isStopping && performance.now() < until && (await shrinker.advanceFor(SLICE_MS)));
+    } while (!this.isStopping && realClock.now() < until && (await shrinker.advanceFor(SLICE_MS)));
     const shrunk = { ...(await shrinker.result()), before };
     await shrinker.free();
     this.#isShrinking = false;

@@ -57,7 +57,8 @@ export abstract class Search {
   protected async work<T>(task: (workers: WorkerPool) => Promise<T>): Promise<T | undefined> {
     if (this.isRunning) this.#endWorkers();
     const length = Math.min(this.maxWorkers, navigator.hardwareConcurrency || 2);
-    const workers = this.#workers ?? Array.from({ length }, () => new ExtrasWorker(this.timeoutMs));
+    const workers =
+      this.#workers ?? Array.from({ length }, () => new ExtrasWorker(this.timeoutMs, { showsProgress: true }));
     this.#workers = workers;
     this.problem = null;
     this.report({ words: "Starting…" });

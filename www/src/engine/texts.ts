@@ -2,6 +2,7 @@
 
 import { type Collection, collectionsIn } from "@splitbrain/shared/saved-run.js";
 import { once } from "../model/once.js";
+import { tracked } from "./clock.js";
 import { download } from "./download.js";
 import type { Text } from "./worker/contract.js";
 
@@ -14,8 +15,9 @@ const addresses = once(() => fetchTexts("addresses", "addresses"));
 /** Returns the texts in order. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
 export async function bundledTexts(collection: Collection): Promise<Text[]> {
   if (collection === "addresses") return addresses();
-  if (collection === "web-log") return (await import("@splitbrain/shared/jobs/web-log.js")).webLog();
-  if (collection === "sort-records") return (await import("@splitbrain/shared/jobs/sort-records.js")).sortRecords();
+  if (collection === "web-log") return (await tracked(import("@splitbrain/shared/jobs/web-log.js"))).webLog();
+  if (collection === "sort-records")
+    return (await tracked(import("@splitbrain/shared/jobs/sort-records.js"))).sortRecords();
   const chapters = await mobyDick();
   return collection === "chapters" ? chapters : joinIntoEighths(chapters);
 }

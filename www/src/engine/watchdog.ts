@@ -3,6 +3,7 @@
 import { address } from "virtual:files";
 import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { type Remote, wrap } from "comlink";
+import { clock, realClock } from "./clock.js";
 import { downloadError } from "./download.js";
 import { guest } from "./guest.js";
 import { moduleAddresses } from "./modules.js";
@@ -33,6 +34,9 @@ export class Engine {
   /** Whether there will be no worker any more. */
   isOver = false;
 
+  /** `showsProgress` returns true while the user sees the progress of this engine's work, and can act meanwhile. */
+  constructor(private readonly showsProgress?: () => boolean) {}
+
   /**
    * Runs `useWorker` with a timeout of `timeout` milliseconds. It first starts the worker if needed, and sends it the user's own Raft
    * (the guest) if that has changed. Rejects with `EngineLost` if the worker must be replaced, else with the engine's own error.
@@ -54,8 +58,8 @@ export class Engine {
     const onAbort = () => failCall(signal.reason);
     signal.addEventListener("abort", onAbort);
     const onTimeout = () => failCall(new EngineLost(`no answer for ${Math.round(timeout / 1000)} seconds`));
-    const timer = Number.isFinite(timeout) ? setTimeout(onTimeout, timeout) : undefined;
-    this.#calledAt = performance.now();
+    const timer = Number.isFinite(timeout) ? realClock.after(timeout, onTimeout) : undefined;
+    this.#calledAt = realClock.now();
     try {
       const answer = started.then(async ({ host }) => {
         if (guest.raft !== this.#sentGuest) {
@@ -64,14 +68,14 @@ export class Engine {
         }
         return useWorker(host);
       });
-      return await Promise.race([answer, lost]);
+      return await clock.track(Promise.race([answer, lost]), this.showsProgress);
     } catch (error) {
       // The worker gives an error the name `TRAP` if a WebAssembly module has crashed.
       if (error instanceof Error && error.name === TRAP) throw new Trapped(error.message);
       const file = (error as ModuleError | null)?.module;
       throw file ? await downloadError(file, error as Error) : error;
     } finally {
-      clearTimeout(timer);
+      realClock.cancel(timer);
       signal.removeEventListener("abort", onAbort);
       this.#calledAt = null;
     }
@@ -79,7 +83,7 @@ export class Engine {
 
   /** How long the current call has taken, in milliseconds; 0 if no call is under way. */
   get silence(): number {
-    return this.#calledAt === null ? 0 : performance.now() - this.#calledAt;
+    return this.#calledAt === null ? 0 : realClock.now() - this.#calledAt;
   }
 
   /** Rejects the current call and all later ones, until the worker is replaced. */

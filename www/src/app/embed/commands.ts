@@ -2,6 +2,7 @@
 
 import { STORY } from "@splitbrain/shared/link.js";
 import type { Action } from "splitbrain";
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { extras, moduleFor } from "../../engine/extras.js";
 import { allowProgramsIn } from "../../engine/interpreters.js";
@@ -76,7 +77,7 @@ export const PROGRAM_COMMANDS = ["change", "restore", "rerun", "find", "show"];
 async function loadJobs(connection: Connection) {
   if (!connection.view?.config.workers)
     throw new Error('This cluster has no workers. Give its element panel="mapreduce", or a story with a job.');
-  return downloaded(import("./jobs.js"));
+  return downloaded(tracked(import("./jobs.js")));
 }
 
 /** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */

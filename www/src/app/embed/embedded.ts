@@ -2,6 +2,7 @@
 
 import { customElement } from "lit/decorators.js";
 import type { ClusterEvents } from "splitbrain/element";
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { routeOf } from "../../model/places.js";
 import { nameIn } from "../../model/view.js";
@@ -77,7 +78,7 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
   async #applyChoices(): Promise<void> {
     const { select, follow } = choicesOf(this);
     if ((select ?? follow) !== undefined)
-      await (await downloaded(import("../shell/emphasis.js"))).emphasize(this.workspace, { select, follow });
+      await (await downloaded(tracked(import("../shell/emphasis.js")))).emphasize(this.workspace, { select, follow });
     if (!this.connection.awaitingConsent) checkPicture(this.workspace);
   }
 
@@ -110,7 +111,7 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
   }
 
   protected async run(text: string): Promise<void> {
-    await (await downloaded(import("./commands.js"))).command(this, text);
+    await (await downloaded(tracked(import("./commands.js")))).command(this, text);
   }
 
   /** Resolves when the run is open, and all commands so far are done. */

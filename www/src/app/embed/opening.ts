@@ -1,6 +1,7 @@
 // What an author's element opens: its story, its protocol, or both. The code for protocols is fetched only if it has one.
 
 import { STORY } from "@splitbrain/shared/link.js";
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { routeOf } from "../../model/places.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
@@ -35,7 +36,7 @@ export const downloaded = <T>(module: Promise<T>): Promise<T> =>
   module.catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
 
 /** Imports the module that opens a protocol and runs its commands. */
-export const loadProtocol = () => downloaded(import("./protocol.js"));
+export const loadProtocol = () => downloaded(tracked(import("./protocol.js")));
 
 /** Opens the run or the story in the URL fragment `address`, which may be empty, with the element's protocol. Throws if that fails. */
 export async function open(host: Host, address: string): Promise<void> {
@@ -49,8 +50,8 @@ export async function open(host: Host, address: string): Promise<void> {
     return (await loadProtocol()).openProtocol(host, link);
   if (!isStory) return;
   // The narrator comes with the panels.
-  if (workspace.hasTools) await downloaded(import("../shell/later.js"));
-  const storyModule = await downloaded(import("../../features/lessons/linked.js"));
+  if (workspace.hasTools) await downloaded(tracked(import("../shell/later.js")));
+  const storyModule = await downloaded(tracked(import("../../features/lessons/linked.js")));
   // With a third argument, even an empty one, the story's code runs without the reader's consent.
   await storyModule.openLinked(connection, link, needsConsent(element) ? undefined : {});
 }

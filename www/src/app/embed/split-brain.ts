@@ -2,6 +2,7 @@
 // rest of the code and the engine.
 
 import type { Cluster, ImageFormat, ImageOptions } from "splitbrain/element";
+import { clock, type Timer, tracked } from "../../engine/clock.js";
 import type { Clip } from "../../features/export/export.js";
 import { PARTS } from "../../model/parts.js";
 import { declarations } from "../../ui/style/palette.js";
@@ -85,7 +86,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   #embedded: Embedded | null = null;
   #loading: Promise<HTMLElement> | null = null;
   #isNear = false;
-  #endTimer: ReturnType<typeof setTimeout> | undefined;
+  #endTimer: Timer | undefined;
   readonly #viewportObserver = new IntersectionObserver((seen) => this.#setNear(seen.at(-1)?.isIntersecting ?? false), {
     rootMargin: NEAR,
   });
@@ -99,7 +100,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
 
   /** Registers the element and cancels its pending end. The full application starts at once; a cluster starts near the viewport. */
   connectedCallback() {
-    clearTimeout(this.#endTimer);
+    clock.cancel(this.#endTimer);
     SplitBrain.connected.add(this);
     SplitBrain.joined();
     // CSS cannot select the host by its children, so an inline protocol or story is recorded as a custom state.
@@ -113,7 +114,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   disconnectedCallback() {
     this.#viewportObserver.disconnect();
     SplitBrain.connected.delete(this);
-    this.#endTimer = setTimeout(() => this.#end(), END_AFTER_MS);
+    this.#endTimer = clock.after(END_AFTER_MS, () => this.#end());
   }
 
   #end() {
@@ -157,7 +158,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   }
 
   async toBlob(format: ImageFormat, options?: ImageOptions): Promise<Blob> {
-    const { blobOf } = await import("../../features/export/export.js");
+    const { blobOf } = await tracked(import("../../features/export/export.js"));
     return blobOf(await this.source(), format, options);
   }
 
@@ -184,7 +185,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   }
 
   async #loadPage(): Promise<Page> {
-    const { Page } = await import("../page.js");
+    const { Page } = await tracked(import("../page.js"));
     this.#page = new Page();
     this.#page.start(this);
     return this.#page;
@@ -192,7 +193,9 @@ export class SplitBrain extends HTMLElement implements Cluster {
 
   /** Only a cluster in an author's page takes commands and reports events. */
   async #loadCluster(): Promise<HTMLElement> {
-    const { embed } = await (this.hasAttribute("figure") ? import("../figure/figure.js") : import("./embedded.js"));
+    const { embed } = await (this.hasAttribute("figure")
+      ? tracked(import("../figure/figure.js"))
+      : tracked(import("./embedded.js")));
     this.#embedded = embed(this, (name, detail) => this.dispatchEvent(new CustomEvent(name, { detail })), this.#states);
     this.#embedded.rest(!this.#isNear);
     return this.#embedded.workspace;

@@ -1,5 +1,6 @@
 // Plays a figure's range by its pacing. It directs the connection's player, so Play and Pause are those of any cluster.
 
+import { clock } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { Pacing } from "./pacing.js";
 import type { Moment } from "./range.js";
@@ -39,7 +40,7 @@ export class Playback {
     if (this.isAtEnd) this.ms = 0;
     this.#stopAt = stopAt;
     this.#shown = null;
-    this.#tickedAt = performance.now();
+    this.#tickedAt = clock.now();
     if (this.pacing.duration > 0) this.connection.play();
   }
 
@@ -58,7 +59,7 @@ export class Playback {
 
   /** Returns 0, because the player can only advance by a time, and a beat may lie between two steps with the same time. */
   readonly #tick = (): number => {
-    const now = performance.now();
+    const now = clock.now();
     const { duration } = this.pacing;
     this.ms += Math.min(MAX_FRAME_MS, now - this.#tickedAt);
     this.#tickedAt = now;
@@ -73,7 +74,8 @@ export class Playback {
     if (moment === this.#shown) return;
     const withPanels = now - this.#panelsAt >= PANELS_EVERY_MS;
     if (withPanels) this.#panelsAt = now;
-    const hasArrived = await this.connection.seekWithin("playing", BUDGET_MS, moment.at, moment.step, withPanels);
+    const budget = clock.frameBudget(BUDGET_MS);
+    const hasArrived = await this.connection.seekWithin("playing", budget, moment.at, moment.step, withPanels);
     this.#shown = hasArrived && withPanels ? moment : null;
   }
 }

@@ -4,6 +4,7 @@ import { html, nothing } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
 import { live } from "lit/directives/live.js";
+import { clock, realClock, tracked } from "../../engine/clock.js";
 import { sceneAt } from "../../model/narration.js";
 import { ringOf } from "../../model/view.js";
 import { textOf } from "../../ui/dom/dom.js";
@@ -39,8 +40,8 @@ const ringHeight = (nodes: number): number => (nodes <= 5 ? 280 : nodes <= 9 ? 3
 /** Resolves to false if no animation frame comes. A frame of another site gets none while it is out of sight, but it may be printed. */
 const nextFrame = (): Promise<boolean> =>
   new Promise((resolve) => {
-    requestAnimationFrame(() => resolve(true));
-    if (window.parent !== window) setTimeout(resolve, 200, false);
+    clock.beforePaint(() => resolve(true));
+    if (window.parent !== window) realClock.after(200, () => resolve(false));
   });
 
 @customElement("sb-figure")
@@ -89,8 +90,8 @@ export class FigureView extends Workspace {
       this.scenes.figure = { from: range.from.at, to: range.to.at };
     }
     const nodes = ringOf(this.connection.view?.frame ?? { nodes: [] });
-    if (this.scenes.showsLogsOnly) await downloaded(import("../../features/stage/log-grid.js"));
-    if (nodes.some(({ kind }) => kind !== "server")) await downloaded(import("../../features/stage/other.js"));
+    if (this.scenes.showsLogsOnly) await downloaded(tracked(import("../../features/stage/log-grid.js")));
+    if (nodes.some(({ kind }) => kind !== "server")) await downloaded(tracked(import("../../features/stage/other.js")));
     this.requestUpdate();
     await this.drawn();
     this.style.setProperty("--wanted", `${Math.ceil(this.picture?.wantedHeight ?? ringHeight(nodes.length))}px`);
@@ -130,7 +131,7 @@ export class FigureView extends Workspace {
     const { connection } = this;
     const { unconfirmed } = this.figure;
     const ask = () =>
-      downloaded(import("../../features/runs/consent.js")).then(
+      downloaded(tracked(import("../../features/runs/consent.js"))).then(
         () => connection.askConsent(unconfirmed),
         connection.showError,
       );

@@ -1,12 +1,13 @@
 // Makes the whole page a drop zone.
 
+import { tracked } from "../../engine/clock.js";
 import { DROP_EVENTS, dropZone } from "../../ui/files/drops.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Page } from "../page.js";
 
 /** Loads the code that opens files, and calls `use` with it. A notice shows any error. */
 export function withOpener(page: Page, use: (opener: typeof import("./open-files.js")) => Promise<void>): void {
-  import("./open-files.js")
+  tracked(import("./open-files.js"))
     .then(use, () => page.connection.say(DOWNLOAD_FAILED, "error"))
     .catch((error: unknown) => page.connection.showError(error));
 }

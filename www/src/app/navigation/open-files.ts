@@ -2,6 +2,7 @@
 
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
+import { tracked } from "../../engine/clock.js";
 import { addressOf, PLACES, placeFor } from "../../model/places.js";
 import { dropped, droppedHistories, type Inbox } from "../../ui/files/drops.js";
 import { kindOf } from "../../ui/files/kind.js";
@@ -11,7 +12,7 @@ import { type RunFile, readText } from "../../ui/files/read.js";
 import type { Page } from "../page.js";
 import { loadWorkshop } from "../shell/load-later.js";
 
-export const loadLogs = () => import("../../features/server-logs/view.js").catch(() => null);
+export const loadLogs = () => tracked(import("../../features/server-logs/view.js")).catch(() => null);
 
 export async function openFiles(
   page: Page,
@@ -21,7 +22,9 @@ export async function openFiles(
   const isAtJobs = page.route?.place === "mapreduce";
   if (await (isAtJobs ? isJobInput(files) : hasScripts(page, files, entries))) {
     const { connection } = isAtJobs ? page : await page.visit("mapreduce");
-    return (await import("../../features/mapreduce/input/intake.js")).intakeOf(connection).drop(files, entries);
+    return (await tracked(import("../../features/mapreduce/input/intake.js")))
+      .intakeOf(connection)
+      .drop(files, entries);
   }
   const kinds = await Promise.all(files.map(kindOf));
   const [first] = files;
@@ -86,7 +89,7 @@ async function openStory(page: Page, file: File): Promise<void> {
 async function openProgram(page: Page, file: File): Promise<void> {
   if (page.route?.place === "mapreduce") {
     const { connection } = page;
-    await (await import("../../features/mapreduce/program/file.js")).openProgramFile(connection, file);
+    await (await tracked(import("../../features/mapreduce/program/file.js"))).openProgramFile(connection, file);
     return page.router.go(addressOf({ place: "mapreduce", scene: "program" }));
   }
   // Here a JavaScript file is more likely a model.

@@ -1,6 +1,7 @@
 // The places that have no run of their own. Each fills the room below the navigation, and its code is downloaded at the first visit.
 
 import { html, type TemplateResult } from "lit";
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { FullPage } from "../../model/places.js";
 import type { Theme } from "../../ui/style/palette.js";
@@ -26,23 +27,23 @@ interface Content {
 }
 
 const experiment = (name?: string): Content => ({
-  load: () => import("../../features/experiment/page.js"),
+  load: () => tracked(import("../../features/experiment/page.js")),
   draw: ({ page, section }) => html`<sb-experiments .places=${page} .name=${name ?? section}></sb-experiments>`,
 });
 
 export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
   learn: {
-    load: () => import("../../features/lessons/catalogue.js"),
+    load: () => tracked(import("../../features/lessons/catalogue.js")),
     draw: ({ connection, visited, section }) =>
       html`<sb-learn .connection=${connection} .visited=${visited} .section=${section}></sb-learn>`,
   },
   drawing: {
-    load: () => import("../../features/drawing/page.js"),
+    load: () => tracked(import("../../features/drawing/page.js")),
     draw: ({ connection, shownLast, section }) =>
       html`<sb-drawing .connection=${connection} .run=${shownLast} .section=${section}></sb-drawing>`,
   },
   practice: {
-    load: () => import("../../features/drawing/practice.js"),
+    load: () => tracked(import("../../features/drawing/practice.js")),
     draw: ({ connection, section }) => html`<sb-practice .connection=${connection} .section=${section}></sb-practice>`,
   },
   experiments: experiment(),
@@ -50,11 +51,11 @@ export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
   sort: experiment("sort"),
   logs: {
     // The section holds log patterns.
-    load: async (section) => void (await import("../../features/server-logs/view.js")).receive([], section),
+    load: async (section) => void (await tracked(import("../../features/server-logs/view.js"))).receive([], section),
     draw: ({ connection, theme }) => html`<sb-server-logs .connection=${connection} .theme=${theme}></sb-server-logs>`,
   },
   histories: {
-    load: () => import("../../features/history/page.js"),
+    load: () => tracked(import("../../features/history/page.js")),
     draw: ({ theme }) => html`<sb-histories .theme=${theme}></sb-histories>`,
   },
 };

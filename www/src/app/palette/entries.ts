@@ -1,5 +1,6 @@
 // What the palette can find. Each kind of entry comes from the table that the rest of the page uses for it.
 
+import { tracked } from "../../engine/clock.js";
 import { listing } from "../../engine/stories.js";
 import { catalogueOf, entriesIn, lessonsIn } from "../../features/lessons/entries.js";
 import { addServer } from "../../features/raft/add-server.js";
@@ -140,7 +141,7 @@ function runActions(workspace: Workspace): Entry[] {
 function jobActions(page: Page): Entry[] {
   const runJob = async () => {
     const { connection } = page.workspace?.system === "mapreduce" ? page.workspace : await page.visit("mapreduce");
-    await (await import("../../features/mapreduce/run.js")).runDraft(connection);
+    await (await tracked(import("../../features/mapreduce/run.js"))).runDraft(connection);
   };
   return [
     {
@@ -195,7 +196,7 @@ async function learning(page: Page): Promise<Entry[]> {
 async function protocols(page: Page): Promise<Entry[]> {
   const [examples, { CHALLENGES }] = await Promise.all([
     loadExamples(),
-    import("../../features/workshop/challenges.js"),
+    tracked(import("../../features/workshop/challenges.js")),
   ]);
   const entry = (group: Group, key: string, title: string, about: string): Entry => ({
     group,

@@ -4,6 +4,7 @@ import { bytes, errorText, inWords, seconds } from "@splitbrain/shared/format.js
 import { encode, isReachable, MAX_QR_LENGTH, PREFIX, ShareError } from "@splitbrain/shared/link.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { tracked } from "../../engine/clock.js";
 import { ownStory } from "../../features/lessons/own-story.js";
 import { FIGURE_PICTURES, type StoryView } from "../../model/emphasis.js";
 import { sharedAddress } from "../../model/places.js";
@@ -82,7 +83,7 @@ export class Share extends Dialog {
     this.status = "";
     super.show();
     // If the module for the QR code cannot be fetched, the dialog still shows the link.
-    void import("../../ui/qr.js").catch(() => {});
+    void tracked(import("../../ui/qr.js")).catch(() => {});
     void this.#makeLink();
   }
 
@@ -131,7 +132,7 @@ export class Share extends Dialog {
   #choose(tab: Tab) {
     this.tab = tab;
     if (tab === "Figure")
-      import("./figure-maker.js").catch(() => {
+      tracked(import("./figure-maker.js")).catch(() => {
         this.tab = "Link";
         this.status = DOWNLOAD_FAILED;
       });

@@ -2,6 +2,7 @@
 
 import { FAILURE } from "@splitbrain/shared/failure-link.js";
 import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { isLink, routeOf } from "../../model/places.js";
@@ -31,7 +32,7 @@ export async function openLink(connection: Connection, address: string): Promise
   const hash = routeOf(address)?.link ?? address;
   if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
   if (hash.startsWith(PROTOCOL)) return (await loadWorkshop()).openNamed(connection, hash.slice(PROTOCOL.length));
-  if (hash.startsWith(FAILURE)) return (await import("./served-failure.js")).openServedFailure(hash);
+  if (hash.startsWith(FAILURE)) return (await tracked(import("./served-failure.js"))).openServedFailure(hash);
   // The code for stories is in the part of the page that is imported on demand.
   const later = await loadLater();
   if (!later) throw new Error(DOWNLOAD_FAILED);

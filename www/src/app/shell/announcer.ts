@@ -1,6 +1,7 @@
 // What screen readers are told: new leaders, violated properties, and what a gesture did; at most one sentence in two seconds.
 
 import { inWords } from "@splitbrain/shared/format.js";
+import { clock, type Timer } from "../../engine/clock.js";
 import type { View } from "../../model/view.js";
 import { nameIn } from "../../model/view.js";
 
@@ -12,7 +13,7 @@ export class Announcer {
   #leaderSentence: string | null = null;
   #brokenCount = 0;
   #waitingSentence: string | null = null;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #timer: Timer | undefined;
 
   /** `changed` is called whenever `text` has a new sentence, so that the page can draw it for screen readers. */
   constructor(changed: () => void) {
@@ -52,6 +53,6 @@ export class Announcer {
     this.text = this.#waitingSentence;
     this.#waitingSentence = null;
     this.#changed();
-    this.#timer = setTimeout(() => this.#publishWaiting(), QUIET_MS);
+    this.#timer = clock.after(QUIET_MS, () => this.#publishWaiting());
   }
 }

@@ -1,6 +1,7 @@
 // Reads what a workspace has selected and followed, and restores it from a link, a figure or a story.
 
 import { cut } from "@splitbrain/shared/format.js";
+import { tracked } from "../../engine/clock.js";
 import { type Emphasis, operationName, operationNamed, selectionName, selectionNamed } from "../../model/emphasis.js";
 import { followedWay } from "../../model/operation-trace.js";
 import type { Workspace } from "../workspace.js";
@@ -8,7 +9,7 @@ import type { Workspace } from "../workspace.js";
 export type { Emphasis };
 
 const jobStateIn = async ({ connection }: Workspace) =>
-  (await import("../../features/mapreduce/state.js")).jobStateOf(connection);
+  (await tracked(import("../../features/mapreduce/state.js"))).jobStateOf(connection);
 
 export async function emphasisOf(workspace: Workspace): Promise<Emphasis> {
   const { view } = workspace.connection;

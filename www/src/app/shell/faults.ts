@@ -1,6 +1,7 @@
 // The faults at the lower edge of the picture.
 
 import { html, nothing } from "lit";
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { WorkerFault } from "../../model/fault-table.js";
 import type { Parts } from "../../model/parts.js";
@@ -23,7 +24,7 @@ export function drawHeal({ connection, parts }: Workspace) {
 
 /** These faults may have to start a job, so their code comes with that of jobs. */
 export function injectWorkerFault(connection: Connection, fault: WorkerFault): void {
-  import("../../features/mapreduce/demonstrations/worker-faults.js")
+  tracked(import("../../features/mapreduce/demonstrations/worker-faults.js"))
     .then(
       (faults) => faults.injectWorkerFault(fault, connection),
       () => connection.say(DOWNLOAD_FAILED, "error"),

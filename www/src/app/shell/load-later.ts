@@ -1,21 +1,22 @@
 // Loads the panels, dialogs and menus that the first picture does not need. They work as soon as their code is there.
 
+import { clock, tracked } from "../../engine/clock.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Workspace } from "../workspace.js";
 
 /** Imports the panels, dialogs and menus. Resolves to null if they cannot be fetched. */
-export const loadLater = () => import("./later.js").catch(() => null);
+export const loadLater = () => tracked(import("./later.js")).catch(() => null);
 
 /** Imports the workshop. Rejects with a message for the user if it cannot be downloaded. */
 export const loadWorkshop = () =>
-  import("../../features/workshop/layout.js").catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
+  tracked(import("../../features/workshop/layout.js")).catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
 
 /** Milliseconds after the first picture until the remaining panels are loaded, so that they are there without a network. */
 const LOAD_REST_AFTER_MS = 4_000;
 
 /** After a while, loads the remaining code and enables the quiz. */
 export function loadRestSoon({ connection }: Workspace): void {
-  setTimeout(async () => (await loadLater())?.watch(connection), LOAD_REST_AFTER_MS);
+  clock.after(LOAD_REST_AFTER_MS, async () => (await loadLater())?.watch(connection));
 }
 
 /** Returns a function to call before each drawing, which loads the remaining code when something opens that needs it. */
@@ -24,7 +25,8 @@ export function panelsLoader(workspace: Workspace) {
   let shownBefore = 0;
   let wasHome = true;
   return () => {
-    if (wasHome && !workspace.isHome) import("./beside-ring.js").catch(() => connection.say(DOWNLOAD_FAILED, "error"));
+    if (wasHome && !workspace.isHome)
+      tracked(import("./beside-ring.js")).catch(() => connection.say(DOWNLOAD_FAILED, "error"));
     wasHome = workspace.isHome;
     const section = workspace.place ? panels.tools : panels.tab;
     // Raft's tools come with the ring's surroundings.

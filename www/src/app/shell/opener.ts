@@ -1,5 +1,6 @@
 // Decides which run a workspace opens: the one before a reload, the one in a link, or a new one.
 
+import { tracked } from "../../engine/clock.js";
 import { savedSession } from "../../engine/session-run.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { SHARDS_MIX, startLoad } from "../../model/load.js";
@@ -48,7 +49,7 @@ export class Opener extends Controller {
       return connection.showError(error);
     }
     if (emphasis)
-      await import("./emphasis.js")
+      await tracked(import("./emphasis.js"))
         .then(({ emphasize }) => emphasize(this.workspace, emphasis))
         .catch(connection.showError);
   }

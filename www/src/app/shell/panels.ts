@@ -1,5 +1,6 @@
 // Which sections of the column are open, and the view that they draw.
 
+import { beforePaint, clock } from "../../engine/clock.js";
 import type { KeyValue } from "../../features/key-value/panel.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
 import type { Steps } from "../../features/steps/panel.js";
@@ -29,7 +30,7 @@ export class Panels extends Controller {
   /** The detail that is open. An embedded cluster shows it under its tab. */
   @redraws detail: Section | null = null;
   @redraws view: View | null = null;
-  /** When `view` was set, on the clock of `performance.now`. */
+  /** When `view` was set, on the page's clock. */
   #viewAt = 0;
   /** The story that was open at the last change of the connection. */
   #story: OpenStory | null = null;
@@ -56,7 +57,7 @@ export class Panels extends Controller {
   /** Follows a change of the connection. Returns the new view of the panels; null if they keep theirs. */
   refresh(): View | null {
     const { view, playing } = this.workspace.connection;
-    const now = performance.now();
+    const now = clock.now();
     if (this.workspace.place) this.#followStory(playing && !this.#wasPlaying);
     this.#wasPlaying = playing;
     // The controls of the previous run would send actions to the wrong nodes.
@@ -115,7 +116,7 @@ export class Panels extends Controller {
     if (!(await loadLater())) return workspace.connection.say(DOWNLOAD_FAILED, "error");
     await workspace.updateComplete;
     // A section gets its height when its element has drawn itself.
-    await new Promise(requestAnimationFrame);
+    await beforePaint();
     workspace.renderRoot.querySelector(".detail")?.scrollTo(0, 0);
     if (place) workspace.scrollColumnTo(`#section-${section}`);
     if (section === this.detail) workspace.scrollColumnTo(".details");

@@ -1,6 +1,7 @@
 // Starts and ends the presentation, on the whole screen if the browser allows it, else in the whole window.
 
 import { html, nothing } from "lit";
+import { tracked } from "../../engine/clock.js";
 import type { Selection } from "../../model/selection.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { Controller, redraws } from "./controller.js";
@@ -14,7 +15,7 @@ export class Presenter extends Controller {
     this.isOn = on;
     if (on) {
       void workspace.requestFullscreen?.().catch(() => {});
-      import("../../features/presentation/present.js").catch(() => {
+      tracked(import("../../features/presentation/present.js")).catch(() => {
         this.set(false);
         workspace.connection.say(
           "Could not download the presentation. Check the connection, or reload the page.",

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from "lit";
 import type { Config } from "splitbrain";
+import { tracked } from "../../engine/clock.js";
 import { SCENES, type Scene } from "../../model/places.js";
 import { hasJob } from "../../model/view.js";
 import type { TimeWindow } from "../../ui/bar-chart/window.js";
@@ -27,7 +28,7 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
     name: "Data flow",
     title: "The records of a job, from its input to its output",
     fits: ({ workers }) => workers > 0,
-    load: () => import("../../features/mapreduce/flow/data-flow.js"),
+    load: () => tracked(import("../../features/mapreduce/flow/data-flow.js")),
     draw: ({ connection, selection, presenter, scenes }, theme) =>
       html`<sb-data-flow ?figure=${scenes.figure} .connection=${connection} .view=${presenter.isOn ? null : connection.view} .selected=${selection.selected}
         .theme=${theme}></sb-data-flow>`,
@@ -36,7 +37,7 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
     name: "Program",
     title: "The code of the job, what it emits, and its output",
     fits: ({ workers }) => workers > 0,
-    load: () => import("../../features/mapreduce/program/program.js"),
+    load: () => tracked(import("../../features/mapreduce/program/program.js")),
     draw: ({ connection, panels }) =>
       html`<sb-job-program .connection=${connection} .view=${panels.view}></sb-job-program>`,
   },
@@ -50,7 +51,7 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
     name: "Service",
     title: "The clients, and each server's log and store",
     fits: ({ servers, clients, protocol, program }) => servers > 0 && clients > 0 && !protocol && !program,
-    load: () => import("../../features/service/service.js"),
+    load: () => tracked(import("../../features/service/service.js")),
     draw: ({ connection, selection, presenter, scenes }, theme) =>
       html`<sb-service ?figure=${scenes.figure} .connection=${connection} .view=${presenter.isOn ? null : connection.view} .selected=${selection.selected}
         .followed=${selection.followed} .playing=${connection.playing} .theme=${theme}></sb-service>`,
@@ -58,7 +59,7 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
   diagram: {
     name: "Diagram",
     title: "Messages over time, with a lane for each node",
-    load: () => import("../../features/diagram/diagram.js"),
+    load: () => tracked(import("../../features/diagram/diagram.js")),
     draw: ({ connection, panels, place, scenes }, theme) =>
       html`<sb-diagram .connection=${connection} .view=${panels.view} .theme=${theme} ?embedded=${!place}
         .range=${scenes.figure}></sb-diagram>`,
@@ -66,7 +67,7 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
   compare: {
     name: "Compare",
     title: "This run beside another branch of it",
-    load: () => import("../../features/compare/beside.js"),
+    load: () => tracked(import("../../features/compare/beside.js")),
     // Its stages move in every animation frame.
     draw: ({ connection }, theme) =>
       html`<sb-beside .connection=${connection} .view=${connection.view} .theme=${theme}></sb-beside>`,

@@ -1,5 +1,6 @@
 // What the user has picked out of the run: a node or a message for the inspector, a traced operation, and highlighted log entries.
 
+import { beforePaint, tracked } from "../../engine/clock.js";
 import { followedWay, type Highlight, highlightOf, type OperationRef } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
 import { toggles, whyNothing } from "../../model/toggles.js";
@@ -35,7 +36,7 @@ export class SelectionState extends Controller {
     this.workspace.leaveHome();
     void loadLater().then(async (later) => {
       if (!later) return connection.say(DOWNLOAD_FAILED, "error");
-      await new Promise(requestAnimationFrame);
+      await beforePaint();
       this.workspace.scrollColumnTo("sb-inspector");
     });
     // A message in flight would arrive and disappear if the run played on.
@@ -58,7 +59,7 @@ export class SelectionState extends Controller {
     this.clear(keepsNode ? this.selected : null);
     const { story, connection } = this.workspace;
     if (story?.shows.select || story?.shows.follow)
-      this.storyApplied = import("./emphasis.js")
+      this.storyApplied = tracked(import("./emphasis.js"))
         // `story` may be that of the previous run, which ends just after this call.
         .then(({ emphasizeStory }) => emphasizeStory(this.workspace, this.workspace.story?.shows ?? {}))
         .catch(connection.showError);

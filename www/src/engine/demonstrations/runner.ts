@@ -2,6 +2,7 @@
 
 import type { Action, Micros } from "splitbrain";
 import type { View } from "../../model/view.js";
+import { clock } from "../clock.js";
 import type { Connection } from "../connection.js";
 import { type Leftovers, leftoversOf, remaining, repairs } from "./leftovers.js";
 import { CannotStage, isViolated, type Staging } from "./staging.js";
@@ -91,7 +92,7 @@ export class Runner<S extends Staging> {
     this.#opened = view.opened;
     this.#branch = view.frame.moment.branch;
     this.#reached = view.now;
-    this.#lastFrameAt = performance.now();
+    this.#lastFrameAt = clock.now();
     // Pausing drops the target at which playing would stop.
     this.connection.pause();
     this.connection.direct(
@@ -163,8 +164,8 @@ export class Runner<S extends Staging> {
   }
 
   #direct(view: View): Micros | null {
-    const realMs = Math.min(performance.now() - this.#lastFrameAt, MAX_FRAME_MS);
-    this.#lastFrameAt = performance.now();
+    const realMs = Math.min(clock.now() - this.#lastFrameAt, MAX_FRAME_MS);
+    this.#lastFrameAt = clock.now();
     this.leaveIfReplaced(view);
     const { staging, connection } = this;
     // After a rewind the run replays what was recorded.

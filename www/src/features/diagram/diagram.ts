@@ -5,6 +5,7 @@ import { span } from "@splitbrain/shared/format.js";
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { CausalChain, DiagramTold } from "splitbrain/extras";
+import { clock } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { displayName, isClaiming, type View } from "../../model/view.js";
 import { Gestures } from "../../ui/bar-chart/gestures.js";
@@ -86,7 +87,7 @@ export class Diagram extends LitElement {
   /** Stops the animation, and the worker that fetches the events. */
   override disconnectedCallback() {
     super.disconnectedCallback();
-    cancelAnimationFrame(this.#animationFrame);
+    clock.cancelFrame(this.#animationFrame);
     this.#animationFrame = 0;
     this.#source.end();
   }
@@ -199,12 +200,12 @@ export class Diagram extends LitElement {
     this.#followNow();
     this.#draw();
     if (this.timeWindow) this.#source.want(this.connection, this.view, this.timeWindow);
-    if (this.connection.playing && this.#animationFrame === 0) this.#animationFrame = requestAnimationFrame(this.#tick);
+    if (this.connection.playing && this.#animationFrame === 0) this.#animationFrame = clock.requestFrame(this.#tick);
   }
 
   /** Draws the diagram in an animation frame, and requests the next frame while the run plays. */
   readonly #tick = () => {
-    this.#animationFrame = this.connection.playing ? requestAnimationFrame(this.#tick) : 0;
+    this.#animationFrame = this.connection.playing ? clock.requestFrame(this.#tick) : 0;
     // A change of the time window causes an update, which draws the diagram.
     if (!this.#followNow()) this.#draw();
   };

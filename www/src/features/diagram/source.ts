@@ -2,6 +2,7 @@
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
 import type { CausalChain, DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/extras";
+import { clock, sleep } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { DiagramWorker } from "../../engine/diagram.js";
 import { Cancelled } from "../../engine/watchdog.js";
@@ -73,10 +74,10 @@ export class Source {
       while (this.#wanted) {
         const { connection, view, stretch } = this.#wanted;
         this.#wanted = null;
-        const began = performance.now();
+        const began = clock.now();
         const hasFetched = await this.#fetchWindow(connection, view, stretch);
         if ((await this.#fetchChain(view, hasFetched)) || hasFetched) this.#changed();
-        await new Promise((done) => setTimeout(done, Math.min(MAX_REST_MS, REST * (performance.now() - began))));
+        await sleep(Math.min(MAX_REST_MS, REST * (clock.now() - began)));
       }
     } catch (error) {
       // The engine is given up when the diagram is no longer shown.

@@ -3,6 +3,7 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
+import { tracked } from "../../engine/clock.js";
 import { faultsOf, mainSystemOf, type Offer, type System } from "../../model/fault-table.js";
 import { heal, networkInWords, restart } from "../../model/repairs.js";
 import type { View } from "../../model/view.js";
@@ -106,7 +107,7 @@ export class FaultBar extends Connected {
     if (this.isMenuOpen) return this.menu?.close();
     if (this.more?.hidden || getComputedStyle(this).visibility === "hidden") return;
     try {
-      await import("./fault-menu.js");
+      await tracked(import("./fault-menu.js"));
     } catch {
       return this.connection.say(DOWNLOAD_FAILED, "error");
     }

@@ -4,6 +4,7 @@
 import { inWords, list } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
+import { clock } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { electionAfterFault, type Headline, headline, isDecisive } from "../../model/headline.js";
 import type { View } from "../../model/view.js";
@@ -78,7 +79,7 @@ export class HeadlineBox extends Styled {
             isDecisive: isDecisive(frame),
             isProgress: frame.headlineKind === "state" && frame.job !== null,
           };
-    this.#held = hold(playsOn ? this.#held : null, current, performance.now());
+    this.#held = hold(playsOn ? this.#held : null, current, clock.now());
     this.#context = context;
     this.#step = frame.moment.step;
   }

@@ -15,6 +15,7 @@ import { drawOperationTime } from "../service/operation-time.js";
 import { drawStops, stopsStyle } from "../service/stops.js";
 import { historiesOf, usersHistories } from "./histories.js";
 import "./operations.js";
+import { clock } from "../../engine/clock.js";
 import { drawSaveButtons, drawUnfinished, drawVerdict, verdictStyle } from "./verdict.js";
 
 /** A trace through the cluster is available for this many operations of the run. */
@@ -98,16 +99,13 @@ export class HistoryPanel extends Panel {
     if (!this.isConnected || !this.#hasOperations || isBusy || currentState === this.#checkedState) return;
     this.#checkedState = currentState;
     this.#mayCheckAgain = false;
-    const begun = performance.now();
+    const begun = clock.now();
     await this.#histories.openRun(this.connection, true);
     // A long run takes long to read, and the cluster needs the processor too.
-    setTimeout(
-      () => {
-        this.#mayCheckAgain = true;
-        this.requestUpdate();
-      },
-      500 + 4 * (performance.now() - begun),
-    );
+    clock.after(500 + 4 * (clock.now() - begun), () => {
+      this.#mayCheckAgain = true;
+      this.requestUpdate();
+    });
   }
 
   get #histories() {

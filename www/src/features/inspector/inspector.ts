@@ -20,6 +20,7 @@ import { fate } from "../stage/flights.js";
 import { besideNode } from "./beside-node.js";
 import "./guest-node.js";
 import "./node-state.js";
+import { clock, tracked } from "../../engine/clock.js";
 import { Panel } from "../../ui/panel.js";
 
 const isLinkChanged = (frame: Frame, from: NodeId, to: NodeId) =>
@@ -98,7 +99,7 @@ export class Inspector extends Panel {
   #protocolNodeImport: Promise<unknown> | null = null;
 
   // The picture lays its nodes out after it has been resized.
-  readonly #pictureObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#placeActions()));
+  readonly #pictureObserver = new ResizeObserver(() => clock.beforePaint(() => this.#placeActions()));
 
   get #picture() {
     return (this.getRootNode() as ParentNode).querySelector(".picture");
@@ -248,7 +249,7 @@ export class Inspector extends Panel {
    * element's code.
    */
   #drawProtocolNode(node: Node, asks: boolean) {
-    this.#protocolNodeImport ??= import("./protocol-node.js").catch(() =>
+    this.#protocolNodeImport ??= tracked(import("./protocol-node.js")).catch(() =>
       this.connection.say(DOWNLOAD_FAILED, "error"),
     );
     return html`<sb-protocol-node .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing} ?asks=${asks}></sb-protocol-node>

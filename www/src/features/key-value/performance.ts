@@ -11,6 +11,7 @@ import { isChecked, textOf } from "../../ui/dom/dom.js";
 import "../../ui/model-limits.js";
 import { Panel } from "../../ui/panel.js";
 import "../runs/deployment.js";
+import { beforePaint } from "../../engine/clock.js";
 import { GROUPS } from "../runs/settings.js";
 
 /** The values are as large as in the measurements of the dissertation (§10.3). */
@@ -125,7 +126,7 @@ export class Performance extends Panel {
   async #onToggle({ newState }: ToggleEvent) {
     this.isOpen = newState === "open";
     // The elements inside get their height when they have drawn themselves.
-    await new Promise(requestAnimationFrame);
+    await beforePaint();
     if (this.isOpen) this.scrollIntoView({ block: "nearest" });
   }
 

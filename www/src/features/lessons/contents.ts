@@ -1,6 +1,7 @@
 // The lessons as a table of contents: which story comes where, which one is next, and how one is opened.
 
 import { STORY } from "@splitbrain/shared/link.js";
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { type Chapter, type Listed, type Listing, listing } from "../../engine/stories.js";
 import { operationNamed } from "../../model/emphasis.js";
@@ -156,7 +157,7 @@ export async function openStory(
 
 /** Follows the key in the story's line `follow`. What the previous story had followed or opened is dropped. */
 async function followKeyOf({ shows }: OpenStory, connection: Connection): Promise<void> {
-  const state = (await import("../mapreduce/state.js")).jobStateOf(connection);
+  const state = (await tracked(import("../mapreduce/state.js"))).jobStateOf(connection);
   state.open(null);
   const isOperation = connection.view && operationNamed(connection.view.frame, shows.follow);
   state.follow(isOperation ? null : (shows.follow ?? null));

@@ -4,6 +4,7 @@
 import singleStories from "virtual:stories";
 import { bytes, errorText, sentence } from "@splitbrain/shared/format.js";
 import { decode, readLimited, STORY } from "@splitbrain/shared/link.js";
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { SavedSession } from "../../engine/session-run.js";
 import { type Listed, listing } from "../../engine/stories.js";
@@ -64,11 +65,8 @@ async function customStory(reference: string): Promise<FileText | null> {
 /** Finds a built-in story by its name, such as `raft/election`. Throws if there is none. */
 async function findBuiltIn(reference: string): Promise<Listed> {
   // The laboratory needs the whole list anyway. If a story's own file cannot be downloaded, the list has the story or the error.
-  const single = isLaboratory()
-    ? null
-    : await singleStories
-        .get(reference)?.()
-        .catch(() => null);
+  const importSingle = isLaboratory() ? undefined : singleStories.get(reference);
+  const single = importSingle && (await tracked(importSingle()).catch(() => null));
   const listed = single?.default ?? (await listing()).stories.find(({ name }) => name === reference);
   if (!listed) throw new Error(`There is no story “${reference.slice(0, 80)}” here. Learn lists all of them.`);
   return listed;
@@ -79,7 +77,7 @@ export async function reopen(
   connection: Connection,
   { run, story: text }: Pick<SavedSession, "run" | "story">,
 ): Promise<void> {
-  await (await import("../labs/guest-tests.js")).restoreGuest();
+  await (await tracked(import("../labs/guest-tests.js"))).restoreGuest();
   if (text === null) return connection.restore(run);
   const { stories } = await listing();
   // The story was open before the reload, so its code was allowed to run.

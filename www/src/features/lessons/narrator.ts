@@ -14,6 +14,7 @@ import { narratorStyle } from "./narrator-style.js";
 import type { OpenStory, StoryContext } from "./open-story.js";
 import { ownStory } from "./own-story.js";
 import "./question.js";
+import { clock } from "../../engine/clock.js";
 import { cardStyle } from "./style.js";
 import "./verdict.js";
 
@@ -113,7 +114,7 @@ export class Narrator extends Panel {
     if (isEnd(card) && !story.shows.select) send(this, "sb-select", null);
     const top = (skipsTitle && this.renderRoot.querySelector("progress")) || this;
     // The elements within the card draw themselves after it.
-    requestAnimationFrame(() => {
+    clock.beforePaint(() => {
       if (this.#isEmbedded) this.parentElement?.scrollTo({ top: 0 });
       else top.scrollIntoView({ block: "start" });
       this.#showQuestion();

@@ -3,6 +3,7 @@
 
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import type { Goal, Judged, Question, Story } from "splitbrain/extras";
+import { sleep } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { Listed } from "../../engine/stories.js";
 import type { StoryView } from "../../model/emphasis.js";
@@ -431,7 +432,7 @@ export class OpenStory {
         // A refresh updates the remaining actions in the inspector, and reports a solved task to an embedding page.
         if (this.judged.state !== stateBefore || this.judged.spent !== actionsBefore) void this.#connection.refresh();
         this.changed();
-        if (this.#connection.playing) await new Promise((done) => setTimeout(done, CHECK_EVERY_MS));
+        if (this.#connection.playing) await sleep(CHECK_EVERY_MS);
       }
     } catch {
       // A notice shows why the run could not be saved or checked. The next change tries again.

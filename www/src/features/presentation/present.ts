@@ -15,6 +15,7 @@ import type { Selection } from "../../model/selection.js";
 import { Panel } from "../../ui/panel.js";
 import { hues } from "../../ui/style/controls.js";
 import "../mapreduce/flow/data-flow.js";
+import { clock, type Timer } from "../../engine/clock.js";
 import type { Look } from "../stage/context.js";
 import { layout } from "./layout.js";
 import { drawLogs, haveNews, logsStyle } from "./logs.js";
@@ -172,7 +173,7 @@ export class Present extends Panel {
   #moment = "";
   /** The moment whose link is there or being made. */
   #linkedMoment = "";
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #timer: Timer | undefined;
   /** The run whose logs are shown. They stay, so that the picture does not jump whenever an entry is committed. */
   #runWithLogs = 0;
   @query("sb-qr") private qr!: Qr | null;
@@ -195,7 +196,7 @@ export class Present extends Panel {
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.#page?.style.removeProperty("--presented");
-    clearTimeout(this.#timer);
+    clock.cancel(this.#timer);
   }
 
   /** The page around, whose dialogs open above the presentation. */
@@ -328,8 +329,8 @@ export class Present extends Panel {
     // `isReachable` is false for a page on this computer only, whose link no phone could open.
     if (moment === this.#linkedMoment || !isReachable(location)) return;
     this.#linkedMoment = moment;
-    clearTimeout(this.#timer);
-    if (moment) this.#timer = setTimeout(() => void this.#makeLink(moment), REST_MS);
+    clock.cancel(this.#timer);
+    if (moment) this.#timer = clock.after(REST_MS, () => void this.#makeLink(moment));
   }
 
   /** Encodes the run as the link for the QR code. The link is dropped if `moment` is no longer the key of the moment shown. */

@@ -4,6 +4,7 @@ import { count } from "@splitbrain/shared/format.js";
 import { protocolIn, submissions } from "@splitbrain/shared/saved-run.js";
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { clock, tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { hasEditor, loadEditor, markInvisible } from "../../ui/code-editor/load.js";
 import { Dialog } from "../../ui/dialog.js";
@@ -33,9 +34,9 @@ export class ConsentDialog extends Dialog {
   /** Opens the dialog, enables the buttons that open the run after `READ_FIRST_MS`, and loads the editor that shows the code. */
   protected override firstUpdated() {
     this.show();
-    setTimeout(() => {
+    clock.after(READ_FIRST_MS, () => {
       this.ready = true;
-    }, READ_FIRST_MS);
+    });
     if (!this.editor)
       void loadEditor(this.connection).then((isLoaded) => {
         this.editor = isLoaded;
@@ -101,7 +102,7 @@ export class ConsentDialog extends Dialog {
       const protocol = how === "run" && protocolIn(json);
       if (protocol) {
         connection.say("Trying the protocol…");
-        await (await import("../workshop/trial.js")).admit(protocol);
+        await (await tracked(import("../workshop/trial.js"))).admit(protocol);
       }
       // A story, or the protocol of an embedded cluster, brings its own function that opens it.
       await (open ? open() : connection.openScript(json, how));

@@ -152,7 +152,7 @@ class RandomSearch extends RunSearch<Result> {
 
   /** Simulates the run of one seed again, and returns it as a saved run. It uses another worker, so a running search is not disturbed. */
   async script({ start, options }: Result, seed: number): Promise<string> {
-    const { extras, engine } = new ExtrasWorker(this.timeoutMs);
+    const { extras, engine } = new ExtrasWorker(this.timeoutMs, { showsProgress: true });
     try {
       return await extras.future(await openRun(extras, start), options, seed);
     } finally {

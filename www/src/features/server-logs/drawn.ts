@@ -2,6 +2,7 @@
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { DiagramOutage, LogFacts, LogPlace, LogsReport } from "splitbrain/extras";
+import { sleep } from "../../engine/clock.js";
 import { lanesOf } from "../../model/lanes.js";
 import { Events, NO_MESSAGE } from "../diagram/events.js";
 import type { Excerpt } from "../diagram/formats.js";
@@ -23,7 +24,7 @@ export class Drawn {
   /** Prepares facts for drawing. Each step goes through all of them, so the page may answer between the steps. */
   static async of(facts: LogFacts, report: LogsReport): Promise<Drawn> {
     const soon = async <T>(step: () => T) => {
-      if (facts.at.length > MANY_FACTS) await new Promise((done) => setTimeout(done));
+      if (facts.at.length > MANY_FACTS) await sleep(0);
       return step();
     };
     const axis = await soon(() => new Squeezed(facts, repeatedWarnings(facts)));

@@ -4,6 +4,7 @@ import { bytes } from "@splitbrain/shared/format.js";
 import { DamagedGzip, gunzipped } from "@splitbrain/shared/jobs/gzip.js";
 import type { Source } from "@splitbrain/shared/jobs/read.js";
 import { isDocument } from "@splitbrain/shared/logs/file-names.js";
+import { sleep } from "../../engine/clock.js";
 import { download } from "../../engine/download.js";
 import { kindOf } from "../../ui/files/kind.js";
 
@@ -40,7 +41,7 @@ export async function copyOf(source: Source, room: number): Promise<File> {
       if (size > room) break;
       chunks.push(new Blob([chunk as Uint8Array<ArrayBuffer>]));
       // Unpacking runs on the page's thread.
-      if (chunks.length % CHUNKS_PER_TASK === 0) await new Promise((done) => setTimeout(done));
+      if (chunks.length % CHUNKS_PER_TASK === 0) await sleep(0);
     }
   } catch (error) {
     throw error instanceof DamagedGzip ? error : new Error("it could not be read. Choose it again");

@@ -6,6 +6,7 @@ import { decode } from "@splitbrain/shared/link.js";
 import { chiefOutage, firstViolation } from "@splitbrain/shared/logs/answer.js";
 import { isPatternFile } from "@splitbrain/shared/logs/file-names.js";
 import type { LogFinding, LogMeaning, LogPlace, LogPlay, LogSentence, ServerLogs } from "splitbrain/extras";
+import { clock } from "../../engine/clock.js";
 import { Search } from "../../engine/search.js";
 import { EngineLost } from "../../engine/watchdog.js";
 import type { Extras, Remote } from "../../engine/worker/contract.js";
@@ -157,11 +158,11 @@ class Reading extends Search {
     this.note = note;
     this.redraw();
     // The note covers lines, and the headline has the same number.
-    setTimeout(() => {
+    clock.after(NOTE_MS, () => {
       if (this.note !== note) return;
       this.note = null;
       this.redraw();
-    }, NOTE_MS);
+    });
   }
 
   /** Puts another version of the patterns into their editor, and reads the logs with it unless the engine refuses it. */

@@ -1,6 +1,7 @@
 // Keeps a tab's logs for a reload. They are too large for session storage, which holds only the key of their entry in IndexedDB.
 
 import { del, delMany, get, keys, set } from "idb-keyval";
+import { dateNow } from "../../engine/clock.js";
 import type { LogFile } from "./files.js";
 
 /** An entry's key is `splitbrain.logs/TIME/ID`. */
@@ -28,7 +29,7 @@ export class LogStorage {
       if (this.#files.length > 0) this.state = "saved";
       else sessionStorage.removeItem(KEY);
       const others = (await keys()).map(String).filter((key) => key.startsWith(`${KEY}/`) && key !== this.#key);
-      this.others = others.filter((key) => Date.now() - Number(key.split("/")[1]) < MAX_AGE_MS);
+      this.others = others.filter((key) => dateNow() - Number(key.split("/")[1]) < MAX_AGE_MS);
       await delMany(others.filter((key) => !this.others.includes(key)));
     } catch {
       // `keep` reports a storage that does not work, once there is something to lose.
@@ -63,7 +64,7 @@ export class LogStorage {
     this.#key = null;
     sessionStorage.removeItem(KEY);
     if (files.length === 0) return "empty";
-    const key = `${KEY}/${Date.now()}/${crypto.getRandomValues(new Uint32Array(1))}`;
+    const key = `${KEY}/${dateNow()}/${crypto.getRandomValues(new Uint32Array(1))}`;
     sessionStorage.setItem(KEY, key);
     await set(key, files);
     this.#key = key;

@@ -4,6 +4,7 @@
 import { html, LitElement, nothing, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { distance, type Point } from "../../model/geometry/geometry.js";
 import { type Layout, layout, type Shape } from "../../model/geometry/layout.js";
@@ -165,7 +166,7 @@ export class Stage extends LitElement {
   async #importOthers(run: number) {
     if (this.#importedFor === run) return;
     this.#importedFor = run;
-    const drawings = await import("./other.js").catch(() => this.connection.say(DOWNLOAD_FAILED, "error"));
+    const drawings = await tracked(import("./other.js")).catch(() => this.connection.say(DOWNLOAD_FAILED, "error"));
     if (drawings) this.others = drawings;
   }
 
@@ -208,7 +209,7 @@ export class Stage extends LitElement {
               this.focusLink,
               (pair, { x, y }) => {
                 // The menu comes with the later panels, or now. It fills as soon as its code is there.
-                void import("../faults/link-menu.js").catch(() => {});
+                void tracked(import("../faults/link-menu.js")).catch(() => {});
                 this.menu = { pair, at: { x: x * this.#zoom, y: y * this.#zoom } };
               },
               (event, index) => this.#onLinkKey(event, index),
@@ -358,7 +359,7 @@ export class Stage extends LitElement {
 
   /** Imports the code that interprets drag gestures. After a failure, the next call tries again. */
   readonly #loadStrokes = async () => {
-    this.#strokes ??= await import("./strokes.js").catch(() => null);
+    this.#strokes ??= await tracked(import("./strokes.js")).catch(() => null);
   };
 
   #onPointerMove(event: PointerEvent) {

@@ -5,6 +5,7 @@ import { count, seconds, span } from "@splitbrain/shared/format.js";
 import { html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Micros } from "splitbrain";
+import { clock, type Timer } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { nameIn, type View } from "../../model/view.js";
 import { FONT } from "../../ui/dom/canvas.js";
@@ -63,7 +64,7 @@ export class FaultTrack extends LitElement {
   #actionCache: { readonly script: string; readonly list: readonly Recorded[] } = { script: "", list: [] };
   #periodCache: { acts: readonly Recorded[]; happened: number; list: Period[] } = { acts: [], happened: 0, list: [] };
   #lastTrackJson = "";
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #timer: Timer | undefined;
 
   /** The faults that the scale has room for, and their places. */
   #periods: Period[] = [];
@@ -223,7 +224,7 @@ export class FaultTrack extends LitElement {
 
   /** Abandons a move by pointer or by keys: the bar goes back, and the run stays as it is. */
   readonly #cancelDrag = () => {
-    clearTimeout(this.#timer);
+    clock.cancel(this.#timer);
     this.drag = null;
     this.draft = null;
   };
@@ -253,8 +254,8 @@ export class FaultTrack extends LitElement {
         this.#timeOfShift(from, grabbed, direction * KEY_PIXELS),
         period,
       );
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => this.#applyDraft(), KEY_PAUSE_MS);
+      clock.cancel(this.#timer);
+      this.#timer = clock.after(KEY_PAUSE_MS, () => this.#applyDraft());
     } else if (next !== undefined) this.#focusBar(Math.max(0, Math.min(next, this.#periods.length - 1)));
     else if (event.key === "Enter" || event.key === " ") this.#toggleMenu(index);
     else if (event.key === "Delete" || event.key === "Backspace") this.#branchWithChange(period, null);
@@ -320,7 +321,7 @@ export class FaultTrack extends LitElement {
 
   /** Changes the run, so that the fault happens where its bar was moved to. */
   #applyDraft() {
-    clearTimeout(this.#timer);
+    clock.cancel(this.#timer);
     const { draft } = this;
     if (draft) this.#branchWithChange(draft.period, draft.to);
   }

@@ -1,6 +1,7 @@
 // Decides what the timeline's lanes show, asks the engine for it, and keeps the place of the window on the clients' operations.
 
 import type { Micros, Node } from "splitbrain";
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { bisect } from "../../model/bisect.js";
 import { MarkIndex } from "../../model/mark-index.js";
@@ -88,7 +89,7 @@ export class LanesModel {
   }
 
   #loadWorkers(): WorkerLanes | null {
-    this.#workersImport ??= import("./workers/worker-lanes.js").then(
+    this.#workersImport ??= tracked(import("./workers/worker-lanes.js")).then(
       ({ WorkerLanes }) => {
         this.workers = new WorkerLanes(this.host);
         this.host.requestUpdate();

@@ -4,6 +4,7 @@ import { seconds } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Micros } from "splitbrain";
+import { clock, tracked } from "../../engine/clock.js";
 import { MarkIndex } from "../../model/mark-index.js";
 import { isReached } from "../../model/narration.js";
 import type { OperationRef } from "../../model/operation-trace.js";
@@ -101,12 +102,13 @@ export class Timeline extends Connected {
     // Under load the clients' lanes span only the last operations, but the chart below them needs the whole run.
     const showsLoad = this.unfolded && this.lanes === "clients" && STARTS_LOAD.test(connection.recorded ?? "");
     // The chart then takes height from the lanes.
-    if (showsLoad !== this.hasAttribute("load")) requestAnimationFrame(this.#measure);
+    if (showsLoad !== this.hasAttribute("load")) clock.beforePaint(this.#measure);
     this.toggleAttribute("load", showsLoad);
     const lanes = this.#model.lanesFor(view, showsLoad ? "servers" : this.lanes, whole, story !== null);
     const marks = MarkIndex.of(view.marks);
     // The code of the fault track is imported when the run has its first fault.
-    if (marks.ofKind("fault").length > 0) this.#faultTrackImport ??= import("./fault-track.js").catch(() => {});
+    if (marks.ofKind("fault").length > 0)
+      this.#faultTrackImport ??= tracked(import("./fault-track.js")).catch(() => {});
     this.#picture = {
       ...lanes,
       width,
@@ -204,7 +206,7 @@ export class Timeline extends Connected {
   /** The chart's code comes first, because the lanes get the height that the chart leaves. */
   async #setUnfolded(unfolded: boolean) {
     try {
-      await import("./latency-chart.js");
+      await tracked(import("./latency-chart.js"));
       this.unfolded = unfolded;
     } catch {
       this.connection.say(DOWNLOAD_FAILED, "error");

@@ -2,6 +2,7 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import type { SearchTotals } from "@splitbrain/shared/search-verdict.js";
+import { realClock } from "../../engine/clock.js";
 import { RunSearch, type Shrunk } from "../../engine/run-search.js";
 import { type Budget, SeedSearch, type Subject } from "./seed-search.js";
 
@@ -22,12 +23,12 @@ export class CounterexampleSearch extends RunSearch<SearchResult> {
   /** Searches in place of any running search. Returns the counterexample, if there is one. */
   begin(subject: Subject): Promise<Shrunk | undefined> {
     this.forget();
-    const began = performance.now();
+    const began = realClock.now();
     const seeds = new SeedSearch(subject);
     const resultWith = (found: Shrunk | null) => ({
       ...subject,
       totals: seeds.totals,
-      seconds: (performance.now() - began) / 1000,
+      seconds: (realClock.now() - began) / 1000,
       found,
     });
     return this.work(async (workers) => {

@@ -1,5 +1,6 @@
 // The protocol in the editor: its source, its text, and the draft that stores them.
 
+import { dateNow } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { Draft } from "../../ui/drafts/draft.js";
 import {
@@ -99,7 +100,7 @@ export class ProtocolDocument {
     const isRenamed = source.key === STARTER.key && source.title !== STARTER.title;
     if (isUnchanged && !isListed && !isRenamed) return null;
     const before = this.saved(source);
-    const at = before?.text === text ? before.at : Date.now();
+    const at = before?.text === text ? before.at : dateNow();
     const saved: SavedProtocol = { title: source.title, original: source.code, text, nodes, working, at };
     return JSON.stringify(saved);
   }

@@ -8,6 +8,7 @@ import type { ScriptProblem } from "splitbrain";
 import "../../ui/drafts/status.js";
 import { count, cut, sentence } from "@splitbrain/shared/format.js";
 import { runsLeftOut, verdictWithoutFailure } from "@splitbrain/shared/search-verdict.js";
+import { tracked } from "../../engine/clock.js";
 import type { View } from "../../model/view.js";
 import { beatsStyle, type CopyStatus, drawBeats, drawCopyButtons } from "../../ui/counterexample.js";
 import { coverageStyle, drawCoverage } from "../../ui/coverage.js";
@@ -143,7 +144,7 @@ export class EditorPane extends LitElement {
 
   readonly #load = async () => {
     try {
-      const [listed] = await Promise.all([loadExamples().catch(() => null), import("./editor.js")]);
+      const [listed] = await Promise.all([loadExamples().catch(() => null), tracked(import("./editor.js"))]);
       this.api = parseApi(listed?.types ?? "");
     } catch {
       this.hasFailed = true;

@@ -23,6 +23,7 @@ import { toggled } from "./edits.js";
 import "./menu.js";
 import "./needs/dialog.js";
 import "./request.js";
+import { tracked } from "../../engine/clock.js";
 import { type Example, loadExamples } from "./examples.js";
 import { originalOf } from "./sources.js";
 import { layoutStyle } from "./style.js";
@@ -81,7 +82,8 @@ export class WorkshopLayout {
     this.#wasChosen = isChosen;
     this.#sourceKey = key;
     this.#rival = null;
-    if (source?.challenge) import("./challenge-view.js").catch(() => workshop.connection.say(DOWNLOAD_FAILED, "error"));
+    if (source?.challenge)
+      tracked(import("./challenge-view.js")).catch(() => workshop.connection.say(DOWNLOAD_FAILED, "error"));
     // The address of a link or a story stays, because it holds more than the name of a protocol.
     if (source && isChosen) this.#page.setAddress(PROTOCOL + source.key);
   }
@@ -256,7 +258,7 @@ export class WorkshopLayout {
   /** Shows an example beside this one, under the same faults; null ends that. */
   async #compare(rival: Example | null): Promise<void> {
     try {
-      if (rival) await import("../compare/protocols.js");
+      if (rival) await tracked(import("../compare/protocols.js"));
       this.#rival = rival;
       this.#page.requestUpdate();
     } catch {

@@ -8,6 +8,7 @@ import { savedProtocol } from "./drafts.js";
 import { type Example, loadExamples } from "./examples.js";
 import type { WorkshopLayout } from "./layout.js";
 import "./own-protocols.js";
+import { tracked } from "../../engine/clock.js";
 import { CHALLENGE, STARTER, sourceNamed } from "./sources.js";
 
 interface Entry {
@@ -73,8 +74,8 @@ export class ProtocolMenu extends Dialog {
   async #fetchEntries() {
     this.examples = (await loadExamples()).protocols;
     const [{ CHALLENGES, credit }, { levelsPassed }] = await Promise.all([
-      import("./challenges.js"),
-      import("./challenge-progress.js"),
+      tracked(import("./challenges.js")),
+      tracked(import("./challenge-progress.js")),
     ]);
     this.credit = credit;
     this.challenges = CHALLENGES.map((challenge) => {

@@ -2,6 +2,7 @@
 
 import { addBatch, NO_RUNS, type SearchTotals } from "@splitbrain/shared/search-verdict.js";
 import type { SearchFind } from "splitbrain/extras";
+import { realClock } from "../../engine/clock.js";
 import { SLICE_MS } from "../../engine/run-search.js";
 import type { WorkerPool } from "../../engine/search.js";
 
@@ -44,7 +45,7 @@ export class SeedSearch {
     const { subject, without } = this;
     const step = workers.length;
     await Promise.all(workers.map((extras) => extras.allowPrograms()));
-    const began = performance.now() - this.milliseconds;
+    const began = realClock.now() - this.milliseconds;
     const searches = workers.map(async (extras, i) => {
       while (this.milliseconds < budget.milliseconds) {
         const from = this.#next[i] ?? i + 1;
@@ -53,7 +54,7 @@ export class SeedSearch {
         const options = { from, count, step, without, milliseconds: SLICE_MS };
         const { found, ...batch } = await extras.searchProtocol(subject.code, subject.nodes, options);
         this.#next[i] = from + batch.runs * step;
-        this.milliseconds = performance.now() - began;
+        this.milliseconds = realClock.now() - began;
         this.totals = addBatch(this.totals, batch);
         if (found && (!this.found || found.seed < this.found.seed)) this.found = found;
         onBatch();

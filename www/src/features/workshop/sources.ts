@@ -1,6 +1,7 @@
 // What the editor can begin with: an example, the starter, a challenge, a file, or the code of a run that came with a link.
 
 import { cut } from "@splitbrain/shared/format.js";
+import { dateNow, tracked } from "../../engine/clock.js";
 import type { Challenge } from "./challenges.js";
 import { savedProtocol, savedWhere } from "./drafts.js";
 import { type Change, type Example, loadExamples } from "./examples.js";
@@ -87,7 +88,7 @@ const ofExample = (example: Example): Source => ({ ...example, key: example.name
 export async function sourceNamed(key: string): Promise<Source> {
   if (key === STARTER.key) return STARTER;
   if (key.startsWith(CHALLENGE)) {
-    const challenge = (await import("./challenges.js")).challengeNamed(key.slice(CHALLENGE.length));
+    const challenge = (await tracked(import("./challenges.js"))).challengeNamed(key.slice(CHALLENGE.length));
     if (challenge)
       return { key, title: challenge.title, code: challenge.starter, nodes: challenge.nodes, changes: [], challenge };
   }
@@ -117,7 +118,7 @@ export async function ownSource(code: string, nodes: number, title?: string): Pr
     return ofExample(similarExample);
   return {
     // Two tabs may read the same time.
-    key: OWN + Date.now().toString(36) + Math.random().toString(36).slice(2, 5),
+    key: OWN + dateNow().toString(36) + Math.random().toString(36).slice(2, 5),
     title: title ?? (similarExample ? `${similarExample.title}, a copy` : "A shared protocol"),
     code,
     nodes,

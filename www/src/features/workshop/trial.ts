@@ -4,6 +4,7 @@
 import { sentence } from "@splitbrain/shared/format.js";
 import type { Config } from "splitbrain";
 import type { ProtocolMistake, ProtocolTrial, Rerun } from "splitbrain/extras";
+import { clock, type Timer } from "../../engine/clock.js";
 import { ExtrasWorker } from "../../engine/extras.js";
 import { EngineLost } from "../../engine/watchdog.js";
 import type { Extras } from "../../engine/worker/contract.js";
@@ -25,7 +26,7 @@ export class Trials {
   hasOwnSize = false;
 
   #last: (Trial & { readonly text: string }) | null = null;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #timer: Timer | undefined;
 
   constructor(private readonly onChange: () => void) {}
 
@@ -37,8 +38,8 @@ export class Trials {
   /** Calls `start` after `pause` milliseconds, unless another trial is scheduled first. */
   schedule(pause: number, start: () => void): void {
     this.isPending = true;
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(start, pause);
+    clock.cancel(this.#timer);
+    this.#timer = clock.after(pause, start);
     this.onChange();
   }
 
@@ -50,7 +51,7 @@ export class Trials {
   }
 
   reset(): void {
-    clearTimeout(this.#timer);
+    clock.cancel(this.#timer);
     this.isPending = this.hasOwnSize = false;
     this.#last = null;
   }

@@ -11,6 +11,7 @@ import { type CSSResultGroup, css, LitElement, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { ScriptProblem } from "splitbrain";
 import type { Forms } from "splitbrain/extras";
+import { tracked } from "../../engine/clock.js";
 import { INVISIBLE } from "./load.js";
 import { story } from "./story.js";
 import { colours, look } from "./style.js";
@@ -71,7 +72,9 @@ export class Code extends LitElement {
   async #chooseLanguage() {
     if (this.forms || import.meta.env.WITHOUT_PYTHON) return;
     const { code } = this;
-    const language = isPython(code) ? (await import("./python.js").catch(() => null))?.python : javascriptLanguage;
+    const language = isPython(code)
+      ? (await tracked(import("./python.js")).catch(() => null))?.python
+      : javascriptLanguage;
     const view = this.#view;
     if (view && code === this.code && language !== this.#language.get(view.state))
       view.dispatch({ effects: this.#language.reconfigure(language ?? []) });

@@ -1,5 +1,6 @@
 // What the page needs of the editor before it is there. It is loaded when a program is first shown, being larger than the rest of the page.
 
+import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 
 export const hasEditor = (): boolean => customElements.get("sb-code") !== undefined;
@@ -7,7 +8,7 @@ export const hasEditor = (): boolean => customElements.get("sb-code") !== undefi
 /** Loads the editor. If it cannot be fetched, a notice says so and the result is false. */
 export async function loadEditor(connection: Connection): Promise<boolean> {
   try {
-    await import("./code.js");
+    await tracked(import("./code.js"));
     return true;
   } catch {
     connection.say("Could not download the editor. Check the connection, or reload the page.", "error");

@@ -1,5 +1,6 @@
 // Helpers that several elements need: fields, downloads, and events for the whole page.
 
+import { realClock } from "../../engine/clock.js";
 import type { WorkerFault } from "../../model/fault-table.js";
 import type { Highlight, OperationRef } from "../../model/operation-trace.js";
 import type { Scene } from "../../model/places.js";
@@ -69,5 +70,5 @@ export function download(name: string, parts: readonly BlobPart[], type = "text/
   anchor.href = url;
   anchor.download = name;
   anchor.click();
-  setTimeout(() => URL.revokeObjectURL(url), 1000);
+  realClock.after(1000, () => URL.revokeObjectURL(url));
 }

@@ -3,6 +3,7 @@
 // Only an edit of a text may overwrite it. A text that is replaced, or that another tab has stored meanwhile, is first set aside, and it
 // stays in the storage if that fails.
 
+import { dateNow } from "../../engine/clock.js";
 import type { Aside, DraftStorage } from "./storage.js";
 
 /** Returns the text in a stored entry that holds more than the text; null if the entry is damaged. */
@@ -164,7 +165,7 @@ export class Draft {
   #setAside(text: string, cause: Aside["cause"]): void {
     if (!this.#isWork(text) || this.#allAsides.some((aside) => aside.text === text)) return;
     const id = Math.random().toString(36).slice(2);
-    this.#unsavedAsides = [...this.#unsavedAsides, { id, text, cause, at: Date.now() }];
+    this.#unsavedAsides = [...this.#unsavedAsides, { id, text, cause, at: dateNow() }];
   }
 
   #setCurrent(text: string, entry: string | null): void {

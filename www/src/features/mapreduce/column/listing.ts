@@ -3,6 +3,7 @@
 import { isPython } from "@splitbrain/shared/jobs/language.js";
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { tracked } from "../../../engine/clock.js";
 import { markInvisible } from "../../../ui/code-editor/load.js";
 import { Styled } from "../../../ui/panel.js";
 import type { Token } from "./tokens.js";
@@ -49,7 +50,7 @@ export class Listing extends Styled {
       .replace(isPython(code) ? /^[ \t]*(#(?! ==> ).*)?\n/gm : /^[ \t]*(\/\/.*)?\n/gm, "")
       .trimEnd();
     this.tokens = [{ text, kind: "" }];
-    const tokens = await (await import("./tokens.js")).tokensOf(text, isPython(code));
+    const tokens = await (await tracked(import("./tokens.js"))).tokensOf(text, isPython(code));
     if (code === this.code) this.tokens = tokens;
   }
 

@@ -2,6 +2,7 @@
 
 import { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
 import { parser as javascript } from "@lezer/javascript";
+import { tracked } from "../../../engine/clock.js";
 
 const KINDS = tagHighlighter([
   { tag: tags.keyword, class: "keyword" },
@@ -17,7 +18,8 @@ export interface Token {
 }
 
 export async function tokensOf(code: string, isPython: boolean): Promise<Token[]> {
-  const parser = !import.meta.env.WITHOUT_PYTHON && isPython ? (await import("@lezer/python")).parser : javascript;
+  const parser =
+    !import.meta.env.WITHOUT_PYTHON && isPython ? (await tracked(import("@lezer/python"))).parser : javascript;
   const tokens: Token[] = [];
   const add = (text: string, kind = "") => tokens.push({ text, kind });
   highlightCode(code, parser.parse(code), KINDS, add, () => add("\n"));

@@ -24,6 +24,7 @@ import "../summary/summary.js";
 import { attemptLines } from "./attempts.js";
 import type { Pen } from "./boxes.js";
 import "./chain.js";
+import { clock } from "../../../engine/clock.js";
 import type { Measure } from "./cells.js";
 import { type Contents, contentsOfDraft, contentsOfJob, type Following, type TaskContents } from "./contents.js";
 import { drawDetailed, needsOf } from "./drawing.js";
@@ -258,7 +259,7 @@ export class DataFlow extends Connected {
     const before = changed.get("view") as View | null | undefined;
     // Another run may have other nodes.
     if (changed.has("size") || (changed.has("view") && before?.opened !== this.view?.opened))
-      requestAnimationFrame(() => this.#measure());
+      clock.beforePaint(() => this.#measure());
     const drawing = this.body.querySelector<HTMLElement>(".drawing");
     if (!this.#drawn || !drawing) return;
     drawing.style.zoom = String(this.#drawn.scale);

@@ -3,6 +3,7 @@
 import { html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
+import { clock, type Timer } from "../../../engine/clock.js";
 import type { FlowJob, Lineage } from "../../../model/job.js";
 import { flowKeyOf } from "../../../model/jobs.js";
 import { partitionHue } from "../../../model/partition-hue.js";
@@ -31,7 +32,7 @@ export class FollowKey extends Panel {
   @state() private suggested: readonly string[] = [];
   @query("input") private field!: HTMLInputElement;
   readonly #lineage = new LineageController(this);
-  #typing: ReturnType<typeof setTimeout> | undefined;
+  #typing: Timer | undefined;
   /** The last key that was followed from here. It stays in the field if the job has it in quotes, so that the user can type on. */
   #entered = "";
   #suggestedFor = "";
@@ -109,8 +110,8 @@ export class FollowKey extends Panel {
 
   #onInput(event: Event) {
     this.typed = textOf(event);
-    clearTimeout(this.#typing);
-    this.#typing = setTimeout(() => this.#follow(this.typed || null), TYPING_PAUSE_MS);
+    clock.cancel(this.#typing);
+    this.#typing = clock.after(TYPING_PAUSE_MS, () => this.#follow(this.typed || null));
   }
 
   #onSubmit(event: Event) {
@@ -125,7 +126,7 @@ export class FollowKey extends Panel {
   }
 
   #follow(key: string | null) {
-    clearTimeout(this.#typing);
+    clock.cancel(this.#typing);
     this.typed = null;
     this.#entered = key ?? "";
     jobStateOf(this.connection).follow(key);

@@ -2,6 +2,7 @@
 
 import { isPython } from "@splitbrain/shared/jobs/language.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
+import { clock, sleep } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { perConnection } from "../../../engine/per-connection.js";
 import type { Lineage } from "../../../model/job.js";
@@ -59,7 +60,7 @@ class LineageQuery {
       this.progress = fraction;
       this.#redraw();
     };
-    const start = performance.now();
+    const start = clock.now();
     // A notice has shown any error. The next version of the job is asked again.
     const answer = await this.connection.jobs.lineage(key, { signal, progress }).catch(() => null);
     // mrjob writes a key as JSON, so a word has quotes that a user does not type.
@@ -73,8 +74,8 @@ class LineageQuery {
     // The run may have moved before the engine got the question.
     this.#askedVersion = answer?.version ?? version;
     this.#redraw();
-    const rest = this.connection.playing ? REST_FACTOR * (performance.now() - start) : 0;
-    await new Promise((resolve) => setTimeout(resolve, rest));
+    const rest = this.connection.playing ? REST_FACTOR * (clock.now() - start) : 0;
+    await sleep(rest);
     if (signal.aborted) return;
     this.#underWay = null;
     this.look();

@@ -20,6 +20,7 @@ import { isOutput } from "../job-draft.js";
 import { JobStateController } from "../state.js";
 import { filesChange, inputChange } from "./choice.js";
 import "./file-list.js";
+import { clock } from "../../../engine/clock.js";
 import { type Intake, intakeOf, type Reading } from "./intake.js";
 import { filesOf, splitOptionsOf } from "./splits.js";
 
@@ -117,7 +118,7 @@ export class JobInputElement extends Connected {
     if (turns === this.#turns) return;
     this.#turns = turns;
     // The list and the advice are drawn by then. If they are taller than the column, the advice matters more.
-    requestAnimationFrame(() => {
+    clock.beforePaint(() => {
       for (const part of [this, ...[...this.renderRoot.querySelectorAll(".advice, .table")].reverse()])
         part.scrollIntoView({ block: "nearest" });
     });

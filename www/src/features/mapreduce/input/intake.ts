@@ -5,6 +5,7 @@ import { MAX_PAGE_BYTES } from "@splitbrain/shared/jobs/plan.js";
 import { type BadFile, readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
 import { sideNameOf } from "@splitbrain/shared/jobs/side-data.js";
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
+import { clock, type Timer } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { perConnection } from "../../../engine/per-connection.js";
 import { type Listing, listDropped, listFiles, programAmong } from "../../../ui/files/listing.js";
@@ -33,7 +34,7 @@ export class Intake {
   readonly listeners = new Set<() => void>();
 
   #cancelled = new AbortController();
-  #nextNotice: ReturnType<typeof setTimeout> | undefined;
+  #nextNotice: Timer | undefined;
   #queue = Promise.resolve();
 
   constructor(private readonly connection: Connection) {}
@@ -134,11 +135,11 @@ export class Intake {
       this.#notify();
     }
     // Drawing takes longer than reading a small file.
-    else this.#nextNotice ??= setTimeout(() => this.#notify(), PROGRESS_EVERY_MS);
+    else this.#nextNotice ??= clock.after(PROGRESS_EVERY_MS, () => this.#notify());
   }
 
   #notify(): void {
-    clearTimeout(this.#nextNotice);
+    clock.cancel(this.#nextNotice);
     this.#nextNotice = undefined;
     for (const listener of this.listeners) listener();
   }

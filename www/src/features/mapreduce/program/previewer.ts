@@ -3,6 +3,7 @@
 import { errorText } from "@splitbrain/shared/format.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
 import type { JobInput } from "splitbrain";
+import { clock, realClock, type Timer } from "../../../engine/clock.js";
 import { ExtrasWorker } from "../../../engine/extras.js";
 import { pythonFor } from "../../../engine/interpreters.js";
 import { codesOf } from "../../../engine/job-queries.js";
@@ -25,7 +26,7 @@ export class Previewer implements ReactiveController {
   #download = new AbortController();
   #shown: JobDraft | null = null;
   #wanted: JobDraft | null = null;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #timer: Timer | undefined;
   #isRunning = false;
   readonly #worker = new ExtrasWorker();
 
@@ -45,12 +46,12 @@ export class Previewer implements ReactiveController {
     const { draft } = this.state();
     if (draft === this.#wanted) return;
     this.#wanted = draft;
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#make(draft), this.result === null ? 0 : DEBOUNCE_MS);
+    clock.cancel(this.#timer);
+    this.#timer = clock.after(this.result === null ? 0 : DEBOUNCE_MS, () => void this.#make(draft));
   }
 
   hostDisconnected(): void {
-    clearTimeout(this.#timer);
+    clock.cancel(this.#timer);
     this.#wanted = null;
     this.#download.abort();
     this.#download = new AbortController();
@@ -83,10 +84,10 @@ export class Previewer implements ReactiveController {
     if (draft !== this.#wanted) return "";
     if (python) engine.interprets = true;
     let isLate = false;
-    const watchdog = setTimeout(() => {
+    const watchdog = realClock.after(MAX_PREVIEW_MS, () => {
       isLate = true;
       engine.discard();
-    }, MAX_PREVIEW_MS);
+    });
     this.#isRunning = true;
     try {
       return await (python
@@ -96,7 +97,7 @@ export class Previewer implements ReactiveController {
       if (!isLate) throw error;
       return `map did not finish the first records within ${MAX_PREVIEW_MS / 1000} seconds. Look for a loop that never ends.`;
     } finally {
-      clearTimeout(watchdog);
+      realClock.cancel(watchdog);
       this.#isRunning = false;
     }
   }

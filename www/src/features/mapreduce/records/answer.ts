@@ -1,6 +1,7 @@
 // Keeps the answer to a query about a job up to date while time moves. At most one query is under way.
 
 import type { ReactiveControllerHost } from "lit";
+import { clock, type Timer } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { flowKeyOf } from "../../../model/jobs.js";
 import type { View } from "../../../model/view.js";
@@ -20,7 +21,7 @@ export class Answer<T> {
   #asked: { readonly question: string; readonly version: string } | null = null;
   #isAsking = false;
   #restsUntil = 0;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #timer: Timer | undefined;
 
   constructor(private readonly host: Host) {}
 
@@ -37,10 +38,10 @@ export class Answer<T> {
     const [question, version] = [JSON.stringify(options), job.version];
     if (this.#asked?.question === question) {
       if (this.#asked.version === version) return;
-      const rest = this.#restsUntil - performance.now();
+      const rest = this.#restsUntil - clock.now();
       if (connection.playing && rest > 0) {
-        clearTimeout(this.#timer);
-        this.#timer = setTimeout(() => this.host.requestUpdate(), rest);
+        clock.cancel(this.#timer);
+        this.#timer = clock.after(rest, () => this.host.requestUpdate());
         return;
       }
     }
@@ -49,11 +50,11 @@ export class Answer<T> {
   }
 
   async #fetch(ask: () => Promise<T | null>): Promise<void> {
-    const [subject, began] = [this.#subject, performance.now()];
+    const [subject, began] = [this.#subject, clock.now()];
     this.#isAsking = true;
     const answer = await ask().catch(() => undefined);
     this.#isAsking = false;
-    this.#restsUntil = performance.now() + Math.max(MIN_REST_MS, REST_FACTOR * (performance.now() - began));
+    this.#restsUntil = clock.now() + Math.max(MIN_REST_MS, REST_FACTOR * (clock.now() - began));
     if (subject === this.#subject) [this.value, this.hasFailed] = [answer ?? null, answer === undefined];
     this.host.requestUpdate();
   }

@@ -3,6 +3,7 @@
 import { csvRow } from "@splitbrain/shared/csv.js";
 import { isPython } from "@splitbrain/shared/jobs/language.js";
 import type { Job, OutputFile } from "splitbrain";
+import { tracked } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { download } from "../../../ui/dom/dom.js";
 
@@ -43,7 +44,7 @@ export async function downloadOutput(connection: Connection, format: Format = "t
 }
 
 export async function zipped(files: readonly Pick<OutputFile, "name" | "text">[]): Promise<BlobPart> {
-  const { zipSync } = await import("./zip.js");
+  const { zipSync } = await tracked(import("./zip.js"));
   const entries = files.map(({ name, text }) => [
     name.slice(name.lastIndexOf("/") + 1),
     new TextEncoder().encode(text),

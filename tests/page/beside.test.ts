@@ -48,7 +48,7 @@ for (const size of EVERY_SIZE) {
     await lab.pause();
     const time = page.getByRole("slider", { name: "Time" });
     await time.press("PageDown");
-    await lab.settled();
+    await lab.rests();
     const rest = `${(Number(await lab.now()) / 1e6).toFixed(3)} s`;
     await until(
       () => clocks(page),

@@ -11,7 +11,7 @@ const LAPTOP = { width: 1366, height: 680 };
 const PHONE = { width: 390, height: 750 };
 
 async function skipTo(lab: Lab, wanted: Locator) {
-  for (await lab.fast(); (await wanted.count()) === 0; await lab.settled())
+  for (await lab.fast(); (await wanted.count()) === 0; await lab.rests())
     await lab.story.getByRole("button", { name: /^(Skip|Continue)/ }).click();
 }
 

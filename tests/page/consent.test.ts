@@ -54,7 +54,7 @@ test("a run opened without its code still runs none after another, agreed to, wa
 });
 
 test("a run agreed to before the engine has started is not replaced by the first one", async ({ arrive }) => {
-  const page = await arrive();
+  const page = await arrive({ realTime: true });
   let sendEngine = () => {};
   const agreed = new Promise<void>((done) => {
     sendEngine = done;
@@ -71,7 +71,7 @@ test("a run agreed to before the engine has started is not replaced by the first
   await new JobPanel(page).equal.waitFor();
   await lab.view("Ring");
   await lab.leader();
-  await lab.settled();
+  await lab.rests();
   expect(await lab.servers()).toHaveLength(1);
 });
 

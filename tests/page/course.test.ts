@@ -48,7 +48,7 @@ for (const size of ["laptop", "phone"] satisfies Size[]) {
         await page.keyboard.press("Enter");
         await answer.waitFor();
       } else await page.keyboard.press("Enter");
-      await lab.settled();
+      await lab.rests();
     }
     await task.getByRole("button", { name: /^Hint/ }).click();
     await task.getByRole("list", { name: "Hints" }).waitFor();
@@ -60,7 +60,7 @@ for (const size of ["laptop", "phone"] satisfies Size[]) {
     await task.getByRole("button", { name: "Try it yourself" }).click();
     await task.getByRole("button", { name: "Watch a solution" }).waitFor();
     expect(await solution.count()).toBe(0);
-    await lab.settled();
+    await lab.rests();
 
     // What the task allows is the only thing to do to a server, and stands in sight.
     await lab.server("S3").click();
@@ -97,7 +97,7 @@ for (const size of PHONE_IN_PROOFS)
     const question = story.getByRole("group", { name: "Question" });
     while ((await question.count()) === 0) {
       await story.getByRole("button", { name: "Skip to the next beat" }).click();
-      await lab.settled();
+      await lab.rests();
     }
     await question.getByText("Yes, because a majority has it").click();
     await question.getByRole("button", { name: "See what happens" }).click();
@@ -108,7 +108,7 @@ for (const size of PHONE_IN_PROOFS)
     await next.click();
     const task = story.getByRole("group", { name: "Task" });
     await task.waitFor();
-    await lab.settled();
+    await lab.rests();
     // The run stays paused meanwhile: on a slow machine another server would time out between the clicks.
     await lab.server("S5").click();
     const fire = page.getByRole("group", { name: "Actions for S5" }).getByRole("button", { name: /^Fire election/ });
@@ -118,7 +118,7 @@ for (const size of PHONE_IN_PROOFS)
     // The others have voted in this term, so it takes two elections.
     if (!(await fire.isVisible())) await lab.server("S5").click();
     await fire.click();
-    await lab.settled();
+    await lab.rests();
     await lab.play();
     await task.getByText("Well done.").waitFor();
     await comesIntoSight(story.locator("p.take"), "the takeaway");

@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { chromium, type Page } from "playwright-core";
 import { expect, inject, onTestFinished } from "vitest";
-import { limitFrameRate } from "./support/frames.mjs";
+import { useTestClock } from "./support/holding.js";
 import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
@@ -50,7 +50,7 @@ async function hosted() {
   onTestFinished(() => browser.close().finally(switchOff));
   const context = await browser.newContext();
   context.setDefaultTimeout(45_000);
-  await context.addInitScript(limitFrameRate);
+  await useTestClock(context);
   /** Opens a tab, and waits until a service worker answers for it. */
   const open = async (path: string) => {
     const page = await context.newPage();

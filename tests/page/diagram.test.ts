@@ -1,6 +1,7 @@
 import { text } from "node:stream/consumers";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
+import { idle } from "./support/holding.js";
 import { Lab, until } from "./support/lab.js";
 import { EVERY_SIZE, test } from "./support/visit.js";
 
@@ -70,7 +71,7 @@ for (const size of EVERY_SIZE) {
       const at = [box.x + part * box.width, box.y + 0.4 * box.height] as const;
       if (size === "phone") await page.touchscreen.tap(...at);
       else await page.mouse.move(...at);
-      await page.waitForTimeout(30);
+      await idle(page);
     }
     await until(sentence, (said) => /^\d/.test(said), "pointing at an event tells what it is");
     if (size === "phone") await page.getByRole("button", { name: "Go there" }).waitFor();

@@ -63,16 +63,11 @@ async function open(page: Page, address: string): Promise<string | null> {
     if (workspace?.connection.playing) workspace.connection.pause();
     const within = (root: ParentNode): Element[] =>
       [...root.querySelectorAll("*")].flatMap((one) => [one, ...(one.shadowRoot ? within(one.shadowRoot) : [])]);
-    const before = within(document).length;
-    // An element measures its box in one frame, and fills it in the next.
-    for (const _ of [1, 2]) await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+    await globalThis.splitbrainClock?.idle();
     const all = within(document);
     const content = all.find((one) => one.matches(workspace ? ".main > .picture" : "main"));
     if (!content?.firstElementChild?.shadowRoot) return "the content";
-    const pending = all.find(
-      (one) => one.matches(".layout :not(:defined)") || (one as { isUpdatePending?: boolean }).isUpdatePending,
-    );
-    return pending?.localName ?? (all.length === before ? null : "more elements");
+    return all.find((one) => one.matches(".layout :not(:defined)"))?.localName ?? null;
   };
   const frame = page.locator("sb-page");
   await until(

@@ -12,7 +12,7 @@ test("several leaders in a term pause the run once, and stay the red message", a
   for (const { name } of (await lab.servers()).filter(({ role }) => role === "follower")) {
     await lab.stage.getByRole("button", { name: new RegExp(`^${name},`) }).press("Enter");
     await page.keyboard.press("t");
-    await lab.settled();
+    await lab.rests();
   }
   await lab.play();
   await lab.rests();

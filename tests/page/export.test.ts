@@ -20,7 +20,7 @@ const job = (texts: number) =>
 
 async function figureOf(arrive: Arrive, size: Size, story: string, options: Record<string, string>): Promise<Locator> {
   const hash = `embed.html${STORY}${await encode(story)}&figure&${new URLSearchParams(options)}`;
-  const page = await arrive({ hash, size, everyFrame: true });
+  const page = await arrive({ hash, size });
   await page.locator("sb-figure[ready]").waitFor();
   return page.locator("split-brain");
 }

@@ -260,7 +260,7 @@ async function takeAMessage(at: Place) {
 
 async function step({ lab, hand }: Place) {
   await hand.press(lab.button("Step"));
-  await lab.settled();
+  await lab.rests();
 }
 
 test("a message says what it is while the pointer is over it, and a click takes it", async ({ arrive }) => {
@@ -282,7 +282,7 @@ test("a message says what it is while the pointer is over it, and a click takes 
   // Steps to the next heartbeat; then a sweep along the link.
   for (let i = 0; i < 30 && at === null; i++) {
     await page.keyboard.press("ArrowRight");
-    await lab.settled();
+    await lab.rests();
     for (let part = 0.2; part < 0.5 && at === null; part += 0.04) {
       const spot = { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
       await page.mouse.move(spot.x, spot.y);

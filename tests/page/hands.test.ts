@@ -78,7 +78,7 @@ async function message(lab: Lab): Promise<{ from: string; to: string }> {
   for (const isSent of [false, true]) {
     while ((await sent.count()) > 0 !== isSent) {
       await page.keyboard.press("ArrowRight");
-      await lab.settled();
+      await lab.rests();
     }
   }
   await inspector.getByText(/^Messages in flight/).click();
@@ -152,7 +152,7 @@ for (const { by, visitor, hand } of HANDS) {
       await page.locator("sb-page").focus();
       while ((await fate(lab)) !== before) {
         await page.keyboard.press("ArrowLeft");
-        await lab.settled();
+        await lab.rests();
       }
     }
   });
@@ -208,7 +208,7 @@ for (const { by, visitor, hand } of HANDS) {
     const branch = page.getByRole("combobox", { name: "Branch" });
     await branch.waitFor();
     expect(await branch.getByRole("option").count()).toBe(2);
-    await lab.settled();
+    await lab.rests();
     expect(await lab.now()).toBeLessThan(end);
     expect((await roles()).get(old.name)).toBe("crashed");
 
@@ -217,11 +217,11 @@ for (const { by, visitor, hand } of HANDS) {
     await until(when, (now) => now === before, "the old branch has the old crash");
     await branch.selectOption({ index: 1 });
     await until(when, (now) => now === moved, "the new one has the new");
-    await lab.settled();
+    await lab.rests();
 
     await drag(true, -10);
     await until(when, (now) => / from .* to /.test(now), "the server is restarted");
-    await lab.settled();
+    await lab.rests();
     expect((await roles()).get(old.name)).not.toBe("crashed");
 
     await crash.click();
@@ -251,7 +251,7 @@ test("keys move and remove a fault", async ({ arrive }) => {
   await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("ArrowLeft");
   await page.getByRole("combobox", { name: "Branch" }).waitFor();
-  await lab.settled();
+  await lab.rests();
   const after = await track.getAttribute("aria-label");
   expect(after).not.toBe(before);
   await until(

@@ -7,7 +7,7 @@ import { test } from "./support/visit.js";
 test("a history of twenty thousand operations is dragged, zoomed and walked through without delay", async ({
   arrive,
 }) => {
-  const page = await arrive({ hash: "#histories", everyFrame: true });
+  const page = await arrive({ hash: "#histories" });
   const chart = page.getByRole("application", { name: "Operations over time" });
   const slowest = async (act: () => Promise<void>) => {
     await page.evaluate(() => {

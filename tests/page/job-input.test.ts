@@ -54,7 +54,8 @@ test("a folder of access logs is dropped on the picture, and its good files are 
 });
 
 test("reading can be cancelled, and keeps the files that were read", async ({ arrive }) => {
-  const { lab } = await atJobs(arrive);
+  // One file never ends, so the page is never idle.
+  const { lab } = await atJobs(arrive, { realTime: true });
   const { page } = lab;
   await page.evaluate(() => {
     const { stream } = Blob.prototype;

@@ -203,7 +203,7 @@ test("a long computation shows how far it is, is cancelled half-way and can go o
     await busy.getByRole("button", { name: "Cancel" }).click();
   });
   await busy.waitFor({ state: "hidden" });
-  await lab.settled();
+  await lab.rests();
   await lab.playButton("Play").waitFor();
   expect(await jobs.equal.count()).toBe(0);
   await jobs.toTheEnd();

@@ -142,7 +142,7 @@ test("a job of one's own gives the fingerprint in the browser that it gives nati
   await page.getByRole("button", { name: "Run this code" }).click();
   const lab = new Lab(page);
   await page.getByText("✓ The output equals the sequential run's.").waitFor();
-  await lab.settled();
+  await lab.rests();
   expect(await page.getByText(/the engine has changed/).count()).toBe(0);
   expect(await lab.now()).toBe(JSON.parse(json).saved.at);
   expect(requested.filter((url) => /\/python[/-]/.test(url))).toEqual([]);
@@ -350,7 +350,7 @@ test("acting in the past starts a branch, and the old branch is still there", as
     (role) => role === "leader",
     "the crash has not happened yet",
   );
-  await lab.settled();
+  await lab.rests();
   const other = (await lab.servers()).find((one) => one.role === "follower" && one.name !== heir.name)?.name ?? "";
   await lab.server(other).click();
   await page.getByRole("region", { name: "Inspector" }).getByRole("button", { name: "Crash", exact: true }).click();
@@ -408,7 +408,7 @@ test("a reload keeps what follows the cursor, and all branches", async ({ arrive
     await lab.rests();
     await lab.goTo(start + 1_000 * (i + 1));
     if (i === 2) await page.getByRole("combobox", { name: "Branch" }).selectOption({ index: 1 });
-    await lab.settled();
+    await lab.rests();
     const before = await state();
     expect(JSON.parse(before)[2]).toHaveLength(i + 1);
     await page.reload();

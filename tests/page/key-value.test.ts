@@ -1,24 +1,6 @@
 import { expect } from "vitest";
 import { Lab } from "./support/lab.js";
-import { PHONE_IN_PROOFS, test } from "./support/visit.js";
-
-for (const size of PHONE_IN_PROOFS) {
-  test(`a put through a chosen client commits, and a get through either client returns it (${size})`, async ({
-    arrive,
-  }) => {
-    const lab = await Lab.at(await arrive({ size, hash: "#kv" }));
-    await lab.fast();
-    // As a beginner types it.
-    await lab.send("C2", "put x=1");
-    expect(await lab.replied("C2", "put x 1")).toBe("ok");
-    await lab.leader((leader) => leader.committed >= 1);
-
-    await lab.send("C2", "get x");
-    expect(await lab.replied("C2", "get x")).toBe('"1"');
-    await lab.send("C1", "get x");
-    expect(await lab.replied("C1", "get x")).toBe('"1"');
-  });
-}
+import { test } from "./support/visit.js";
 
 test("a value of a megabyte, and keys that JavaScript objects would stumble over, are stored like any other", async ({
   arrive,

@@ -9,7 +9,7 @@ test("space plays and pauses, arrows step, and letters open what they name", asy
   // Nothing was clicked yet: the page has given its element the keys.
   await keyboard.press("Space");
   await lab.playButton("Play").waitFor();
-  await lab.settled();
+  await lab.rests();
   const at = await lab.now();
   await keyboard.press("ArrowRight");
   await until(

@@ -4,7 +4,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect, inject } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { decoded } from "./support/code.js";
-import { Lab } from "./support/lab.js";
+import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
 import { cases, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
@@ -40,7 +40,11 @@ for (const size of PHONE_IN_PROOFS)
     await lab.server("S3").getByText("West Europe", { exact: true }).waitFor();
     await lab.fast();
     // By then every follower has heard from the leader.
-    await expect.poll(() => lab.now()).toBeGreaterThan(3e6);
+    await until(
+      () => lab.now(),
+      (now) => now > 3e6,
+      "three seconds have passed",
+    );
     await lab.send("C1", "put x 1");
     const time = page.getByRole("group", { name: "Latency of the operation" });
     expect(await time.innerText()).toMatch(/^\d{2,3} ms network \d{2,3} ms disk 1\.\d ms waiting/);

@@ -49,7 +49,7 @@ test("logs of thousands of entries have room on the stage", async ({ arrive }) =
   );
   for (const size of [SIZES.desk, SIZES.laptop]) {
     await page.setViewportSize(size);
-    await lab.settled();
+    await lab.rests();
     expect(await misplaced(page)).toEqual([]);
     // What a server shows on its body stays within it.
     for (const server of await lab.stage.locator("g.server").all()) {
@@ -70,7 +70,7 @@ test("a story about a job shows its workers, and its records, and no idle server
   for (const size of Object.values(SIZES)) {
     await page.setViewportSize(size);
     await lab.stage.getByRole("button", { name: /^W1, worker/ }).waitFor();
-    await lab.settled();
+    await lab.rests();
     await page.getByRole("group", { name: "Data flow" }).getByRole("group", { name: "split 2" }).waitFor();
     expect(await lab.stage.getByRole("button", { name: /^S1/ }).count()).toBe(0);
     expect(await misplaced(page)).toEqual([]);

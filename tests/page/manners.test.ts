@@ -26,7 +26,7 @@ test("a finger does what a mouse does: taps select and crash, a stroke parts the
   const lab = await Lab.at(page);
   await lab.playButton("Pause").tap();
   await lab.playButton("Play").waitFor();
-  await lab.settled();
+  await lab.rests();
   const leader = await lab.leader();
   await lab.server(leader.name).tap();
   const inspector = page.getByRole("region", { name: "Inspector" });
@@ -54,7 +54,7 @@ test("a finger does what a mouse does: taps select and crash, a stroke parts the
   await until(
     async () => {
       await heal.tap();
-      await lab.settled();
+      await lab.rests();
       return heal.count();
     },
     (n) => n === 0,

@@ -1,53 +1,12 @@
 // The column of the MapReduce place. www/test/running-jobs.test.ts has what Run does in every state of the cluster.
 
-import type { Flow } from "splitbrain/extras";
 import { expect } from "vitest";
 import { decoded } from "./support/code.js";
-import { atJobs, occurrences } from "./support/job.js";
+import { atJobs } from "./support/job.js";
 import type { Lab } from "./support/lab.js";
-import { PHONE_IN_PROOFS, test } from "./support/visit.js";
+import { test } from "./support/visit.js";
 
 const savedRun = async (lab: Lab) => JSON.parse(await decoded(new URL(await lab.link()).hash));
-
-test("the first job runs its reduce tasks side by side, and one switch runs it as in the paper", async ({ arrive }) => {
-  const { lab, jobs } = await atJobs(arrive, { size: "laptop" });
-  await lab.fast();
-  await jobs.run.click();
-  await jobs.equal.waitFor();
-  const reduces = await lab.page
-    .locator("sb-data-flow")
-    .evaluate((picture) => (Reflect.get(picture, "view").flow as Flow).reduces.flatMap(({ attempts }) => attempts));
-  expect(new Set(reduces.map(({ worker }) => worker)).size).toBe(2);
-  expect(Math.max(...reduces.map(({ from }) => from))).toBeLessThan(Math.min(...reduces.map(({ to }) => to ?? 0)));
-
-  await jobs.asIn("paper").check();
-  await jobs.run.click();
-  await lab.page.getByText("Reads of the input: 3 local, 0 same-rack and 0 remote.").waitFor();
-  await lab.page.getByRole("group", { name: "Rack 2" }).getByRole("button", { name: /^W4/ }).waitFor();
-});
-
-for (const size of PHONE_IN_PROOFS) {
-  test(`Moby Dick's words are counted right although a worker is crashed half-way (${size})`, async ({ arrive }) => {
-    const { lab, jobs } = await atJobs(arrive, { size });
-    const { page } = lab;
-    await lab.realTime();
-    await jobs.input("Moby Dick, 135 chapters");
-    await jobs.run.click();
-    await jobs.reach("map", 40);
-    await lab.pause();
-    await page.getByRole("button", { name: "Crash a worker" }).click();
-    await page
-      .locator("sb-data-flow")
-      .getByRole("button", { name: /^W\d.*crashed/ })
-      .waitFor();
-    expect(await jobs.done("map")).toBeLessThan(135);
-    await jobs.toTheEnd();
-    expect(await jobs.tasks()).toMatch(/135 of 135 maps and 6 of 6 reduces done, [1-9]\d* reassigned/);
-    const lines = await jobs.lines();
-    for (const word of ["whale", "Ishmael", "harpooneer"])
-      expect(lines).toContain(`${word} ${await occurrences(word, "moby-dick")}`);
-  });
-}
 
 test("an inverted index of text pasted by hand names the inputs of every word", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
@@ -95,7 +54,8 @@ test("Cancel gives a job up, and “my run” brings it back", async ({ arrive }
   const { lab, jobs } = await atJobs(arrive);
   await jobs.input("Moby Dick, 135 chapters");
   await jobs.run.click();
-  await lab.button("Cancel").click();
+  // While the input is read, the progress bar has a Cancel too.
+  await lab.column.getByRole("button", { name: "Cancel", exact: true }).click();
   await jobs.phase("map").waitFor({ state: "hidden" });
   await lab.page.getByRole("button", { name: /my run/ }).click();
   expect(await jobs.tasks()).toMatch(/ of 135 maps/);

@@ -53,8 +53,7 @@ test("three servers become five and then three others, under three busy clients 
   await lab.doBreak("Crash the leader");
   await vote(lab, ["S6", "S7", "S8"]);
   await lab.doBreak("Repair all");
-  const last = await lab.leader(({ name }) => ["S6", "S7", "S8"].includes(name));
-  expect(last.committed).toBeGreaterThan(first.committed + 50);
+  await lab.leader(({ name, committed }) => ["S6", "S7", "S8"].includes(name) && committed > first.committed + 50);
 
   await lab.pause();
   await lab.show("History");
@@ -64,14 +63,10 @@ test("three servers become five and then three others, under three busy clients 
 
 test("the tools act on a new run at once, although its nodes have other numbers", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
-  // While this clock stands still, the panels of a run that plays are never due to be redrawn.
-  await lab.page.evaluate(() => {
-    performance.now = () => 0;
-  });
+  // While the clock is held, the panels of a run that plays are never due to be redrawn.
   await lab.newRun({ Servers: "3", "Spare servers": "5" });
   const traffic = lab.page.getByRole("switch", { name: "Steady traffic" });
   await traffic.click();
-  await lab.answered();
   await lab.pause();
   expect(await traffic.isChecked()).toBe(true);
 });

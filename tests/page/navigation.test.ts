@@ -3,6 +3,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { decoded, encoded } from "./support/code.js";
+import { letTimePass } from "./support/holding.js";
 import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
@@ -65,7 +66,7 @@ test("each place keeps its run, paused, during a visit to another and over a rel
   await lab.server("S1").click();
   await page.keyboard.press("c");
   await lab.stage.getByRole("button", { name: /^S1, crashed/ }).waitFor();
-  await lab.settled();
+  await lab.rests();
   const raft = await lab.now();
 
   await page.goto(page.url().replace("#raft", "#kv/ring"));
@@ -80,9 +81,9 @@ test("each place keeps its run, paused, during a visit to another and over a rel
     page.evaluate<number>(
       `document.querySelector("split-brain").shadowRoot.firstChild.workspaceOf("kv").connection.view.now`,
     );
-  await lab.settled();
+  await lab.rests();
   const left = await kvNow();
-  await lab.settled();
+  await letTimePass(500);
   expect(await kvNow()).toBe(left);
   await page.goBack();
   await lab.playButton("Pause").waitFor();
@@ -134,7 +135,7 @@ test("a lesson has its own run and address, and Back returns to it where it was"
   );
   await page.goBack();
   await isAt(page, `#story=${first.name}`, first.title);
-  await lab.settled();
+  await lab.rests();
   expect(await lab.now()).toBe(stepped);
   await page.reload();
   await until(

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { decoded } from "./support/code.js";
-import { Lab } from "./support/lab.js";
+import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 test("a new run shows the settings of its place first, and can mix the systems", async ({ arrive }) => {
@@ -31,7 +31,11 @@ test("a new run shows the settings of its place first, and can mix the systems",
 test("a new run can have no-op entries, and one with workers has a stable fingerprint", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive());
   await lab.newRun({ "New leader adds a no-op": "on", "MapReduce workers": "1" });
-  await expect.poll(() => lab.logs()).toContain("no-op");
+  await until(
+    () => lab.logs(),
+    (logs) => logs.includes("no-op"),
+    "the leader adds a no-op entry",
+  );
   const { config } = JSON.parse(await decoded(new URL(await lab.link()).hash));
   expect(config).toMatchObject({ noOp: true, stableFingerprint: true });
 });

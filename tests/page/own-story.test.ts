@@ -86,7 +86,8 @@ test("a link opens a story of the page, or brings its own", async ({ arrive }) =
 });
 
 test("a story without an end is cancelled, and the next one runs", async ({ arrive }) => {
-  const lab = new Lab(await arrive({ hash: "#learn/write" }));
+  // The engine call never ends, so the page is never idle.
+  const lab = new Lab(await arrive({ hash: "#learn/write", realTime: true }));
   const { page } = lab;
   const own = page.getByRole("region", { name: "Your own story" });
   const write = async (text: string) => {

@@ -32,7 +32,7 @@ async function watch(lab: Lab) {
 }
 
 test("by itself a run follows a crash and an election slowly, and hurries in between", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive({ everyFrame: true }));
+  const lab = await Lab.at(await arrive({ realTime: true }));
   const old = await lab.leader();
   const frames = await watch(lab);
   await until(frames, (all) => all.at(-1)?.speed === CALM, "time passes calmly while nothing is expected");
@@ -50,7 +50,7 @@ test("by itself a run follows a crash and an election slowly, and hurries in bet
 });
 
 test("nobody waits for the input of a job: it is stored in real time", async ({ arrive }) => {
-  const page = await arrive({ hash: "#mapreduce", everyFrame: true });
+  const page = await arrive({ hash: "#mapreduce", realTime: true });
   const lab = new Lab(page);
   const frames = await watch(lab);
   await page.getByRole("button", { name: "Run", exact: true }).click();

@@ -85,7 +85,7 @@ for (const [title, key] of cases<[string, string]>(
     const end = await lab.now();
     for (let i = 0; i < 8 && (await lab.now()) === end; i++) {
       await page.keyboard.press(key === "PageDown" ? "PageUp" : "ArrowLeft");
-      await lab.settled();
+      await lab.rests();
     }
     expect(await lab.now()).toBeLessThan(end);
     await page.keyboard.press("Escape");
@@ -102,7 +102,7 @@ test("in free play the headline is the subtitle, and the arrow keys step", async
   await subtitle.getByText(/S\d/).waitFor();
   await isReadable(page);
   await page.keyboard.press("ArrowRight");
-  await lab.settled();
+  await lab.rests();
   const at = await lab.now();
   await page.keyboard.press("PageDown");
   await until(

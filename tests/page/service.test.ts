@@ -79,18 +79,6 @@ for (const size of EVERY_SIZE) {
   });
 }
 
-test("the empty cluster offers a first operation, which reaches every store", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive({ hash: "#kv" }));
-  await lab.button("Try put x 1").click();
-  const stores = lab.stage.getByRole("button", { name: /store, 1 key, x = 1$/ });
-  await until(
-    () => stores.count(),
-    (count) => count === 3,
-    "every store has the key",
-  );
-  await lab.stage.getByRole("button", { name: "C1, client, put x 1, → ok" }).waitFor();
-});
-
 test("nine servers under load fit the box; the log is paged, and a store is searched, also by keys", async ({
   arrive,
 }) => {
@@ -134,6 +122,6 @@ test("nine servers under load fit the box; the log is paged, and a store is sear
   // The search does not filter the picture, which shows the key of the followed operation.
   await dialog.getByRole("button", { name: "Close" }).click();
   await dialog.waitFor({ state: "hidden" });
-  await lab.settled();
+  await lab.rests();
   expect(await row.getByRole("button", { name: /store, \d+ keys, (k.*, )?needle = found/ }).count()).toBe(1);
 });

@@ -81,7 +81,7 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
     const lab = new Lab(page);
     await choose(lab);
     await chosen(page).waitFor();
-    await lab.settled();
+    await lab.rests();
     const now = await lab.now();
 
     await openFigureTab(page);

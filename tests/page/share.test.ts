@@ -13,7 +13,7 @@ async function moment(lab: Lab) {
   await lab.page.getByRole("list", { name: "Steps" }).getByRole("listitem").first().waitFor();
   const steps = await lab.stepsAfter(0);
   await lab.show("Console");
-  await lab.settled();
+  await lab.rests();
   const operations = await lab.transcript.innerText();
   return { now: await lab.now(), servers: await lab.servers(), logs, headline, steps, operations };
 }
@@ -62,7 +62,7 @@ for (const size of PHONE_IN_PROOFS) {
     for (const lab of [mine, theirs]) {
       await lab.page.locator("sb-page").focus();
       for (let i = 0; i < 5; i++) await lab.page.keyboard.press("ArrowRight");
-      await lab.settled();
+      await lab.rests();
     }
     same(await moment(theirs), await moment(mine));
   });

@@ -19,7 +19,7 @@ test("a story is at its first beat as soon as it is shown", async ({ arrive }) =
       (now) => now !== null,
       "the story is shown",
     );
-    await lab.settled();
+    await lab.rests();
     expect(first).toBeGreaterThan(0);
     expect(await lab.now()).toBe(first);
   });
@@ -45,7 +45,7 @@ for (const size of PHONE_IN_PROOFS) {
     );
     // The end of the axis is a moment that the story has not reached, and the timeline does not lead there.
     await time.press("PageUp");
-    await lab.settled();
+    await lab.rests();
     expect(await lab.now()).toBe(start);
 
     // Played to the next beat, where it stops by itself.
@@ -65,7 +65,7 @@ for (const size of PHONE_IN_PROOFS) {
         (now) => now > before,
         "the story goes on",
       );
-      await lab.settled();
+      await lab.rests();
     }
     await idea.click();
     await until(
@@ -91,7 +91,7 @@ test("a story without one of the rules opens on a paused page, and the page says
 
   while ((await broken.count()) === 0) {
     await story.getByRole("button", { name: "Skip to the next beat" }).click();
-    await lab.settled();
+    await lab.rests();
   }
   // Nothing covers the headline or "Why?".
   expect(await page.getByRole("alert").count()).toBe(0);
@@ -99,7 +99,7 @@ test("a story without one of the rules opens on a paused page, and the page says
   await page.getByRole("button", { name: "Go to the violation" }).first().waitFor();
   while (await story.getByRole("button", { name: "Back a beat" }).isEnabled()) {
     await story.getByRole("button", { name: "Back a beat" }).click();
-    await lab.settled();
+    await lab.rests();
   }
   await broken.waitFor({ state: "detached" });
 });

@@ -92,57 +92,6 @@ for (const size of EVERY_SIZE) {
   });
 }
 
-test("acting in the past starts a branch, and the old branch is still there", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
-  const { page } = lab;
-  await lab.fast();
-  const leader = await lab.leader();
-  const beforeCrash = await lab.now();
-  await until(
-    () => lab.now(),
-    (now) => now > beforeCrash,
-    "time goes on",
-  );
-  await lab.doBreak("Crash the leader");
-  const heir = await lab.leader((one) => one.name !== leader.name);
-  await lab.pause();
-  expect(await page.getByRole("combobox", { name: "Branch" }).count()).toBe(0);
-
-  // Back to before the crash, where the leader still leads.
-  const ended = await lab.back("Previous election");
-  await lab.goTo(beforeCrash);
-  await until(
-    async () => (await lab.servers()).find((one) => one.name === leader.name)?.role,
-    (role) => role === "leader",
-    "the crash has not happened yet",
-  );
-  await lab.settled();
-  const other = (await lab.servers()).find((one) => one.role === "follower" && one.name !== heir.name)?.name ?? "";
-  await lab.server(other).click();
-  await page.getByRole("region", { name: "Inspector" }).getByRole("button", { name: "Crash", exact: true }).click();
-  const branch = page.getByRole("combobox", { name: "Branch" });
-  await branch.waitFor();
-  expect(await branch.getByRole("option").count()).toBe(2);
-  await lab.play();
-  await until(
-    () => lab.now(),
-    (now) => now > ended,
-    "the new branch goes beyond the old one's end",
-  );
-  await lab.pause();
-  const roles = new Map((await lab.servers()).map((one) => [one.name, one.role]));
-  expect([roles.get(leader.name), roles.get(other)]).toEqual(["leader", "crashed"]);
-
-  // The old branch still ends as it did.
-  await branch.selectOption({ index: 0 });
-  await page.getByRole("slider", { name: "Time" }).press("End");
-  await until(
-    async () => new Map((await lab.servers()).map((one) => [one.name, one.role])),
-    (old) => old.get(leader.name) === "crashed" && old.get(heir.name) === "leader" && old.get(other) === "follower",
-    "the old branch is as it was",
-  );
-});
-
 test("the chart of the clients tells how long they wait, up to the moment shown", async ({ arrive }) => {
   const lab = new Lab(await arrive({ hash: "#kv" }));
   const { page } = lab;

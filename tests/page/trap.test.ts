@@ -30,7 +30,7 @@ for (const size of PHONE_IN_PROOFS) {
       (now) => now === before.now,
       "the moment is back",
     );
-    await lab.settled();
+    await lab.rests();
     expect({ now: await lab.now(), servers: await lab.servers(), logs: await lab.logs() }).toEqual(before);
     expect(page.workers()).toHaveLength(1);
     expect(page.workers().some((worker) => engines.has(worker))).toBe(false);

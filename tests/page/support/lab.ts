@@ -3,6 +3,9 @@
 
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
+import { idle, until } from "./holding.js";
+
+export { until };
 
 export interface Server {
   name: string;
@@ -30,23 +33,6 @@ const MENUS = {
   "Server logs": "Analyze",
   Histories: "Analyze",
 } as const;
-
-/** How long the page may take to show something on a busy machine, in milliseconds. */
-const TIMEOUT = 60_000;
-/** The pause between two looks doubles from the first to the longest, in milliseconds: a search by role costs the page about 5. */
-const FIRST_PAUSE = 20;
-const MAX_PAUSE = 80;
-
-/** Waits until what `read` returns satisfies `wanted`, and returns it. */
-export async function until<T>(read: () => Promise<T>, wanted: (value: T) => boolean, claim: string): Promise<T> {
-  const end = Date.now() + TIMEOUT;
-  for (let pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, MAX_PAUSE)) {
-    const value = await read();
-    if (wanted(value)) return value;
-    if (Date.now() > end) throw new Error(`It did not happen that ${claim}; last seen: ${JSON.stringify(value)}`);
-    await new Promise((done) => setTimeout(done, pause));
-  }
-}
 
 export class Lab {
   readonly page: Page;
@@ -195,7 +181,7 @@ export class Lab {
     const story = (await this.listing()).stories.find((one) => one.title.includes(title));
     await this.page.goto(new URL(`#story=${story?.name}`, this.page.url()).href);
     await this.story.getByRole("heading", { name: title }).waitFor();
-    await this.settled();
+    await this.rests();
   }
 
   /** The stories and the course as the page fetches them. */
@@ -221,8 +207,7 @@ export class Lab {
       button.focus();
       button.click();
     });
-    await this.playButton("Play").waitFor({ state: "attached" });
-    await this.settled();
+    await this.rests();
   }
 
   async play() {
@@ -238,46 +223,18 @@ export class Lab {
 
   /** Waits until the run plays no more, and shows where it stopped. */
   async rests() {
-    const play = this.page.locator("sb-time-bar button.play");
-    await until(
-      async () => (await play.textContent()) ?? "",
-      (text) => text.includes("Play"),
-      "the run stops by itself",
-    );
-    await this.settled();
-  }
-
-  /** Waits until the run does not play, the engine owes no answer, and the page has shown the same moment several times in a row. */
-  async settled() {
-    // This runs in the page, which saves a search by role for each look.
-    const staysStill = async (slider: HTMLInputElement) => {
-      const timeline = (slider.getRootNode() as ShadowRoot).host as Element & { connection: { isIdle: boolean } };
-      const page = timeline.getRootNode() as ShadowRoot;
-      const moment = slider.value;
-      for (let look = 0; look < 4; look++) {
-        await new Promise((done) => setTimeout(done, 50));
-        const plays = page
-          .querySelector("sb-time-bar")
-          ?.shadowRoot?.querySelector("button.play")
-          ?.textContent?.includes("Pause");
-        if (plays || !timeline.connection.isIdle || !slider.isConnected || slider.value !== moment) return false;
-      }
-      return true;
+    const hasStopped = async () => {
+      await idle(this.page);
+      return (await this.playButton("Play").count()) > 0;
     };
-    await until(() => this.time.evaluate(staysStill), Boolean, "the page comes to rest");
-  }
-
-  /** Waits until the engine has answered every call so far. The run may go on playing. */
-  async answered() {
-    await this.page.locator("sb-page").evaluate(async (page: HTMLElement & { connection: { isIdle: boolean } }) => {
-      while (!page.connection.isIdle) await new Promise((done) => setTimeout(done));
-    });
+    await until(hasStopped, Boolean, "the run stops");
+    await idle(this.page);
   }
 
   /** Moves the slider of a paused run to a moment in microseconds. */
   async goTo(at: number) {
     await this.time.fill(String(at));
-    await this.settled();
+    await this.rests();
     expect(await this.now()).toBe(at);
   }
 
@@ -310,7 +267,7 @@ export class Lab {
   async doBreak(item: string) {
     await this.page.getByRole("button", { name: /^More faults/ }).click();
     await this.page.getByRole("menuitem", { name: new RegExp(`^${item}`) }).click();
-    await this.answered();
+    await idle(this.page);
   }
 
   /** Starts a new run with these settings, by their labels. */
@@ -326,7 +283,7 @@ export class Lab {
     }
     await dialog.getByRole("button", { name: "Start" }).click();
     await dialog.waitFor({ state: "hidden" });
-    await this.answered();
+    await idle(this.page);
   }
 
   /** Types an operation into the console of a client; the key/value panel is in view. */
@@ -376,7 +333,7 @@ export class Lab {
       (now) => now < from,
       `${button} goes back`,
     );
-    await this.settled();
+    await this.rests();
     return from;
   }
 

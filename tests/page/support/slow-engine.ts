@@ -17,8 +17,12 @@ export function delayCalls(delayMs: number): () => void {
   };
 }
 
+/** Runs `act` while the engine is slow. Meanwhile the test does not wait for pending work before it acts or reads. */
 export async function withSlowEngine(page: Page, act: () => Promise<void>): Promise<void> {
+  const markSlow = (isSlow: boolean) => void Object.assign(globalThis.splitbrainClock ?? {}, { isSlow });
   const speedUp = await page.evaluateHandle(delayCalls, DELAY_MS);
+  await page.evaluate(markSlow, true);
   await act();
   await speedUp.evaluate((call) => call());
+  await page.evaluate(markSlow, false);
 }

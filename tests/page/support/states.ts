@@ -60,7 +60,7 @@ async function raft(lab: Lab, look: Look) {
   // Step by step: an election is over in milliseconds.
   const candidates = lab.stage.getByRole("button", { name: /^S\d, candidate/ });
   while ((await candidates.count()) === 0) await lab.button("Step").click();
-  await lab.settled();
+  await lab.rests();
   await look("an election");
 
   await lab.server("S1").click();
@@ -187,12 +187,12 @@ async function theCourse(lab: Lab, look: Look) {
   await story.getByRole("button", { name: "Show me where and why" }).click();
   await story.getByRole("button", { name: "Show its causes" }).click();
   await page.getByRole("region", { name: "Why" }).waitFor();
-  await lab.settled();
+  await lab.rests();
   await look("a wrong guess");
   const task = story.getByRole("group", { name: "Task" });
   while ((await task.count()) === 0) {
     await story.getByRole("button", { name: /^(Skip|Continue)/ }).click();
-    await lab.settled();
+    await lab.rests();
   }
   await task.getByRole("button", { name: /^Hint/ }).click();
   await look("a task");

@@ -4,7 +4,7 @@
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { test as base, inject } from "vitest";
 import { count } from "../../support/count.mjs";
-import { limitFrameRate } from "./frames.mjs";
+import { useTestClock } from "./holding.js";
 import { delayCalls } from "./slow-engine.js";
 
 declare module "vitest" {
@@ -53,8 +53,8 @@ export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
   hash?: string;
   /** An error in the console that belongs to what is tested. */
   excused?: RegExp;
-  /** Whether the page draws every frame: for a test of motion, or of a long job, which advances a little in each frame. */
-  everyFrame?: boolean;
+  /** Whether the page runs on the browser's clock: for a test of motion, or of what happens while a download is stalled. */
+  realTime?: boolean;
 }
 
 const SLOW_MS = 250;
@@ -78,7 +78,7 @@ export function visits(): Visits {
   const complaints: string[] = [];
   const pages: Page[] = [];
   const home = new URL(inject("address"));
-  const arrive: Arrive = async ({ size = "desk", hash = "#raft", excused, everyFrame, ...options } = {}) => {
+  const arrive: Arrive = async ({ size = "desk", hash = "#raft", excused, realTime, ...options } = {}) => {
     count("visit");
     const context = await (await browser()).newContext({
       viewport: SIZES[size],
@@ -89,7 +89,9 @@ export function visits(): Visits {
       ...options,
     });
     context.setDefaultTimeout(45_000);
-    if (!everyFrame && !inject("proofs")) await context.addInitScript(limitFrameRate);
+    // Without scripts there is no clock to hold.
+    const isReal = realTime || inject("proofs") || inject("slow") !== "" || options.javaScriptEnabled === false;
+    await useTestClock(context, { realTime: isReal });
     if (inject("slow") === "page") {
       await context.addInitScript(delayCalls, SLOW_MS);
       await context.route("**/assets/*.js", async (route) => {

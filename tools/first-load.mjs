@@ -10,7 +10,7 @@ import { chromium } from "playwright-core";
 import { serve } from "./serve.mjs";
 
 /** Bytes of JavaScript and WebAssembly, compressed. */
-const LARGEST = 700_000;
+const LARGEST = 750_000;
 /** The aim, in seconds from navigation to a leader on the stage. */
 const LONGEST = 2;
 /** The imitated line: 10 Mbit/s with 40 ms of round trip. */

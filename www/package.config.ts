@@ -3,7 +3,6 @@ import { defineConfig } from "vite";
 import { checkNotices, notices } from "../tools/notices/plugin.js";
 import { files } from "./build/files.js";
 import { WITHOUT_PYTHON } from "./build/python.js";
-import { styles } from "./build/styles.js";
 
 const from = (path: string) => join(import.meta.dirname, path);
 
@@ -41,6 +40,6 @@ export default defineConfig(({ mode }) => {
       plugins: () => [files("package"), checkNotices()],
       rolldownOptions: { output: { entryFileNames: "[name].js", codeSplitting: false } },
     },
-    plugins: [styles, files(isWidget ? "widget" : "package"), notices(isWidget ? undefined : ".."), checkNotices()],
+    plugins: [files(isWidget ? "widget" : "package"), notices(isWidget ? undefined : ".."), checkNotices()],
   };
 });

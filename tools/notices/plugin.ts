@@ -4,13 +4,14 @@
 import { realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { normalizePath, type Plugin } from "vite";
+import { checkReplaced } from "../patch.mjs";
 import { crates, npmPackages } from "./dependencies.js";
 import { noticesOf } from "./text.js";
 
 const FILE = "THIRD-PARTY-NOTICES.txt";
 const ID = "virtual:notices";
 /** Stands for the file's address until all else is built, so that Vite does not copy the file. */
-const PLACEHOLDER = '"shared-notices"';
+const PLACEHOLDER = "shared-notices";
 
 /** Fails the build if the bundle has code of a package that the notices lack. */
 export function checkNotices(): Plugin {
@@ -38,11 +39,12 @@ export function notices(folder?: string): Plugin {
     resolveId: (source) => (source === ID ? `\0${ID}` : undefined),
     load(id) {
       if (id !== `\0${ID}`) return;
-      if (folder && this.environment.mode === "build") return `export default () => ${PLACEHOLDER};`;
+      if (folder && this.environment.mode === "build") return `export default () => "${PLACEHOLDER}";`;
       return `let url;
         export default () => (url ??= URL.createObjectURL(new Blob([${JSON.stringify(text())}], { type: "text/plain" })));`;
     },
-    renderChunk: (code) => code.replace(PLACEHOLDER, `new URL("../${FILE}", import.meta.url).href`),
+    renderChunk: (code) => code.replace(`"${PLACEHOLDER}"`, `new URL("../${FILE}", import.meta.url).href`),
+    generateBundle: (_options, bundle) => checkReplaced(bundle, PLACEHOLDER),
     writeBundle({ dir = "" }) {
       if (folder) writeFileSync(join(dir, folder, FILE), text());
     },

@@ -5,6 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Plugin } from "vite";
+import { checkReplaced, patched } from "../../tools/patch.mjs";
 import { serviceFile } from "../../web/go-host/go/compose.mjs";
 import { PYTHON_FILES, PYTHON_NOTICES } from "../../web/shared/src/optional-parts.js";
 import { course } from "./course.js";
@@ -67,6 +68,8 @@ const DOCUMENTS = [...MANUALS, { file: PYTHON_NOTICES, make: copy("../../tools/n
 const ID = "virtual:files";
 /** Stands for the address of an engine in the package until all else is built, so that nothing copies the engine. */
 const SHARED = /"shared:(\w+)"/g;
+/** The JavaScript that wasm-bindgen wrote for an engine. */
+const GLUE = new RegExp(`web/pkg/(${ENGINES.join("|")})\\.js$`);
 
 /** A figure's HTML file has an element for each file that it holds. */
 const IN_DOCUMENT = `export const isBuiltWithoutGo = false;
@@ -123,13 +126,14 @@ export function files(target: Target): Plugin {
     },
     /** Modules that are told where their engine is need no address of their own, for which a bundler would copy it. */
     transform: (code, id) =>
-      /web[\\/]pkg[\\/]\w+\.js$/.test(id)
-        ? code.replace(/new URL\('\w+_bg\.wasm', import\.meta\.url\)/, "undefined")
-        : undefined,
+      GLUE.test(id) ? patched(code, /new URL\('\w+_bg\.wasm', import\.meta\.url\)/g, "undefined") : undefined,
     renderChunk: (code) =>
       target === "package"
         ? code.replace(SHARED, (_, name) => `new URL("../${name}_bg.wasm",import.meta.url).href`)
         : undefined,
+    generateBundle(_options, bundle) {
+      for (const name of ENGINES) checkReplaced(bundle, `shared:${name}`);
+    },
   };
 }
 

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { minifySync, type Plugin, type Rolldown } from "vite";
+import { patched } from "../../tools/patch.mjs";
 import { STORIES } from "./stories.js";
 
 /** Whether a file is a part of the interpreter, or the editor's grammar. The chunks of the worker count as assets. */
@@ -42,7 +43,8 @@ export function offline(): Plugin {
       // Not even the tutorials fetch Python ahead of its use.
       const python = files.filter((file) => isOfPython(bundle[file]));
       const later = files.filter((file) => !first.has(file) && !used.includes(file) && !python.includes(file));
-      const source = readFileSync(join(import.meta.dirname, "../offline.js"), "utf8").replace(
+      const source = patched(
+        readFileSync(join(import.meta.dirname, "../offline.js"), "utf8"),
         "FILES",
         JSON.stringify({ first: ["./", ...first], rest: [...later, ...used, ...python] }),
       );

@@ -6,7 +6,6 @@ import { join } from "node:path";
 import { build, type Plugin, type Rolldown } from "vite";
 import { notices } from "../../tools/notices/plugin.js";
 import { WITHOUT_PYTHON } from "./python.js";
-import { styles } from "./styles.js";
 
 const from = (path: string) => join(import.meta.dirname, "..", path);
 
@@ -28,7 +27,7 @@ export async function singleFileParts(files: Plugin): Promise<string> {
       root: from("."),
       logLevel: "warn",
       define: { "process.env.NODE_ENV": '"production"', ...WITHOUT_PYTHON },
-      plugins: [styles, prune, files, notices()],
+      plugins: [prune, files, notices()],
       build: { target: "es2022", write: false, lib: { entry: from(entry), formats: ["iife"], name: "splitbrain" } },
     })) as [Rolldown.RolldownOutput];
     return built.output[0].code;

@@ -1,0 +1,135 @@
+// Prints the result of a test run from the files that tools/stage.sh wrote: a line for each build and each stage, the failures, and
+// the totals. It fails if a count is over its budget.
+//
+//   node tools/summary.mjs [--budgets FILE] [--compilations MAX] STAGE...
+
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { parseArgs, stripVTControlCharacters } from "node:util";
+
+const OUT = "target/make";
+/** The line on which Vitest, node:test, cargo or `go test` names a test that failed. */
+const FAILURE = /^ FAIL |^✖ |^---- .* ----$|^--- FAIL: /;
+const LINES_OF_A_FAILURE = 9;
+const MAX_LINES_OF_A_STAGE = 24;
+/** What tests/support/count.mjs records. */
+const COUNTED = { visit: "browser visits", command: "starts of the command" };
+
+/** @typedef {{ name: string, kind: string, passed: number, failed: number, seconds: number, cpu: number, ran: boolean }} Result */
+
+/** @type {(path: string) => boolean} */
+const isOfThisRun = (path) => existsSync(path) && statSync(path).mtimeMs >= statSync(join(OUT, "started")).mtimeMs;
+
+/** @type {(name: string, ending: string) => string} */
+const read = (name, ending) => readFileSync(join(OUT, `${name}.${ending}`), "utf8");
+
+/**
+ * Returns nothing for a stage that could not run, because a file that it needs could not be built.
+ * @type {(name: string) => Result | undefined}
+ */
+function resultOf(name) {
+  const ran = isOfThisRun(join(OUT, `${name}.result`));
+  if (!ran && !existsSync(join(OUT, `${name}.ok`))) return undefined;
+  const [kind, ...numbers] = read(name, "result").trim().split(" ");
+  const [passed, failed, seconds, cpu] = numbers.map(Number);
+  return { name, kind, passed, failed, seconds, cpu, ran };
+}
+
+/** @type {() => Result[]} */
+function buildsOfThisRun() {
+  const files = readdirSync(OUT).filter((file) => file.endsWith(".result") && isOfThisRun(join(OUT, file)));
+  return files.map((file) => resultOf(file.replace(".result", ""))).filter(({ kind }) => kind === "build");
+}
+
+/** @type {(result: Result) => string} */
+function line({ name, kind, passed, failed, seconds, cpu, ran }) {
+  const tests = kind === "build" ? "" : `${passed} passed ${String(failed).padStart(4)} failed`;
+  let note = ran ? `${seconds} s, ${Math.round(cpu)} s of CPU` : "unchanged since it passed";
+  if (failed > 0) note = `FAILED, see ${OUT}/${name}.log`;
+  return `  ${name.padEnd(18)} ${tests.padStart(24)}   ${note}`;
+}
+
+/**
+ * A CI service may keep only the end of the output, so the summary repeats the start of each failure.
+ * @type {(name: string) => string[]}
+ */
+function failuresOf(name) {
+  const lines = stripVTControlCharacters(read(name, "log"))
+    .split("\n")
+    .filter((text) => text.trim() !== "");
+  const excerpts = lines.flatMap((text, i) => (FAILURE.test(text) ? lines.slice(i, i + LINES_OF_A_FAILURE) : []));
+  return [...new Set(excerpts)].slice(0, MAX_LINES_OF_A_STAGE).map((text) => `  ${text.slice(0, 200)}`);
+}
+
+/**
+ * Returns a complaint for each count that is over its budget. A count that has no budget must be zero.
+ * @type {(results: Result[], file: string) => string[]}
+ */
+function overBudget(results, file) {
+  const budgets = JSON.parse(readFileSync(file, "utf8"));
+  const complaints = [];
+  for (const { name } of results) {
+    const recorded = read(name, "counts").split("\n");
+    for (const [kind, what] of Object.entries(COUNTED)) {
+      const count = recorded.filter((one) => one === kind).length;
+      const budget = budgets[name]?.[kind] ?? 0;
+      if (count > budget) complaints.push(`The stage ${name} has ${count} ${what}, and ${file} allows ${budget}.`);
+    }
+  }
+  return complaints;
+}
+
+/**
+ * Counts the compilations of the core in this run, the linter's included. rustc writes one `.d` file for each.
+ * @type {() => number}
+ */
+function compilationsOfTheCore() {
+  const target = process.env.CARGO_TARGET_DIR ?? "target";
+  const paths = existsSync(target) ? filesOfDeps(target) : [];
+  return paths.filter((path) => /[\\/]splitbrain-[0-9a-f]{16}\.d$/.test(path) && isOfThisRun(path)).length;
+}
+
+/**
+ * Lists the files in each of Cargo's folders `deps`, which are at most four levels below the target folder.
+ * @type {(folder: string, levels?: number) => string[]}
+ */
+function filesOfDeps(folder, levels = 4) {
+  const inner = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  return inner.flatMap(({ name }) => {
+    const path = join(folder, name);
+    if (name === "deps") return readdirSync(path).map((file) => join(path, file));
+    return levels > 1 ? filesOfDeps(path, levels - 1) : [];
+  });
+}
+
+const { values, positionals: names } = parseArgs({
+  options: { budgets: { type: "string" }, compilations: { type: "string" } },
+  allowPositionals: true,
+});
+const stages = names.flatMap((name) => resultOf(name) ?? []);
+const notRun = names.filter((name) => !resultOf(name));
+const results = [...buildsOfThisRun(), ...stages];
+
+console.log();
+for (const result of results) console.log(line(result));
+for (const name of notRun) console.log(`  ${name.padEnd(46)}NOT RUN`);
+for (const { name } of results.filter(({ failed }) => failed > 0)) {
+  console.log(["", `▸ ${name}`, ...failuresOf(name)].join("\n"));
+}
+
+const complaints = values.budgets ? overBudget(stages, values.budgets) : [];
+const compilations = compilationsOfTheCore();
+if (compilations > Number(values.compilations ?? Number.POSITIVE_INFINITY)) {
+  complaints.push(`The core was compiled ${compilations} times, and the budget is ${values.compilations}.`);
+}
+for (const complaint of complaints) console.log(`\n✖ ${complaint}`);
+
+/** @type {(numbers: number[]) => number} */
+const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
+const passed = sum(results.map((result) => result.passed));
+const failed = sum(results.map((result) => result.failed)) + notRun.length + complaints.length;
+const cpu = sum(results.filter(({ ran }) => ran).map((result) => result.cpu));
+console.log(
+  `\n${passed} passed, ${failed} failed; ${Math.round(cpu)} s of CPU; compilations of the core: ${compilations}`,
+);
+process.exitCode = failed > 0 ? 1 : 0;

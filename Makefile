@@ -1,5 +1,5 @@
-# All that a newcomer needs: make play, make check, make test, make bench. Each installs what it needs and the machine lacks, says
-# what it is doing, and does again only what a changed file made stale.
+# `make play` and `make test` are all that a newcomer needs; `make` lists the rest. Each command installs what it needs and the machine
+# lacks, prints a line for each stage, and does again only what a changed file made stale.
 
 .DEFAULT_GOAL := help
 .SUFFIXES:
@@ -8,7 +8,7 @@ SHELL := /bin/bash
 PORT ?= 8080
 export PORT
 
-# Marks of what has been done, and the log of each stage of `make test`.
+# Marks of what has been done, and the log of each stage.
 OUT := target/make
 
 # ---- What is made from what ----------------------------------------------------------------------------------------------------
@@ -36,92 +36,101 @@ NODE_MARK := $(OUT)/node-$(shell node --version 2>/dev/null)
 NODE := $(NPM) $(NODE_MARK)
 
 WASM := web/pkg/splitbrain_bg.wasm
-WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/wasm.sh tools/clang.sh tools/versions.sh
-SHARED := $(call files,web/shared/src core/example-jobs web/script/src/module web/go-host/src web/go-host/go web/python/src tools/notices) web/tsconfig.json www/tsconfig.json
-PAGE_SOURCES := $(SHARED) $(call files,www/src www/build core/example-protocols core/scenarios) $(wildcard web/pkg/protocol*.d.ts)
+WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/finish-modules.mjs tools/patch.mjs tools/wasm.sh tools/clang.sh tools/versions.sh
+SHARED := $(call files,web/shared/src core/example-jobs web/script/src/module web/go-host/src web/go-host/go web/python/src tools/notices tools/patch.mjs) web/tsconfig.json www/tsconfig.json
+PAGE_SOURCES := $(SHARED) $(call files,www/src www/build core/example-protocols core/scenarios) $(wildcard web/package/protocol*.d.ts)
 CLI_SOURCES := $(SHARED) $(call files,web/cli/src) tools/serve.mjs
 DIST := www/dist/index.html
 ELEMENT := web/pkg/element/element.js
 CLI := web/pkg/cli/splitbrain.js
 SIMULATION := web/pkg/simulation.js
 PAGE := web/pkg/page/index.html
-PACKAGE := $(ELEMENT) $(CLI) $(SIMULATION) $(PAGE) $(filter web/pkg/% LICENSE-%,$(EVERYTHING))
+PACKAGE_SOURCES := $(wildcard web/package/* LICENSE-*)
+PACKAGE := $(ELEMENT) $(CLI) $(SIMULATION) $(PAGE) $(PACKAGE_SOURCES)
+VERSION := $(shell sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml)
+TARBALL := target/splitbrain-$(VERSION).tgz
 # Our labs in Go, as a student would write them, and versions with one bug each. The page offers one of these to try.
 GO := target/go/raft.wasm
 GO_EXAMPLE := target/go/lost-vote.wasm
 GO_SOURCES := $(call files,tests/go/src tests/go/2026 web/go-host/go) $(filter-out %.test.mjs tests/go/proofs.mjs,$(wildcard tests/go/*.mjs)) tools/versions.sh
 
-# The page on this machine can do without a small first module, which takes a second compilation of the core, and without the example in Go.
-# Whatever is packed, published or tested has both. The mark says that the first module in web/pkg is the small one.
-SMALL_MARK := $(OUT)/small
-ifdef FOR_PLAY
-SMALL :=
+# With QUICK=1, as in `make play` and `make test`, the modules are compiled sooner and are larger and slower, and the example in Go is
+# built only if Go is installed. The mark says that the modules in web/pkg are the published ones, which then serve for both.
+PUBLISHED_MARK := $(OUT)/published
+ifdef QUICK
+PUBLISHED :=
 EXAMPLE := $(if $(shell tools/go.sh 2>/dev/null),$(GO_EXAMPLE))
 else
-SMALL := $(SMALL_MARK)
+PUBLISHED := $(PUBLISHED_MARK)
 EXAMPLE := $(GO_EXAMPLE)
 endif
 BUILD_TOOLS := rust wasm-target clang node
 # Builds files side by side.
 build = $(MAKE) --no-print-directory --silent --jobs=4
+# Takes a name, a sentence and a command. It prints the command's output only after a failure.
+step = tools/stage.sh build
 
 # A build that fails must not leave its target looking fresh.
 .DELETE_ON_ERROR:
 
-$(NPM): package.json package-lock.json www/package.json $(wildcard web/*/package.json)
-	@echo "▸ npm packages"
-	@npm ci --no-fund --no-audit
+$(NPM): package.json package-lock.json www/package.json $(filter-out web/pkg/%,$(wildcard web/*/package.json))
+	@$(step) npm "installing the npm packages" npm ci --no-fund --no-audit
 	@touch $@
 
 $(NODE_MARK):
 	@mkdir -p $(@D) && rm -f $(OUT)/node-v* && touch $@
 
-$(SMALL_MARK):
+$(PUBLISHED_MARK):
 	@mkdir -p $(@D) && touch $@
 
-$(WASM): $(WASM_SOURCES) $(SMALL) | $(if $(SMALL),$(NPM))
-	@echo "▸ the engine, as WebAssembly"
-	@$(if $(SMALL),tools/build-wasm.sh,rm -f $(SMALL_MARK) && tools/build-wasm.sh --quick)
+# `wasm-pack build web` writes into web/pkg too, and replaces its package.json. So this runs before every build, and removes what
+# wasm-pack left. The copies keep the times of their sources.
+.PHONY: package-sources
+package-sources:
+	@mkdir -p web/pkg && rm -f web/pkg/.gitignore web/pkg/splitbrain_web*
+	@cp -p $(PACKAGE_SOURCES) web/pkg/
+
+$(WASM): $(WASM_SOURCES) $(PUBLISHED) | package-sources
+	@$(if $(PUBLISHED),,rm -f $(PUBLISHED_MARK))
+	@$(step) modules "compiling the engine to WebAssembly, which takes minutes" tools/build-wasm.sh $(if $(PUBLISHED),wasm,quick)
 
 # The element for the pages of others, which uses the engine in the same folder.
 $(ELEMENT): $(WASM) $(NODE) $(PAGE_SOURCES) www/package.config.ts
-	@echo "▸ the element"
-	@$(BIN)/vite build www --config www/package.config.ts
-	@$(BIN)/vite build www --config www/package.config.ts --mode widget
+	@$(step) element "bundling the element" sh -ec '\
+		$(BIN)/vite build www --config www/package.config.ts; \
+		$(BIN)/vite build www --config www/package.config.ts --mode widget'
 	@touch $@
 
 # The command `splitbrain`, for Node.
-$(CLI): $(NODE) $(CLI_SOURCES) web/cli/vite.config.ts $(wildcard web/cli/recipes/*.*)
-	@echo "▸ the command line"
+$(CLI): $(NODE) $(CLI_SOURCES) web/cli/vite.config.ts $(wildcard web/cli/recipes/*.*) | package-sources
 	@mkdir -p web/pkg/recipes && cp web/cli/recipes/*.* web/pkg/recipes/
-	@$(BIN)/vite build web/cli
+	@$(step) command "bundling the command" $(BIN)/vite build web/cli
 
 $(SIMULATION): $(WASM) $(NODE) $(call files,web/simulation) www/tsconfig.json
-	@echo "▸ splitbrain/simulation"
-	@$(BIN)/tsc -p web/simulation
+	@$(step) simulation "compiling splitbrain/simulation" $(BIN)/tsc -p web/simulation
 
 $(GO_EXAMPLE): $(GO_SOURCES)
-	@echo "▸ the example in Go, as WebAssembly"
-	@nice node tests/go/build.mjs lost-vote
+	@$(step) go-example "compiling the example in Go" nice node tests/go/build.mjs lost-vote
 	@touch $@
 
 $(GO): $(GO_EXAMPLE)
-	@echo "▸ our labs in Go, as WebAssembly"
-	@node tests/go/build.mjs
+	@$(step) go-labs "compiling our labs in Go" node tests/go/build.mjs
 	@touch $@
 
 $(DIST): $(WASM) $(EXAMPLE) $(NODE) $(PAGE_SOURCES) $(call files,docs www/learn www/*.html www/offline.js www/vite.config.ts tests/logs/samples/etcd-zap)
-	@echo "▸ the page"
-	@$(BIN)/vite build www
+	@$(step) site "bundling the page" $(BIN)/vite build www
 	@touch $@
 
 # The page in the npm package, for `splitbrain play`.
 $(PAGE): $(DIST)
 	@rm -rf $(@D) && cp -r www/dist $(@D) && touch $@
 
+$(TARBALL): $(PACKAGE)
+	@$(step) tarball "packing the npm package" npm pack ./web/pkg --ignore-scripts --pack-destination $(@D)
+
 # ---- Commands ------------------------------------------------------------------------------------------------------------------
 
-.PHONY: help play build package archive check test test-page test-hosts test-spark proofs bench manuals screenshot clean
+.PHONY: help play build package archive check test test-all test-page test-hosts test-spark proofs bench manuals screenshot clean
 
 help: ## this list
 	@echo "Splitbrain: a distributed-systems laboratory in a browser tab"
@@ -130,7 +139,7 @@ help: ## this list
 
 play: ## build what the page needs, serve it on 127.0.0.1 (PORT=8080) and print its address
 	@tools/setup.sh $(BUILD_TOOLS)
-	@+$(build) FOR_PLAY=1 $(DIST)
+	@+$(build) QUICK=1 $(DIST)
 	@node tools/serve.mjs www/dist
 
 build: ## the npm package (web/pkg) and the site (www/dist), as they are published
@@ -138,8 +147,8 @@ build: ## the npm package (web/pkg) and the site (www/dist), as they are publish
 	@+$(build) $(ELEMENT) $(CLI) $(SIMULATION) $(PAGE)
 
 package: build ## pack the npm package into target/, to be installed anywhere
-	@mkdir -p target && cd web/pkg && npm pack --silent --ignore-scripts --pack-destination ../../target >/dev/null
-	@ls -l target/splitbrain-*.tgz
+	@+$(build) $(TARBALL)
+	@ls -l $(TARBALL)
 
 archive: build ## pack the page into target/splitbrain.tar.gz, to be served from anywhere
 	@rm -rf target/archive && mkdir -p target/archive
@@ -147,9 +156,7 @@ archive: build ## pack the page into target/splitbrain.tar.gz, to be served from
 	@tar -czf target/splitbrain.tar.gz -C target/archive splitbrain && ls -l target/splitbrain.tar.gz
 
 clean: ## forget all that was built; tools and npm packages stay
-	rm -rf target www/dist
-	rm -rf web/pkg/element web/pkg/widget web/pkg/cli web/pkg/page
-	find web/pkg -type f ! -name package.json ! -name README.md ! -name 'element.*' ! -name python.d.ts ! -name widget.d.ts ! -name 'protocol*.d.ts' -delete
+	rm -rf target www/dist web/pkg
 
 include tests/tests.mk tests/proofs.mk
 

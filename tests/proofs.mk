@@ -1,7 +1,7 @@
 # `make proofs`: the checks that take longer than a test may. Like the stages of `make test`, one that has passed is not run again until
 # one of its files changes, so an interrupted run resumes.
 
-PROOF_STAGES := from-git planted-go-1 planted-go-2 many-seeds many-protocols many-cases go-versions native-go semver browsers clusters etcd-regions whole-page
+PROOF_STAGES := from-git wasm-pack planted-go-1 planted-go-2 many-seeds prove-all many-protocols many-cases go-versions native-go semver browsers clusters etcd-regions whole-page
 # These compare times with the real clock.
 ALONE += browsers clusters etcd-regions whole-page
 
@@ -13,11 +13,13 @@ proofs: ## what takes longer than a test may: more seeds, every Go, other browse
 $(PROOF_STAGES:%=$(OUT)/%.ok): tools/stage.sh
 
 $(OUT)/many-seeds.ok: $(RUNNERS)
-	@$(tool) "thousands of seeds under random faults, with every check on" \
-		sh -ec '$(call sweep,cargo sweep,swarm:2000 no-ops:500 batching:2000 regions:2000 unsaved:300 concurrent:2000 locks:500 versions:200 members:300 shards:300 jobs:1000 long-polls:2000 paper:2000 paper-standbys:500 endings:5000 batches:1000 late-looks:1000)'
+	@$(tool) "thousands of seeds under random faults, with every check on" cargo sweep --tier proofs
 
-$(OUT)/many-cases.ok: $(RUNNERS) $(NPM) $(call files,tests/engine docs/costs.md core/scenarios core/example-protocols)
-	@$(tests) "the tests of the engine, on more cases" env PROOFS=1 $(cargo_test) --test engine -- --nocapture
+$(OUT)/prove-all.ok: $(RUNNERS)
+	@$(tool) "every rule that is switched off is noticed, in a search from the first seed" cargo sweep --prove --from 1
+
+$(OUT)/many-cases.ok: $(RUNNERS) $(ENGINE_TESTS) $(call files,core/questions)
+	@$(tests) "the native tests, on more cases" env PROOFS=1 $(test_workspace) --test '*' -- --nocapture
 
 $(OUT)/many-protocols.ok: $(WASM) $(NODE) $(RUNNERS) $(call files,core/example-protocols tests/protocols)
 	@$(tests) "the example protocols on 1,000 seeds, natively and in Chrome" $(in_chrome) sh -ec '\
@@ -39,7 +41,7 @@ $(OUT)/browsers.ok: $(PACKAGE) $(call files,tests/browsers tests/embedding/suppo
 		xvfb-run -a -s "-screen 0 1600x1100x24" $(node_test) --test-concurrency=1 tests/browsers/*.proof.mjs
 
 $(OUT)/semver.ok: $(CRATE) tools/semver.sh
-	@$(tool) "cargo-semver-checks finds no break since the latest release" tools/semver.sh 286b7fbf
+	@$(tool) "cargo-semver-checks finds no break since the latest release" tools/semver.sh 4aedf8d1
 
 $(OUT)/clusters.ok: $(WASM) $(CLI) $(call files,tests/logs)
 	@$(tests) "the logs of real clusters of etcd, Vault and NATS" $(node_test) tests/logs/clusters.proof.mjs
@@ -50,6 +52,9 @@ $(OUT)/etcd-regions.ok: $(PACKAGE) $(call files,tests/costs tests/logs/clusters)
 $(OUT)/whole-page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/page) $(call files,tests/jobs)
 	@$(tests) "the page at every size, with every frame" env PROOFS=1 $(page_tests) --disable-console-intercept
 
-# It installs the last commit, not the working tree.
+# These two use the last commit, not the working tree.
+$(OUT)/wasm-pack.ok: $(PACKAGE) $(EVERYTHING) | $(WASM_PACK)
+	@$(tests) "wasm-pack builds and tests the binding in a clean clone, as the README has it" $(node_test) tests/package/wasm-pack.proof.mjs
+
 $(OUT)/from-git.ok: $(NODE) $(EVERYTHING)
 	@$(tests) "the package and the crate install from git" $(in_chrome) PROOFS=1 $(BIN)/vitest run --root tests/package

@@ -25,7 +25,7 @@ if (cache && isWithin(resolve(cache), process.cwd())) {
   if (existsSync("splitbrain_bg.wasm")) process.exit(0);
   run("bash", "tools/setup.sh", "rust", "wasm-target", "clang", "node", "go");
   run("make", "package");
-  const { version } = JSON.parse(readFileSync("web/pkg/package.json", "utf8"));
+  const { version } = JSON.parse(readFileSync("web/package/package.json", "utf8"));
   run("tar", "-xzf", `target/splitbrain-${version}.tgz`, "--strip-components=1");
 } else if (project && resolve(project) !== process.cwd()) {
   stop("This folder has the sources of Splitbrain. Run `make package` there, and install the file that it names.");

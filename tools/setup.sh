@@ -15,6 +15,13 @@ give_up() { printf '\n  %s\n\n' "$@" >&2; exit 1; }
 # missing LINE...: notes a tool that cannot be installed here. All of them are named together, before anything is compiled.
 problems=
 missing() { problems+=$'\n'$(printf '  %s\n' "$@")$'\n'; }
+# quietly COMMAND...: prints the command's output only if it fails.
+quietly() {
+    local output
+    output=$("$@" 2>&1) && return
+    printf '%s\n' "$output" >&2
+    return 1
+}
 has() { command -v "$1" >/dev/null 2>&1; }
 
 rust() {
@@ -24,13 +31,13 @@ rust() {
     # version.
     if has rustup && ! rustc --version >/dev/null 2>&1; then
         say "installing Rust $RUST_VERSION, which rust-toolchain.toml names"
-        rustup toolchain install "$RUST_VERSION" --profile minimal --component rustfmt --component clippy
+        quietly rustup toolchain install "$RUST_VERSION" --profile minimal --component rustfmt --component clippy
     fi
 }
 
 wasm_target() {
     if ! has rustc || [ -d "$(rustc --print target-libdir --target wasm32-unknown-unknown)" ]; then return; fi
-    has rustup && say "adding Rust's wasm32-unknown-unknown target" && rustup target add wasm32-unknown-unknown ||
+    has rustup && say "adding Rust's wasm32-unknown-unknown target" && quietly rustup target add wasm32-unknown-unknown ||
         missing "Rust's wasm32-unknown-unknown target is missing, and could not be added." \
             "Install rustup (https://rustup.rs), or your distribution's package of the target."
 }
@@ -56,9 +63,15 @@ cargo_tool() {
     if [ -d "$home/bin" ]; then rm -rf "$fresh"; else mv "$fresh" "$home"; fi
 }
 
-# No --locked here: the lock file in the published crate can name versions that no longer exist.
-wasm_bindgen() { cargo_tool "$WASM_BINDGEN_HOME" wasm-bindgen-cli "$WASM_BINDGEN_VERSION" --no-default-features; }
-wasm_pack() { cargo_tool "$WASM_PACK_HOME" wasm-pack "$WASM_PACK_VERSION" --locked; }
+# on_path PROGRAM VERSION: whether the user has installed this very version.
+on_path() { has "$1" && [ "$("$1" --version)" = "$1 $2" ]; }
+
+wasm_bindgen() {
+    on_path wasm-bindgen "$WASM_BINDGEN_VERSION" && has wasm-bindgen-test-runner && return
+    # No --locked here: the lock file in the published crate can name versions that no longer exist.
+    cargo_tool "$WASM_BINDGEN_HOME" wasm-bindgen-cli "$WASM_BINDGEN_VERSION" --no-default-features
+}
+wasm_pack() { on_path wasm-pack "$WASM_PACK_VERSION" || cargo_tool "$WASM_PACK_HOME" wasm-pack "$WASM_PACK_VERSION" --locked; }
 semver_checks() { cargo_tool "$SEMVER_CHECKS_HOME" cargo-semver-checks "$SEMVER_CHECKS_VERSION" --locked; }
 
 node_js() {
@@ -82,7 +95,7 @@ apt_install() {
     [ ${#apt[@]} -gt 0 ] || return 0
     say "installing with apt $what"
     export DEBIAN_FRONTEND=noninteractive
-    "${apt[@]}" update -q && "${apt[@]}" install -y -q "$@" || say "apt could not install them"
+    quietly "${apt[@]}" update -q && quietly "${apt[@]}" install -y -q "$@" || say "apt could not install them"
 }
 
 # This function must not be called `clang`: the shell would then call it in place of the program.

@@ -1,10 +1,14 @@
 #!/usr/bin/env bash
-# Runs wasm-pack with the installed wasm-bindgen, which also runs the tests, and with the browser's driver. It uses the core that
-# tools/build-wasm.sh has compiled.
+# Runs wasm-pack with the arguments as they are given: tools/wasm-pack.sh test --headless --chrome web
+#
+# It installs wasm-pack, wasm-bindgen and the browser's driver if they are missing, and puts them on the PATH, so that wasm-pack downloads nothing.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-. tools/wasm.sh
+. tools/versions.sh
+tools/setup.sh rust wasm-target wasm-bindgen wasm-pack
 PATH=$WASM_BINDGEN_HOME/bin:$WASM_PACK_HOME/bin:$PATH
-CHROMEDRIVER=$(tools/browser.sh --driver)
-export PATH CHROMEDRIVER
-exec wasm-pack --log-level warn "$@" "${wasm_options[@]}"
+if [ "${1:-}" = test ]; then
+    tools/setup.sh browser
+    PATH=$PATH:$(dirname "$(tools/browser.sh --driver)")
+fi
+exec wasm-pack "$@"

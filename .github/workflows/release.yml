@@ -24,7 +24,7 @@ jobs:
         with:
           node-version: 24
       - run: make package
-      # Fails if the tag is not the version in web/pkg/package.json.
+      # Fails if the tag is not the version in web/package/package.json.
       - run: gh release create "$GITHUB_REF_NAME" "target/splitbrain-${GITHUB_REF_NAME#v}.tgz" --verify-tag --generate-notes
         env:
           GH_TOKEN: ${{ github.token }}

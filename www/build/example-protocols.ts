@@ -10,6 +10,6 @@ export function shelf() {
   const listed = JSON.parse(read("core/example-protocols/index.json")) as { name: string }[];
   return {
     protocols: listed.map((one) => ({ ...one, code: read(`core/example-protocols/${one.name}.js`) })),
-    types: `${read("web/pkg/protocol.d.ts")}\n${read("web/pkg/protocol-all.d.ts")}`,
+    types: `${read("web/package/protocol.d.ts")}\n${read("web/package/protocol-all.d.ts")}`,
   };
 }

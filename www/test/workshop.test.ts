@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import shelf from "../../core/example-protocols/index.json";
-import firstTypes from "../../web/pkg/protocol.d.ts?raw";
-import laterTypes from "../../web/pkg/protocol-all.d.ts?raw";
+import firstTypes from "../../web/package/protocol.d.ts?raw";
+import laterTypes from "../../web/package/protocol-all.d.ts?raw";
 import { expectsNode, namesAfter, optionsAt, parseApi, plannedValue } from "../src/features/workshop/api.js";
 import { changedLines, difference, toggled } from "../src/features/workshop/edits.js";
 

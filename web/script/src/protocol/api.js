@@ -1,4 +1,4 @@
-// Defines the protocol API: the global functions and values in web/pkg/protocol.d.ts. Rust calls this function before the protocol is
+// Defines the protocol API: the global functions and values in web/package/protocol.d.ts. Rust calls this function before the protocol is
 // loaded. It returns the functions that engine.rs calls.
 //
 // `host` has the functions of call_context.rs, among them `refuse`, which throws an error for the protocol's author. `describe` returns an

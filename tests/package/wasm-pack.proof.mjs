@@ -1,0 +1,55 @@
+// The README's two commands for wasm-pack, exactly as they are typed, in a clean clone of the last commit.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { cpSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { scratch } from "../embedding/support/packed.mjs";
+
+const ROOT = join(import.meta.dirname, "../..");
+const clone = scratch();
+const run = (cwd, program, ...words) => execFileSync(program, words, { cwd, encoding: "utf8" });
+run(ROOT, "git", "clone", "--quiet", ".", clone);
+
+/** tools/wasm-pack.sh only puts the tools on the PATH. */
+function typed(command) {
+  assert.ok(readFileSync(join(clone, "README.md"), "utf8").includes(command), `the README has ${command}`);
+  return run(clone, "tools/wasm-pack.sh", ...command.split(" ").slice(1));
+}
+
+function packedFiles(root) {
+  const [{ name, files }] = JSON.parse(
+    run(root, "npm", "pack", "./web/pkg", "--dry-run", "--json", "--ignore-scripts"),
+  );
+  return { name, files: files.map(({ path, size }) => `${path} ${size}`) };
+}
+
+test("wasm-pack build gives a module that steps and takes faults, and changes no tracked file", async () => {
+  typed("wasm-pack build web --target web");
+  assert.equal(run(clone, "git", "status", "--porcelain"), "");
+
+  const { default: init, Playground } = await import(pathToFileURL(join(clone, "web/pkg/splitbrain_web.js")));
+  await init({ module_or_path: readFileSync(join(clone, "web/pkg/splitbrain_web_bg.wasm")) });
+  const cluster = Playground.open(Playground.defaultConfig());
+  cluster.runUntil(2_000_000);
+  const first = cluster.frame().leader;
+  assert.notEqual(first, null);
+
+  cluster.act({ do: "crash", node: first });
+  cluster.runUntil(4_000_000);
+  assert.ok(![null, first].includes(cluster.frame().leader), "another server leads");
+});
+
+test("after it, npm ci works, and the package has the same files", () => {
+  run(clone, "npm", "ci");
+  // The copy stands for minutes of compiling, and replaces nothing that wasm-pack wrote.
+  cpSync(join(ROOT, "web/pkg"), join(clone, "web/pkg"), { recursive: true, force: false });
+  run(clone, "make", "package-sources");
+  assert.deepEqual(packedFiles(clone), packedFiles(ROOT));
+});
+
+test("wasm-pack test passes in headless Chrome", () => {
+  assert.match(typed("wasm-pack test --headless --chrome web"), /test result: ok\. [1-9]\d* passed/);
+});

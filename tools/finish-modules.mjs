@@ -1,0 +1,62 @@
+// Adapts the JavaScript and the types that wasm-bindgen wrote for each module, and adds the entry points for Node.
+//
+//   node tools/finish-modules.mjs FOLDER
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { patched } from "./patch.mjs";
+
+const MODULES = ["splitbrain", "player", "labs", "script"];
+/** The player serves only the element, which runs in browsers. */
+const MODULES_FOR_NODE = ["splitbrain", "labs", "script"];
+
+/**
+ * The glue copies an ASCII string one character at a time. Its other path is quicker for the pairs of a task, but needs thrice the memory.
+ * @type {(glue: string) => string}
+ */
+function withQuickStrings(glue) {
+  const loop = "for (; offset < len; offset++) {";
+  return patched(glue, loop, `if (len < 256 || len > 8e6) ${loop}`);
+}
+
+/**
+ * Until the module is loaded, each call fails with the remedy and not with a bare TypeError.
+ * @type {(glue: string) => string}
+ */
+function withErrorBeforeInit(glue) {
+  const error = 'new Error("the module is not loaded: call `await init()`, its default export, first")';
+  const declaration = "let wasmModule, wasmInstance, wasm";
+  const guarded = patched(glue, `${declaration};`, `${declaration} = new Proxy({}, { get() { throw ${error}; } });`);
+  return patched(guarded, "if (wasm !== undefined)", "if (wasmInstance !== undefined)");
+}
+
+/**
+ * The types name Symbol.dispose, which not every user's compiler settings include.
+ * @type {(types: string) => string}
+ */
+const withDisposable = (types) => `/// <reference lib="esnext.disposable" />\n${types}`;
+
+/**
+ * Node cannot fetch a file, so there each module reads its engine from the disk.
+ * @type {(name: string) => string}
+ */
+const entryForNode = (name) => `import { readFile } from "node:fs/promises";
+import init from "./${name}.js";
+
+export * from "./${name}.js";
+export default (options = { module_or_path: readFile(new URL("./${name}_bg.wasm", import.meta.url)) }) => init(options);
+`;
+
+const [folder] = process.argv.slice(2);
+
+/** @type {(file: string, edit: (text: string) => string) => void} */
+function rewrite(file, edit) {
+  const path = join(folder, file);
+  writeFileSync(path, edit(readFileSync(path, "utf8")));
+}
+
+for (const name of MODULES) {
+  rewrite(`${name}.js`, (glue) => withErrorBeforeInit(withQuickStrings(glue)));
+  rewrite(`${name}.d.ts`, withDisposable);
+}
+for (const name of MODULES_FOR_NODE) writeFileSync(join(folder, `${name}.node.js`), entryForNode(name));

@@ -59,15 +59,16 @@ test-page: build ## one file of the page's tests: make test-page FILE=keys
 # `tests` fails if its command reports no test; `tool` has one result, the exit code.
 tests = tools/stage.sh tests $(basename $(notdir $@))
 tool = tools/stage.sh tool $(basename $(notdir $@))
-$(TEST_STAGES:%=$(OUT)/%.ok): tests/tests.mk tools/stage.sh
+$(TEST_STAGES:%=$(OUT)/%.ok): tests/tests.mk tools/stage.sh tests/support/count.mjs
 
 # The crates of the three systems. With any of these lists, Cargo gives every library the same features, and so reuses what is compiled.
 MISSION_CRATES := splitbrain splitbrain-course splitbrain-web splitbrain-script splitbrain-tests
 cargo_test := cargo test --no-fail-fast --locked
 test_mission := $(cargo_test) $(MISSION_CRATES:%=--package %)
 test_workspace := $(cargo_test) --workspace
-# The modules of tests/engine that `make test` runs. `engine-more` runs every other one.
-MISSION_MODULES := labs jobs paper_jobs chains service concurrent timeline
+# The tests of tests/engine that `make test` runs beside the stories, by a part of their names. `engine-more` runs every other one.
+MISSION_TESTS := labs::lab_1_ labs::lab_2a labs::lab_2b labs::lab_2c labs::lab_2d labs::lab_3 \
+	batching:: chains:: concurrent:: growth:: jobs:: latency:: own_program:: progress:: service:: sites:: swarm:: targets:: timeline::
 # It must be given files: only Node 20 searches a folder. By default it leaves one core idle.
 node_test := node --test --test-reporter=spec --test-concurrency=$(CORES)
 in_chrome := env CHROME="$$(tools/browser.sh --headless)"
@@ -101,7 +102,7 @@ $(OUT)/rust-unit.ok: $(RUST_UNIT_SOURCES) $(RUNNERS) | $(NATIVE)
 
 $(OUT)/engine.ok: $(RUNNERS) $(ENGINE_TESTS) | $(NATIVE)
 	@$(tests) "the tests of labs 1 to 3, and the three systems through the engine's API" \
-		$(test_mission) --test engine -- $(MISSION_MODULES:%=%::) --skip stories::
+		$(test_mission) --test engine -- $(MISSION_TESTS) --skip stories::
 
 $(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/example-protocols) $(wildcard tests/engine/main.rs tests/engine/*stories.rs) | $(NATIVE)
 	@$(tests) "every story and lesson" $(test_mission) --test engine -- --quiet stories::
@@ -123,17 +124,18 @@ $(OUT)/journeys.ok: $(PAGE) $(SIMULATION) tests/page/journeys.test.ts $(call fil
 $(OUT)/subcommands.ok: $(PACKAGE) $(call files,tests/cli tests/released)
 	@$(tests) "each subcommand of splitbrain" $(node_test) tests/cli/subcommands.test.mjs
 
-PROMISES := $(TARBALL) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) core/README.md CHANGELOG.md
+PROMISES := $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) core/README.md CHANGELOG.md
 # The files of tests/released that `make test` runs. `promises-more` runs every other one.
-MISSION_PROMISES := stored declarations programs folders
+MISSION_PROMISES := stored declarations programs
 $(OUT)/promises.ok: $(PROMISES) | $(NATIVE)
-	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" \
-		$(in_chrome) $(BIN)/vitest run --root tests/released $(MISSION_PROMISES:%=%.test.ts)
+	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" sh -ec '\
+		$(test_mission) --test unstable-api; \
+		$(BIN)/vitest run --root tests/released $(MISSION_PROMISES:%=%.test.ts)'
 
 # ---- The other stages of make test-all: Rust -----------------------------------------------------------------------------------
 
 $(OUT)/engine-more.ok: $(RUNNERS) $(ENGINE_TESTS) | $(NATIVE)
-	@$(tests) "the other tests of the engine" $(test_mission) --test engine -- $(MISSION_MODULES:%=--skip %::) --skip stories::
+	@$(tests) "the other tests of the engine" $(test_mission) --test engine -- $(MISSION_TESTS:%=--skip %) --skip stories::
 
 $(OUT)/addons-native.ok: $(ENGINE) $(RUNNERS) $(call files,core/logs core/questions core/examples core/scenarios core/example-protocols tests/jobs) \
 		$(call files,web/allocator web/extras web/script) | $(NATIVE)
@@ -200,7 +202,7 @@ $(OUT)/data-flow.ok: $(WASM) $(NODE) $(call files,tests/data-flow)
 $(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs) docs/histories.md
 	@$(tests) "the logs of other servers are read, checked and replayed" $(node_test) tests/logs/*.test.mjs
 
-$(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(SIMULATION) $(PAGE) $(call files,tests/cli tests/go/support tests/embedding/support tests/released/86b51139)
+$(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(SIMULATION) $(PAGE) $(call files,tests/cli tests/go/support tests/embedding/support tests/released)
 	@$(tests) "the command line" $(node_test) $(filter-out %/subcommands.test.mjs,$(wildcard tests/cli/*.test.mjs))
 
 $(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/embedding/support)
@@ -209,12 +211,12 @@ $(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/embedding
 $(OUT)/package.ok: $(TARBALL)
 	@$(tool) "the npm package can be published as it is" sh -ec '$(BIN)/publint run --strict $(TARBALL); $(BIN)/attw $(TARBALL) --profile esm-only'
 
-$(OUT)/installed.ok: $(TARBALL) $(call vitest_files,tests/package) $(call files,tests/embedding/support) docs/embedding.md docs/scenarios.md \
+$(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,tests/embedding/support) docs/embedding.md docs/scenarios.md \
 		docs/library.md tests/cli/inputs/register.js
 	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
 $(OUT)/promises-more.ok: $(PROMISES) $(call files,tests/page/support)
-	@$(tests) "pages, links and stored drafts of earlier releases work in a browser" \
+	@$(tests) "the folders, the failures, the pages and the drafts of earlier releases" \
 		$(in_chrome) $(BIN)/vitest run --root tests/released $(MISSION_PROMISES:%=--exclude %.test.ts)
 
 # ---- The other stages of make test-all: the page -------------------------------------------------------------------------------
@@ -227,7 +229,7 @@ $(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/example-protocols/index.jso
 	@$(tests) "the example protocols take the same steps natively and in Chrome" \
 		$(in_chrome) RUNNER=$(RUNNER) SEEDS=3 $(node_test) tests/protocols/*.test.mjs
 
-$(OUT)/embedding.ok: $(TARBALL) $(call files,tests/embedding) tests/page/support/frames.mjs docs/embedding.md docs/figures.md
+$(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) tests/page/support/frames.mjs docs/embedding.md docs/figures.md
 	@$(tests) "the element in the pages of others" $(in_chrome) $(node_test) tests/embedding/*.test.mjs
 
 $(OUT)/page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/page) $(call files,tests/jobs) web/script/hostile.json www/test/scanner.ts

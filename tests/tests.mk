@@ -221,7 +221,7 @@ $(OUT)/promises-more.ok: $(PROMISES) $(call files,tests/page/support)
 
 # ---- The other stages of make test-all: the page -------------------------------------------------------------------------------
 
-$(OUT)/page-unit.ok: $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/vite.config.ts tests/jobs) docs/embedding.md \
+$(OUT)/page-unit.ok: $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/vite.config.ts tests/jobs tests/page/support) docs/embedding.md \
 		docs/playground.md docs/raft.md docs/key-value.md docs/mapreduce.md
 	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
 

@@ -113,8 +113,7 @@ subcommand("play", "serves the page, and refuses a port that is taken", async (c
 
 subcommand("copy", "gives a site the script of the element", () => {
   const site = new Folder();
-  // Without --go, the command looks up the size of the example in Go, which a build without Go lacks.
-  assert.match(site.run("splitbrain copy public/lab --go", 0).stdout, /src="\/lab\/splitbrain\.js"/);
+  assert.match(site.run("splitbrain copy public/lab", 0).stdout, /src="\/lab\/splitbrain\.js"/);
   assert.equal(site.read("public/lab/splitbrain.js"), readFileSync(ours("web/pkg/page/splitbrain.js"), "utf8"));
   site.refuses("splitbrain copy", 2, /Into which folder\?/);
 });

@@ -52,10 +52,12 @@ export function run({ values, operands }: Arguments<"copy">): Outcome {
 
   const copied = plan.flatMap(({ sources }) => [...sources.values()]);
   const sizeOf = (part: OptionalPart) => megabytes(OPTIONAL_PARTS[part].files.map(sourceOf));
+  // A build on a computer without Go lacks the example in Go.
+  const offered = leftOut.filter((part) => OPTIONAL_PARTS[part].files.every((file) => existsSync(sourceOf(file))));
   return {
     lines: [
       `Copied ${count(copied.length, "file")} (${megabytes(copied)}) to ${target}.`,
-      ...leftOut.map((part) => `Left out: ${OPTIONAL_PARTS[part].about}. --${part} adds ${sizeOf(part)}.`),
+      ...offered.map((part) => `Left out: ${OPTIONAL_PARTS[part].about}. --${part} adds ${sizeOf(part)}.`),
       "",
       "Add this to your page. Change src if your site serves the folder at another address.",
       "",

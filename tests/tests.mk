@@ -59,7 +59,7 @@ test-page: build ## one file of the page's tests: make test-page FILE=keys
 # `tests` fails if its command reports no test; `tool` has one result, the exit code.
 tests = tools/stage.sh tests $(basename $(notdir $@))
 tool = tools/stage.sh tool $(basename $(notdir $@))
-$(TEST_STAGES:%=$(OUT)/%.ok): tests/tests.mk tools/stage.sh tests/support/count.mjs
+$(TEST_STAGES:%=$(OUT)/%.ok): tests/tests.mk tools/stage.sh $(wildcard tests/support/*)
 
 # The crates of the three systems. With any of these lists, Cargo gives every library the same features, and so reuses what is compiled.
 MISSION_CRATES := splitbrain splitbrain-course splitbrain-web splitbrain-script splitbrain-tests

@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { COMMAND, folder, splitbrain, text, write } from "./support/command.mjs";
+import { COMMAND } from "../support/command.mjs";
+import { folder, splitbrain, text, write } from "./support/command.mjs";
 
 const ETCD = "etcd-plain/s1.log etcd-plain/s2.log etcd-plain/s3.log";
 const json = (words, exitCode) => JSON.parse(splitbrain(`check ${words} --json`, exitCode));

@@ -1,13 +1,12 @@
 // Runs the command in a scratch folder that has the samples, the bugs and the cases.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { scratch } from "../../embedding/support/packed.mjs";
+import { runCommand } from "../../support/command.mjs";
 import { HERE } from "./logs.mjs";
 
-export const COMMAND = join(HERE, "../../web/pkg/cli/splitbrain.js");
 export const folder = scratch();
 for (const name of ["samples", "bugs", "cases"]) cpSync(join(HERE, name), folder, { recursive: true });
 
@@ -20,10 +19,7 @@ export function write(name, content) {
 
 /** Runs the command, asserts its exit code, and returns what it printed. */
 export function splitbrain(words, exitCode) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...words.split(" ")], {
-    cwd: folder,
-    encoding: "utf8",
-  });
+  const { status, stdout, stderr } = runCommand(words.split(" "), { cwd: folder });
   assert.equal(status, exitCode, stdout + stderr);
   return stdout || stderr;
 }

@@ -121,7 +121,7 @@ $(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/wasm-pack.s
 $(OUT)/journeys.ok: $(PAGE) $(SIMULATION) tests/page/journeys.test.ts $(call files,tests/page/support tests/page/vitest.config.ts tests/jobs)
 	@$(tests) "journeys through the page in a real browser" $(page_tests) journeys.test.ts
 
-$(OUT)/subcommands.ok: $(PACKAGE) $(call files,tests/cli tests/released)
+$(OUT)/subcommands.ok: $(PACKAGE) $(call files,tests/cli) $(call vitest_files,tests/released)
 	@$(tests) "each subcommand of splitbrain" $(node_test) tests/cli/subcommands.test.mjs
 
 PROMISES := $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) core/README.md CHANGELOG.md
@@ -202,7 +202,7 @@ $(OUT)/data-flow.ok: $(WASM) $(NODE) $(call files,tests/data-flow)
 $(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs) docs/histories.md
 	@$(tests) "the logs of other servers are read, checked and replayed" $(node_test) tests/logs/*.test.mjs
 
-$(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(SIMULATION) $(PAGE) $(call files,tests/cli tests/go/support tests/embedding/support tests/released)
+$(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(SIMULATION) $(PAGE) $(call files,tests/cli tests/go/support tests/embedding/support) $(call vitest_files,tests/released)
 	@$(tests) "the command line" $(node_test) $(filter-out %/subcommands.test.mjs,$(wildcard tests/cli/*.test.mjs))
 
 $(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/embedding/support)

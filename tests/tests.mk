@@ -12,7 +12,7 @@ TEST_STAGES := $(STAGES.native) $(STAGES.command) $(STAGES.page)
 CHECK_STAGES := rust-unit stories clippy page-unit web-unit types fmt lint architecture tools
 
 # How often each command may compile the core, for any target and for the linter too. tests/budgets.json has the budgets of the stages.
-COMPILATIONS.test = $(if $(on_quick_modules),4,5)
+COMPILATIONS.test = $(if $(on_quick_modules),4,6)
 COMPILATIONS.test-all := 10
 
 CORES := $(shell getconf _NPROCESSORS_ONLN)

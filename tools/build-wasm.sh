@@ -22,18 +22,18 @@ bindgen=(--locked --quiet --manifest-path tools/bindgen/Cargo.toml --target-dir 
 trap 'kill $(jobs -p) 2>/dev/null || true' EXIT
 nice cargo build "${bindgen[@]}" &
 if [ "$profile" = quick ]; then
-    first=$target
-    engine=splitbrain_player
+    player=$target/$built/splitbrain_player.wasm
+    engine=$player
 else
-    first=$target/first
-    engine=splitbrain_web
-    # These two modules are built without the core's optional features, and optimised across crates. That makes them smaller, and a step
-    # a tenth quicker. If the profile asked for it, Cargo would compile the core once for each of them.
-    # SIMD copies 16 bytes at a time, which keeps the first load within its limit. Cargo appends these flags to those of wasm.sh.
-    smaller="target.wasm32-unknown-unknown.rustflags=['-Cembed-bitcode=yes', '-Ctarget-feature=+simd128']"
-    whole=(cargo rustc --crate-type cdylib --target-dir "$first" "${options[@]}" --config "$smaller")
-    "${whole[@]}" --package splitbrain-web -- -Clto=fat &
-    "${whole[@]}" --package splitbrain-player -- -Clto=fat &
+    engine=$target/first/$built/splitbrain_web.wasm
+    player=$target/player/wasm32-unknown-unknown/player/splitbrain_player.wasm
+    # These two are built without the core's optional features, and optimised across crates, which makes them smaller and a step a tenth
+    # quicker. SIMD copies 16 bytes at a time, which keeps the first load within its limit.
+    alone=(cargo rustc --crate-type cdylib)
+    "${alone[@]}" --package splitbrain-web --target-dir "$target/first" "${options[@]}" \
+        --config "$(rustflags "'-Cembed-bitcode=yes', '-Ctarget-feature=+simd128'")" -- -Clto=fat &
+    "${alone[@]}" --package splitbrain-player --target-dir "$target/player" --lib --target wasm32-unknown-unknown --profile player \
+        --config "$(rustflags "'-Ctarget-feature=+simd128'")" "${plain_options[@]}" &
 fi
 others=$(jobs -p)
 cargo build --package splitbrain-player --package splitbrain-extras --package splitbrain-script "${options[@]}" &
@@ -41,7 +41,7 @@ for job in $! $others; do wait "$job"; done
 
 # Creates NAME.js, NAME.d.ts and NAME_bg.wasm of each.
 cargo run "${bindgen[@]}" -- "$bound" \
-    "$first/$built/$engine.wasm=splitbrain" "$first/$built/splitbrain_player.wasm=player" \
+    "$engine=splitbrain" "$player=player" \
     "$target/$built/splitbrain_extras.wasm=labs" "$target/$built/splitbrain_script.wasm=script"
 node tools/finish-modules.mjs "$bound"
 wc -c "$bound"/*.wasm

@@ -19,7 +19,7 @@ cargo sweep --prove                              mutation test: switch off each 
   --from SEED        search from this seed on, and not first at the rule's recorded seed
   --record           record the seeds that were found
   --only RULE        test only this rule
-  --most N           try at most N seeds (2000)
+  --most N           try at most N seeds besides the recorded one (2000)
 cargo sweep --shrink [--only RULE]               switch off each safety rule in turn, and shrink a counterexample
 cargo sweep --rules                              list the rules
 cargo sweep --script --from SEED --seconds S [--without RULE]
@@ -65,6 +65,9 @@ impl Args {
         args.common = CommonArgs::parse(parser, 100, |flag, parser| args.read(flag, parser))?;
         if !(1..=100_000).contains(&args.seconds) {
             return Err("use 1 to 100000 --seconds".into());
+        }
+        if matches!(args.command, Command::Prove) && args.swept().outages.is_some() {
+            return Err("--prove runs only swarms: sweep this profile with --without RULE instead".into());
         }
         Ok(args)
     }

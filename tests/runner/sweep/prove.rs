@@ -36,7 +36,7 @@ pub(super) fn prove(args: &Args) -> Status {
     let all: Vec<Proved> = pool::each(0, rules.len() as u64, args.common.threads, |index| {
         let proof = MutationTest::of(rules[index as usize]);
         let profile = args.swept.map_or(proof.profile, |swept| swept.profile);
-        attempt(MutationTest { profile, ..proof }, &seeds_to_try(proof.rule, args))
+        attempt(MutationTest { profile, ..proof }, seeds_to_try(proof.rule, args))
     })
     .collect();
     if args.record {
@@ -64,10 +64,11 @@ pub(super) fn prove(args: &Args) -> Status {
 }
 
 /// Returns the seeds for a rule, in the order in which they are tried.
-fn seeds_to_try(rule: AnyRule, args: &Args) -> Vec<u64> {
+fn seeds_to_try(rule: AnyRule, args: &Args) -> impl Iterator<Item = u64> {
     let recorded = recorded_seed(rule).filter(|_| !args.common.has_from);
-    let others = (args.common.from..).take(args.max_seeds as usize).filter(|&seed| Some(seed) != recorded);
-    recorded.into_iter().chain(others).collect()
+    let others =
+        (args.common.from..).take(args.max_seeds as usize).filter(move |&seed| Some(seed) != recorded);
+    recorded.into_iter().chain(others)
 }
 
 fn recorded_seed(rule: AnyRule) -> Option<u64> {
@@ -86,10 +87,10 @@ fn updated_record(all: &[Proved]) -> String {
 }
 
 /// Tries seeds without the rule until something is detected, then the same seeds with the rule.
-fn attempt(proof: MutationTest, seeds: &[u64]) -> Proved {
+fn attempt(proof: MutationTest, mut seeds: impl Iterator<Item = u64>) -> Proved {
     let started = ThreadTime::now();
     let mut tried = Vec::new();
-    let noticed = seeds.iter().find_map(|&seed| {
+    let noticed = seeds.find_map(|seed| {
         tried.push(seed);
         proof.without(seed).1.map(|notice| (seed, notice))
     });

@@ -47,12 +47,12 @@ fn a_worker_that_came_too_late_is_woken_again_and_one_with_a_task_is_not() {
 
 #[test]
 fn a_task_that_times_out_wakes_a_worker_only_with_long_polls() {
-    for long_poll in [true, false] {
+    for (long_poll, expected) in [(true, &[(W2, false)][..]), (false, &[])] {
         let mut coordinator = Harness::loaded(&single_split(), &Config { long_poll, ..config() });
         coordinator.hands_out(W1);
         coordinator.is_asked(W2);
         coordinator.ring(Timer::Overdue);
-        assert_eq!(woken(&coordinator) == [(W2, false)], long_poll);
+        assert_eq!(woken(&coordinator), expected);
     }
 }
 

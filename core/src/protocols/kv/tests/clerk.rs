@@ -22,13 +22,6 @@ fn asked(effects: &[Effect<Clerk>]) -> Vec<(NodeId, u64)> {
         .collect()
 }
 
-fn outputs(effects: &[Effect<Clerk>]) -> Vec<Output> {
-    effects
-        .iter()
-        .filter_map(|effect| if let Effect::Output(output) = effect { Some(output.clone()) } else { None })
-        .collect()
-}
-
 fn load(keys: u32, writes: u32) -> Request {
     Request::Load { every: Span::millis(5), mix: Mix { keys, writes, ..Mix::default() } }
 }

@@ -2,7 +2,7 @@
 
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, FileOp, Files, Input, Node, NodeId};
-use crate::protocols::kv::clerk::{self, Clerk};
+use crate::protocols::kv::clerk::{self, Clerk, Output};
 use crate::protocols::kv::message::Outcome;
 use crate::protocols::kv::server::{self, Server};
 use crate::protocols::kv::{Command, Message, Note, Op, Reply, Rule, Rules, Session, Text};
@@ -135,6 +135,13 @@ pub(super) fn said<N: Node<Message = Message>>(effects: &[Effect<N>]) -> Vec<(No
             Effect::Send { to, body } => Some((*to, body.clone())),
             _ => None,
         })
+        .collect()
+}
+
+pub(super) fn outputs(effects: &[Effect<Clerk>]) -> Vec<Output> {
+    effects
+        .iter()
+        .filter_map(|effect| if let Effect::Output(output) = effect { Some(output.clone()) } else { None })
         .collect()
 }
 

@@ -3,10 +3,6 @@
 
 use super::*;
 
-const fn intermediate(map: u32) -> File {
-    File::Intermediate { map, reduce: 0 }
-}
-
 /// Returns a worker that has begun to read the output of three maps from the store.
 fn reading(config: &Config) -> Harness<Worker> {
     let mut worker = Harness::<Worker>::new(config);
@@ -17,9 +13,9 @@ fn reading(config: &Config) -> Harness<Worker> {
 #[test]
 fn a_request_beyond_the_window_waits_for_an_answer_to_another() {
     let mut worker = reading(&Config { window: 2, ..config() });
-    assert_eq!(worker.requested(), [(STORE, intermediate(0), 0), (STORE, intermediate(1), 0)]);
+    assert_eq!(worker.requested(), [(STORE, of_map(0), 0), (STORE, of_map(1), 0)]);
     worker.reads(STORE, "", 0);
-    assert_eq!(worker.requested(), [(STORE, intermediate(2), 0)]);
+    assert_eq!(worker.requested(), [(STORE, of_map(2), 0)]);
 }
 
 #[test]

@@ -271,7 +271,8 @@ fn a_later_step_has_the_settings_and_parameters_of_the_first() {
 
 #[test]
 fn a_coordinator_that_is_deposed_between_two_steps_refuses_no_job() {
-    let (config, mut stores) = (replicated(chained()), Stores::new());
+    let config = replicated(chained());
+    let mut stores = Stores::new();
     let mut first = stores.start(&chain(), &config);
     stores.complete_tasks(&mut first, W1, FIRST_TASKS - 1);
     first.completes_a_task(W1);

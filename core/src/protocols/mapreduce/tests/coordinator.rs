@@ -52,7 +52,7 @@ impl Harness<Coordinator> {
 
 #[test]
 fn no_task_is_handed_out_before_the_inputs_are_loaded() {
-    let mut harness = Harness::<Coordinator>::boot(&config(), &Files::<Coordinator>::new());
+    let mut harness = Harness::<Coordinator>::new(&config());
     assert_eq!(harness.asked(1, 1), Answer::NoJob);
     harness.submit(&super::job(Program::WordCount, 2));
     assert_eq!((harness.job().stage, harness.asked(1, 2)), (Stage::Loading, Answer::Wait));
@@ -205,7 +205,7 @@ fn a_second_job_is_refused_while_one_runs_and_welcome_afterwards() {
 
 #[test]
 fn a_job_that_cannot_be_run_is_refused_with_a_reason() {
-    let mut harness = Harness::<Coordinator>::boot(&config(), &Files::<Coordinator>::new());
+    let mut harness = Harness::<Coordinator>::new(&config());
     let whole = super::job(Program::WordCount, 2);
     let named = whole.without_texts(|input| &*input.name != "p1");
     let spec = |reduce_tasks, inputs: &[JobInput]| {

@@ -259,7 +259,7 @@ impl Stores {
         self.serve_at_most(usize::MAX, coordinator);
     }
 
-    /// Like `serve`, but the answers are slow: the coordinator first gets other inputs, whose effects are
+    /// Answers a coordinator's requests late: it first gets the inputs of `meanwhile`, whose effects are
     /// dropped.
     pub(super) fn serve_after(
         &mut self,
@@ -272,7 +272,7 @@ impl Stores {
         self.serve(coordinator);
     }
 
-    /// Like `serve`, but leaves all requests after the first `count` unanswered.
+    /// Answers the first `count` requests of a coordinator, and leaves the others unanswered.
     pub(super) fn serve_at_most(&mut self, mut count: usize, coordinator: &mut Harness<Coordinator>) {
         let mut effects = core::mem::take(&mut coordinator.effects);
         let mut next = 0;

@@ -136,7 +136,7 @@ fn a_map_whose_output_cannot_be_read_runs_again_and_counts_once() {
 #[test]
 fn a_worker_that_gets_no_answer_from_another_says_so_and_asks_for_another_task() {
     let config = Config { disks: Disks::Local, patience: 2, ..config() };
-    let mut harness = Harness::<Worker>::boot(&config, &Files::<Worker>::new());
+    let mut harness = Harness::<Worker>::new(&config);
     let source = Some(Source { worker: NodeId(8), attempt: 4 });
     let given = |harness: &mut Harness<Worker>| {
         let run = Assignment { sources: [source].into(), ..assignment(TaskId::reduce(0)) };
@@ -154,7 +154,7 @@ fn a_worker_that_gets_no_answer_from_another_says_so_and_asks_for_another_task()
     assert!(harness.said().iter().any(is_report));
 
     // A worker that answers but no longer has the file leads to the same report.
-    let mut harness = Harness::<Worker>::boot(&config, &Files::<Worker>::new());
+    let mut harness = Harness::<Worker>::new(&config);
     given(&mut harness);
     let Some(Message::File { call, .. }) = harness.said().pop() else { panic!("it reads") };
     harness.hear(NodeId(8), Message::FileReply { call, outcome: FileOutcome::Missing });

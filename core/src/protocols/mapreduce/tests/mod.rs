@@ -77,6 +77,11 @@ fn thrown() -> Ending {
     Ending::Failed(script::Failure::new(script::FailureKind::Thrown, "no").into())
 }
 
+/// Returns the intermediate file that a map writes for reduce task 0.
+const fn of_map(map: u32) -> File {
+    File::Intermediate { map, reduce: 0 }
+}
+
 /// Returns the contents of an intermediate file.
 fn pairs(pairs: &[(&str, &str)]) -> String {
     let mut file = Vec::new();

@@ -49,7 +49,7 @@ impl Harness<Coordinator> {
 }
 
 fn in_charge() -> Harness<Coordinator> {
-    let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+    let mut harness = Harness::<Coordinator>::new(&shared());
     harness.takes_over(None);
     harness
 }
@@ -57,7 +57,7 @@ fn in_charge() -> Harness<Coordinator> {
 /// Returns a coordinator in charge whose job is accepted, stored and loaded.
 fn at_work() -> Harness<Coordinator> {
     let mut harness = in_charge();
-    let mut store = Harness::<Store>::boot(&shared(), &Files::<Store>::new());
+    let mut store = Harness::<Store>::new(&shared());
     harness.submit(&super::job(Program::WordCount, 1));
     harness.claims();
     served(&mut harness, &mut store);
@@ -70,7 +70,7 @@ fn at_work() -> Harness<Coordinator> {
 fn the_first_of_the_coordinators_takes_over_at_once_and_the_others_wait() {
     let within = |id| {
         let config = Config { id, ..shared() };
-        let harness = Harness::<Coordinator>::boot(&config, &Files::<Coordinator>::new());
+        let harness = Harness::<Coordinator>::new(&config);
         let timer = harness.effects.iter().find_map(|effect| match effect {
             Effect::SetTimer { which: Timer::TakeOver, within } => Some(*within),
             _ => None,
@@ -83,7 +83,7 @@ fn the_first_of_the_coordinators_takes_over_at_once_and_the_others_wait() {
 
 #[test]
 fn whoever_is_not_in_charge_answers_nobody_and_waits_as_long_as_another_says_he_is() {
-    let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+    let mut harness = Harness::<Coordinator>::new(&shared());
     harness.hear(worker(1), Message::Ask { call: Call { incarnation: 1, number: 1 } });
     assert!(harness.noted(Note::NotInCharge) && harness.is_silent());
     harness.hear(OTHER, Message::Alive { epoch: 1 });
@@ -95,7 +95,7 @@ fn whoever_is_not_in_charge_answers_nobody_and_waits_as_long_as_another_says_he_
 fn a_job_that_is_submitted_before_anybody_is_in_charge_waits() {
     let refused = [Output::Refused(Refused::NotInCharge)];
     for is_taking_over in [false, true] {
-        let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+        let mut harness = Harness::<Coordinator>::new(&shared());
         if is_taking_over {
             harness.ring(Timer::TakeOver);
         }
@@ -112,7 +112,7 @@ fn a_job_that_is_submitted_before_anybody_is_in_charge_waits() {
         assert!(!harness.node.view().is_claiming);
     }
 
-    let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+    let mut harness = Harness::<Coordinator>::new(&shared());
     harness.submit(&super::job(Program::WordCount, 1));
     harness.hear(OTHER, Message::Alive { epoch: 1 });
     assert_eq!(harness.outputs(), refused, "another is in charge");
@@ -122,7 +122,7 @@ fn a_job_that_is_submitted_before_anybody_is_in_charge_waits() {
 fn whoever_took_charge_while_another_was_asking_keeps_it() {
     // The coordinator learns this from the other one's message, or from the state.
     for says_so in [false, true] {
-        let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+        let mut harness = Harness::<Coordinator>::new(&shared());
         harness.ring(Timer::TakeOver);
         if says_so {
             harness.hear(OTHER, Message::Alive { epoch: 1 });
@@ -226,7 +226,7 @@ fn what_is_too_long_to_be_kept_is_refused_and_runs_where_nothing_is_kept() {
     let mut harness = in_charge();
     harness.submit(&long);
     assert!(matches!(harness.outputs()[..], [Output::Refused(Refused::Unfit(JobError::Recipe(_)))]));
-    let mut alone = Harness::<Coordinator>::boot(&config(), &Files::<Coordinator>::new());
+    let mut alone = Harness::<Coordinator>::new(&config());
     alone.submit(&long);
     assert!(alone.outputs().contains(&Output::Accepted { job: JobId(1) }));
 }
@@ -259,7 +259,7 @@ fn a_refused_change_or_a_later_epoch_deposes() {
 #[test]
 fn attempts_of_another_epoch_have_other_numbers() {
     let mut harness = in_charge();
-    let mut store = Harness::<Store>::boot(&shared(), &Files::<Store>::new());
+    let mut store = Harness::<Store>::new(&shared());
     harness.submit(&super::job(Program::WordCount, 1));
     let recipe = harness.claims();
     assert!(!recipe.contains("Ishmael"), "the texts are in the shared file system");
@@ -270,8 +270,7 @@ fn attempts_of_another_epoch_have_other_numbers() {
     harness.answered(Kept::Done);
     assert_eq!(harness.given(1, 1), Some((TaskId::map(0), 1)));
 
-    let mut other =
-        Harness::<Coordinator>::boot(&Config { id: OTHER, ..shared() }, &Files::<Coordinator>::new());
+    let mut other = Harness::<Coordinator>::new(&Config { id: OTHER, ..shared() });
     other.hear(COORDINATOR, Message::Alive { epoch: 1 });
     other.ring(Timer::TakeOver);
     other.answered(Kept::Value(Some(state)));
@@ -287,7 +286,7 @@ fn attempts_of_another_epoch_have_other_numbers() {
 
 #[test]
 fn a_job_that_died_while_it_was_loaded_is_told_dead_by_whoever_is_in_charge_until_there_is_another() {
-    let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+    let mut harness = Harness::<Coordinator>::new(&shared());
     harness.hear(OTHER, Message::Alive { epoch: 1 });
     harness.ring(Timer::TakeOver);
     let begun = Shared { epoch: 1, jobs: 1, died: None, job: Some(SharedJob::new(JobId(1), Time(5))) };
@@ -299,7 +298,7 @@ fn a_job_that_died_while_it_was_loaded_is_told_dead_by_whoever_is_in_charge_unti
     assert_eq!(harness.node.view().died, Some(JobId(1)));
 
     let config = Config { id: OTHER, ..shared() };
-    let mut next = Harness::<Coordinator>::boot(&config, &Files::<Coordinator>::new());
+    let mut next = Harness::<Coordinator>::new(&config);
     next.hear(COORDINATOR, Message::Alive { epoch: 2 });
     next.takes_over(Some(value));
     assert!(!next.noted(Note::JobDied), "that has been said");

@@ -8,7 +8,7 @@ const TEMPORARY: FileName =
 const FINAL: FileName = FileName { job: JobId(1), file: File::Intermediate { map: 0, reduce: 0 } };
 
 fn store() -> Harness<Store> {
-    Harness::<Store>::boot(&config(), &Files::<Store>::new())
+    Harness::<Store>::new(&config())
 }
 
 impl Harness<Store> {

@@ -4,7 +4,7 @@ use super::*;
 use crate::protocols::mapreduce::program::ihash;
 
 fn worker() -> Harness<Worker> {
-    Harness::<Worker>::boot(&config(), &Files::<Worker>::new())
+    Harness::<Worker>::new(&config())
 }
 
 #[test]
@@ -25,7 +25,7 @@ fn one_that_has_no_job_may_not_know_that_another_is_in_charge() {
     let other = NodeId(90);
     let config = Config { coordinators: [COORDINATOR, other].into(), ..config() };
     for (answer, next) in [(Answer::Wait, COORDINATOR), (Answer::NoJob, other)] {
-        let mut worker = Harness::<Worker>::boot(&config, &Files::<Worker>::new());
+        let mut worker = Harness::<Worker>::new(&config);
         worker.told(answer);
         worker.ring(Timer::Poll);
         assert!(worker.effects.iter().any(|effect| matches!(effect, Effect::Send { to, .. } if *to == next)));
@@ -89,7 +89,7 @@ fn a_map_takes_time_for_every_byte_and_record_and_more_where_the_worker_is_slow(
         speed: 50,
         ..config()
     };
-    let mut worker = Harness::<Worker>::boot(&config, &Files::<Worker>::new());
+    let mut worker = Harness::<Worker>::new(&config);
     let mut store = store_with_split("sixteen letters.");
     worker.given(TaskId::map(0));
     served(&mut worker, &mut store);
@@ -156,7 +156,7 @@ fn a_reduce_reads_its_column_sorts_it_and_writes_a_line_for_every_key() {
 
 #[test]
 fn an_attempt_whose_split_is_gone_is_given_up() {
-    let (mut worker, mut store) = (worker(), Harness::<Store>::boot(&config(), &Files::<Store>::new()));
+    let (mut worker, mut store) = (worker(), Harness::<Store>::new(&config()));
     worker.given(TaskId::map(0));
     served(&mut worker, &mut store);
     assert!(worker.noted(Note::GivenUp));
@@ -319,7 +319,8 @@ fn with_local_disks_a_map_writes_to_its_own_worker_and_a_reduce_to_the_store() {
 
 #[test]
 fn a_restarted_worker_serves_every_chunk_of_its_map_output() {
-    let (call, file) = (Call::default(), FileName { file: File::of(TaskId::map(0), 0), ..SPLIT });
+    let call = Call::default();
+    let file = FileName { file: of_map(0), ..SPLIT };
     let append = |chunk, text| FileRequest::Append { file, chunk, bytes: Bytes::from(text) };
     let mut worker = worker();
     for request in

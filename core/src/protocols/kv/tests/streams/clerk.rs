@@ -54,13 +54,9 @@ fn asked(effects: &[Effect<Clerk>]) -> Vec<(NodeId, Session, u64)> {
     requests.collect()
 }
 
-fn outputs(effects: &[Effect<Clerk>]) -> impl Iterator<Item = &Output> {
-    effects.iter().filter_map(|effect| if let Effect::Output(output) = effect { Some(output) } else { None })
-}
-
 fn returned(effects: &[Effect<Clerk>]) -> Vec<(Session, u64)> {
-    let returned = outputs(effects).filter_map(|output| match output {
-        Output::Returned { session, number, .. } => Some((*session, *number)),
+    let returned = outputs(effects).into_iter().filter_map(|output| match output {
+        Output::Returned { session, number, .. } => Some((session, number)),
         Output::Called { .. } => None,
     });
     returned.collect()
@@ -205,11 +201,11 @@ fn a_load_mixes_gets_and_puts_of_different_values_as_asked_over_as_many_keys_as_
     for number in 4..200 {
         clerk.hears(S1, C1, number, DONE);
     }
-    let ops = outputs(&clerk.done).filter_map(|output| match output {
+    let ops = outputs(&clerk.done).into_iter().filter_map(|output| match output {
         Output::Called { op, .. } => Some(op),
         Output::Returned { .. } => None,
     });
-    let ops: Vec<&Op> = ops.collect();
+    let ops: Vec<Op> = ops.collect();
     let keys: BTreeSet<&str> = ops.iter().map(|op| op.key().as_str()).collect();
     assert_eq!(keys, ["k0", "k1", "k2"].into());
 

@@ -3,10 +3,6 @@
 
 use super::*;
 
-const fn of_map(map: u32) -> File {
-    File::Intermediate { map, reduce: 0 }
-}
-
 fn reducing(sources: &[Option<Source>]) -> Harness<Worker> {
     let mut worker = worker();
     worker.begins_to_reduce(sources);

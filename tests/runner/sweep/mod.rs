@@ -50,7 +50,8 @@ fn rules() -> String {
 }
 
 fn sweep(args: &Args) -> Status {
-    let (swept, started) = (args.swept(), ProcessTime::now());
+    let swept = args.swept();
+    let started = ProcessTime::now();
     let sums = shards::each(args, |from, count| sum(swept, from, count, args))?;
     let report = Report::new(args, swept.profile, args.common.from, sums);
     print(&if args.common.json { report.json(started.elapsed()) } else { report.text(started.elapsed()) })?;
@@ -61,10 +62,12 @@ fn sweep(args: &Args) -> Status {
 fn sweep_tier(tier: Tier, args: &Args) -> Status {
     let mut is_sound = true;
     for swept in profiles::ALL {
-        let (seeds, started) = (swept.seeds(tier), ProcessTime::now());
+        let seeds = swept.seeds(tier);
         if seeds.is_empty() {
             continue;
         }
+
+        let started = ProcessTime::now();
         let sums = sum(swept, seeds.start, seeds.end - seeds.start, args);
         let report = Report::new(args, swept.profile, seeds.start, sums);
         let cpu = started.elapsed();

@@ -78,7 +78,8 @@ pub(super) const ALL: &[Swept] = &[
     outages(&CHAINS, Jobs::Chains, [12, 40, 40]),
 ];
 
-/// The faults of [`LEASES`] and crashes of clients, while a client keeps several requests open. They have no pauses, so the network is slow.
+/// The faults of [`LEASES`] and crashes of clients, while a client keeps several requests open. That client never pauses, so a slow network
+/// has to limit the steps of a run.
 const CONCURRENT_LEASES: Profile = Profile {
     name: "concurrent-leases",
     concurrent: 4,

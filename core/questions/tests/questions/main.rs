@@ -7,7 +7,7 @@ mod runs;
 
 use splitbrain_questions::{Drawing, Reachability, Safety};
 
-/// Returns 1 under `make proofs`, where the tests take every case. Otherwise they take one case in so many.
+/// Returns the step between the cases that a test takes: every case under `make proofs`, otherwise every fifth.
 fn stride() -> usize {
     if std::env::var_os("PROOFS").is_some() { 1 } else { 5 }
 }

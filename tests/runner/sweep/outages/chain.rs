@@ -9,7 +9,7 @@ use splitbrain::protocols::mapreduce::{
 };
 use splitbrain::swarm::rng::Rng;
 
-/// Each step leaves a trace in the last output, of all that it can read: the side file, a parameter, and the previous output and counters.
+/// A chain whose last output depends on all that a step can read: the side file, a parameter, and the previous output and counters.
 const PROGRAM: &str = r#"
 const skipped = () => readFile("skipped.txt");
 const sum = (word, counts) => counts.reduce((total, one) => total + Number(one), 0);

@@ -68,7 +68,8 @@ impl Failures {
         if has_standby && rng.happens(500) {
             let coordinators: Vec<NodeId> = self.roster.coordinators().collect();
             // A deposed coordinator learns of that only from its successor or from a write. If the successor fails before either, the
-            // job hangs until it returns. That is a known defect, whose repair would change saved runs.
+            // job hangs until it returns. That is a known defect, whose repair would change saved runs. So no coordinator fails while
+            // all of them believe that they are in charge.
             let leads = |&node: &NodeId| {
                 coordinator(world, node).is_some_and(|view| view.seat == CoordinatorRole::InCharge)
             };

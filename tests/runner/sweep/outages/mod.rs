@@ -166,7 +166,8 @@ impl Outages {
             self.waiting_since = self.waiting_since.max(world.now());
         }
         if world.now() > self.waiting_since + JOB_LIMIT {
-            let (since, failed) = (self.waiting_since, self.failures.describe());
+            let since = self.waiting_since;
+            let failed = self.failures.describe();
             let why = || format!("no job has ended since {since}. These nodes have failed: {failed}.");
             self.verdicts.broken(Property::JobInTime, &[], why);
         }
@@ -176,7 +177,7 @@ impl Outages {
         }
     }
 
-    /// Lets a node fail or return, if the last step was the progress for which that has waited.
+    /// Applies the failure or repair that is due, if a worker has made progress in the last step.
     fn fail_or_repair(&mut self) {
         let world = &self.play.world;
         if !matches!(trigger::after(world.last_step()), Some((Trigger::Worked, _))) {

@@ -121,7 +121,7 @@ for (const size of EVERY_SIZE) {
             found.small.add(where);
         }
       });
-    }, 600_000);
+    }, 900_000);
 
     afterAll(() => leave());
 

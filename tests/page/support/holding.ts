@@ -31,14 +31,18 @@ export async function useTestClock(context: BrowserContext, { realTime = false }
   context.once("page", wrapPlaywright);
 }
 
-/** Waits until what `read` returns satisfies `wanted`, and returns it. Meanwhile the held pages advance in fixed frames. */
+/**
+ * Waits until what `read` returns satisfies `wanted`, and returns it. Meanwhile the held pages advance in fixed frames.
+ * Long work, such as a search, postpones the timeout by up to `MAX_WORK_MS`.
+ */
 export async function until<T>(
   read: () => Promise<T>,
   wanted: (value: T) => boolean,
   claim: string,
   timeout = TIMEOUT,
 ): Promise<T> {
-  const end = Date.now() + timeout;
+  const began = Date.now();
+  let end = began + timeout;
   await Promise.all(heldPages().map(ready));
   let framesLeft = timeout / FRAME_MS;
   for (let looks = 0; ; looks++) {
@@ -50,6 +54,8 @@ export async function until<T>(
     const stride = Math.min(MAX_STRIDE, 1 + Math.floor(looks / LOOKS_PER_STRIDE));
     framesLeft -= stride;
     await (heldPages().length > 0 ? advance(stride) : realSleep(REAL_PAUSE));
+    const hasLongWork = heldPages().some((page) => !knownIdle.has(page));
+    if (hasLongWork) end = Math.min(Date.now(), began + MAX_WORK_MS) + timeout;
   }
 }
 

@@ -88,7 +88,8 @@ async function update(page: Page) {
     const { installing, active } = await navigator.serviceWorker.ready;
     return !installing && active?.state === "activated";
   };
-  await until(() => page.evaluate(isInstalled), Boolean, "the new service worker is installed");
+  // `until` would advance the page's clock. The page would then import its remaining code through the worker that is being replaced.
+  await expect.poll(() => page.evaluate(isInstalled)).toBe(true);
 }
 
 async function putInKeyValue(page: Page) {

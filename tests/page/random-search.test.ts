@@ -3,6 +3,7 @@
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { Lab, until } from "./support/lab.js";
+import { withSlowEngine } from "./support/slow-engine.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 for (const size of PHONE_IN_PROOFS) {
@@ -17,9 +18,11 @@ for (const size of PHONE_IN_PROOFS) {
     await lab.button("Searches").click();
     const search = page.getByRole("region", { name: "Random search" });
     await search.getByRole("combobox", { name: "runs" }).selectOption("200");
-    await search.getByRole("button", { name: "Search" }).click();
+    await withSlowEngine(page, async () => {
+      await search.getByRole("button", { name: "Search" }).click();
+      await search.getByRole("button", { name: "Cancel" }).waitFor();
+    });
     // The search runs beside the page, which goes on as before.
-    await search.getByRole("button", { name: "Cancel" }).waitFor();
     const before = await lab.now();
     await lab.button("Step").click();
     expect(await lab.now()).toBeGreaterThanOrEqual(before);

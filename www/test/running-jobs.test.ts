@@ -155,6 +155,19 @@ test("a saved job on a text of the page opens at its end, although it has only t
   expect(theirs.notice).toBeNull();
 });
 
+test("a saved job on a pasted text opens with the same tasks and output", async () => {
+  const mine = await connectTo("mapreduce");
+  paste(mine, "one two", "two three");
+  expect(await linesOfDraft(mine)).toContain("two 2");
+  const script = await mine.script();
+
+  const theirs = connect();
+  await theirs.openScript(script);
+  expect(viewOf(theirs).frame.job).toEqual(viewOf(mine).frame.job);
+  expect(await theirs.jobOutput()).toEqual(await mine.jobOutput());
+  expect(await theirs.script()).toBe(script);
+});
+
 test("the draft of a saved run has the program, the input and the options of its job", async () => {
   const mine = await connectTo("mapreduce");
   paste(mine, "one two");

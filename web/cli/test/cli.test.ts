@@ -6,7 +6,7 @@ import { reasonIn } from "@splitbrain/go-host/runtime/reason.js";
 import { failureLink, servedFailureIn } from "@splitbrain/shared/failure-link.js";
 import type { LabTest } from "splitbrain/extras";
 import { expect, test } from "vitest";
-import { parseArguments } from "../src/arguments.js";
+import { helpOf, overview, parseArguments } from "../src/arguments.js";
 import { parseRubric } from "../src/commands/grade/rubric.js";
 import { optionsOf } from "../src/commands/test/options.js";
 import { fileNameOf } from "../src/commands/test/save-failures.js";
@@ -18,6 +18,11 @@ import { ask } from "../src/worker-pool.js";
 
 const options = (words = "") =>
   optionsOf(parseArguments("test", ["raft.wasm", ...words.split(" ").filter((word) => word !== "")]));
+
+test("the overview shows how to test a Raft, and the help of that command lists its options", () => {
+  expect(overview().join("\n")).toContain("splitbrain test raft.wasm");
+  expect(helpOf("test").join("\n")).toContain("--seeds");
+});
 
 test.each([
   ["", ["1", "2", "2A", "2B", "2C", "2D", "3A", "3B", "4B", "4C"]],

@@ -245,25 +245,19 @@ for (const size of PHONE_IN_PROOFS) {
     expect(await lab.replied("C2", "put x 1")).toBe("ok");
     await lab.leader((leader) => leader.committed >= 1);
 
-    await lab.send("C2", "get x");
-    expect(await lab.replied("C2", "get x")).toBe('"1"');
-    await lab.send("C1", "get x");
-    expect(await lab.replied("C1", "get x")).toBe('"1"');
+    expect(await ask(lab, "C2", "get x")).toBe('"1"');
+    expect(await ask(lab, "C1", "get x")).toBe('"1"');
   });
 }
 
 test("compare-and-set and delete, and a warning about a version", async ({ arrive }) => {
   const lab = await Lab.at(await arrive({ hash: "#kv" }));
   await lab.fast();
-  const reply = async (operation: string) => {
-    await lab.send("C1", operation);
-    return lab.replied("C1", operation);
-  };
-  expect(await reply("cas x nothing 1")).toBe("ok");
-  expect(await reply("cas x 2 3")).toBe("not equal");
-  expect(await reply("cas x 1 4")).toBe("ok");
-  expect(await reply("get x")).toBe('"4"');
-  expect(await reply("delete x")).toBe("ok");
+  expect(await ask(lab, "C1", "cas x nothing 1")).toBe("ok");
+  expect(await ask(lab, "C1", "cas x 2 3")).toBe("not equal");
+  expect(await ask(lab, "C1", "cas x 1 4")).toBe("ok");
+  expect(await ask(lab, "C1", "get x")).toBe('"4"');
+  expect(await ask(lab, "C1", "delete x")).toBe("ok");
   await lab.send("C1", "put x 1 at 0");
   expect(await lab.replied("C1", 'put x "1 at 0"')).toBe("ok");
   await lab.page.getByText("The value is “1 at 0”, because keys have no versions here.").waitFor();

@@ -11,7 +11,7 @@ declare module "vitest" {
   export interface ProvidedContext {
     address: string;
     browser: string;
-    /** Whether this is `make proofs`, which draws every frame and adds cases. */
+    /** Whether this is `make proofs`, which runs in real time and adds cases. */
     proofs: boolean;
     /** The side that is delayed to find races: `page`, `test` or neither. */
     slow: string;
@@ -37,7 +37,7 @@ export const SIZES = {
   phone: { width: 390, height: 844 },
 } as const;
 export type Size = keyof typeof SIZES;
-/** Returns the cases of a test that repeats one mechanism: `make test` runs `always`, and the proofs add `inProofs`. */
+/** Returns the cases of a test that repeats one mechanism: `make test-all` runs `always`, and the proofs add `inProofs`. */
 export const cases = <const T>(always: readonly T[], inProofs: readonly T[]): T[] => [
   ...always,
   ...(inject("proofs") ? inProofs : []),

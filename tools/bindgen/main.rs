@@ -2,22 +2,31 @@
 //! `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` into the folder.
 
 use std::error::Error;
+use std::thread;
 use wasm_bindgen_cli_support::Bindgen;
 
-fn main() -> Result<(), Box<dyn Error>> {
-    let mut arguments = std::env::args().skip(1);
-    let folder = arguments.next().ok_or("name a folder to write into")?;
-    for argument in arguments {
-        let (module, name) = argument.split_once('=').ok_or("write MODULE.wasm=NAME")?;
-        Bindgen::new()
-            .input_path(module)
-            .out_name(name)
-            .web(true)?
-            .typescript(true)
-            .omit_default_module_path(false)
-            .remove_name_section(true)
-            .remove_producers_section(true)
-            .generate(&folder)?;
-    }
+type Failure = Box<dyn Error + Send + Sync>;
+
+fn main() -> Result<(), Failure> {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let (folder, modules) = arguments.split_first().ok_or("name a folder to write into")?;
+    thread::scope(|scope| {
+        let jobs: Vec<_> = modules.iter().map(|module| scope.spawn(|| bind(module, folder))).collect();
+        jobs.into_iter().try_for_each(|job| job.join().map_err(|_| "wasm-bindgen panicked")?)
+    })
+}
+
+fn bind(argument: &str, folder: &str) -> Result<(), Failure> {
+    let (module, name) = argument.split_once('=').ok_or("write MODULE.wasm=NAME")?;
+    Bindgen::new()
+        .input_path(module)
+        .out_name(name)
+        .web(true)?
+        .typescript(true)
+        .omit_default_module_path(false)
+        .demangle(false) // it takes seconds, and the names are removed
+        .remove_name_section(true)
+        .remove_producers_section(true)
+        .generate(folder)?;
     Ok(())
 }

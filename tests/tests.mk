@@ -115,8 +115,8 @@ $(OUT)/prove.ok: $(RUNNERS) | $(NATIVE)
 
 # With the profile and the options of the modules, it does not compile the core again. The proof `wasm-pack` runs it without them.
 $(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/wasm-pack.sh | $(WASM_PACK)
-	@$(tests) "wasm-pack test: the binding in headless Chrome" bash -c '. tools/wasm.sh && "$$@" "$${wasm_options[@]}"' - \
-		tools/wasm-pack.sh test --headless --chrome web --test browser --profile $$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick)
+	@$(tests) "wasm-pack test: the binding in headless Chrome" bash -c '. tools/wasm.sh && use_profile $$0 && "$$@" "$${wasm_options[@]}"' \
+		$$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick) tools/wasm-pack.sh test --headless --chrome web --test browser
 
 $(OUT)/journeys.ok: $(PAGE) $(SIMULATION) tests/page/journeys.test.ts $(call files,tests/page/support tests/page/vitest.config.ts tests/jobs)
 	@$(tests) "journeys through the page in a real browser" $(page_tests) journeys.test.ts
@@ -167,7 +167,7 @@ $(OUT)/clippy-stable.ok: $(CRATE) $(LABS)
 
 $(OUT)/clippy-wasm.ok: $(WASM)
 	@$(tool) "clippy has nothing to say of the code that only WebAssembly has" \
-		bash -c '. tools/wasm.sh && cargo clippy --target wasm32-unknown-unknown --profile wasm "$${wasm_options[@]}" "$$@"' - \
+		bash -c '. tools/wasm.sh && use_profile wasm && cargo clippy --target wasm32-unknown-unknown "$${wasm_options[@]}" "$$@"' - \
 		--package splitbrain-web --package splitbrain-script -- -D warnings
 
 $(OUT)/rustdoc.ok: $(CRATE) core/README.md

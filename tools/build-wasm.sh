@@ -15,7 +15,7 @@ target=${CARGO_TARGET_DIR:-target}
 built=wasm32-unknown-unknown/$profile
 bound=target/make/pkg
 rm -rf "$bound" && mkdir -p "$bound" web/pkg
-options=(--lib --target wasm32-unknown-unknown --profile "$profile" "${wasm_options[@]}")
+library=(--lib --target wasm32-unknown-unknown)
 bindgen=(--locked --quiet --manifest-path tools/bindgen/Cargo.toml --target-dir "$BINDGEN_HOME")
 
 # The builds run side by side, so each has a folder of its own. Each Cargo is a job of this shell, so that the trap reaches it.
@@ -29,14 +29,16 @@ else
     player=$target/player/wasm32-unknown-unknown/player/splitbrain_player.wasm
     # These two are built without the core's optional features, and optimised across crates, which makes them smaller and a step a tenth
     # quicker. SIMD copies 16 bytes at a time, which keeps the first load within its limit.
-    alone=(cargo rustc --crate-type cdylib)
-    "${alone[@]}" --package splitbrain-web --target-dir "$target/first" "${options[@]}" \
-        --config "$(rustflags "'-Cembed-bitcode=yes', '-Ctarget-feature=+simd128'")" -- -Clto=fat &
-    "${alone[@]}" --package splitbrain-player --target-dir "$target/player" --lib --target wasm32-unknown-unknown --profile player \
-        --config "$(rustflags "'-Ctarget-feature=+simd128'")" "${plain_options[@]}" &
+    alone=(cargo rustc --crate-type cdylib "${library[@]}" --config "$(rustflags "'-Ctarget-feature=+simd128'")")
+    use_profile wasm
+    "${alone[@]}" --package splitbrain-web --target-dir "$target/first" "${wasm_options[@]}" \
+        --config "$(rustflags "'-Cembed-bitcode=yes'")" -- -Clto=fat &
+    use_profile player
+    "${alone[@]}" --package splitbrain-player --target-dir "$target/player" "${wasm_options[@]}" &
 fi
 others=$(jobs -p)
-cargo build --package splitbrain-player --package splitbrain-extras --package splitbrain-script "${options[@]}" &
+use_profile "$profile"
+cargo build --package splitbrain-player --package splitbrain-extras --package splitbrain-script "${library[@]}" "${wasm_options[@]}" &
 for job in $! $others; do wait "$job"; done
 
 # Creates NAME.js, NAME.d.ts and NAME_bg.wasm of each.

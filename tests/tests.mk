@@ -2,14 +2,14 @@
 # forgets that.
 
 # `make test`: the three systems, from the core to the page, and both promises. A newcomer waits for it, so to add a stage, take one out.
-MISSION_STAGES := rust-unit browser promises engine sweep stories prove journeys subcommands
+MISSION_STAGES := rust-unit browser promises engine sweep stories prove page-unit journeys subcommands
 
 # `make test-all`: every stage. Each part can run on a machine of its own. Long stages come first, so that the short ones fill the end.
 STAGES.native := rust-unit engine addons-native engine-more stories sweep sweep-more prove doc-tests processes clippy clippy-stable rustdoc fmt architecture
 STAGES.command := go promises promises-more cli subcommands installed logs web-unit data-flow script package types lint tools
-STAGES.page := browser journeys embedding page-unit clippy-wasm protocols first-load page
+STAGES.page := browser journeys embedding page-unit page-unit-more clippy-wasm protocols first-load page
 TEST_STAGES := $(STAGES.native) $(STAGES.command) $(STAGES.page)
-CHECK_STAGES := rust-unit stories clippy page-unit web-unit types fmt lint architecture tools
+CHECK_STAGES := rust-unit stories clippy page-unit page-unit-more web-unit types fmt lint architecture tools
 
 # How often each command may compile the core, for any target and for the linter too. tests/budgets.json has the budgets of the stages.
 COMPILATIONS.test = $(if $(on_quick_modules),4,6)
@@ -118,6 +118,13 @@ $(OUT)/browser.ok: $(WASM) $(call files,tests/wasm tests/jobs) tools/wasm-pack.s
 	@$(tests) "wasm-pack test: the binding in headless Chrome" bash -c '. tools/wasm.sh && use_profile $$0 && "$$@" "$${wasm_options[@]}"' \
 		$$([ -e $(PUBLISHED_MARK) ] && echo wasm || echo quick) tools/wasm-pack.sh test --headless --chrome web --test browser
 
+PAGE_UNIT := $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/vite.config.ts tests/jobs tests/page/support) docs/embedding.md \
+	docs/playground.md docs/raft.md docs/key-value.md docs/mapreduce.md
+# The files of www/test that `make test` runs. `page-unit-more` runs every other one.
+MISSION_PAGE_UNIT := $(patsubst %,test/%.test.ts,console-line console-operations faults history jobs outbox partition running-jobs stepping)
+$(OUT)/page-unit.ok: $(PAGE_UNIT)
+	@$(tests) "unit tests of the page: operations, faults and jobs" $(BIN)/vitest run --root www $(MISSION_PAGE_UNIT)
+
 $(OUT)/journeys.ok: $(PAGE) $(SIMULATION) tests/page/journeys.test.ts $(call files,tests/page/support tests/page/vitest.config.ts tests/jobs)
 	@$(tests) "journeys through the page in a real browser" $(page_tests) journeys.test.ts
 
@@ -221,9 +228,8 @@ $(OUT)/promises-more.ok: $(PROMISES) $(call files,tests/page/support)
 
 # ---- The other stages of make test-all: the page -------------------------------------------------------------------------------
 
-$(OUT)/page-unit.ok: $(WASM) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/learn www/vite.config.ts tests/jobs tests/page/support) docs/embedding.md \
-		docs/playground.md docs/raft.md docs/key-value.md docs/mapreduce.md
-	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
+$(OUT)/page-unit-more.ok: $(PAGE_UNIT)
+	@$(tests) "the other unit tests of the page" $(BIN)/vitest run --root www $(MISSION_PAGE_UNIT:%=--exclude %)
 
 $(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/example-protocols/index.json $(wildcard tests/protocols/*.mjs) tools/serve.mjs | $(NATIVE)
 	@$(tests) "the example protocols take the same steps natively and in Chrome" \

@@ -218,6 +218,14 @@ test("a leader in the minority commits nothing, and follows the majority once th
     (servers) => servers.every(({ term, committed }) => term > old.term && committed === 1),
     "the minority catches up",
   );
+
+  // A partition replaces earlier cuts: only the links between the two pairs stay cut, and the bridge reaches everyone.
+  await lab.pause();
+  await lab.doBreak("Deafen the leader");
+  await page.keyboard.press("p");
+  await page.getByRole("dialog").getByRole("button", { name: "Bridge" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Partition", exact: true }).click();
+  expect(await page.getByText(/^Messages are blocked/).innerText()).toBe("Messages are blocked on 4 links");
 });
 
 // ── Key/value ──────────────────────────────────────────────────────────────────────────────────────────────────

@@ -314,3 +314,27 @@ fn describe_activity(doing: Doing) -> String {
         Doing::Reporting => "reports".to_owned(),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn a_submitted_job_keeps_its_options_and_the_line_numbers_of_its_splits() {
+        let submitted = json!({
+            "app": "sort",
+            "reduceTasks": 3,
+            "records": "lines",
+            "combine": true,
+            "skipBadRecords": true,
+            "inputs": [{ "name": "book", "text": "a\nb\n" }, { "name": "book", "text": "c\n", "firstLine": 3 }],
+        });
+        let job = serde_json::from_value::<JobInput>(submitted).unwrap().job();
+        let spec = job.spec();
+        assert_eq!((&spec.app, spec.reduce_tasks, spec.records), (&Program::Sort, 3, Records::Lines));
+        assert!(spec.combine && spec.skip_bad_records);
+        let starts: Vec<_> = spec.inputs.iter().map(|input| (input.file(), input.first_line())).collect();
+        assert_eq!(starts, [("book", 1), ("book", 3)]);
+    }
+}

@@ -105,6 +105,19 @@ mod tests {
     }
 
     #[test]
+    fn only_the_reply_to_the_named_client_is_dropped() {
+        let [other, named] = [NodeId(3), NodeId(4)];
+        let mut run = Run::open(Config { servers: 3, workers: 0, ..Config::default() }).unwrap();
+        run.run_until(Time(2_000_000), || true).unwrap();
+        run.drop_next_reply(Some(ReplyDrop { client: Some(named), isolate: false })).unwrap();
+        for (client, until, is_dropped) in [(other, 5_000_000, false), (named, 8_000_000, true)] {
+            run.act(Act::Append { client, key: "x".into(), value: "b".into() }).unwrap();
+            while !run.run_until(Time(until), || false).unwrap().done {}
+            assert_eq!(run.dropping().is_none(), is_dropped, "{client:?}");
+        }
+    }
+
+    #[test]
     fn a_dropped_reply_is_replayed_and_going_back_withdraws_a_request() {
         let mut run = retried(1, true);
         let mut again = Run::from_script(&run.script().unwrap(), Vec::new(), false).unwrap();

@@ -10,13 +10,16 @@ import { chapters } from "../build/texts.js";
 import type { Connection } from "../src/engine/connection.js";
 import { injectWorkerFault } from "../src/features/mapreduce/demonstrations/worker-faults.js";
 import { filesChange, inputChange } from "../src/features/mapreduce/input/choice.js";
+import { downloadOutput } from "../src/features/mapreduce/records/download.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
 import { jobStateOf } from "../src/features/mapreduce/state.js";
 import { countDone } from "../src/model/jobs.js";
+import { download } from "../src/ui/dom/dom.js";
 import { connect, connectTo, runUntil, viewOf } from "./connection.js";
 
 // Moby Dick is the only file that these tests download.
 vi.stubGlobal("fetch", async () => Response.json(chapters()));
+vi.mock(import("../src/ui/dom/dom.js"), async (original) => ({ ...(await original()), download: vi.fn() }));
 
 /** Makes each part an input of the next job. */
 function paste(connection: Connection, ...parts: string[]): void {
@@ -88,6 +91,17 @@ const reduce = (key, values) => values.length;`);
   const words = chapters().flatMap(({ text }) => text.match(/\p{Alphabetic}+/gu) ?? []);
   const whales = words.filter((word) => word === "whale");
   expect(await linesOfDraft(connection)).toContain(`whale ${whales.length}`);
+});
+
+test("the downloaded output has the whole of a value that is too long to show", async () => {
+  const connection = await connectTo("mapreduce");
+  paste(connection, "ab");
+  jobStateOf(connection).editProgram(`const map = (key, text, emit) => emit("long", text);
+const reduce = (key, [text]) => text.trim().repeat(5000);`);
+  await start(connection);
+  await finish(connection);
+  await downloadOutput(connection);
+  expect(download).toHaveBeenLastCalledWith("mapreduce-output.txt", [`long ${"ab".repeat(5000)}\n`]);
 });
 
 test("a job survives two crashes of workers whose disks hold its intermediate files", async () => {

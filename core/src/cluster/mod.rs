@@ -8,26 +8,17 @@
 //! same for the sharded key/value service.
 
 pub mod config;
-#[cfg(splitbrain_unstable)]
-pub mod initial;
-#[cfg(splitbrain_unstable)]
-pub mod topology;
-#[cfg(splitbrain_unstable)]
-mod costs;
 pub mod member;
 pub mod rules;
 pub mod quorum;
 pub mod roster;
 mod peers;
-#[cfg(splitbrain_unstable)]
-mod job_costs;
 pub mod attempts;
 pub mod act;
 pub mod protocol;
 mod monitor;
 pub mod examples;
 pub mod shards;
-mod mit;
 pub mod tester;
 pub mod watch;
 pub mod progress;
@@ -45,6 +36,8 @@ pub mod difference;
 pub use crate::compat::cluster::*;
 pub use act::Act;
 pub use config::Config;
+#[cfg(splitbrain_unstable)]
+pub use config::{initial, topology};
 pub use member::{Kind, Member};
 pub use roster::Roster;
 pub use watch::{Mark, MarkKind, Watch};

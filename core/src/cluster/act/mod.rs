@@ -8,7 +8,7 @@ mod named;
 mod clock;
 mod once;
 
-pub use super::mit::MitNetwork;
+pub use super::config::mit::MitNetwork;
 pub use crate::compat::act::*;
 pub(crate) use clock::clock_request;
 pub(super) use clock::intervention;

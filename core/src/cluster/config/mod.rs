@@ -1,5 +1,15 @@
 //! The configuration of a cluster: its size, its network and disks, and the settings of its protocols.
 
+#[cfg(splitbrain_unstable)]
+pub mod initial;
+#[cfg(splitbrain_unstable)]
+pub mod topology;
+#[cfg(splitbrain_unstable)]
+mod costs;
+#[cfg(splitbrain_unstable)]
+mod job_costs;
+pub(super) mod mit;
+
 use crate::base::rng::Ratio;
 use crate::base::time::Span;
 use crate::protocols::kv::Guests;
@@ -104,7 +114,7 @@ pub struct Config {
     /// The state in which each server starts; empty if all start with empty logs.
     #[cfg(splitbrain_unstable)]
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub logs: Vec<super::initial::ServerState>,
+    pub logs: Vec<initial::ServerState>,
     /// The bytes that each node can send in a second, and also receive; left out for no limit.
     #[cfg(splitbrain_unstable)]
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -116,7 +126,7 @@ pub struct Config {
     /// The racks or regions in which the nodes stand; left out if all links are alike.
     #[cfg(splitbrain_unstable)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub topology: Option<super::topology::Topology>,
+    pub topology: Option<topology::Topology>,
     /// True if waiting entries share a disk write and a message (dissertation §10.2.2).
     #[cfg(splitbrain_unstable)]
     #[serde(skip_serializing_if = "is_default")]

@@ -33,7 +33,7 @@ impl Config {
     }
 
     /// Returns for how many retry periods a piece can be queued, if every worker has as many pieces under way as it may.
-    pub(super) fn queue_periods(&self, worker: &mapreduce::Config) -> u32 {
+    pub(in crate::cluster) fn queue_periods(&self, worker: &mapreduce::Config) -> u32 {
         let queued = self.transfer_time(u64::from(worker.window) * u64::from(worker.chunk));
         let distance = self.longest_latency() - self.latency.1;
         ((queued + distance + distance).0 / worker.retry.0.0) as u32

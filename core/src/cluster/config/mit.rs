@@ -22,7 +22,7 @@ impl MitNetwork {
     ///
     /// Links are slower for a guest, a user's own Raft, which needs a millisecond for each message. With equally fast links, clients
     /// that wait for each other would agree on thousands of commands where MIT's tests see hundreds.
-    pub(super) fn quality(self, has_guest: bool) -> Quality {
+    pub(in crate::cluster) fn quality(self, has_guest: bool) -> Quality {
         let base_latency = (Span::ZERO, Span::millis(if has_guest { 12 } else { 2 }));
         let reliable = self == MitNetwork::Reliable;
         let delayed_replies =

@@ -1,7 +1,7 @@
 //! A run that starts from given logs.
 
-use super::config::{Config, is_default};
-use super::member::{Content, File, Member, MemberConfig};
+use super::{Config, is_default};
+use crate::cluster::member::{Content, File, Member, MemberConfig};
 use crate::node::{Files, NodeId};
 use crate::protocols::raft::{self, Entry, HardState, Log, Term};
 use crate::sim::World;
@@ -136,7 +136,7 @@ pub fn current_terms(servers: &[ServerState]) -> Vec<u64> {
 }
 
 /// Puts the servers of a new world into the states of `config.logs`.
-pub(super) fn restore(config: &Config, world: &mut World<Member>) -> Result<(), String> {
+pub(in crate::cluster) fn restore(config: &Config, world: &mut World<Member>) -> Result<(), String> {
     let servers = &config.logs;
     if !servers.is_empty() && (servers.len() != usize::from(config.servers) || config.program.is_some()) {
         return Err("`logs` needs one row for each server, and the built-in Raft".into());

@@ -1,8 +1,7 @@
 //! A cluster's settings for the cost model: their presets and their limits. `docs/costs.md` has the sources.
 
-use super::Config;
-use super::config::MapReduce;
 use super::topology::Topology;
+use super::{Config, MapReduce};
 use crate::base::time::Span;
 use crate::sim::Costs;
 use alloc::string::String;
@@ -46,7 +45,7 @@ impl Config {
     }
 
     /// Returns the part of the configuration that the cost model needs.
-    pub(super) fn costs(&self) -> Costs {
+    pub(in crate::cluster) fn costs(&self) -> Costs {
         let topology = self.topology.as_ref();
         // Without any of these settings the store keeps its single disk, so that saved runs replay.
         let is_timed =

@@ -7,8 +7,8 @@ use js_sys::Function;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 use splitbrain::base::json;
-use splitbrain::protocols::mapreduce::module::{self, Details, Module};
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Interpreter, Printed};
+use splitbrain::protocols::mapreduce::user_program::{self, Details, Module};
 use splitbrain::protocols::mapreduce::{Bytes, Engine, Program};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -67,7 +67,7 @@ impl Interpreter for JsInterpreter {
     }
 
     fn run_module(&self, module: &Module, call: &Call<'_>) -> Result<(Answer, Details), Failure> {
-        if !module::IS_BUILT {
+        if !user_program::IS_BUILT {
             return Err(unavailable("a module needs the `Playground` of splitbrain/extras"));
         }
         let request = Request { code: &module.code.text(), module: Some(module), call, console: false };

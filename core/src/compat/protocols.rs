@@ -20,6 +20,10 @@ pub(crate) mod kv {
 
 pub(crate) mod mapreduce {
     pub use crate::protocols::mapreduce::view::CoordinatorRole as Seat;
+    #[doc(no_inline)]
+    pub use crate::protocols::mapreduce::{
+        interpreter_cache as engine, replicated_state as kept, user_program as module,
+    };
 }
 
 pub(crate) mod scripted {

@@ -5,7 +5,7 @@ import { START } from "./clock.js";
 import { FOLDER, MemoryFile, resolve } from "./files.js";
 import { Exit, MAX_MEMORY_MIB, type Machine, type System, Unsupported } from "./machine.js";
 
-/** As in core/src/protocols/mapreduce/script.rs. */
+/** As in core/src/protocols/mapreduce/programs/script.rs. */
 export interface Failure {
   readonly kind: "program" | "thrown" | "wrong" | "fuel" | "output" | "memory" | "stack";
   readonly message: string;

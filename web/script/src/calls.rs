@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use rquickjs::Function;
 use splitbrain::protocols::mapreduce::keys;
-use splitbrain::protocols::mapreduce::module::{Details, Module};
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Printed};
+use splitbrain::protocols::mapreduce::user_program::{Details, Module};
 
 use crate::console::Console;
 use crate::failure::{failure, of_limit, shown, with_advice};

@@ -38,8 +38,8 @@ mod protocol;
 #[cfg(target_arch = "wasm32")]
 mod web;
 
-use splitbrain::protocols::mapreduce::module::{Details, Module};
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, Interpreter};
+use splitbrain::protocols::mapreduce::user_program::{Details, Module};
 
 pub use calls::run_with_console;
 pub use model::Model;

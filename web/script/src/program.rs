@@ -5,8 +5,8 @@ use std::rc::Rc;
 use rquickjs::convert::List;
 use rquickjs::function::IntoArgs;
 use rquickjs::{Coerced, Ctx, Error, FromJs, Function, IntoJs, Object, Result, Value};
-use splitbrain::protocols::mapreduce::module::Details;
 use splitbrain::protocols::mapreduce::script::{Failure, FailureKind};
+use splitbrain::protocols::mapreduce::user_program::Details;
 use splitbrain::protocols::mapreduce::{Module, keys};
 
 use crate::direct::array_of;

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
-use splitbrain::protocols::mapreduce::module::{Details, Module};
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Printed};
+use splitbrain::protocols::mapreduce::user_program::{Details, Module};
 
 use crate::calls::{Outcome, run_quickly};
 use crate::failure::failure;

@@ -2,9 +2,9 @@
 //! Messages, timers and disks are left to the worker.
 
 use super::counters::Counters;
-use super::engine::{Engine, Packed};
 use super::groups::{Group, Groups};
 use super::intermediate;
+use super::interpreter_cache::{Engine, Packed};
 use super::job::{Phase, Recipe};
 use super::keys;
 use super::program::{Complaint, Program, Sink};

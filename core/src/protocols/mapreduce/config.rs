@@ -1,8 +1,8 @@
 //! The configuration of the MapReduce nodes, and the requests and outputs that a coordinator exchanges with its host.
 
-use super::engine::Engine;
+use super::interpreter_cache::Engine;
 use super::job::{Job, JobError, JobId};
-use super::kept::{Keep, Kept};
+use super::replicated_state::{Keep, Kept};
 use super::rules::{Rule, Rules};
 use super::script::Failure;
 use crate::base::time::Span;

@@ -1,6 +1,6 @@
 //! A MapReduce job, the tasks that it is divided into, and the names of its files.
 
-use super::engine::Engine;
+use super::interpreter_cache::Engine;
 pub use super::program::Phase;
 use super::program::Program;
 use super::script::{Call, Failure, FailureKind};

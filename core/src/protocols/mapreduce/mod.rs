@@ -25,54 +25,48 @@
 //! skipping of bad records (§4.6) and [`counters`] (§4.9). Map output is kept in the store, as in the lab, or on the worker's
 //! own disk, as in the paper; if it is lost, the map runs again. A single coordinator loses its job when it crashes. Several
 //! coordinators can instead form a replicated group with one of them in charge; they store the state of the job outside
-//! themselves, as [`kept`] describes. A [`script`] is a program that the user writes; an [`engine`] runs it. A [`module`]
+//! themselves, as [`replicated_state`] describes. A [`script`] is a program that the user writes; an [`Engine`] runs it. A [`Module`]
 //! adds side files, [`keys`] that are arrays, and several steps, which run as a [`chain`] of jobs.
 //!
 //! By default tasks are scheduled as in the lab. With `Config::paper` the coordinator pings its workers instead of timing tasks out
 //! (§3.3), maps run near the replicas of their splits (§3.4), and reduce tasks fetch while maps still run (§5.3).
 
-pub mod program;
-pub mod script;
-pub mod module;
-pub mod keys;
-pub mod engine;
 pub mod job;
-pub mod chain;
-pub mod counters;
-pub mod message;
-#[cfg(splitbrain_unstable)]
-pub mod locality;
 pub mod coordinator;
 pub mod worker;
-mod running;
-pub mod kept;
-mod intermediate;
-mod groups;
-mod compute;
-pub mod local;
-pub mod inspect;
 pub mod store;
+pub mod message;
 mod calls;
+mod compute;
+mod groups;
+mod intermediate;
+#[cfg(splitbrain_unstable)]
+pub mod locality;
+pub mod counters;
 pub mod rules;
 pub mod note;
 pub mod view;
 pub mod config;
+mod programs;
+
+pub use coordinator::standby::replicated_state;
+pub use programs::{chain, inspect, interpreter_cache, keys, local, program, script, user_program};
 
 pub use crate::base::bytes::{Bytes, Hash};
 pub use crate::compat::protocols::mapreduce::*;
 pub use config::{Config, Disks, Nothing, Output, Refused, Request, Timer};
 pub use coordinator::{Coordinator, Journal, JournalFile};
 pub use counters::Counters;
-pub use engine::Engine;
-pub(crate) use engine::Packed;
+pub use interpreter_cache::Engine;
+pub(crate) use interpreter_cache::Packed;
 pub use job::{File, FileName, Input, Job, JobError, JobId, Phase, Recipe, Records, Spec, TaskId};
-pub use kept::{Keep, Kept};
 pub use message::{Answer, Assignment, Call, Ending, FileOutcome, FileRequest, Message, Move, Source};
-pub use module::Module;
 pub use note::Note;
 pub use program::Program;
+pub use replicated_state::{Keep, Kept};
 pub use rules::{Rule, Rules};
 pub use store::{Chunk, Store};
+pub use user_program::Module;
 pub use view::{
     CoordinatorRole, CoordinatorView, Doing, JobFailure, JobView, Run, Stage, StoreView, StoredFile, Task,
     TaskState, WorkerView,

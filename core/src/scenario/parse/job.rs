@@ -5,7 +5,7 @@ use super::syntax::LineError;
 use super::tokens::{number, split};
 use super::{Loaded, Read};
 use crate::base::unstable::with_remedy;
-use crate::protocols::mapreduce::{Input, Module, Program, Records, Spec, module};
+use crate::protocols::mapreduce::{Input, Module, Program, Records, Spec, user_program};
 use crate::scenario::job::EXAMPLES;
 use crate::scenario::{Beat, Statement};
 use alloc::format;
@@ -67,7 +67,7 @@ pub(super) fn submit(text: &str, _: Loaded<'_>) -> Result<Statement, LineError> 
 
 fn program_named(name: &str) -> Read<Program> {
     // The code of `program` is added from the line's block.
-    let modules = || EXAMPLES.iter().chain(&[("program", "")]).filter(|_| module::IS_BUILT);
+    let modules = || EXAMPLES.iter().chain(&[("program", "")]).filter(|_| user_program::IS_BUILT);
     let known = || {
         Program::PLAIN
             .iter()

@@ -4,11 +4,11 @@
 //! The table of tasks is only in memory. A coordinator that works alone and crashes therefore loses its job, and its view says
 //! so (§3.3: "our current implementation aborts the MapReduce computation if the master fails"). Its disk holds only the
 //! [`Journal`], with the number of accepted jobs, so that no job number and no folder is used twice. The
-//! `replica` module describes coordinators that survive a crash.
+//! `standby` module describes coordinators that survive a crash.
 //!
 //! The store here is the shared file system. An event is proposed to the replicas, if there are any, before `apply_event` applies it.
 
-mod replica;
+mod task_table;
 mod reports;
 #[cfg(splitbrain_unstable)]
 mod long_poll;
@@ -18,16 +18,16 @@ mod pings;
 mod placement;
 #[cfg(splitbrain_unstable)]
 mod shuffle;
+pub(super) mod standby;
 
 use super::calls::{Calls, Question};
 use super::chain;
 use super::config::{Config, Output, Refused, Request, Timer};
 use super::job::{File, FileName, Job, JobId, TaskId};
-use super::kept::Event;
 use super::message::{Answer, Call, FileOutcome, FileRequest, Message};
 use super::note::Note;
+use super::replicated_state::Event;
 use super::rules::{Rule, Rules};
-use super::running::Running;
 use super::view::{CoordinatorRole, CoordinatorView, Stage};
 use crate::base::time::Time;
 use crate::base::tree::Tree;
@@ -35,9 +35,10 @@ use crate::node::{Content, FileOp, Files, Input, Node, NodeId, Outbox};
 use alloc::rc::Rc;
 #[cfg(splitbrain_unstable)]
 pub use pings::PING_TIMEOUT;
-use replica::Replica;
 use reports::ReportId;
 use serde::{Deserialize, Serialize};
+use standby::Replica;
+use task_table::Running;
 
 /// A coordinator.
 #[derive(Clone, Debug, PartialEq, Eq)]

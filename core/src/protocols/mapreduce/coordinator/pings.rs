@@ -6,7 +6,7 @@
 use super::{Coordinator, Slot};
 use crate::base::time::{Span, Time};
 use crate::node::{NodeId, Outbox};
-use crate::protocols::mapreduce::kept::Event;
+use crate::protocols::mapreduce::replicated_state::Event;
 use crate::protocols::mapreduce::{Answer, Call, JobId, Message, Note, Rule, Task, Timer};
 use alloc::vec::Vec;
 

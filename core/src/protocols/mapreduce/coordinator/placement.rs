@@ -1,10 +1,10 @@
 //! Locality (§3.4): the coordinator puts replicas of the splits on the workers, and gives each worker the map whose input is nearest.
 
 use super::Coordinator;
+use super::task_table::Running;
 use crate::base::time::Time;
 use crate::node::{NodeId, Outbox};
 use crate::protocols::mapreduce::locality::{Locality, Racks, Replicas};
-use crate::protocols::mapreduce::running::Running;
 use crate::protocols::mapreduce::{File, Message, Note, Phase, Rule, Stage, TaskId, chain};
 use alloc::vec::Vec;
 

@@ -2,17 +2,17 @@
 //! or fails the job, and a map runs again if its output was lost.
 
 use super::Coordinator;
+use super::task_table::Running;
 use crate::base::time::Time;
 use crate::node::{NodeId, Outbox};
 use crate::protocols::mapreduce::calls::Question;
 use crate::protocols::mapreduce::config::{Output, Timer};
 use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::job::{JobId, Phase, TaskId};
-use crate::protocols::mapreduce::kept::Event;
 use crate::protocols::mapreduce::message::{Call, Ending, FileRequest};
 use crate::protocols::mapreduce::note::Note;
+use crate::protocols::mapreduce::replicated_state::Event;
 use crate::protocols::mapreduce::rules::Rule;
-use crate::protocols::mapreduce::running::Running;
 use crate::protocols::mapreduce::script::Failure;
 use crate::protocols::mapreduce::view::{CoordinatorRole, JobFailure, Stage, TaskState};
 

@@ -1,10 +1,10 @@
 //! The early shuffle (§5.3): reduce tasks are handed out after the first map, and the coordinator tells them of each further one (§3.2).
 
 use super::Coordinator;
+use super::task_table::Running;
 use crate::base::time::Time;
 use crate::node::{NodeId, Outbox};
 use crate::protocols::mapreduce::message::JobStatus;
-use crate::protocols::mapreduce::running::Running;
 use crate::protocols::mapreduce::{Answer, JobId, Message, Phase, Rule, Stage, TaskId};
 use alloc::rc::Rc;
 

@@ -3,8 +3,8 @@
 
 use super::simulator::{Simulator, Weather};
 use super::*;
-use crate::protocols::mapreduce::module::{Details, Position};
 use crate::protocols::mapreduce::script::{self, Failure, FailureKind, Interpreter};
+use crate::protocols::mapreduce::user_program::{Details, Position};
 
 /// A program of three steps, whose result depends on every input that a step can have:
 ///

@@ -3,7 +3,7 @@
 
 use super::simulator::worker;
 use super::*;
-use crate::protocols::mapreduce::kept::{Shared, SharedJob};
+use crate::protocols::mapreduce::replicated_state::{Shared, SharedJob};
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
 
 fn shared() -> Config {

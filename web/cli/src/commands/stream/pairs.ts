@@ -16,7 +16,7 @@ const INTEGER = /^-?\d+$/;
 /** Begins a key that is an array or null, and a value that is null or infinite. From another mapper, `null` and `[1]` are texts. */
 const MARK = "\x1f";
 
-/** Returns the field for the JSON of a key. Its first word makes the order of bytes that of core/src/protocols/mapreduce/keys.rs. */
+/** Returns the field for the JSON of a key. Its first word makes the order of bytes that of core/src/protocols/mapreduce/programs/keys.rs. */
 export const fieldOfJsonKey = (json: string): string => `${MARK}${sortable(JSON.parse(json))} ${json}`;
 
 const DOUBLE = Buffer.alloc(8);

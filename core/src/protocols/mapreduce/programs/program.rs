@@ -1,10 +1,10 @@
 //! The programs that a job can run. A program has a map and a reduce function; it is built in, or the user writes it.
 
-use super::counters::Counters;
 use super::keys;
-use super::module::Module;
+use super::user_program::Module;
 use crate::base::bytes::Bytes;
 use crate::base::time::Span;
+use crate::protocols::mapreduce::counters::Counters;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
@@ -327,7 +327,7 @@ fn addresses(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the host of a URL; an empty text if this is not a URL.
-pub(super) fn host(address: &str) -> &str {
+pub(in crate::protocols::mapreduce) fn host(address: &str) -> &str {
     let rest = address.strip_prefix("https://").or_else(|| address.strip_prefix("http://"));
     rest.and_then(|rest| rest.split('/').next()).unwrap_or_default()
 }

@@ -1,8 +1,8 @@
 //! Runs user code through an [`Interpreter`] and caches the answers, so that the code does not run twice for the same input.
 
-use super::module::Details;
 use super::program::Program;
 use super::script::{Answer, Call, Failure, FailureKind, Interpreter};
+use super::user_program::Details;
 use crate::base::bytes::{Bytes, Hash};
 use crate::base::fingerprint::fingerprint;
 use crate::base::tree::Tree;

@@ -3,19 +3,19 @@
 //!
 //! The coordinator has one timer for all timeouts; this module only records whether it is armed.
 
-use super::chain;
-use super::config::{Config, Disks};
-use super::counters::Counters;
-use super::engine::Engine;
-use super::job::{Job, JobId, Phase, TaskId};
-use super::message::{Assignment, Source};
-use super::rules::{Rule, Rules};
-use super::script::Failure;
-use super::view::{JobFailure, JobView, Run, Stage, Task, TaskState};
 use crate::base::summed::Summed;
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
 use crate::node::NodeId;
+use crate::protocols::mapreduce::chain;
+use crate::protocols::mapreduce::config::{Config, Disks};
+use crate::protocols::mapreduce::counters::Counters;
+use crate::protocols::mapreduce::interpreter_cache::Engine;
+use crate::protocols::mapreduce::job::{Job, JobId, Phase, TaskId};
+use crate::protocols::mapreduce::message::{Assignment, Source};
+use crate::protocols::mapreduce::rules::{Rule, Rules};
+use crate::protocols::mapreduce::script::Failure;
+use crate::protocols::mapreduce::view::{JobFailure, JobView, Run, Stage, Task, TaskState};
 use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::vec::Vec;

@@ -5,13 +5,13 @@
 //! sequential run, it also partitions the pairs, combines them and writes them as JSON.
 
 use super::chain;
-use super::compute::Compute;
-use super::counters::Counters;
-use super::engine::Engine;
-use super::job::{Job, JobId};
-use super::rules::Rules;
+use super::interpreter_cache::Engine;
 use super::script::Failure;
 use crate::base::bytes::Bytes;
+use crate::protocols::mapreduce::compute::Compute;
+use crate::protocols::mapreduce::counters::Counters;
+use crate::protocols::mapreduce::job::{Job, JobId};
+use crate::protocols::mapreduce::rules::Rules;
 use alloc::vec::Vec;
 
 /// The result of a local run.

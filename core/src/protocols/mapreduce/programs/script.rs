@@ -5,7 +5,7 @@
 //! and no network, and it limits steps instead of time. So the same call always has the same answer, unless it reaches a limit
 //! that depends on the machine ([`FailureKind::is_portable`]).
 
-use super::module::{Details, Module};
+use super::user_program::{Details, Module};
 use crate::base::fingerprint::wording;
 use alloc::string::String;
 use alloc::vec::Vec;

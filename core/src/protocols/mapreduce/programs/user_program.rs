@@ -3,8 +3,8 @@
 //! A `Program::Script` keeps the narrower rules of release 1.0, because a saved run replays the errors that they raise.
 
 use super::chain::Link;
-use super::counters::Counters;
 use crate::base::bytes::Bytes;
+use crate::protocols::mapreduce::counters::Counters;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -30,7 +30,7 @@ pub struct Module {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub position: Option<Position>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) link: Option<Link>,
+    pub(in crate::protocols::mapreduce) link: Option<Link>,
 }
 
 /// One round of one step, with the results of the job before it.

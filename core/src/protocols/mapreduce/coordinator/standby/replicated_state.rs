@@ -4,15 +4,15 @@
 //! change it only if it knows the latest state, and of two coordinators that both believe they are in charge, only one
 //! succeeds. The host of this crate provides the store, which must answer requests in the order in which they were sent.
 
-use super::chain;
-use super::config::Config;
-use super::counters::Counters;
-use super::job::{Job, JobId, Phase, TaskId};
-use super::message::Call;
-use super::view::JobFailure;
 use crate::base::json;
 use crate::base::time::Time;
 use crate::node::NodeId;
+use crate::protocols::mapreduce::chain;
+use crate::protocols::mapreduce::config::Config;
+use crate::protocols::mapreduce::counters::Counters;
+use crate::protocols::mapreduce::job::{Job, JobId, Phase, TaskId};
+use crate::protocols::mapreduce::message::Call;
+use crate::protocols::mapreduce::view::JobFailure;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -62,47 +62,47 @@ pub enum Kept {
     TooLong,
 }
 
-pub(super) const STATE: &str = "mapreduce/state";
+pub(in crate::protocols::mapreduce) const STATE: &str = "mapreduce/state";
 
 /// Returns the key under which a job is stored without its texts. The texts are in the shared file system.
-pub(super) fn job_key(id: JobId) -> Rc<str> {
+pub(in crate::protocols::mapreduce) fn job_key(id: JobId) -> Rc<str> {
     format!("mapreduce/job-{}", id.0).into()
 }
 
 /// The state that all coordinators share. It is stored as JSON.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Shared {
+pub(in crate::protocols::mapreduce) struct Shared {
     /// How often a coordinator has taken charge.
-    pub(super) epoch: u32,
+    pub(in crate::protocols::mapreduce) epoch: u32,
     /// How many jobs were ever accepted.
-    pub(super) jobs: u32,
+    pub(in crate::protocols::mapreduce) jobs: u32,
     /// The last job that was lost with its coordinator, until another job is accepted.
-    pub(super) died: Option<JobId>,
+    pub(in crate::protocols::mapreduce) died: Option<JobId>,
     /// The job that is running, or the last job that ran.
-    pub(super) job: Option<SharedJob>,
+    pub(in crate::protocols::mapreduce) job: Option<SharedJob>,
 }
 
 /// The part of a job's state that must survive its coordinator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct SharedJob {
-    pub(super) id: JobId,
+pub(in crate::protocols::mapreduce) struct SharedJob {
+    pub(in crate::protocols::mapreduce) id: JobId,
     /// When the job was accepted, by the clock of the coordinator in charge.
-    pub(super) submitted_at: Time,
+    pub(in crate::protocols::mapreduce) submitted_at: Time,
     /// True if the inputs are in the shared file system. Before that, only the coordinator that accepted the job has them.
-    pub(super) loaded: bool,
+    pub(in crate::protocols::mapreduce) loaded: bool,
     /// The completed tasks: phase, task number, the worker that completed it, and the number of its attempt.
-    pub(super) done: Vec<(Phase, u32, NodeId, u32)>,
-    pub(super) counters: Counters,
+    pub(in crate::protocols::mapreduce) done: Vec<(Phase, u32, NodeId, u32)>,
+    pub(in crate::protocols::mapreduce) counters: Counters,
     /// The map tasks whose output was lost, with the number of losses. Their counters have been added already.
-    pub(super) lost: Vec<(u32, u32)>,
+    pub(in crate::protocols::mapreduce) lost: Vec<(u32, u32)>,
     /// When the job ended.
-    pub(super) over_at: Option<Time>,
-    pub(super) failure: Option<JobFailure>,
+    pub(in crate::protocols::mapreduce) over_at: Option<Time>,
+    pub(in crate::protocols::mapreduce) failure: Option<JobFailure>,
 }
 
 /// A change of a job's state that must not be lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Event {
+pub(in crate::protocols::mapreduce) enum Event {
     /// A job was submitted.
     Claimed(Job),
     /// Its inputs are in the shared file system.
@@ -117,16 +117,16 @@ pub(super) enum Event {
 
 /// An event that the store has not recorded yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Proposal {
-    pub(super) event: Event,
+pub(in crate::protocols::mapreduce) struct Proposal {
+    pub(in crate::protocols::mapreduce) event: Event,
     /// True if the coordinator has applied the event already. This happens only while the rule
     /// `kept-before-counted` is off.
-    pub(super) is_applied: bool,
+    pub(in crate::protocols::mapreduce) is_applied: bool,
 }
 
 impl SharedJob {
     /// Returns a job without completed tasks.
-    pub(super) fn new(id: JobId, submitted_at: Time) -> SharedJob {
+    pub(in crate::protocols::mapreduce) fn new(id: JobId, submitted_at: Time) -> SharedJob {
         SharedJob { id, submitted_at, ..SharedJob::default() }
     }
 }
@@ -134,7 +134,7 @@ impl SharedJob {
 impl Shared {
     /// Returns the state that these events would give at the time `at`, as JSON for the store and as a value; `self` does not change.
     /// `reduces` is the number of reduce tasks of the running job.
-    pub(super) fn after_events(
+    pub(in crate::protocols::mapreduce) fn after_events(
         &self,
         at: Time,
         events: &[Proposal],
@@ -197,12 +197,12 @@ impl Shared {
     }
 
     /// Returns this state as JSON, the form in which the store holds it.
-    pub(super) fn text(&self) -> Rc<str> {
+    pub(in crate::protocols::mapreduce) fn text(&self) -> Rc<str> {
         serde_json::to_string(self).unwrap_or_default().into()
     }
 
     /// Parses the stored text. Any client of the store can overwrite it, so a text that cannot be parsed gives the initial state.
-    pub(super) fn read(text: &str) -> Shared {
+    pub(in crate::protocols::mapreduce) fn read(text: &str) -> Shared {
         json::read(text).unwrap_or_default()
     }
 }

@@ -1,14 +1,14 @@
 //! Repeats parts of a job outside the cluster, to explain them to a user. Programs are deterministic, so this gives what the workers got.
 //! No node uses this module.
 
-use super::compute::{Compute, Computed};
-use super::counters::Counters;
-use super::engine::Engine;
-use super::job::Job;
+use super::interpreter_cache::Engine;
 use super::program::{Program, Sink, host};
-use super::rules::Rules;
 use super::script::{Call, Failure, FailureKind};
 use crate::base::bytes::Bytes;
+use crate::protocols::mapreduce::compute::{Compute, Computed};
+use crate::protocols::mapreduce::counters::Counters;
+use crate::protocols::mapreduce::job::Job;
+use crate::protocols::mapreduce::rules::Rules;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 

@@ -3,20 +3,20 @@
 //! Every round of every step of a [`Module`] is a job with its own number. The coordinator starts it when the previous job is done. Its inputs
 //! are in the shared file system already, so the job has their names but not their texts.
 
-use super::counters::Counters;
-use super::engine::Engine;
-use super::job::{File, FileName, Input, Job, JobId, Records, Spec};
-use super::module::{Module, Position};
+use super::interpreter_cache::Engine;
 use super::program::Program;
 use super::script::{Call, Failure};
+use super::user_program::{Module, Position};
 use crate::base::bytes::{Bytes, Hash};
+use crate::protocols::mapreduce::counters::Counters;
+use crate::protocols::mapreduce::job::{File, FileName, Input, Job, JobId, Records, Spec};
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 /// What a later job of a chain knows of the first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Link {
+pub(in crate::protocols::mapreduce) struct Link {
     first: JobId,
     /// That job, without its program and its texts.
     original: Job,
@@ -47,7 +47,7 @@ pub fn split(program: &Program, job: JobId, map: u32) -> FileName {
 }
 
 /// Asks the program what follows the job `id`, which is done. Fails if its `until` fails, or has not held after too many rounds.
-pub(super) fn next(
+pub(in crate::protocols::mapreduce) fn next(
     job: &Job,
     id: JobId,
     counters: &Counters,
@@ -73,7 +73,7 @@ pub(super) fn next(
 }
 
 /// Returns the program with the previous job's output files, for a job that [`reads_original`].
-pub(super) fn with_output(program: &Program, files: &[Vec<u8>]) -> Program {
+pub(in crate::protocols::mapreduce) fn with_output(program: &Program, files: &[Vec<u8>]) -> Program {
     let mut module = program.module().cloned().unwrap_or_default();
     module.position.get_or_insert_default().output = Bytes::new(&files.concat());
     module.into()

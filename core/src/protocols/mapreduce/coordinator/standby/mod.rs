@@ -11,7 +11,10 @@
 //! The store here is the replicated key/value store. An event counts once `apply_event` has applied it. The epoch grows with each
 //! take-over.
 
+pub mod replicated_state;
+
 use super::Coordinator;
+use super::task_table::Running;
 use crate::base::json;
 use crate::base::time::{Span, Time};
 use crate::node::{NodeId, Outbox};
@@ -19,11 +22,12 @@ use crate::protocols::mapreduce::chain;
 use crate::protocols::mapreduce::config::{Config, Output, Refused, Timer};
 use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::job::{Job, JobError, JobId, TaskId};
-use crate::protocols::mapreduce::kept::{Event, Keep, Kept, Proposal, STATE, Shared, SharedJob, job_key};
 use crate::protocols::mapreduce::message::Message;
 use crate::protocols::mapreduce::note::Note;
+use crate::protocols::mapreduce::replicated_state::{
+    Event, Keep, Kept, Proposal, STATE, Shared, SharedJob, job_key,
+};
 use crate::protocols::mapreduce::rules::Rule;
-use crate::protocols::mapreduce::running::Running;
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
 use crate::protocols::mapreduce::view::{CoordinatorRole, JobFailure, Stage};
 use alloc::collections::VecDeque;

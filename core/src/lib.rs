@@ -123,6 +123,7 @@ pub mod describe;
 pub mod scenario;
 pub mod swarm;
 pub mod search;
+pub mod addons;
 mod compat;
 
 pub use crate::compat::root::*;

@@ -15,9 +15,9 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::Member;
 use splitbrain::cluster::member::Message;
 use splitbrain::node::{Effect, Input, NodeId};
-use splitbrain::protocols::kv::guest::{Guest, Program};
+use splitbrain::protocols::kv::guest::{Guest, GuestOptions, Program};
 use splitbrain::protocols::kv::{self, Command, Guests, Op, Reply};
-use splitbrain::protocols::raft::guest::{Call, GuestOptions};
+use splitbrain::protocols::raft::message::Call;
 use splitbrain::protocols::raft::{self, HardState, Raft, Timer, View};
 use splitbrain::sim::{Cause, Fate, Gate, Quality, Replies, Status, World, WorldEvent};
 

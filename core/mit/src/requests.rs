@@ -4,12 +4,12 @@ use super::labrpc::call_in;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
+use splitbrain::addons::go::goroutines;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::check::goroutines;
 use splitbrain::cluster::evidence::guest;
 use splitbrain::cluster::{Member, Roster};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::raft::guest::Call;
+use splitbrain::protocols::raft::message::Call;
 use splitbrain::sim::{Action, Cause, Gate, Status, World, WorldEvent};
 
 /// On our network a caller has given up by then.

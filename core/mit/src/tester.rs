@@ -16,7 +16,7 @@ use splitbrain::cluster::member::{Output, View};
 use splitbrain::cluster::{Act, Config, Member};
 use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::kv::Text;
-use splitbrain::protocols::kv::guest::Guest;
+use splitbrain::protocols::kv::guest::{Guest, GuestOptions};
 use splitbrain::protocols::kv::server::Host;
 use splitbrain::protocols::raft;
 use splitbrain::protocols::raft::log::{Index, Term};
@@ -147,7 +147,7 @@ impl Tester {
             // The servers hand their committed commands to the tester, and not to a key/value service.
             host: Host::Tester,
             // Options that apply only if the servers run a user's own Raft.
-            seating: raft::guest::GuestOptions::new(snapshots),
+            seating: GuestOptions::new(snapshots),
             ..Config::default()
         };
         let setup = setup.into();

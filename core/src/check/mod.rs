@@ -6,14 +6,12 @@
 //! the run, and a checkpoint can copy a checker cheaply.
 //!
 //! In reading order: [`raft`] checks the five properties of the Raft paper's Figure 3 and the promises on which they
-//! rest, and [`guest`] what shows of them in a user's program; [`service`] the key/value service; [`mapreduce`] jobs and
+//! rest; [`service`] the key/value service; [`mapreduce`] jobs and
 //! their files; [`liveness`] what must happen once faults have stopped; and [`stability`] that a stable leader is then not
 //! replaced; [`protocol`] what a user's protocol says of itself. Each reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] and
 //! [`history`] check histories of any system.
 
 pub mod raft;
-pub mod guest;
-pub mod goroutines;
 pub mod service;
 pub mod shards;
 pub mod mapreduce;

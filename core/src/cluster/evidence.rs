@@ -4,11 +4,12 @@
 use super::member::{Member, Message};
 use super::quorum::Quorum;
 use super::roster::{Roster, leader, server};
-use crate::check::{StepTime, goroutines};
+use crate::addons::go::goroutines;
+use crate::check::StepTime;
 use crate::node::{Effect, NodeId};
 use crate::protocols::kv::{self, guest::Guest};
 use crate::protocols::raft;
-use crate::protocols::raft::guest::{Call, Sort};
+use crate::protocols::raft::message::{Call, Sort};
 use crate::sim::{World, WorldEvent};
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::format;

@@ -4,6 +4,8 @@ use crate::check::Verdicts;
 use crate::check::linearizable::Checker;
 use crate::protocols::scripted::ProtocolError;
 
+#[doc(no_inline)]
+pub use crate::addons::go::goroutines;
 pub use crate::check::StepTime as Moment;
 
 /// The earlier name of [`protocol`](crate::check::protocol).
@@ -16,8 +18,12 @@ pub mod stays {
     pub use crate::check::stability::{LeaderStability as Together, PreVoteStability as Stays};
 }
 
-pub(crate) mod guest {
-    pub use crate::check::guest::{CHECKED as JUDGED, CHECKED_IN_A_SERVICE as JUDGED_IN_A_SERVICE};
+/// The earlier path of [`addons::go::check`](crate::addons::go::check).
+pub mod guest {
+    pub use crate::addons::go::check::{
+        CHECKED, CHECKED as JUDGED, CHECKED_IN_A_SERVICE, CHECKED_IN_A_SERVICE as JUDGED_IN_A_SERVICE,
+        Checker,
+    };
 }
 
 pub(crate) mod history {

@@ -1,11 +1,16 @@
 //! Earlier names in [`crate::protocols`].
 
-pub(crate) mod raft_guest {
-    pub use crate::protocols::raft::guest::{GuestOptions as Seating, WasmGuest as Hosted};
+pub(crate) mod raft {
+    /// The earlier path of [`addons::go`](crate::addons::go), and of the types that Raft and the key/value service share with it.
+    pub mod guest {
+        pub use crate::addons::go::{Program, WasmGuest, WasmGuest as Hosted, machines};
+        pub use crate::protocols::kv::guest::{GuestOptions, GuestOptions as Seating};
+        pub use crate::protocols::raft::message::{Call, Sort};
+    }
 }
 
 pub(crate) mod kv {
-    use crate::protocols::raft::guest::GuestOptions;
+    use crate::protocols::kv::guest::GuestOptions;
 
     #[doc(no_inline)]
     pub use crate::protocols::kv::guest as seat;

@@ -9,11 +9,11 @@ use crate::base::time::{Span, Time};
 use crate::cluster::Config;
 use crate::cluster::config::{Coordination, Program};
 use crate::node::NodeId;
+use crate::protocols::kv::guest::GuestOptions;
 use crate::protocols::kv::server::Reads;
 use crate::protocols::kv::store::Service;
 use crate::protocols::kv::{Guests, Mix};
 use crate::protocols::mapreduce::{Disks, Job};
-use crate::protocols::raft::guest::GuestOptions;
 use alloc::vec::Vec;
 
 /// The purposes of random draws. Each has its own source.

@@ -1,11 +1,11 @@
 //! A guest: a user's own Raft, which runs as the servers. It is a WebAssembly module of its own, which the page runs beside this
 //! one. This module gets it as an object that starts, feeds and copies processes.
 
+use splitbrain::addons::go::machines::{Instance, Machine, Program, Saved};
 use splitbrain::base::time::Time;
 use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
-use splitbrain::protocols::raft::guest::machines::{Instance, Machine, Saved};
-use splitbrain::protocols::raft::guest::{GuestOptions, Program};
+use splitbrain::protocols::kv::guest::GuestOptions;
 use splitbrain_mit::Finding;
 use splitbrain_mit::own_service::ServiceVariant;
 use splitbrain_web::error::Code;

@@ -2,7 +2,7 @@
 
 use crate::give;
 use serde::Serialize;
-use splitbrain::check::goroutines::{self, Goroutine};
+use splitbrain::addons::go::goroutines::{self, Goroutine};
 use splitbrain::cluster::evidence::guest;
 use splitbrain::node::NodeId;
 use splitbrain_web::Playground;

@@ -1,10 +1,11 @@
 //! Passes each step to the checkers that apply to the cluster.
 
 use super::step::{heard, touched, views};
+use crate::addons::go;
 use crate::check::mapreduce::{self as jobs, CoordinatorStep};
 use crate::check::protocol::ProtocolChecker;
 use crate::check::raft::{Cause as RaftCause, Disks, Turn};
-use crate::check::{StepTime, Verdicts, guest, raft, service};
+use crate::check::{StepTime, Verdicts, raft, service};
 use crate::cluster::config::Config;
 use crate::cluster::member::client::op;
 use crate::cluster::member::coordinator::Coordinator;
@@ -30,7 +31,7 @@ use alloc::rc::Rc;
 pub(super) struct Checkers {
     pub(super) verdicts: Verdicts,
     pub(super) raft: raft::Checker<kv::Command>,
-    pub(super) guests: guest::Checker<kv::Command>,
+    pub(super) guests: go::check::Checker<kv::Command>,
     pub(super) service: service::Checker,
     pub(super) jobs: jobs::Checker,
     pub(super) kinds: KindCheckers,
@@ -52,7 +53,7 @@ impl Checkers {
         Checkers {
             verdicts: Verdicts::new(),
             raft,
-            guests: guest::Checker::new(config.servers, |command| op(&command.op)),
+            guests: go::check::Checker::new(config.servers, |command| op(&command.op)),
             service: service::Checker::new(config.service),
             jobs: jobs::Checker::new(config.engine.clone(), config.map_output()),
             kinds: KindCheckers::default(),

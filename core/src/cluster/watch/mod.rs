@@ -27,9 +27,10 @@ use super::roster::Roster;
 use super::service::linearization::Linearization;
 use super::service::replicas::Replicas;
 use super::shards::Sharding;
+use crate::addons::go;
 use crate::check::assumptions::Breaches;
 use crate::check::protocol::ProtocolChecker;
-use crate::check::{Property, Verdicts, guest, raft, service};
+use crate::check::{Property, Verdicts, raft, service};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{self, JobId};
 use crate::protocols::raft::log::Log;
@@ -168,8 +169,8 @@ impl Watch {
             _ if matches!(property, Property::OneGroupServes | Property::OneChangeWins) => {
                 self.checkers.sharding.is_some()
             }
-            Some(_) if self.config.seating.service => guest::CHECKED_IN_A_SERVICE.contains(&property),
-            Some(_) => guest::CHECKED.contains(&property),
+            Some(_) if self.config.seating.service => go::check::CHECKED_IN_A_SERVICE.contains(&property),
+            Some(_) => go::check::CHECKED.contains(&property),
             None => property != Property::KeepsRunning,
         }
     }

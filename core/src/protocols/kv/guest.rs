@@ -1,13 +1,12 @@
 //! The interface between a key/value server and a guest: a user's own Raft program, which runs in place of our Raft.
 //!
-//! This module does not depend on the code that runs a guest ([`raft::guest`]). The caller who opens the run supplies that code, so an
+//! This module does not depend on the code that runs a guest (the add-on `go`). The caller who opens the run supplies that code, so an
 //! engine for our own Raft alone stays small.
 
 use super::session::Command;
 use super::store::{Op, Reply};
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node as _, NodeId, Outbox};
-use crate::protocols::raft::guest::GuestOptions;
 use crate::protocols::raft::log::Term;
 use crate::protocols::raft::{self, File, HardState, Raft, Role, Snapshot, View};
 use alloc::boxed::Box;
@@ -15,6 +14,7 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::{self, Debug};
+use serde::{Deserialize, Serialize};
 
 /// One server's running instance of a user's own Raft program.
 pub trait Guest: Debug {
@@ -62,6 +62,52 @@ pub trait Program {
     fn hash(&self) -> &str;
     /// Boots an instance for one server, from its saved state `durable`, if any. All its random numbers come from the seed.
     fn boot(&self, config: &raft::Config, seed: u64, durable: Option<&HardState<Command>>) -> Box<dyn Guest>;
+}
+
+/// The options with which a guest is run. The default is for saved runs that have no options; new runs use [`GuestOptions::new`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct GuestOptions {
+    /// True if the dates of the servers differ by about an hour each. Students seed their generator with the date in seconds. In MIT's
+    /// tests all servers share one generator; here equal dates would give all of them the same election timeouts.
+    pub dates_apart: bool,
+    /// True if `Snapshot` is called by the goroutine that reads the `applyCh`, between two commands, as in MIT's tests.
+    pub snapshots_between: bool,
+    /// True if the program is a whole key/value service: the servers run its server, and the clients its `Clerk`.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub service: bool,
+    /// True if a goroutine that waits in a loop without blocking is parked. Otherwise such a loop ends the program.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub parks_busy_waits: bool,
+    /// True if the seed delays goroutines at their start, at locks and at channels. It needs `parks_busy_waits`.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub delays_goroutines: bool,
+    /// The size of Raft's state near which such a service is asked to take a snapshot. It is copied from the cluster's configuration.
+    #[serde(skip)]
+    pub(crate) max_raft_state: Option<u64>,
+}
+
+impl GuestOptions {
+    /// Returns the options for a new run. `snapshots` is true if the service takes snapshots.
+    pub fn new(snapshots: bool) -> GuestOptions {
+        GuestOptions {
+            dates_apart: true,
+            snapshots_between: snapshots,
+            parks_busy_waits: true,
+            ..GuestOptions::default()
+        }
+    }
+
+    /// Returns the options for a new run in which the guest is a whole key/value service.
+    pub fn of_service() -> GuestOptions {
+        GuestOptions { service: true, ..GuestOptions::new(false) }
+    }
+
+    /// Returns true for the default options, which a saved run omits.
+    pub fn is_default(&self) -> bool {
+        *self == GuestOptions::default()
+    }
 }
 
 /// The guest program that all servers of a run use, with its seed and options. Programs are compared by their hashes.

@@ -39,7 +39,6 @@ pub mod snapshot;
 pub mod guest;
 mod rsm;
 mod backlog;
-mod wasm_guest;
 pub mod server;
 pub mod clerk;
 pub mod lock;

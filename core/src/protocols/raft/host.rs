@@ -270,7 +270,7 @@ pub enum File {
 }
 
 /// The chain hash of the snapshot in a state that a user's program has saved.
-pub(super) const SAVED_BY_GUEST: u64 = u64::MAX;
+pub(crate) const SAVED_BY_GUEST: u64 = u64::MAX;
 
 impl<C: Command> HardState<C> {
     /// Returns true if a user's program saved this state. Only the program can read what it saved, so the other fields are what it

@@ -1,7 +1,7 @@
 //! The messages between Raft servers (Figure 2). Messages are one-way. A reply repeats the parts of its request that
 //! the reader needs, so the reader can use it without remembering the request.
 
-pub use super::guest::{Call, Sort};
+pub use super::guest_call::{Call, Sort};
 use super::log::{Command, Index, Log, Term};
 use super::members::{Members, if_changed};
 use crate::base::bytes::Bytes;

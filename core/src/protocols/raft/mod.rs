@@ -74,7 +74,7 @@
 //! leader without a majority steps down. With `transfer`, a leader hands leadership to a server of the host's choice. With `change`, a
 //! leader changes the [`members`] of the cluster, by joint consensus or one server at a time (§6).
 //!
-//! A server can also run a Raft that a user wrote instead of this one: a [`guest`].
+//! A server can also run a Raft that a user wrote instead of this one: a *guest*. The add-on [`go`](crate::addons::go) runs it.
 //!
 //! # An election by hand
 //!
@@ -117,8 +117,9 @@ mod change;
 pub mod rules;
 pub mod note;
 pub mod view;
-pub mod guest;
+mod guest_call;
 
+pub use crate::compat::protocols::raft::*;
 pub use host::{Config, File, HardState, Output, Request, Timer};
 pub use log::{Command, Content, Entry, Index, Link, Log, Term};
 pub use members::Members;

@@ -8,7 +8,7 @@ use crate::cluster::member::phrases::{Names, Phrase as _, Sentence, Topic, entri
 use crate::cluster::member::turn::Turn;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Server};
-use crate::protocols::raft::guest::{Call, Sort};
+use crate::protocols::raft::message::{Call, Sort};
 use crate::protocols::raft::{Message, Role};
 use alloc::format;
 use alloc::rc::Rc;

@@ -2,8 +2,8 @@
 //!
 //! The server's Raft delivers its commands to the user's own code, so the engine sees no deliveries. Only the clients' answers are checked.
 
+use super::WasmGuest;
 use super::record::{Record, encode, event, report};
-use super::{GuestOptions, WasmGuest};
 use crate::base::bytes::Bytes;
 use crate::base::time::Time;
 use crate::node::Outbox;
@@ -16,24 +16,24 @@ use alloc::string::String;
 
 /// A method of the user's `Clerk`. The numbers are those that the Go side knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Method {
+pub(super) enum Method {
     Get = 0,
     Put = 1,
     Append = 2,
 }
 
 /// A call of the user's `Clerk`.
-pub(crate) struct Asked<'a> {
-    pub(crate) method: Method,
-    pub(crate) key: &'a str,
-    pub(crate) value: &'a str,
+pub(super) struct Asked<'a> {
+    pub(super) method: Method,
+    pub(super) key: &'a str,
+    pub(super) value: &'a str,
     /// The version that a put names; 0 where keys have none.
-    pub(crate) version: u64,
+    pub(super) version: u64,
 }
 
 /// What a method of the user's `Clerk` has returned.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Returned {
+pub(super) enum Returned {
     /// `OK`, with the value and the version that a get has read.
     Ok(String, u64),
     NoKey,
@@ -44,13 +44,6 @@ pub(crate) enum Returned {
 
 /// More than a cluster has clients.
 const MAX_CLIENTS: u64 = 32;
-
-impl GuestOptions {
-    /// Returns the options for a new run in which the guest is a whole key/value service.
-    pub fn of_service() -> GuestOptions {
-        GuestOptions { service: true, ..GuestOptions::new(false) }
-    }
-}
 
 impl<C: Command> WasmGuest<C> {
     /// Returns the event that boots a server of the service from its saved state.
@@ -74,7 +67,7 @@ impl<C: Command> WasmGuest<C> {
 
     /// Calls a method of the user's `Clerk`, and starts its process first if this is the client's first call since it booted. `boots` counts
     /// the client's boots from 1.
-    pub(crate) fn ask(&mut self, at: Time, boots: u64, asked: &Asked<'_>, out: &mut impl Outbox<Raft<C>>) {
+    pub(super) fn ask(&mut self, at: Time, boots: u64, asked: &Asked<'_>, out: &mut impl Outbox<Raft<C>>) {
         if self.process.past.is_empty() {
             self.start_process(at);
             // In MIT's tests all clerks share a process, so a counter in a global variable gives each its own id. To keep that true, the

@@ -3,8 +3,8 @@
 //! Such a server says whether it leads, and in which term. It sends messages, whose votes and terms can be read. And it delivers
 //! commands. How it gets there is its own affair: nothing is asked of its log, its timers or its indexes.
 
-use super::{Property, Server, Verdicts};
 use crate::base::tree::Tree;
+use crate::check::{Property, Server, Verdicts};
 use crate::node::NodeId;
 use crate::protocols::raft::log::{Command, Entry, Index, Log, Term};
 use crate::protocols::raft::message::{Call, Sort};
@@ -13,8 +13,6 @@ use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
-
-pub use crate::compat::check::guest::*;
 
 /// The properties that are checked when the servers run a user's program: those of this module and those of the service. The others
 /// are about what happens inside a server of ours.

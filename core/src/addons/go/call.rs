@@ -1,61 +1,12 @@
-//! The messages between guests: calls of each other's methods, and the replies. Their contents are the programs' own.
+//! Decodes and formats the messages between guests: calls of each other's methods, and the replies.
 
 use super::gob::{self, Field};
 use crate::base::bytes::Bytes;
 use crate::protocols::raft::log::Term;
+use crate::protocols::raft::message::{Call, Sort};
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
-use serde::{Deserialize, Serialize};
-
-/// A call of a method of another server, or its reply.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Call {
-    /// Identifies the calling process, so that a restarted server ignores replies to its calls from before the crash.
-    pub caller: u64,
-    /// The number of the call in that process.
-    pub number: u64,
-    /// The name of the method, such as `Raft.AppendEntries`.
-    pub method: Rc<str>,
-    /// The arguments, or what the method returned.
-    pub body: Bytes,
-    /// The kind of message.
-    pub sort: Sort,
-    /// The term in it; 0 if none was found.
-    pub term: Term,
-    /// In a reply: the term in the call that it answers.
-    pub asked_in: Term,
-    /// The fields in the body, in the program's own names.
-    #[serde(skip)]
-    pub(super) fields: Rc<[Field]>,
-}
-
-/// The kind of a message between guests, guessed from the names of its method and its fields.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Sort {
-    /// A candidate asks for a vote.
-    VoteRequest,
-    /// A server grants its vote.
-    Vote,
-    /// A server refuses its vote.
-    RefusedVote,
-    /// A leader sends an AppendEntries without entries.
-    Heartbeat,
-    /// A leader sends entries.
-    Entries,
-    /// A follower accepts an AppendEntries.
-    Acknowledgement,
-    /// A follower refuses an AppendEntries.
-    Refusal,
-    /// A leader sends a snapshot.
-    Snapshot,
-    /// A follower replies to a snapshot.
-    SnapshotReply,
-    /// A call of any other method.
-    Call,
-    /// The reply of any other method.
-    Reply,
-}
 
 impl Call {
     /// Creates the call of `method` with the gob-encoded arguments `body`. The process `caller` matches the reply by `number`.

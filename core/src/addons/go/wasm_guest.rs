@@ -1,20 +1,20 @@
-//! Implements the traits of [`super::guest`] for a guest that is compiled to WebAssembly.
+//! Implements the traits of [`kv::guest`](crate::protocols::kv::guest) for a guest that is compiled to WebAssembly.
 
-use super::guest::{Guest, Program};
-use super::session::Command;
-use super::store::{Op, Reply};
-use super::text::Text;
+use super::service::{Asked, Method, Returned};
+use super::{WasmGuest, machines};
 use crate::base::time::Time;
 use crate::node::{Effect, Input};
-use crate::protocols::raft::guest::service::{Asked, Method, Returned};
-use crate::protocols::raft::guest::{self, GuestOptions, WasmGuest};
+use crate::protocols::kv::guest::{Guest, GuestOptions, Program};
+use crate::protocols::kv::session::Command;
+use crate::protocols::kv::store::{Op, Reply};
+use crate::protocols::kv::text::Text;
 use crate::protocols::raft::{Config, HardState, Raft, View};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-impl Program for guest::Program {
+impl Program for machines::Program {
     /// Returns the hash of the program's file, by which programs are compared.
     fn hash(&self) -> &str {
         self.hash()

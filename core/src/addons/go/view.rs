@@ -1,10 +1,10 @@
 //! Builds a guest's view from its answers to `GetState`, from its messages, and from the fields of its memory.
 
 use super::WasmGuest;
-use super::call::{Call, Sort};
 use super::record::{Record, report};
 use crate::node::NodeId;
 use crate::protocols::raft::log::{Command, Entry, Index, Log, Term};
+use crate::protocols::raft::message::{Call, Sort};
 use crate::protocols::raft::snapshot::Snapshot;
 use crate::protocols::raft::view::{Progress, Role, Sending, Vote};
 use alloc::rc::Rc;

@@ -10,78 +10,38 @@
 //! whether it is a candidate, and which servers vote for it. Its log, its vote and its indexes are read from its memory by the names
 //! of its fields, and are missing in the [`View`] if those names are not recognised.
 //!
-//! [`Raft`]: super::Raft
+//! [`Raft`]: crate::protocols::raft::Raft
 
 mod call;
 mod gob;
 pub mod machines;
 mod process;
 mod record;
-mod seen;
-pub(crate) mod service;
+mod view;
+mod service;
+mod wasm_guest;
+pub mod check;
+pub mod goroutines;
 
-pub use crate::compat::protocols::raft_guest::*;
-pub use call::{Call, Sort};
 pub use machines::Program;
 
-use super::host::{Config, File, HardState, Output, Request, SAVED_BY_GUEST, Timer};
-use super::log::{Command, Index, Log, Term};
-use super::message::Message;
-use super::node::Raft;
-use super::snapshot::Snapshot;
-use super::view::View;
 use crate::base::bytes::Bytes;
 use crate::base::fingerprint::fingerprint;
 use crate::base::time::Time;
 use crate::node::{Effect, FileOp, Input, NodeId, Outbox};
+use crate::protocols::kv::guest::GuestOptions;
+use crate::protocols::raft::host::{Config, File, HardState, Output, Request, SAVED_BY_GUEST, Timer};
+use crate::protocols::raft::log::{Command, Index, Log, Term};
+use crate::protocols::raft::message::{Call, Message};
+use crate::protocols::raft::node::Raft;
+use crate::protocols::raft::snapshot::Snapshot;
+use crate::protocols::raft::view::View;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use process::Process;
 use record::{Record, encode, event, report};
-use serde::{Deserialize, Serialize};
-
-/// The options with which a guest is run. The default is for saved runs that have no options; new runs use [`GuestOptions::new`].
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct GuestOptions {
-    /// True if the dates of the servers differ by about an hour each. Students seed their generator with the date in seconds. In MIT's
-    /// tests all servers share one generator; here equal dates would give all of them the same election timeouts.
-    pub dates_apart: bool,
-    /// True if `Snapshot` is called by the goroutine that reads the `applyCh`, between two commands, as in MIT's tests.
-    pub snapshots_between: bool,
-    /// True if the program is a whole key/value service: the servers run its server, and the clients its `Clerk`.
-    #[serde(skip_serializing_if = "core::ops::Not::not")]
-    pub service: bool,
-    /// True if a goroutine that waits in a loop without blocking is parked. Otherwise such a loop ends the program.
-    #[serde(skip_serializing_if = "core::ops::Not::not")]
-    pub parks_busy_waits: bool,
-    /// True if the seed delays goroutines at their start, at locks and at channels. It needs `parks_busy_waits`.
-    #[serde(skip_serializing_if = "core::ops::Not::not")]
-    pub delays_goroutines: bool,
-    /// The size of Raft's state near which such a service is asked to take a snapshot. It is copied from the cluster's configuration.
-    #[serde(skip)]
-    pub(crate) max_raft_state: Option<u64>,
-}
-
-impl GuestOptions {
-    /// Returns the options for a new run. `snapshots` is true if the service takes snapshots.
-    pub fn new(snapshots: bool) -> GuestOptions {
-        GuestOptions {
-            dates_apart: true,
-            snapshots_between: snapshots,
-            parks_busy_waits: true,
-            ..GuestOptions::default()
-        }
-    }
-
-    /// Returns true for the default options, which a saved run omits.
-    pub fn is_default(&self) -> bool {
-        *self == GuestOptions::default()
-    }
-}
 
 /// One server's instance of a guest that is compiled to WebAssembly.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -103,12 +63,12 @@ pub struct WasmGuest<C: Command> {
     last_handle: i64,
     /// The indexes that it gave to commands, with their terms, as long as they are not applied.
     started: Vec<(Index, Term)>,
-    pub(crate) started_at: Option<i64>,
-    pub(crate) options: GuestOptions,
+    started_at: Option<i64>,
+    options: GuestOptions,
     /// The last two texts that it printed, each with the hash of the process after it. A step has at most two events.
-    pub(crate) printed: Vec<(u64, Rc<str>)>,
+    printed: Vec<(u64, Rc<str>)>,
     /// What the user's `Clerk` has returned, until the client takes it.
-    pub(crate) returned: Option<service::Returned>,
+    returned: Option<service::Returned>,
 }
 
 /// The bytes that a guest has given to the `Persister` of MIT's labs.
@@ -154,12 +114,7 @@ fn decode_snapshot(bytes: &Bytes) -> Option<Snapshot> {
 impl<C: Command> WasmGuest<C> {
     /// Creates the instance from `durable`, the state on its disk, which is none if it has saved nothing yet. `seed` is the seed of the
     /// run. The program begins to run at [`Input::Start`].
-    pub(crate) fn boot(
-        config: &Config,
-        program: &Program,
-        seed: u64,
-        durable: Option<&HardState<C>>,
-    ) -> WasmGuest<C> {
+    fn boot(config: &Config, program: &Program, seed: u64, durable: Option<&HardState<C>>) -> WasmGuest<C> {
         // All that the guest saved, its state included, is stored in the `snapshot` field of the `HardState`.
         let file = durable.and_then(|state| state.snapshot.as_ref());
         let saved = file.map(|file| Saved::from_file(&file.data)).unwrap_or_default();
@@ -195,22 +150,22 @@ impl<C: Command> WasmGuest<C> {
     }
 
     /// Returns the guest's Raft state, as far as the checkers and the page can see it.
-    pub(crate) fn view(&self) -> &View<C> {
+    fn view(&self) -> &View<C> {
         &self.view
     }
 
     /// Returns a hash of the program and of all its inputs so far. The program is deterministic, so the hash identifies its state.
-    pub(crate) fn chain(&self) -> u64 {
+    fn chain(&self) -> u64 {
         self.process.chain()
     }
 
     /// Returns the size of the state that the guest saved last, without the snapshot, in bytes.
-    pub(crate) fn state_size(&self) -> u64 {
+    fn state_size(&self) -> u64 {
         self.saved.state.len()
     }
 
     /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not change.
-    pub(crate) fn tell(&self, at: Time) -> [String; 2] {
+    fn tell(&self, at: Time) -> [String; 2] {
         let mut texts = [String::new(), String::new()];
         // The guest answers `TELL` with two `TOLD` records: its state (`a` is 0) and its stacks (`a` is 1).
         for record in self.process.query(at, &encode(event::TELL, [0; 3], &[])) {
@@ -222,14 +177,14 @@ impl<C: Command> WasmGuest<C> {
         texts
     }
 
-    pub(crate) fn held_locks(&self, at: Time) -> Option<String> {
+    fn held_locks(&self, at: Time) -> Option<String> {
         let answer = self.process.query(at, &encode(event::TELL, [0; 3], &[]));
         let locks = answer.iter().find(|record| record.op == report::LOCKS && !record.data.is_empty())?;
         Some(locks.data.text().into_owned())
     }
 
     /// Passes an input to the program, and turns the records of its answer into a new view and effects. `at` is this server's clock.
-    pub(crate) fn handle(&mut self, at: Time, input: Input<Raft<C>>, out: &mut impl Outbox<Raft<C>>) {
+    fn handle(&mut self, at: Time, input: Input<Raft<C>>, out: &mut impl Outbox<Raft<C>>) {
         let event = match input {
             Input::Start => self.start(at),
             Input::Message { from, body: Message::Guest(call) } => match self.event_of_call(from, &call) {
@@ -264,12 +219,12 @@ impl<C: Command> WasmGuest<C> {
     }
 
     /// Switches off the timeouts of the program's calls.
-    pub(crate) fn wait_for_replies(&mut self, at: Time, out: &mut impl Outbox<Raft<C>>) {
+    fn wait_for_replies(&mut self, at: Time, out: &mut impl Outbox<Raft<C>>) {
         self.feed(at, encode(event::WAIT_FOR_REPLIES, [0; 3], &[]), out);
     }
 
     /// Lets the program's call with this number return false.
-    pub(crate) fn fail_call(&mut self, at: Time, number: u64, out: &mut impl Outbox<Raft<C>>) {
+    fn fail_call(&mut self, at: Time, number: u64, out: &mut impl Outbox<Raft<C>>) {
         self.feed(at, encode(event::REPLY, [0, number as i64, 0], &[]), out);
     }
 

@@ -48,7 +48,7 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array | Pro
   "logs-etcd": { file: "texts/logs-etcd.json", make: texts(...ETCD_LOGS), isLarge: true },
   "logs-student": {
     file: "texts/logs-student.json",
-    make: texts("../src/features/server-logs/student.log"),
+    make: texts("../src/features/addons/server-logs/student.log"),
     isLarge: true,
   },
   shim: { file: "go/splitbrain_test.go", make: copy("../../web/go-host/go/splitbrain_test.go"), isLarge: true },

@@ -1,7 +1,7 @@
 import type { Feat } from "splitbrain";
 import { expect, test } from "vitest";
 import { Demonstrated } from "../src/engine/demonstrations/demonstrated.js";
-import { doneAfter, managed, parse, remember } from "../src/features/lessons/achievements.js";
+import { doneAfter, managed, parse, remember } from "../src/features/lessons/achievements/achievements.js";
 
 const feat = (name: string, step?: number): Feat => ({
   name,

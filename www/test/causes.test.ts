@@ -1,6 +1,6 @@
 import type { ToldStep } from "splitbrain";
 import { expect, test } from "vitest";
-import { inBrief } from "../src/features/steps/causes.js";
+import { inBrief } from "../src/features/run/steps/causes.js";
 
 const kinds = ["quiet", "disk", "election", "election", "election", "election", "quiet"];
 const chain = kinds.map((kind, i) => ({ kind, number: 70 - 10 * i }) as ToldStep);

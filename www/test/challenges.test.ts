@@ -5,15 +5,15 @@ import initExtras, * as wasm from "splitbrain/extras";
 import initScript, { runProtocol } from "splitbrain/script";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Extras } from "../src/engine/worker/contract.js";
-import { goalsOf, passes, refusal, scriptOf, testLevel } from "../src/features/workshop/challenge-checker.js";
-import { underSameExam, withoutExam } from "../src/features/workshop/challenge-exam.js";
+import { goalsOf, passes, refusal, scriptOf, testLevel } from "../src/features/addons/workshop/challenges/checker.js";
+import { underSameExam, withoutExam } from "../src/features/addons/workshop/challenges/exam.js";
 import {
   CHALLENGES,
   type Challenge,
   challengeNamed,
   examined,
   type Level,
-} from "../src/features/workshop/challenges.js";
+} from "../src/features/addons/workshop/challenges/challenges.js";
 
 const extras = wasm as unknown as Extras;
 const SEEDS = Number(process.env.SEEDS ?? 0);

@@ -1,8 +1,8 @@
 import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
 import { expect, test } from "vitest";
-import { Events } from "../src/features/diagram/events.js";
-import { type Excerpt, mermaid, shiviz, trace } from "../src/features/diagram/formats.js";
-import { along, followed, LIMITS, revealed, type Scale, timeAt } from "../src/features/diagram/picture.js";
+import { Events } from "../src/features/run/diagram/events.js";
+import { type Excerpt, mermaid, shiviz, trace } from "../src/features/run/diagram/formats.js";
+import { along, followed, LIMITS, revealed, type Scale, timeAt } from "../src/features/run/diagram/picture.js";
 import { panned, zoomed } from "../src/ui/bar-chart/window.js";
 
 const WORDS: DiagramWords = {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { wrap } from "../src/features/export/caption.js";
-import { SvgInk } from "../src/features/export/ink.js";
-import { svgDocument, tag } from "../src/features/export/svg.js";
+import { wrap } from "../src/features/run/export/caption.js";
+import { SvgInk } from "../src/features/run/export/ink.js";
+import { svgDocument, tag } from "../src/features/run/export/svg.js";
 
 test("an SVG picture holds text as text, and nothing that XML forbids", () => {
   const ink = new SvgInk();

@@ -1,9 +1,9 @@
 import type { Flight } from "splitbrain";
 import { expect, test } from "vitest";
-import type { Context } from "../src/features/stage/context.js";
-import { caught, isLasso } from "../src/features/stage/lasso.js";
-import { meaning } from "../src/features/stage/strokes.js";
-import { pull } from "../src/model/pull.js";
+import type { Context } from "../src/features/raft/ring/context.js";
+import { caught, isLasso } from "../src/features/raft/ring/lasso.js";
+import { meaning } from "../src/features/raft/ring/strokes.js";
+import { pull } from "../src/model/message-drag.js";
 
 const circle = (part: number, r = 50) =>
   Array.from({ length: 21 }, (_, i) => {

@@ -6,7 +6,7 @@ import {
   MIN_READING_MS,
   readingTime,
   type Sentence,
-} from "../src/features/headline/hold.js";
+} from "../src/features/run/headline/hold.js";
 import { headline } from "../src/model/headline.js";
 import type { View } from "../src/model/view.js";
 

@@ -3,7 +3,7 @@
 import { inputFile, inputsOf } from "@splitbrain/shared/jobs/splits.js";
 import type { Config } from "splitbrain";
 import { expect, test } from "vitest";
-import { inputOf, jobsIn, optionsOf, ownInputOf, programOf, type SavedJob } from "../src/features/mapreduce/brought.js";
+import { inputOf, jobsIn, optionsOf, ownInputOf, programOf, type SavedJob } from "../src/features/mapreduce/saved-jobs.js";
 import { clusterOf, configFor, isSameCluster } from "../src/features/mapreduce/cluster.js";
 import { choiceOf, FIRST_DRAFT, type JobDraft } from "../src/features/mapreduce/job-draft.js";
 import { isFromHeader } from "../src/features/mapreduce/problem.js";

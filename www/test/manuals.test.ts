@@ -8,7 +8,7 @@ import keyValue from "../../docs/key-value.md?raw";
 import mapreduce from "../../docs/mapreduce.md?raw";
 import playground from "../../docs/playground.md?raw";
 import raft from "../../docs/raft.md?raw";
-import { GROUPS, type Group, NODES, OMITTED, type Setting } from "../src/features/runs/settings.js";
+import { GROUPS, type Group, NODES, OMITTED, type Setting } from "../src/features/run/setup/settings.js";
 import { commandsOf, type Service } from "../src/model/console-command.js";
 import { PLACES } from "../src/model/places.js";
 

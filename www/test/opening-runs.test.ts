@@ -9,7 +9,7 @@ import { openLink } from "../src/app/shell/address.js";
 import type { Connection } from "../src/engine/connection.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
 import { jobStateOf } from "../src/features/mapreduce/state.js";
-import { moved, periods } from "../src/features/timeline/periods.js";
+import { moved, periods } from "../src/features/run/timeline/periods.js";
 import { whatNext } from "../src/model/jobs.js";
 import { nameIn } from "../src/model/view.js";
 import { advance, connect, connectTo, runUntil, viewOf } from "./connection.js";

@@ -1,6 +1,6 @@
 import type { LabTest, TestNote } from "splitbrain/extras";
 import { expect, test } from "vitest";
-import { noteLanes, ourTests, rowName, rowsOf } from "../src/features/history/record-chart.js";
+import { noteLanes, ourTests, rowName, rowsOf } from "../src/features/addons/histories/record-chart.js";
 
 const tests = [
   "TestReElection2A",

@@ -3,7 +3,7 @@
 import { span } from "@splitbrain/shared/format.js";
 import type { Action, Flight, Frame, Node } from "splitbrain";
 import { travelled } from "./geometry/flight.js";
-import { HOLD_PART, retimed } from "./pull.js";
+import { HOLD_PART, retimed } from "./message-drag.js";
 import { isolated, timersOf, toggles, whyNothing } from "./toggles.js";
 import { nameIn } from "./view.js";
 

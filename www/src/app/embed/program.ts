@@ -2,10 +2,10 @@
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { ReactiveController } from "lit";
-import type { EditorPane } from "../../features/workshop/editor-pane.js";
-import { lineAt, toggled } from "../../features/workshop/edits.js";
-import { refusal } from "../../features/workshop/trial.js";
-import { type Workshop, workshopOf } from "../../features/workshop/workshop.js";
+import type { EditorPane } from "../../features/addons/workshop/editor/editor-pane.js";
+import { lineAt, toggled } from "../../features/addons/workshop/edits.js";
+import { refusal } from "../../features/addons/workshop/trial.js";
+import { type Workshop, workshopOf } from "../../features/addons/workshop/workshop.js";
 import { type Host, needsConsent } from "./opening.js";
 
 /** A text in quotes, as in the line `change` of a story: as in JSON, or as it is between single quotes. */

@@ -3,7 +3,7 @@
 
 import type { Cluster, ImageFormat, ImageOptions } from "splitbrain/element";
 import { clock, type Timer, tracked } from "../../engine/clock.js";
-import type { Clip } from "../../features/export/export.js";
+import type { Clip } from "../../features/run/export/export.js";
 import { PARTS } from "../../model/parts.js";
 import { declarations } from "../../ui/style/palette.js";
 import type { Figure } from "../figure/figure.js";
@@ -158,7 +158,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   }
 
   async toBlob(format: ImageFormat, options?: ImageOptions): Promise<Blob> {
-    const { blobOf } = await tracked(import("../../features/export/export.js"));
+    const { blobOf } = await tracked(import("../../features/run/export/export.js"));
     return blobOf(await this.source(), format, options);
   }
 

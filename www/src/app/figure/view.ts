@@ -90,8 +90,8 @@ export class FigureView extends Workspace {
       this.scenes.figure = { from: range.from.at, to: range.to.at };
     }
     const nodes = ringOf(this.connection.view?.frame ?? { nodes: [] });
-    if (this.scenes.showsLogsOnly) await downloaded(tracked(import("../../features/stage/log-grid.js")));
-    if (nodes.some(({ kind }) => kind !== "server")) await downloaded(tracked(import("../../features/stage/other.js")));
+    if (this.scenes.showsLogsOnly) await downloaded(tracked(import("../../features/raft/ring/log-grid.js")));
+    if (nodes.some(({ kind }) => kind !== "server")) await downloaded(tracked(import("../../features/raft/ring/other.js")));
     this.requestUpdate();
     await this.drawn();
     this.style.setProperty("--wanted", `${Math.ceil(this.picture?.wantedHeight ?? ringHeight(nodes.length))}px`);
@@ -131,7 +131,7 @@ export class FigureView extends Workspace {
     const { connection } = this;
     const { unconfirmed } = this.figure;
     const ask = () =>
-      downloaded(tracked(import("../../features/runs/consent.js"))).then(
+      downloaded(tracked(import("../../features/run/setup/consent.js"))).then(
         () => connection.askConsent(unconfirmed),
         connection.showError,
       );

@@ -12,7 +12,7 @@ import { type RunFile, readText } from "../../ui/files/read.js";
 import type { Page } from "../page.js";
 import { loadWorkshop } from "../shell/load-later.js";
 
-export const loadLogs = () => tracked(import("../../features/server-logs/view.js")).catch(() => null);
+export const loadLogs = () => tracked(import("../../features/addons/server-logs/view.js")).catch(() => null);
 
 export async function openFiles(
   page: Page,

@@ -27,23 +27,23 @@ interface Content {
 }
 
 const experiment = (name?: string): Content => ({
-  load: () => tracked(import("../../features/experiment/page.js")),
+  load: () => tracked(import("../../features/run/experiment/page.js")),
   draw: ({ page, section }) => html`<sb-experiments .places=${page} .name=${name ?? section}></sb-experiments>`,
 });
 
 export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
   learn: {
-    load: () => tracked(import("../../features/lessons/catalogue.js")),
+    load: () => tracked(import("../../features/lessons/catalogue/catalogue.js")),
     draw: ({ connection, visited, section }) =>
       html`<sb-learn .connection=${connection} .visited=${visited} .section=${section}></sb-learn>`,
   },
   drawing: {
-    load: () => tracked(import("../../features/drawing/page.js")),
+    load: () => tracked(import("../../features/addons/log-questions/page.js")),
     draw: ({ connection, shownLast, section }) =>
       html`<sb-drawing .connection=${connection} .run=${shownLast} .section=${section}></sb-drawing>`,
   },
   practice: {
-    load: () => tracked(import("../../features/drawing/practice.js")),
+    load: () => tracked(import("../../features/addons/log-questions/practice.js")),
     draw: ({ connection, section }) => html`<sb-practice .connection=${connection} .section=${section}></sb-practice>`,
   },
   experiments: experiment(),
@@ -51,11 +51,11 @@ export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
   sort: experiment("sort"),
   logs: {
     // The section holds log patterns.
-    load: async (section) => void (await tracked(import("../../features/server-logs/view.js"))).receive([], section),
+    load: async (section) => void (await tracked(import("../../features/addons/server-logs/view.js"))).receive([], section),
     draw: ({ connection, theme }) => html`<sb-server-logs .connection=${connection} .theme=${theme}></sb-server-logs>`,
   },
   histories: {
-    load: () => tracked(import("../../features/history/page.js")),
+    load: () => tracked(import("../../features/addons/histories/page.js")),
     draw: ({ theme }) => html`<sb-histories .theme=${theme}></sb-histories>`,
   },
 };

@@ -4,8 +4,8 @@ import { tracked } from "../../engine/clock.js";
 import { listing } from "../../engine/stories.js";
 import { catalogueOf, entriesIn, lessonsIn } from "../../features/lessons/entries.js";
 import { addServer } from "../../features/raft/add-server.js";
-import { loadExamples } from "../../features/workshop/examples.js";
-import { CHALLENGE, ownProtocols, STARTER } from "../../features/workshop/sources.js";
+import { loadExamples } from "../../features/addons/workshop/examples.js";
+import { CHALLENGE, ownProtocols, STARTER } from "../../features/addons/workshop/sources.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { addressOf, PLACES, type PlaceId } from "../../model/places.js";
 import type { Page } from "../page.js";
@@ -196,7 +196,7 @@ async function learning(page: Page): Promise<Entry[]> {
 async function protocols(page: Page): Promise<Entry[]> {
   const [examples, { CHALLENGES }] = await Promise.all([
     loadExamples(),
-    tracked(import("../../features/workshop/challenges.js")),
+    tracked(import("../../features/addons/workshop/challenges/challenges.js")),
   ]);
   const entry = (group: Group, key: string, title: string, about: string): Entry => ({
     group,

@@ -4,7 +4,7 @@
 import { inWords } from "@splitbrain/shared/format.js";
 import type { Rule } from "splitbrain";
 import { preview } from "../../engine/preview.js";
-import { carryOut } from "../../features/faults/carry-out.js";
+import { carryOut } from "../../features/run/faults/carry-out.js";
 import { faultsOf, type Offer } from "../../model/fault-table.js";
 import { once } from "../../model/once.js";
 import { PLACES, type RunPlace } from "../../model/places.js";

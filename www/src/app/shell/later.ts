@@ -1,23 +1,23 @@
 // The panels, dialogs and menus that the page loads after its first picture: they are shown only after a click.
 
-import "../../features/search/checks-panel.js";
-import "../../features/history/panel.js";
-import "../../features/inspector/inspector.js";
+import "../../features/run/search/checks-panel.js";
+import "../../features/addons/histories/panel.js";
+import "../../features/run/inspector/inspector.js";
 import "../../features/key-value/panel.js";
-import "../../features/labs/panel.js";
+import "../../features/addons/go-labs/panel.js";
 import "../../features/raft/logs-panel.js";
 import "../../features/mapreduce/panel.js";
 import "../../features/raft/rules-panel.js";
-import "../../features/steps/panel.js";
-import "../../features/lessons/achievement-card.js";
-import "../../features/runs/consent.js";
+import "../../features/run/steps/panel.js";
+import "../../features/lessons/achievements/card.js";
+import "../../features/run/setup/consent.js";
 import "./beside-ring.js";
 import "./help.js";
-import "../../features/faults/link-menu.js";
+import "../../features/run/faults/link-menu.js";
 import "../../features/lessons/narrator.js";
-import "../../features/runs/new-run.js";
+import "../../features/run/setup/new-run.js";
 import "../../features/raft/members-dialog.js";
-import "../../features/faults/partition.js";
+import "../../features/run/faults/partition.js";
 import "../share/share.js";
 
 export { openLinked, reopen } from "../../features/lessons/linked.js";

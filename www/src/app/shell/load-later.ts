@@ -9,7 +9,7 @@ export const loadLater = () => tracked(import("./later.js")).catch(() => null);
 
 /** Imports the workshop. Rejects with a message for the user if it cannot be downloaded. */
 export const loadWorkshop = () =>
-  tracked(import("../../features/workshop/layout.js")).catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
+  tracked(import("../../features/addons/workshop/layout.js")).catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
 
 /** Milliseconds after the first picture until the remaining panels are loaded, so that they are there without a network. */
 const LOAD_REST_AFTER_MS = 4_000;

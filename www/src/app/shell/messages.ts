@@ -2,7 +2,7 @@
 
 import { html, nothing } from "lit";
 import type { Connection } from "../../engine/connection.js";
-import { doneAfter } from "../../features/lessons/achievements.js";
+import { doneAfter } from "../../features/lessons/achievements/achievements.js";
 import { bisect } from "../../model/bisect.js";
 import type { Workspace } from "../workspace.js";
 

@@ -3,7 +3,7 @@
 import { beforePaint, clock } from "../../engine/clock.js";
 import type { KeyValue } from "../../features/key-value/panel.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
-import type { Steps } from "../../features/steps/panel.js";
+import type { Steps } from "../../features/run/steps/panel.js";
 import type { Tab } from "../../model/parts.js";
 import { PLACES } from "../../model/places.js";
 import { DETAILS, type Section, toolsOf } from "../../model/sections.js";

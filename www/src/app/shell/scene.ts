@@ -11,7 +11,7 @@ import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 import { Controller, redraws } from "./controller.js";
-import "../../features/stage/stage.js";
+import "../../features/raft/ring/stage.js";
 
 interface Picture {
   readonly name: string;
@@ -51,7 +51,7 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
     name: "Service",
     title: "The clients, and each server's log and store",
     fits: ({ servers, clients, protocol, program }) => servers > 0 && clients > 0 && !protocol && !program,
-    load: () => tracked(import("../../features/service/service.js")),
+    load: () => tracked(import("../../features/key-value/picture/service.js")),
     draw: ({ connection, selection, presenter, scenes }, theme) =>
       html`<sb-service ?figure=${scenes.figure} .connection=${connection} .view=${presenter.isOn ? null : connection.view} .selected=${selection.selected}
         .followed=${selection.followed} .playing=${connection.playing} .theme=${theme}></sb-service>`,
@@ -59,7 +59,7 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
   diagram: {
     name: "Diagram",
     title: "Messages over time, with a lane for each node",
-    load: () => tracked(import("../../features/diagram/diagram.js")),
+    load: () => tracked(import("../../features/run/diagram/diagram.js")),
     draw: ({ connection, panels, place, scenes }, theme) =>
       html`<sb-diagram .connection=${connection} .view=${panels.view} .theme=${theme} ?embedded=${!place}
         .range=${scenes.figure}></sb-diagram>`,
@@ -67,7 +67,7 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
   compare: {
     name: "Compare",
     title: "This run beside another branch of it",
-    load: () => tracked(import("../../features/compare/beside.js")),
+    load: () => tracked(import("../../features/run/compare/comparison.js")),
     // Its stages move in every animation frame.
     draw: ({ connection }, theme) =>
       html`<sb-beside .connection=${connection} .view=${connection.view} .theme=${theme}></sb-beside>`,

@@ -6,8 +6,8 @@ import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 import { drawHeal } from "./faults.js";
 import { drawAchievement } from "./messages.js";
-import "../../features/timeline/time-bar.js";
-import "../../features/timeline/timeline.js";
+import "../../features/run/timeline/time-bar.js";
+import "../../features/run/timeline/timeline.js";
 
 const ONLY_PLAY: ReadonlySet<Control> = new Set();
 

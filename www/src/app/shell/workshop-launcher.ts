@@ -1,6 +1,6 @@
 // Shows the workshop while the run has a protocol. Its code is downloaded with the first such run.
 
-import type { WorkshopLayout } from "../../features/workshop/layout.js";
+import type { WorkshopLayout } from "../../features/addons/workshop/layout.js";
 import type { View } from "../../model/view.js";
 import { Controller, redraws } from "./controller.js";
 import { loadWorkshop } from "./load-later.js";

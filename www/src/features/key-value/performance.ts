@@ -10,9 +10,9 @@ import type { View } from "../../model/view.js";
 import { isChecked, textOf } from "../../ui/dom/dom.js";
 import "../../ui/model-limits.js";
 import { Panel } from "../../ui/panel.js";
-import "../runs/deployment.js";
+import "../run/setup/deployment.js";
 import { beforePaint } from "../../engine/clock.js";
-import { GROUPS } from "../runs/settings.js";
+import { GROUPS } from "../run/setup/settings.js";
 
 /** The values are as large as in the measurements of the dissertation (§10.3). */
 const NO_LOAD: Concurrent = { requests: 0, writes: 1000, valueBytes: 1024 };

@@ -8,7 +8,7 @@ import { extras } from "../../engine/extras.js";
 import { isChecked } from "../../ui/dom/dom.js";
 import { Styled } from "../../ui/panel.js";
 import { progress, saveProgress } from "../../ui/progress.js";
-import { managed } from "./achievements.js";
+import { managed } from "./achievements/achievements.js";
 
 @customElement("sb-free-play")
 export class FreePlay extends Styled {

@@ -77,7 +77,7 @@ export async function reopen(
   connection: Connection,
   { run, story: text }: Pick<SavedSession, "run" | "story">,
 ): Promise<void> {
-  await (await tracked(import("../labs/guest-tests.js"))).restoreGuest();
+  await (await tracked(import("../addons/go-labs/guest-tests.js"))).restoreGuest();
   if (text === null) return connection.restore(run);
   const { stories } = await listing();
   // The story was open before the reload, so its code was allowed to run.

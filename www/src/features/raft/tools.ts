@@ -13,8 +13,8 @@ import { Panel } from "../../ui/panel.js";
 import { warning } from "../../ui/show-me/style.js";
 import { PRODUCER, type ServiceStaging } from "../key-value/demonstrations/staging.js";
 import { drawWarning } from "../key-value/what-if.js";
-import { drawRecent } from "../steps/recent.js";
-import { stepStyle } from "../steps/step-row.js";
+import { drawRecent } from "../run/steps/recent.js";
+import { stepStyle } from "../run/steps/step-row.js";
 import { nextCommand } from "./command.js";
 import { WHAT_IF } from "./show-me.js";
 

@@ -1,0 +1,61 @@
+// MIT's tests, run on our own Raft.
+
+import type { LabOutcome, LabTest } from "splitbrain/extras";
+import { cancelExtras, extras } from "../../../engine/extras.js";
+import { Search } from "../../../engine/search.js";
+import { bundledTexts } from "../../../engine/texts.js";
+
+class MitTests extends Search {
+  readonly outcomes = new Map<string, LabOutcome>();
+  /** The seed of all `outcomes`. It is kept with them, because they outlive the panel. */
+  seed = 1;
+  /** Whether the tests run without the rules that are off in the run shown. */
+  usesRulesOff = true;
+  tests: readonly LabTest[] = [];
+  /** The name of a test that the place Go labs brings into view when it opens. */
+  wanted: string | null = null;
+
+  protected override readonly timeoutMs = 60_000;
+  protected override readonly keepsWorkers = true;
+
+  /** Fetches the list of tests into `tests`, unless that was done before. An error is stored in `problem`. */
+  async list(): Promise<void> {
+    if (this.tests.length > 0) return;
+    try {
+      this.tests = await extras.tests();
+      this.problem = null;
+    } catch (error) {
+      this.problem ??= this.explain(error);
+      // A worker does not try again to import a module that it could not fetch.
+      cancelExtras();
+    }
+    // Reporting the same progress again redraws the elements that show the tests.
+    this.report(this.progress);
+  }
+
+  forget(): void {
+    this.outcomes.clear();
+    this.redraw();
+  }
+
+  /** Runs tests one after another, and stores their results in `outcomes`. `without` names the rules that are switched off. */
+  run(tests: readonly LabTest[], without: readonly string[]): Promise<void> {
+    return this.work(async ([extras]) => {
+      for (const [done, { name, suite }] of tests.entries()) {
+        this.report({ words: shortTitle(name), done, of: tests.length });
+        // Suite 1 is the MapReduce lab. Only its tests need input texts: the chapters of Moby Dick.
+        const chapters = suite === "1" ? (await bundledTexts("chapters")).map(({ text }) => text) : [];
+        this.outcomes.set(name, await extras.run(name, this.seed, [...without], chapters));
+      }
+    });
+  }
+}
+
+export const mit = new MitTests();
+
+/** The name of a test without its suite, which the heading shows: `Test (2A): initial election`, `Test: one client (3A)`. */
+export const shortTitle = (name: string) =>
+  name
+    .replace(/^Test(?: \(\w+\))?:? /, "")
+    .replace(/ \((?:\d[A-D]|reliable network)\)$/, "")
+    .replace(/ \(\d[A-D]\)$/, "");

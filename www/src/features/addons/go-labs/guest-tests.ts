@@ -1,0 +1,190 @@
+// Tests the guest on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored here, so that a reload of
+// the page does not ask for its file again.
+
+import type { Attempt } from "@splitbrain/go-host/mapreduce/trace.js";
+import { inYears, LATEST_YEAR, yearsAround } from "@splitbrain/shared/course-years.js";
+import type { BugClass } from "@splitbrain/shared/failure-class.js";
+import { count } from "@splitbrain/shared/format.js";
+import { del, get, set } from "idb-keyval";
+import type { Judgement } from "splitbrain/extras";
+import { guest } from "../../../engine/guest.js";
+import { Search } from "../../../engine/search.js";
+import { Cancelled, EngineLost, Trapped } from "../../../engine/watchdog.js";
+import type { Extras } from "../../../engine/worker/contract.js";
+
+/** One run: one of MIT's tests by its name, a test of MapReduce by its title, a test of the program's own, or a run under faults. */
+export interface Task {
+  readonly kind: "test" | "job" | "own" | "trial";
+  readonly name: string;
+  readonly seed: number;
+  /** The year whose conditions hold; null for a failure of MapReduce that was saved without one. */
+  readonly year: number | null;
+}
+
+/** What went wrong in a run. */
+export interface Finding {
+  readonly task: Task;
+  readonly class: BugClass;
+  /** A short phrase that failures of one kind share, such as "lost put". */
+  readonly cause: string;
+  readonly why: string;
+  /** The rule of the paper that was broken, and where it stands. */
+  readonly rule?: { readonly name: string; readonly sentence: string; readonly citation: string } | null;
+  /** The run, which opens at the moment of the failure. A run that cannot be saved has its output instead. */
+  readonly script?: string;
+  readonly output?: string;
+  readonly attempts?: readonly Attempt[];
+  /** The history that such a test has written. */
+  readonly history?: string | null;
+}
+
+export interface Tally {
+  readonly passed: number;
+  readonly findings: readonly Finding[];
+  /** Why a run of this test has no verdict, if one has none. */
+  readonly skip?: Skip;
+}
+
+interface Skip {
+  readonly why: string;
+  /** Whether the simulator has reached a limit. Otherwise the test has skipped itself. */
+  readonly isLimit: boolean;
+}
+
+/** The result of one run. It has passed if it has neither a finding nor a skip. */
+interface Result {
+  readonly finding?: Finding;
+  readonly skip?: Skip;
+  readonly warnings?: readonly string[];
+}
+
+/** How long a run under faults is, in virtual seconds. */
+const TRIAL_SECONDS = 20;
+
+class GuestTests extends Search {
+  /** The results by the name of the test. */
+  readonly tallies = new Map<string, Tally>();
+  /** The names of the tests, in the order of their tasks. */
+  names: readonly string[] = [];
+  /** The distinct warnings of all runs. */
+  readonly warnings = new Set<string>();
+
+  /** Each worker has a cluster of its own, which takes about 200 MB. */
+  protected override readonly maxWorkers = 6;
+  /** The slowest tests take half a minute. */
+  protected override readonly timeoutMs = 240_000;
+
+  /** All failures so far. */
+  get findings(): Finding[] {
+    return [...this.tallies.values()].flatMap((tally) => tally.findings);
+  }
+
+  /** Clears the results, and runs these tasks on the open guest in several workers. `onFirstFailure` is called for the first failure. */
+  async run(tasks: readonly Task[], onFirstFailure: (finding: Finding) => void): Promise<void> {
+    this.tallies.clear();
+    this.warnings.clear();
+    this.names = [...new Set(tasks.map(({ name }) => name))];
+    const program = guest.raft?.name ?? "";
+    const waiting = tasks.values();
+    let done = 0;
+    // Shows the number of finished runs, and the test's name as it is in the user's year of MIT's course.
+    const showProgress = ({ kind, name, year }: Task) => {
+      const title = kind === "test" ? inYears(name, yearsAround(year ?? LATEST_YEAR)) : name;
+      const currentTest = kind === "trial" ? "" : `, now ${title}`;
+      this.report({ words: `${done} of ${count(tasks.length, "run")}${currentTest}`, done, of: tasks.length });
+    };
+    // Runs tasks in one worker until none is left. All workers share the iterator `waiting`. Throws if the guest cannot be a server at all.
+    const runWaitingTasks = async (extras: Extras) => {
+      for (const task of waiting) {
+        showProgress(task);
+        const result = await runTask(extras, program, task);
+        const { finding } = result;
+        // After a refusal every other run would fail in the same way.
+        const refusal = finding && (await extras.takeGuestRefusal());
+        if (refusal) throw new Error(refusal);
+        if (finding && this.findings.length === 0) onFirstFailure(finding);
+        this.#record(task, result);
+        done++;
+        showProgress(task);
+      }
+    };
+    // `work` starts the workers, and stores an error in `problem` instead of throwing it.
+    await this.work((workers) => Promise.all(workers.map(runWaitingTasks)));
+  }
+
+  /** Cancels any running tests, and clears all results and the error. */
+  clear(): void {
+    this.cancel();
+    this.tallies.clear();
+    this.warnings.clear();
+    this.problem = null;
+  }
+
+  #record({ name }: Task, { finding, skip, warnings = [] }: Result) {
+    for (const warning of warnings) this.warnings.add(warning);
+    const tally = this.tallies.get(name) ?? { passed: 0, findings: [] };
+    if (finding) this.tallies.set(name, { ...tally, findings: [...tally.findings, finding] });
+    else this.tallies.set(name, skip ? { ...tally, skip } : { ...tally, passed: tally.passed + 1 });
+  }
+}
+
+/** Runs one task in the worker `extras`, on the guest whose file name is `program`. */
+async function runTask(extras: Extras, program: string, task: Task): Promise<Result> {
+  const { kind, name, seed, year } = task;
+  try {
+    // `loadGuest` makes the guest the program of the simulated servers. The guest's own tests do not use those servers.
+    if (kind === "test" || kind === "trial") await extras.loadGuest();
+    switch (kind) {
+      case "test":
+        return await resultOf(extras, task, await extras.judgeTest(name, seed, program, year ?? LATEST_YEAR));
+      case "trial":
+        return await resultOf(extras, task, await extras.judgeUnderFaults(seed, program, TRIAL_SECONDS));
+      case "job": {
+        const result = await extras.runGuestJob(name, seed, year);
+        const { warnings, trace, attempts } = result;
+        if (result.verdict === "passed") return { warnings };
+        const { cause, why } = result;
+        if (result.verdict === "skipped") return { skip: { why, isLimit: true }, warnings };
+        return { finding: { task, class: result.class, cause, why, output: trace.join("\n"), attempts }, warnings };
+      }
+      case "own": {
+        const result = await extras.runGuestTest(name, seed);
+        const { outcome, cause, reason: why, output, history, warnings } = result;
+        if (outcome === "passed") return { warnings };
+        if (outcome === "skipped") return { skip: { why, isLimit: result.class === "limit" }, warnings };
+        const bugClass = result.class === "missed" ? "missed" : "course";
+        return { finding: { task, class: bugClass, cause, why, output, history }, warnings };
+      }
+    }
+  } catch (error) {
+    // Only a run that does not answer in real time is a limit. The other errors end all tests.
+    if (!(error instanceof EngineLost) || error instanceof Cancelled || error instanceof Trapped) throw error;
+    return { skip: { why: `The run was stopped: ${error.message}.`, isLimit: true } };
+  }
+}
+
+async function resultOf(extras: Extras, task: Task, { finding, script }: Judgement): Promise<Result> {
+  const { warnings, why } = await extras.takeGuestRemarks(finding?.why ?? "");
+  if (!finding) return { warnings };
+  if (finding.class === "limit") return { skip: { why: finding.why, isLimit: true }, warnings };
+  const evidence = finding.trace ? { output: finding.trace.join("\n") } : { script };
+  return {
+    finding: { task, class: finding.class, cause: finding.cause, why, rule: finding.rule, ...evidence },
+    warnings,
+  };
+}
+
+export const guestTests = new GuestTests();
+
+const STORAGE_KEY = "splitbrain.raft";
+
+/** Saves the open guest in IndexedDB, or deletes the saved one if no guest is open. Storage errors are ignored. */
+export async function storeGuest(): Promise<void> {
+  await (guest.raft ? set(STORAGE_KEY, { ...guest }) : del(STORAGE_KEY)).catch(() => {});
+}
+
+/** Loads the guest that `storeGuest` saved, unless a guest is open already. Storage errors are ignored. */
+export async function restoreGuest(): Promise<void> {
+  const last = await get<typeof guest>(STORAGE_KEY).catch(() => undefined);
+  if (last && !guest.raft) Object.assign(guest, last);
+}

@@ -1,0 +1,350 @@
+// The tools of the place Go labs. Below the user's program, it runs MIT's tests and compares their figures with the handout's. Each test opens as a run.
+
+import { existsIn, labsOf, yearsAround, yearsWith } from "@splitbrain/shared/course-years.js";
+import { bytes, count, inWords, list, sentence } from "@splitbrain/shared/format.js";
+import { css, html, nothing } from "lit";
+import { customElement, state } from "lit/decorators.js";
+import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
+import { guest } from "../../../engine/guest.js";
+import { isChecked } from "../../../ui/dom/dom.js";
+import { statusOf } from "../../../ui/search-panel.js";
+import { controls } from "../../../ui/style/controls.js";
+import { mit, shortTitle } from "./course-tests.js";
+import "./guest.js";
+import { Panel } from "../../../ui/panel.js";
+import { courseYear, drawYearChoice } from "./year-choice.js";
+
+/** What the labs are about, by the engine's names. */
+const PARTS: Readonly<Record<string, string>> = {
+  "1": "MapReduce",
+  "2": "Key/value server and lock",
+  "2A": "Raft: leader election",
+  "2B": "Raft: the log",
+  "2C": "Raft: persistence",
+  "2D": "Raft: log compaction",
+  "3A": "Key/value service",
+  "3B": "Key/value service with snapshots",
+  "4A": "Replicated state machine",
+  "4B": "Key/value service",
+  "4C": "Key/value service with snapshots",
+  "5A": "Sharded service: moving shards",
+  "5B": "Sharded service: a failed controller",
+  "5C": "Sharded service: concurrent controllers",
+};
+
+const lastColumnHeading = (suite: string) => (suite === "1" ? "tasks" : /^2[A-D]$/.test(suite) ? "commits" : "ops");
+
+@customElement("sb-labs")
+export class MitPanel extends Panel {
+  static override styles = [
+    controls,
+    css`
+      .labs {
+        margin: 8px 0;
+        gap: 4px;
+      }
+      .labs button {
+        padding-inline: 8px;
+      }
+      sb-own-raft + section {
+        border-top: 1px solid var(--line);
+      }
+      .row + label,
+      h2 + label,
+      .going {
+        margin-top: 8px;
+      }
+      input[type="number"] {
+        width: 110px;
+      }
+      h2 {
+        font-size: 14px;
+        color: var(--ink);
+      }
+      section {
+        outline: none;
+      }
+      h2 span {
+        font-weight: 400;
+      }
+      td,
+      th {
+        vertical-align: middle;
+        padding: 4px 6px 4px 0;
+      }
+      tbody tr + tr > * {
+        border-top: 1px solid var(--line);
+      }
+      tbody th {
+        color: var(--ink);
+        text-wrap: pretty;
+      }
+      .number span {
+        display: block;
+        color: var(--soft);
+        font-size: 11px;
+      }
+      tr[aria-current] {
+        background: var(--sunk);
+      }
+      .sign {
+        width: 20px;
+        font-weight: 700;
+      }
+      .why {
+        color: var(--broken);
+        font-size: 12px;
+        font-weight: 400;
+        display: block;
+      }
+      .why.unlucky {
+        color: var(--hold);
+      }
+      @container (max-width: 820px) {
+        /* The name of a test stands above its figures, since there is no room beside them. */
+        tr {
+          display: grid;
+          grid-template-columns: 20px repeat(4, minmax(0, 1fr)) 56px;
+          align-items: center;
+        }
+        tbody tr + tr {
+          border-top: 1px solid var(--line);
+        }
+        tbody tr + tr > * {
+          border-top: 0;
+        }
+        thead th:nth-child(2) {
+          display: none;
+        }
+        tbody th {
+          grid-area: 1 / 2 / 2 / 6;
+        }
+        tbody .sign {
+          grid-area: 1 / 1 / 3 / 2;
+        }
+        tbody .number {
+          grid-row: 2;
+        }
+        tbody td:last-child {
+          grid-area: 1 / 6 / 3 / 7;
+        }
+      }
+    `,
+  ];
+
+  /** The test that another place asked for. */
+  @state() private markedTest: string | null = null;
+
+  constructor() {
+    super();
+    mit.redraws(this);
+  }
+
+  override connectedCallback() {
+    super.connectedCallback();
+    void mit.list();
+  }
+
+  /** Scrolls to the row of a test that another place has asked for. */
+  protected override updated() {
+    const row = mit.wanted === null ? null : this.renderRoot.querySelector<HTMLElement>("tr[aria-current]");
+    if (!row) return;
+    row.scrollIntoView({ block: "center" });
+    // The row keeps its mark until the year is changed.
+    this.markedTest = mit.wanted;
+    mit.wanted = null;
+  }
+
+  override render() {
+    return html`<sb-own-raft .connection=${this.connection} @year-chosen=${this.#onYearChosen}
+      @built-in=${this.#runAllInView}></sb-own-raft>${this.#drawBuiltInTests()}`;
+  }
+
+  readonly #runAllInView = () => {
+    const section = this.renderRoot.querySelector("section");
+    section?.scrollIntoView();
+    section?.focus({ preventScroll: true });
+    section?.querySelector<HTMLElement>("button.primary")?.click();
+  };
+
+  /** Draws MIT's tests for the built-in Raft: the choice of year and seed, then a table for each lab. */
+  #drawBuiltInTests() {
+    const { tests, isRunning, problem, outcomes } = mit;
+    if (problem)
+      return html`<section><div class="empty"><p role="alert">${problem}</p>
+        <p><button title="Download the tests again" @click=${this.#retryFetch}>Try again</button></p></div></section>`;
+    if (tests.length === 0) return html`<section><p class="soft" role="status">Loading the tests…</p></section>`;
+    // Another place may lead to a test of other years.
+    const wanted = tests.find((test) => test.name === (mit.wanted ?? this.markedTest));
+    const year = courseYear();
+    // `yearsWith` keeps the chosen years if they have the wanted test's lab, and else gives the latest years that have it.
+    const labs = labsOf(wanted ? yearsWith(wanted.suite, yearsAround(year)) : yearsAround(year));
+    const shown = tests.filter(
+      (test) => labs.some(({ suite }) => suite === test.suite) && (test === wanted || existsIn(test.function, year)),
+    );
+    const suites = labs.filter(({ suite }) => shown.some((test) => test.suite === suite));
+    const done = shown.flatMap((test) => outcomes.get(test.name) ?? []);
+    const passed = done.filter(({ report }) => report.verdict.kind === "passed").length;
+    return html`<section tabindex="-1">
+        <h2>The course's tests, on Splitbrain's built-in Raft</h2>
+        ${guest.raft ? nothing : drawYearChoice(this.#onYearChosen)}
+        <nav class="row labs" aria-label="Labs"><span>Lab</span>${suites.map(
+          ({ suite, lab }) =>
+            html`<button title=${PARTS[suite] ?? ""} aria-label="Lab ${lab}, ${PARTS[suite]}" @click=${() => this.#goTo(suite)}>${lab}</button>`,
+        )}</nav>
+        <p class="soft">${count(shown.length, "test")} of ${year}, with the names that the course prints.
+          They run in virtual time, and the page checks all properties after every step. The handout's figures are shown below ours.</p>
+        <div class="row">
+          <label class="row">Seed <input type="number" min="0" max=${Number.MAX_SAFE_INTEGER} step="1" required
+            aria-label="Seed of the tests" .value=${String(mit.seed)} ?disabled=${isRunning}
+            @change=${(event: Event) => this.#setSeed(event.target as HTMLInputElement)} /></label>
+          <button class="primary" ?disabled=${isRunning} title="Run every test on this seed" @click=${() => this.#run(shown)}>Run all</button>
+          ${
+            done.length > 0 && !isRunning
+              ? html`<span role="status" class=${passed === done.length ? "good" : "broken"}>${passed} of ${done.length} passed</span>`
+              : nothing
+          }
+        </div>
+        ${this.#drawRulesOffCheckbox()}
+        ${statusOf(mit, { label: "Running the tests", bar: "Tests run", cancel: "Stop here; what has run keeps its result" })}
+      </section>
+      ${suites.map(({ suite, lab }) =>
+        this.#suite(
+          suite,
+          lab,
+          shown.filter((test) => test.suite === suite),
+        ),
+      )}`;
+  }
+
+  #drawRulesOffCheckbox() {
+    const off = this.view.frame.rulesOff;
+    if (off.length === 0) return nothing;
+    return html`<label class="row"><input type="checkbox" .checked=${mit.usesRulesOff} ?disabled=${mit.isRunning} @change=${(
+      event: Event,
+    ) => {
+      mit.usesRulesOff = isChecked(event);
+      mit.forget();
+    }} /><span class="hold">without the ${nameRules(off)}, as in the run shown</span></label>`;
+  }
+
+  /** If any of these tests failed with a rule switched off, draws a note and a button that reruns them with all rules. */
+  #drawRerunWithAllRules(tests: readonly LabTest[]) {
+    const off = this.view.frame.rulesOff;
+    const failed = tests.some(({ name }) => mit.outcomes.get(name)?.report.verdict.kind === "failed");
+    if (!failed || !mit.usesRulesOff || off.length === 0) return nothing;
+    return html`<p class="hold">These ran without the ${nameRules(off)}, as in the run shown.
+      <button ?disabled=${mit.isRunning} title="The real protocol. The run shown stays as it is" @click=${() => {
+        mit.usesRulesOff = false;
+        mit.forget();
+        this.#run(tests);
+      }}>Run them with all rules on</button></p>`;
+  }
+
+  /** Draws the table of one lab's tests. `suite` is the lab's name in the engine, and `lab` its number in the chosen year. */
+  #suite(suite: string, lab: string, tests: readonly LabTest[]) {
+    return html`<section id="lab-${suite}" tabindex="-1" aria-label="Lab ${lab}">
+      <div class="row"><h2>${lab} <span class="soft">${PARTS[suite]}</span></h2>
+        <button ?disabled=${mit.isRunning} title="Run the tests of ${lab} on this seed" @click=${() => this.#run(tests)}>Run ${lab}</button></div>
+      ${this.#drawRerunWithAllRules(tests)}
+      <table class="small" aria-label="Tests of ${lab}">
+        <thead><tr>
+          <th><span class="hidden-text">Verdict</span></th><th scope="col">test</th>
+          <th scope="col" class="number">seconds</th><th scope="col" class="number">RPCs</th>
+          <th scope="col" class="number">bytes</th><th scope="col" class="number">${lastColumnHeading(suite)}</th>
+          <th><span class="hidden-text">Run or open</span></th>
+        </tr></thead>
+        <tbody>${tests.map((test) => this.#test(test))}</tbody>
+      </table></section>`;
+  }
+
+  /** Draws a test's row: its verdict, our figures above those of MIT's handout, and the button Run or Open. */
+  #test(test: LabTest) {
+    const outcome = mit.outcomes.get(test.name);
+    const figures = outcome?.report.figures;
+    /** Draws one cell: the figure that `read` takes from our run, above the same figure of the handout if it has one. */
+    const figure = (read: (one: Figures) => string | null) => {
+      const handoutFigure = test.handout && read(test.handout);
+      return html`<td class="number">${figures ? read(figures) : html`<span>–</span>`}${
+        handoutFigure === null ? nothing : html`<span title="The handout's figure">${handoutFigure}</span>`
+      }</td>`;
+    };
+    return html`<tr aria-current=${test.name === (mit.wanted ?? this.markedTest) ? "true" : nothing}>
+      <td class="sign">${outcome ? drawVerdictSign(outcome) : nothing}</td>
+      <th scope="row">${shortTitle(test.name)}${outcome ? drawFailureReason(outcome) : nothing}</th>
+      ${figure((one) => (one.took / 1e6).toFixed(1))}
+      ${figure((one) => String(one.rpcs))}
+      ${figure((one) => (one.bytes === null ? null : bytes(one.bytes)))}
+      ${figure((one) => String(one.commits))}
+      <td>${
+        outcome
+          ? html`<button title="Open this run at the moment that the test is about"
+            @click=${() => void this.#open(outcome)}>Open<span class="hidden-text"> ${shortTitle(test.name)}</span></button>`
+          : html`<button ?disabled=${mit.isRunning} title="Run this test on this seed"
+            @click=${() => this.#run([test])}>Run<span class="hidden-text"> ${shortTitle(test.name)}</span></button>`
+      }</td></tr>`;
+  }
+
+  #goTo(suite: string) {
+    const section = this.renderRoot.querySelector<HTMLElement>(`#lab-${suite}`);
+    section?.scrollIntoView();
+    section?.focus({ preventScroll: true });
+  }
+
+  readonly #onYearChosen = () => {
+    this.markedTest = null;
+    mit.redraw();
+  };
+
+  /** Takes the seed from an input field and clears all results, unless the field is invalid. */
+  #setSeed(field: HTMLInputElement) {
+    if (!field.reportValidity()) return;
+    mit.seed = Number(field.value);
+    mit.forget();
+  }
+
+  #retryFetch() {
+    mit.problem = null;
+    mit.cancel();
+    void mit.list();
+  }
+
+  #run(tests: readonly LabTest[]) {
+    for (const test of tests) mit.outcomes.delete(test.name);
+    void mit.run(tests, mit.usesRulesOff ? this.view.frame.rulesOff : []);
+  }
+
+  async #open({ report, script }: LabOutcome) {
+    await this.connection.openFound(script);
+    if (this.connection.notice === null)
+      this.connection.say(
+        `${shortTitle(report.name)}, seed ${report.seed}, at the moment that the test is about. ` +
+          "It is a run like any other: play on, or go back to its beginning.",
+      );
+  }
+}
+
+/** Names rules for a sentence: `rule “entries persisted”`, `rules “entries persisted” and “majority to win”`. */
+const nameRules = (rules: readonly string[]) =>
+  `${rules.length === 1 ? "rule" : "rules"} ${list(rules.map((rule) => `“${inWords(rule).toLowerCase()}”`))}`;
+
+/** Draws the symbol of a test's verdict. “Unlucky” is a failure that a correct Raft can have too. */
+function drawVerdictSign({ report }: LabOutcome) {
+  switch (report.verdict.kind) {
+    case "passed":
+      return html`<span class="good" role="img" aria-label="passed">✓</span>`;
+    case "unlucky":
+      return html`<span class="hold" role="img" aria-label="unlucky">~</span>`;
+    case "failed":
+      return html`<span class="broken" role="img" aria-label="failed">✕</span>`;
+  }
+}
+
+function drawFailureReason({ report: { verdict } }: LabOutcome) {
+  if (verdict.kind === "passed") return nothing;
+  return html`<span class="why ${verdict.kind}">${sentence(verdict.failure.why)}${
+    verdict.kind === "unlucky"
+      ? " A correct Raft can fail this way too: another election during an agreement that may not be retried."
+      : ""
+  }</span>`;
+}

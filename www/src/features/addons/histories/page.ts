@@ -1,0 +1,168 @@
+// The place Histories: a user's file, pasted text or a sample, with its verdict above a wide chart.
+
+import { cut } from "@splitbrain/shared/format.js";
+import { css, html, nothing } from "lit";
+import { customElement, property } from "lit/decorators.js";
+import { isNarrow } from "../../../ui/dom/dom.js";
+import { Styled } from "../../../ui/panel.js";
+import type { Theme } from "../../../ui/style/palette.js";
+import { usersHistories as histories } from "./histories.js";
+import "./operations.js";
+import { headOf } from "./record.js";
+import "./source.js";
+import { drawSaveButtons, drawUnfinished, drawVerdict, verdictStyle } from "./verdict.js";
+
+const FORMATS = [
+  ["Jepsen", "Its events as EDN, JSON or CSV, or its log"],
+  ["MIT 6.5840", "The page porcupine-*.html that a failed test writes"],
+  ["etcd", "The files operations.json of a robustness test"],
+  ["Your own tests", "A line of JSON for each operation"],
+] as const;
+
+@customElement("sb-histories")
+export class HistoriesPage extends Styled {
+  static override styles = [
+    verdictStyle,
+    css`
+      :host {
+        display: grid;
+        grid-template: minmax(0, 1fr) / 340px minmax(0, 1fr);
+      }
+      sb-history-source {
+        position: relative;
+        overflow: auto;
+        background: var(--card);
+        border-right: 1px solid var(--line);
+      }
+      .result {
+        position: relative;
+        overflow: auto;
+        padding: 16px 24px 24px;
+      }
+      .result > section {
+        padding: 0 0 12px;
+        border: 0;
+      }
+      .name {
+        margin: 0 0 4px;
+        font-size: 13px;
+        font-weight: 600;
+        color: var(--soft);
+        overflow-wrap: anywhere;
+      }
+      .verdict {
+        font-size: 26px;
+        letter-spacing: -0.02em;
+        overflow-wrap: anywhere;
+      }
+      .said,
+      .hold,
+      .going {
+        max-width: 90ch;
+      }
+      sb-history-operations {
+        background: var(--card);
+        border: 1px solid var(--line);
+        border-radius: 12px;
+      }
+      .welcome {
+        display: grid;
+        align-content: center;
+        max-width: 680px;
+        min-height: 100%;
+        margin: auto;
+      }
+      .welcome h1 {
+        margin: 0 0 6px;
+        font-size: 26px;
+        font-weight: 600;
+        line-height: 1.25;
+        letter-spacing: -0.02em;
+      }
+      .welcome > p {
+        font-size: 16px;
+        color: var(--soft);
+      }
+      .welcome .drop {
+        margin-top: 12px;
+        padding: 24px 24px;
+        border: 2px dashed var(--faint);
+        background: var(--card);
+      }
+      .drop > b {
+        font-size: 16px;
+      }
+      dl {
+        gap: 6px 16px;
+        margin: 12px 0;
+        font: inherit;
+      }
+      dt {
+        color: var(--ink);
+      }
+      dd {
+        color: var(--soft);
+      }
+      @container (max-width: 820px) {
+        :host {
+          display: flex;
+          flex-direction: column;
+          overflow: auto;
+        }
+        sb-history-source,
+        .result {
+          flex: none;
+          overflow: visible;
+        }
+        sb-history-source {
+          flex: 1 0 auto;
+          order: 1;
+          border: 0;
+          border-top: 1px solid var(--line);
+        }
+        .result {
+          padding: 12px;
+        }
+        .welcome .drop {
+          display: none;
+        }
+      }
+    `,
+  ];
+
+  @property() theme: Theme = "light";
+
+  constructor() {
+    super();
+    histories.redraws(this);
+  }
+
+  override render() {
+    const { source, record, problem } = histories;
+    // On a phone the result stands above the form, out of sight of the button that was pressed.
+    const showResult = () => this.scrollTo(0, 0);
+    return html`<sb-history-source role="region" aria-label="Choose a history" .source=${source} .record=${record} @opened=${showResult}></sb-history-source>
+      <div class="result" role="region" aria-label="Result" tabindex="0">${source || problem ? this.#drawResult() : drawWelcome()}</div>`;
+  }
+
+  #drawResult() {
+    const { source, operations, record, tests } = histories;
+    const name = source?.kind === "run" ? "The history of your run" : cut(source?.name ?? "Histories", 80);
+    return html`<h1 class="name">${name}</h1>
+      ${record ? headOf(record, tests, operations.length) : nothing} ${drawUnfinished(histories) ?? drawVerdict(histories, drawSaveButtons(histories))}
+      ${
+        operations.length > 0 || record
+          ? html`<sb-history-operations .histories=${histories} .theme=${this.theme}
+            .opensTable=${record === null && !isNarrow()}></sb-history-operations>`
+          : nothing
+      }`;
+  }
+}
+
+const drawWelcome = () => html`<div class="welcome">
+  <h1>Is your history linearizable?</h1>
+  <p>A history lists what clients asked and what they were told. Splitbrain finds an order that explains every answer, or the first answer that no order explains.</p>
+  <div class="drop"><b>Drop a history anywhere on this page</b>
+    <dl>${FORMATS.map(([name, files]) => html`<dt>${name}</dt><dd>${files}</dd>`)}</dl>
+    <span class="fine">Up to 512 MiB and 1,000,000 operations. Nothing leaves this tab.</span></div>
+</div>`;

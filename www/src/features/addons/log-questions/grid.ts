@@ -1,0 +1,71 @@
+// A drawing as a table of log cells, which can be edited.
+
+import { html, nothing } from "lit";
+import type { Drawing } from "splitbrain/extras";
+import { textOf } from "../../../ui/dom/dom.js";
+import { logCell } from "../../../ui/log-cell.js";
+import { type Answers, indexOf } from "./answers.js";
+
+type Server = Drawing["servers"][number];
+export type Edit = (row: number, change: Partial<Server>) => void;
+
+const ROLES = ["follower", "leader", "crashed"];
+const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+};
+
+/** With `answers`, safe entries are solid and contradictions are marked. */
+export function drawGrid(drawing: Drawing, answers: Answers | null, edit?: Edit) {
+  const longest = Math.max(...drawing.servers.map(({ log }) => log.length));
+  const columns = Array.from({ length: longest + (edit ? 1 : 0) }, (_, column) => column);
+  const reasons = answers?.reachability?.verdict === "impossible" ? answers.reachability.reasons : [];
+  const marked = new Set(reasons.flatMap(({ cells }) => cells.map(String)));
+
+  const drawCell = (server: Server, row: number, column: number) => {
+    const term = server.log[column] ?? 0;
+    const verdict = answers?.entries.find((one) => one.term === term && column <= one.columns[1]);
+    const committed = verdict?.safety === "safe";
+    const isMarked = marked.has(`${row},${column}`);
+    const onInput = (event: Event) => {
+      const field = event.target as HTMLInputElement;
+      field.value = field.value.replace(/\D/g, "");
+      const log = columns.map((at) => (at === column ? Number(field.value) : (server.log[at] ?? 0)));
+      edit?.(row, { log: log.slice(0, log.findLastIndex(Boolean) + 1) });
+    };
+    return html`<td class="cell ${isMarked ? "marked" : ""}">${term ? html`<div aria-hidden=${Boolean(edit)}>${logCell({ term, committed })}</div>` : nothing}${
+      edit
+        ? html`<input id="cell-${row}-${column}" inputmode="numeric" maxlength="4" autocomplete="off" tabindex=${column === 0 ? 0 : -1}
+            aria-label="${drawing.names[row]}, index ${indexOf(drawing, column)}" aria-invalid=${isMarked} .value=${String(term || "")}
+            @focus=${(event: Event) => (event.target as HTMLInputElement).select()} @input=${onInput}
+            @keydown=${(event: KeyboardEvent) => moveFocus(event, row, column)} />`
+        : nothing
+    }</td>`;
+  };
+
+  const drawRole = ({ leader, crashed }: Server, row: number) => {
+    const role = crashed ? "crashed" : leader ? "leader" : "follower";
+    const choose = (chosen: string) => edit?.(row, { crashed: chosen === "crashed", leader: chosen === "leader" });
+    return html`<td><select class=${role} aria-label="Role of ${drawing.names[row]}" @change=${(event: Event) => choose(textOf(event))}>
+      ${ROLES.map((one) => html`<option .selected=${one === role}>${one}</option>`)}</select></td>`;
+  };
+
+  return html`<div class="scroll"><table class="grid" aria-label="Logs">
+    <thead><tr><th>index</th>${columns.map((column) => html`<th>${indexOf(drawing, column)}</th>`)}</tr></thead>
+    <tbody>${drawing.servers.map(
+      (server, row) => html`<tr><th scope="row">${drawing.names[row]}</th>
+        ${columns.map((column) => drawCell(server, row, column))}${edit ? drawRole(server, row) : nothing}</tr>`,
+    )}</tbody></table></div>`;
+}
+
+function moveFocus(event: KeyboardEvent, row: number, column: number): void {
+  const move = ARROWS[event.key];
+  if (!move) return;
+  event.preventDefault();
+  (event.target as Element)
+    .closest("table")
+    ?.querySelector<HTMLElement>(`#cell-${row + move[0]}-${column + move[1]}`)
+    ?.focus();
+}

@@ -1,0 +1,101 @@
+// Generated exercises. The number in the address is the seed, and the three questions take turns.
+
+import { html, nothing, type PropertyValues } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import { keyed } from "lit/directives/keyed.js";
+import { extras } from "../../../engine/extras.js";
+import { PLACES } from "../../../model/places.js";
+import { Connected } from "../../../ui/panel.js";
+import { type Answers, countSafe, drawReachability, drawSafety, drawWinners } from "./answers.js";
+import { drawGrid } from "./grid.js";
+import { drawingStyle } from "./style.js";
+
+interface Kind {
+  readonly question: string;
+  readonly input: "checkbox" | "radio";
+  choices(answers: Answers): [label: string, isRight: boolean][];
+  readonly explain: typeof drawWinners;
+}
+
+const WINNERS: Kind = {
+  question: "Which servers can win the next election? Select all of them.",
+  input: "checkbox",
+  choices: ({ drawing, candidacies }) => drawing.names.map((name, row) => [name, Boolean(candidacies[row]?.wins)]),
+  explain: drawWinners,
+};
+const SAFETY: Kind = {
+  question: "What is the highest index with an entry that can no longer be lost?",
+  input: "radio",
+  choices: (answers) =>
+    Array.from({ length: Math.max(...answers.drawing.servers.map(({ log }) => log.length)) + 1 }, (_, index) => [
+      String(index || "None"),
+      index === countSafe(answers),
+    ]),
+  explain: drawSafety,
+};
+const REACHABILITY: Kind = {
+  question: "Can Raft produce these logs?",
+  input: "radio",
+  choices: ({ reachability }) => [
+    ["Yes", reachability?.verdict === "reachable"],
+    ["No", reachability?.verdict === "impossible"],
+  ],
+  explain: drawReachability,
+};
+
+@customElement("sb-practice")
+export class Practice extends Connected {
+  static override styles = drawingStyle;
+
+  @property() section = "";
+  @state() private answers: Answers | null = null;
+  @state() private isRight: boolean | null = null;
+
+  get #seed(): number {
+    return /^\d{1,15}$/.test(this.section) ? Number(this.section) : 1;
+  }
+
+  get #kind(): Kind {
+    return [REACHABILITY, WINNERS][this.#seed % 3] ?? SAFETY;
+  }
+
+  protected override willUpdate(changed: PropertyValues<this>) {
+    if (changed.has("section")) this.#generate(this.#seed).catch((error) => this.connection.showError(error));
+  }
+
+  async #generate(seed: number): Promise<void> {
+    [this.answers, this.isRight] = [null, null];
+    const rows = await extras.rowsOfExercise(seed, this.#kind === REACHABILITY);
+    const answers = { rows, ...(await extras.askAboutLogs(rows)), reachability: await extras.canArise(rows) };
+    if (seed === this.#seed) this.answers = answers;
+  }
+
+  override render() {
+    const { answers, isRight } = this;
+    const { question, input, choices, explain } = this.#kind;
+    const all = answers ? choices(answers) : [];
+    const check = (event: SubmitEvent) => {
+      event.preventDefault();
+      const chosen = new FormData(event.currentTarget as HTMLFormElement).getAll("choice");
+      this.isRight = all.every(([label, isRight]) => chosen.includes(label) === isRight);
+    };
+    const fields = all.map(
+      ([label]) =>
+        html`<label class="switch"><input type=${input} name="choice" value=${label} ?required=${input === "radio"} />${label}</label>`,
+    );
+    return html`<article class="practice">
+      <section class="input">
+        <div class="row"><h1>Exercise ${this.#seed}</h1><a href=${PLACES.drawing.address}>Ask about your own logs</a></div>
+        <p class="soft">Each number is the term of an entry. All five servers are running, and there is no leader.</p>
+        ${answers ? drawGrid(answers.drawing, isRight === null ? null : answers) : html`<progress aria-label="Generating the exercise"></progress>`}
+        <form @submit=${check}>
+          <fieldset class="row"><legend>${question}</legend>${keyed(answers, fields)}</fieldset>
+          <div class="row"><button class="primary" ?disabled=${!answers}>Check</button>
+            <p role="status" class=${isRight ? "good" : "hold"}><b>${isRight === null ? "" : isRight ? "Correct." : "Not quite."}</b></p>
+            <a href="${PLACES.practice.address}/${this.#seed + 1}">Next exercise</a></div>
+        </form>
+      </section>
+      <div class="answers">${answers && isRight !== null ? explain(answers, { connection: this.connection, address: `${PLACES.practice.address}/${this.#seed}` }) : nothing}</div>
+    </article>`;
+  }
+}

@@ -1,0 +1,42 @@
+import { css } from "lit";
+import { logCellStyle } from "../../../ui/log-cell.js";
+
+export const drawingStyle = css`
+  ${logCellStyle}
+  :host { container-type: inline-size; font-size: 13px; }
+  article { display: grid; grid-template-columns: minmax(0, 6fr) minmax(0, 7fr); gap: 12px; align-items: start; max-width: 1440px; margin: 0 auto; padding: 12px; }
+  article.practice { grid-template-columns: minmax(0, 1fr); max-width: 720px; }
+  section { padding: 12px 16px; background: var(--card); border: 1px solid var(--line); border-radius: 12px; }
+  .input, .answers { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; }
+  article:not(.practice) .input { position: sticky; top: 12px; }
+  [inert] { opacity: 0.4; transition: opacity 0s 0.2s; }
+  h1 { flex: 1; margin: 0; font-size: 20px; white-space: nowrap; }
+  h2, .row > h2, legend { margin: 0 0 4px; padding: 0; font-size: 16px; font-weight: 400; color: var(--ink); }
+  p { margin: 0; }
+  a { color: var(--accent); }
+  textarea { resize: vertical; line-height: 1.35; }
+  fieldset .switch { gap: 4px; padding-right: 12px; }
+  li { display: flex; justify-content: space-between; align-items: baseline; gap: 12px; }
+  details p { margin: 4px 0 0 16px; }
+  button.play { flex: none; line-height: max(24px, var(--touch)); }
+  .grid { width: auto; border-collapse: separate; border-spacing: 4px; }
+  .grid :is(td, th) { padding: 0; vertical-align: middle; text-align: center; white-space: nowrap; }
+  .grid tbody th { color: var(--ink); font-weight: 600; text-align: right; }
+  .grid select { min-height: 28px; max-width: none; padding: 0 4px; font-size: 12px; }
+  select.follower { color: var(--soft); }
+  select.leader { font-weight: 600; border-color: var(--ink); }
+  select.crashed { color: var(--hold); }
+  .cell { position: relative; min-width: 28px; border-radius: 5px; }
+  .cell, .cell div { height: 28px; }
+  .practice .cell { min-width: 36px; }
+  .cell:has(input) { background: var(--sunk); }
+  .cell.marked { outline: 3px solid var(--broken); }
+  .cell input { position: absolute; inset: 0; width: 100%; min-height: 0; padding: 0; text-align: center; opacity: 0; }
+  .cell input:focus { opacity: 1; outline-offset: 0; }
+  @container (max-width: 820px) {
+    article { grid-template-columns: minmax(0, 1fr); padding: 8px; }
+    article:not(.practice) .input { position: static; }
+    section { padding: 12px; }
+    li + li:not(:has(details)) { margin-top: 8px; }
+  }
+`;

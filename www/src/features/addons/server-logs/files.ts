@@ -1,0 +1,71 @@
+// The files that a user brings, and our examples: they are unpacked and kept as they are now, since a log on a disk may still grow.
+
+import { bytes } from "@splitbrain/shared/format.js";
+import { DamagedGzip, gunzipped } from "@splitbrain/shared/jobs/gzip.js";
+import type { Source } from "@splitbrain/shared/jobs/read.js";
+import { isDocument } from "@splitbrain/shared/logs/file-names.js";
+import { sleep } from "../../../engine/clock.js";
+import { download } from "../../../engine/download.js";
+import { kindOf } from "../../../ui/files/kind.js";
+
+export interface LogFile {
+  readonly name: string;
+  readonly content: Blob;
+  readonly isExample: boolean;
+}
+
+/** The most bytes of all logs together, when they are unpacked. */
+export const MAX_LOG_BYTES = 400_000_000;
+const CHUNKS_PER_TASK = 16;
+const TOO_LARGE = `logs of more than ${bytes(MAX_LOG_BYTES)} together do not fit into a tab. Keep only the hours that matter`;
+
+/** Copies a log. Throws like `copyOf`, and also if the file is empty, is a history, or is a document in a folder. */
+export async function logIn(source: Source, room: number): Promise<LogFile> {
+  const { name } = source;
+  if (name.includes("/") && isDocument(name)) throw new Error("it is a document");
+  const content = await copyOf(source, room);
+  if (content.size === 0) throw new Error("it is empty");
+  if ((await kindOf(content)) === "history")
+    throw new Error("it is a history of operations, not a log. Drop it alone, and it is checked under Histories");
+  return { name, content, isExample: false };
+}
+
+/** Copies a file, unpacked if it is packed with gzip. Throws if it cannot be read, or has more than `room` bytes. */
+export async function copyOf(source: Source, room: number): Promise<File> {
+  const chunks: Blob[] = [];
+  let size = 0;
+  if (source.size > room) throw new Error(TOO_LARGE);
+  try {
+    for await (const chunk of gunzipped(source.stream())) {
+      size += chunk.length;
+      if (size > room) break;
+      chunks.push(new Blob([chunk as Uint8Array<ArrayBuffer>]));
+      // Unpacking runs on the page's thread.
+      if (chunks.length % CHUNKS_PER_TASK === 0) await sleep(0);
+    }
+  } catch (error) {
+    throw error instanceof DamagedGzip ? error : new Error("it could not be read. Choose it again");
+  }
+  if (size > room) throw new Error(TOO_LARGE);
+  return new File(chunks, source.name);
+}
+
+/** Returns `name`, with a number after it if one of `files` has that name. */
+export function freeName(name: string, files: readonly LogFile[]): string {
+  for (let number = 1; ; number++) {
+    const candidate = number === 1 ? name : `${name} (${number})`;
+    if (files.every((file) => file.name !== candidate)) return candidate;
+  }
+}
+
+export const EXAMPLES = [
+  { name: "etcd", title: "Three etcd servers", about: "one is killed, the next leader is paused" },
+  { name: "student", title: "A student's Raft", about: "a failed test, and the line that caused it" },
+] as const;
+export type Example = (typeof EXAMPLES)[number]["name"];
+
+export async function exampleFiles(example: Example): Promise<LogFile[]> {
+  const response = await download(`logs-${example}`, "the example");
+  const texts = (await response.json()) as { name: string; text: string }[];
+  return texts.map(({ name, text }) => ({ name, content: new Blob([text]), isExample: true }));
+}

@@ -1,0 +1,120 @@
+// Tries each version of a protocol in a few short runs before the stage shows it. Trials have their own worker, so the run on the stage
+// continues meanwhile.
+
+import { sentence } from "@splitbrain/shared/format.js";
+import type { Config } from "splitbrain";
+import type { ProtocolMistake, ProtocolTrial, Rerun } from "splitbrain/extras";
+import { clock, type Timer } from "../../../engine/clock.js";
+import { ExtrasWorker } from "../../../engine/extras.js";
+import { EngineLost } from "../../../engine/watchdog.js";
+import type { Extras } from "../../../engine/worker/contract.js";
+
+/** The timeout of a trial in milliseconds. The fuel of the interpreter ends a program's endless loop long before. */
+const TIMEOUT_MS = 60_000;
+
+const worker = new ExtrasWorker(TIMEOUT_MS);
+
+/** `nodes` is the size with which the protocol was tried. `hasOwnSize`: that size comes from its `cluster(…)`. */
+export type Trial = ProtocolTrial & { readonly nodes: number; readonly hasOwnSize: boolean };
+
+export class Trials {
+  /** Whether the text will be tried soon, or is being tried. */
+  isPending = false;
+  /** The names of a node's fields in the last version that loaded, such as `acceptor.promised`. */
+  fields: readonly string[] = [];
+  /** Whether the last version that ran sets its number of nodes. */
+  hasOwnSize = false;
+
+  #last: (Trial & { readonly text: string }) | null = null;
+  #timer: Timer | undefined;
+
+  constructor(private readonly onChange: () => void) {}
+
+  /** Returns the last trial, if it was of this text. */
+  of(text: string): Trial | null {
+    return this.#last?.text === text ? this.#last : null;
+  }
+
+  /** Calls `start` after `pause` milliseconds, unless another trial is scheduled first. */
+  schedule(pause: number, start: () => void): void {
+    this.isPending = true;
+    clock.cancel(this.#timer);
+    this.#timer = clock.after(pause, start);
+    this.onChange();
+  }
+
+  record(trial: Trial, text: string): void {
+    this.#last = { ...trial, text };
+    if (trial.fields.length > 0) this.fields = trial.fields;
+    if (trial.runs) this.hasOwnSize = trial.hasOwnSize;
+    this.onChange();
+  }
+
+  reset(): void {
+    clock.cancel(this.#timer);
+    this.isPending = this.hasOwnSize = false;
+    this.#last = null;
+  }
+}
+
+async function interpreter(): Promise<Extras> {
+  await worker.extras.allowPrograms();
+  return worker.extras;
+}
+
+/** Tries a protocol in a few short runs, on `chosen` nodes unless it sets its own number. One that crashes the engine is refused too. */
+export async function tryProtocol(code: string, chosen: number): Promise<Trial> {
+  const extras = await interpreter();
+  try {
+    const declared = await extras.protocolNodes(code);
+    const nodes = declared ?? chosen;
+    return { ...(await extras.tryProtocol(code, nodes)), nodes, hasOwnSize: declared !== undefined };
+  } catch (error) {
+    if (!(error instanceof EngineLost)) throw error;
+    const message = `the engine stopped while it tried this program (${error.message}): let it do less in each step`;
+    const empty = { fields: [], planned: 0, assumptions: [], properties: [], names: [] };
+    return { ...empty, runs: false, mistake: { line: null, message }, nodes: chosen, hasOwnSize: false };
+  }
+}
+
+export async function firstThatRuns(versions: readonly ({ code: string; nodes: number } | undefined)[]) {
+  for (const version of versions) {
+    const trial = version && (await tryProtocol(version.code, version.nodes));
+    if (version && trial?.runs) return { code: version.code, nodes: trial.nodes };
+  }
+  return null;
+}
+
+/** Throws an error with the line and the reason if a protocol cannot run. */
+export async function admit({ script, nodes }: NonNullable<Config["protocol"]>): Promise<void> {
+  const { runs, mistake } = await tryProtocol(script.code, nodes);
+  if (!runs) throw refusal(mistake);
+}
+
+export const refusal = (mistake: ProtocolMistake | null): Error =>
+  new Error(`This protocol cannot run. ${mistake ? describe(mistake) : ""}`.trim());
+
+const describe = ({ line, message }: ProtocolMistake): string =>
+  sentence(line === null ? message : `line ${line}: ${message}`);
+
+/** Returns the configuration of a run in which `nodes` nodes run the protocol `code`, without Raft servers, clients or workers. */
+export const configOf = (code: string, nodes: number): Partial<Config> => ({
+  servers: 0,
+  clients: 0,
+  workers: 0,
+  seed: 1,
+  protocol: { nodes, script: { code } },
+  stableFingerprint: true,
+});
+
+/** Returns a new saved run of a protocol, without faults. */
+export async function freshRun(code: string, nodes: number): Promise<string> {
+  const run = await (await interpreter()).Playground.open(configOf(code, nodes));
+  const script = await run.script();
+  await run.free();
+  return script;
+}
+
+/** Replays a saved run with another version of its protocol. */
+export const withProtocol = async (script: string, code: string, nodes: number): Promise<Rerun> =>
+  (await interpreter()).withProtocol(script, code, nodes);

@@ -1,0 +1,74 @@
+// The clients above the servers. A card shows the operation that its client waits for, and then the answer.
+
+import { count } from "@splitbrain/shared/format.js";
+import { html, nothing, type TemplateResult } from "lit";
+import type { Node } from "splitbrain";
+import { triesOf } from "../../../model/operation-trace.js";
+import type { ClientCard } from "../../../model/service/client-cards.js";
+import { nodeOf } from "../../../model/view.js";
+import { type Context, classes, isSelected, named } from "./context.js";
+
+/** A narrower card does not say how often its request was sent. */
+const ROOM_FOR_ATTEMPTS = 220;
+
+/** Draws the cards. `showOthers` is called by the card that stands for the clients without room. */
+export function drawClients(context: Context, showOthers: () => void): TemplateResult {
+  const { cards, view } = context;
+  const hidden = view.frame.nodes.filter(({ kind }) => kind === "client").length - cards.length;
+  return html`<div class="clients">
+    ${cards.map((card) => drawClient(context, nodeOf(view.frame, card.id) as Node, card))}
+    ${
+      hidden > 0
+        ? html`<div class="client brief" role="button" tabindex="-1" title="Show other clients"
+            @click=${showOthers}>${named(`Show other clients: ${hidden} more`, html`+${hidden}`)}</div>`
+        : nothing
+    }
+  </div>`;
+}
+
+function drawClient(context: Context, node: Node, { isWide, width }: ClientCard) {
+  const { operation, state, isWaiting, number, tries } = activityOf(context, node);
+  const { followed } = context;
+  const isLit = followed?.client === node.id && followed.number === number;
+  const label = [node.name, "client", operation, state, node.site && `in ${node.site}`].filter(Boolean).join(", ");
+  const isTroubled = node.status !== "up" || tries > 1;
+  const looks = classes(
+    "client",
+    !isWide && "brief",
+    isLit && "lit",
+    isWaiting && "waiting",
+    node.client?.concurrent && "source",
+    node.status,
+  );
+  const shortState = isWaiting && width < ROOM_FOR_ATTEMPTS ? "→ …" : state;
+  const stateLooks = classes("state", isTroubled && "hold", !!operation && !isWaiting && "answer");
+  const drawing = html`<b>${node.name}</b>
+    ${isWide && operation ? html`<span class="command">${operation}</span>` : nothing}
+    ${isWide ? html`<span class=${stateLooks}>${shortState}</span>` : nothing}
+    ${isWide && context.contents.hasSites ? html`<span class="site">${node.site}</span>` : nothing}`;
+  return html`<div class=${looks} role="button" tabindex="-1" data-node=${node.id} title=${label}
+    aria-pressed=${isSelected(context, node.id)} @click=${() => context.select(node.id)}>${named(label, drawing)}</div>`;
+}
+
+/** Returns a client's pending or last operation with its number, and what has become of it. */
+function activityOf({ view }: Context, { id, client, status }: Node) {
+  const idle = { operation: "", isWaiting: false, number: null, tries: 0 };
+  if (!client || status !== "up") return { ...idle, state: status === "down" ? "crashed" : "paused" };
+  const { pending, queued, locks, load, life } = client;
+  const wayOf = (number: number) =>
+    view.operations.find((way) => way.client === id && way.life === life && way.number === number);
+  if (pending) {
+    // `pending.attempt` also counts redirects. The view may lack an old operation of the steady traffic.
+    const way = wayOf(pending.number);
+    const tries = way ? triesOf(way) : 0;
+    const sent = ["waiting", "sent once"][tries] ?? `sent ${tries} times`;
+    const state = `${sent}${queued > 0 ? ` (+${queued})` : ""}`;
+    return { operation: pending.text, state, isWaiting: true, number: pending.number, tries };
+  }
+  if (client.concurrent) return { ...idle, state: count(client.concurrent.open, "open request") };
+  const lock = locks.find(({ held }) => held) ?? locks[0];
+  if (lock) return { ...idle, state: `${lock.held ? "has" : "awaits"} lock ${lock.key}` };
+  const last = wayOf(client.next - 1);
+  if (!last?.returned) return { ...idle, state: load ? "steady load" : "idle" };
+  return { ...idle, operation: last.text, state: `→ ${last.returned.reply || "(empty)"}`, number: last.number };
+}

@@ -1,0 +1,42 @@
+// What the drawing functions of the key/value picture get, and the helpers that they share.
+
+import { html, type TemplateResult } from "lit";
+import type { Action, NodeId, StateMachine, Way } from "splitbrain";
+import type { OperationRef } from "../../../model/operation-trace.js";
+import type { Selection } from "../../../model/selection.js";
+import type { ClientCard } from "../../../model/service/client-cards.js";
+import type { Contents, ServiceLayout } from "../../../model/service/layout.js";
+import type { Column } from "../../../model/service/log-columns.js";
+import type { Port } from "../../../model/service/routes.js";
+import type { View } from "../../../model/view.js";
+
+export interface Context {
+  readonly view: View;
+  readonly contents: Contents;
+  readonly layout: ServiceLayout;
+  readonly columns: readonly Column[];
+  readonly cards: readonly ClientCard[];
+  readonly ports: ReadonlyMap<NodeId, Port>;
+  readonly machines: readonly StateMachine[];
+  /** The servers that a partition separates from a majority. */
+  readonly cutOff: readonly NodeId[];
+  /** The operation that is lit. */
+  readonly followed: Way | undefined;
+  readonly selected: Selection;
+  select(node: NodeId): void;
+  follow(operation: OperationRef): void;
+  act(action: Action): void;
+  /** Returns false if a lesson's task forbids this kind of action. */
+  allows(action: Action): boolean;
+  openStore(server: NodeId): void;
+}
+
+export const isSelected = ({ selected }: Context, node: NodeId): boolean =>
+  selected !== null && "node" in selected && selected.node === node;
+
+/** Wraps the drawing inside a button. Screen readers get `name` in place of its abbreviations. */
+export const named = (name: string, drawing: TemplateResult): TemplateResult =>
+  html`<div class="drawing" role="img" aria-label=${name}>${drawing}</div>`;
+
+/** Joins the class names that are given. */
+export const classes = (...names: (string | false | null | undefined)[]): string => names.filter(Boolean).join(" ");

@@ -1,0 +1,204 @@
+// All that moves in each animation frame: the messages in flight and the servers' timers. It is a function of the frame and the time.
+
+import { cut } from "@splitbrain/shared/format.js";
+import type { Flight, Frame } from "splitbrain";
+import { GONE, type Spot, travelled } from "../../../model/geometry/flight.js";
+import { distance, type Point } from "../../../model/geometry/geometry.js";
+import { isOperation } from "../../../model/operation-trace.js";
+import { rowTop } from "../../../model/service/layout.js";
+import { along } from "../../../model/service/routes.js";
+import { commandIn } from "../../../model/service/wording.js";
+import { nodeOf } from "../../../model/view.js";
+import { blank, FONT } from "../../../ui/dom/canvas.js";
+import { edge, plain, type Theme } from "../../../ui/style/palette.js";
+import { drawFlight } from "../../raft/ring/flights.js";
+import type { Context } from "./context.js";
+import { route } from "./wires.js";
+
+/** The moment to draw. It is newer than the view of the `Context`, which changes only a few times a second. */
+export interface Moment {
+  readonly frame: Frame;
+  readonly now: number;
+  readonly still: boolean;
+  readonly theme: Theme;
+}
+
+type Ink = CanvasRenderingContext2D;
+
+/** The average width of a letter of a label, in pixels. */
+const LETTER = 6.2;
+/** With fewer square pixels of the gutter for each message, the marks would hide each other. */
+const ROOM_FOR_MARK = 1200;
+
+/** Returns the size of the canvas. It covers the routes and the servers' circles, and no more, because it is cleared in every frame. */
+export function canvasSize({ layout, ports, view }: Context): { width: number; height: number } {
+  const rightmost = Math.max(0, ...[...ports.values()].map((port) => ("x" in port ? port.x + 60 : 0)));
+  const width = Math.min(layout.width, Math.max(layout.gutter + layout.server, rightmost));
+  return { width, height: rowTop(layout, view.logs.rows.length) };
+}
+
+export function paint(canvas: HTMLCanvasElement, context: Context, moment: Moment): void {
+  const { width, height } = canvasSize(context);
+  const ink = blank(canvas, width, height, context.layout.scale);
+  if (!ink) return;
+  ink.textAlign = "center";
+  ink.textBaseline = "middle";
+  drawTimers(ink, context, moment);
+  const isCrowded = moment.frame.flights.length * ROOM_FOR_MARK > context.layout.gutter * height;
+  const labelled: [Flight, Spot, string][] = [];
+  for (const flight of moment.frame.flights) {
+    const spot = spotOf(context, flight, moment.now);
+    if (!spot) continue;
+    const label = labelOf(context, flight);
+    if (isDead(flight, moment.now)) drawCross(ink, spot, flight.letter === "" ? 2.5 : 5, moment.theme);
+    else if (label !== null) labelled.push([flight, spot, label]);
+    else {
+      if (carriesFollowed(context, flight)) drawGlow(ink, spot.at, moment.theme);
+      // A message without a letter is a dot.
+      const mark = isCrowded ? { ...flight, letter: "" } : flight;
+      drawFlight(ink, mark, spot, { selected: context.selected, still: moment.still && !isCrowded }, moment.theme);
+    }
+  }
+  ink.globalAlpha = 1;
+  drawLoss(ink, context, moment);
+  for (const [flight, spot, label] of labelled) {
+    if (isSnapshot(flight)) drawSnapshot(ink, context, spot.at, moment.theme);
+    else drawLabel(ink, context, spot.at, label, flight.reply ? "reply" : "request", moment.theme);
+  }
+}
+
+/** Returns the nearest message within `reach` pixels of a point. */
+export function flightAt(context: Context, { frame, now }: Moment, at: Point, reach: number): Flight | undefined {
+  const away = (flight: Flight) => {
+    const spot = spotOf(context, flight, now);
+    return spot ? distance(spot.at, at) : Number.POSITIVE_INFINITY;
+  };
+  return frame.flights.filter((flight) => away(flight) <= reach).sort((a, b) => away(a) - away(b))[0];
+}
+
+/** A message that will be lost stops half-way, and fades there as a cross. */
+function spotOf(context: Context, flight: Flight, now: number): Spot | null {
+  const points = route(context, flight.from, flight.to);
+  if (points.length === 0) return null;
+  const part = travelled(flight, now);
+  if (!isDead(flight, now)) return { ...along(points, part), opacity: 1 };
+  return { ...along(points, GONE), opacity: 1 - ((part - GONE) / (1 - GONE)) ** 2 };
+}
+
+const isDead = (flight: Flight, now: number) => flight.lost && travelled(flight, now) >= GONE;
+
+const isSnapshot = ({ kind }: Flight) => kind === "snapshot";
+
+/** Returns the label of a snapshot, or of a request or reply of the followed operation; null for other messages. */
+function labelOf({ followed, layout, machines }: Context, flight: Flight): string | null {
+  if (isSnapshot(flight)) return "snapshot";
+  if (!followed || !flight.operation || !isOperation(followed, flight.operation)) return null;
+  if (!flight.reply) return layout.gutter < 70 ? commandIn(followed.text, (layout.gutter - 4) / LETTER) : followed.text;
+  if (flight.letter === "–") return layout.gutter < 70 ? "no" : "not leader";
+  const sessions = machines.find(({ server }) => server === flight.from)?.sessions;
+  return sessions?.find((session) => isOperation(followed, session))?.reply || "reply";
+}
+
+/** Returns true if a message between servers has the entry of the followed operation. */
+const carriesFollowed = ({ followed }: Context, { entries, from }: Flight) =>
+  !!entries &&
+  !!followed?.logged.some(({ node, index }) => node === from && entries[0] <= index && index <= entries[1]);
+
+/** Draws the time left on each election timer, as an arc that shrinks until the timer fires. */
+function drawTimers(ink: Ink, { layout, view }: Context, { frame, now, theme }: Moment) {
+  const { radius, centre, gutter } = layout;
+  ink.lineWidth = radius < 12 ? 1.5 : 2.5;
+  for (const [row, { server }] of view.logs.rows.entries()) {
+    const node = nodeOf(frame, server);
+    const timer = node?.timers.find(({ name }) => name === "election");
+    if (!node?.server || !timer || node.server.role === "leader") continue;
+    const left = Math.min(1, Math.max(0, (timer.firesAt - now) / Math.max(1, timer.firesAt - timer.armedAt)));
+    ink.strokeStyle = edge(node.server.term, theme);
+    ink.beginPath();
+    // A row has a border of one pixel.
+    const [x, y] = [gutter + centre.x + 1, rowTop(layout, row) + centre.y];
+    ink.arc(x, y, radius + (radius < 12 ? 2 : 3.5), -Math.PI / 2, 2 * Math.PI * left - Math.PI / 2);
+    ink.stroke();
+  }
+}
+
+/** Marks where the followed operation's request or reply was lost, until the client tries again. A dropped message has no flight to draw. */
+function drawLoss(ink: Ink, context: Context, { frame, theme }: Moment) {
+  const { followed, layout } = context;
+  const last = followed?.path.findLast(({ kind }) => kind === "sent" || kind.endsWith("-lost") || kind === "returned");
+  if (!followed || !last || (last.kind !== "reply-lost" && last.kind !== "request-lost")) return;
+  if (frame.flights.some(({ operation }) => operation && isOperation(followed, operation))) return;
+  const points = route(context, followed.client, last.node);
+  const label = layout.gutter < 80 ? "lost" : last.kind === "reply-lost" ? "✕ reply lost" : "✕ request lost";
+  if (points.length > 0) drawLabel(ink, context, along(points, 1).at, label, "loss", theme);
+}
+
+function drawCross(ink: Ink, { at: { x, y }, opacity }: Spot, size: number, theme: Theme) {
+  ink.globalAlpha = opacity;
+  ink.strokeStyle = plain("hold", theme);
+  ink.lineWidth = size / 2;
+  ink.beginPath();
+  ink.moveTo(x - size, y - size);
+  ink.lineTo(x + size, y + size);
+  ink.moveTo(x + size, y - size);
+  ink.lineTo(x - size, y + size);
+  ink.stroke();
+}
+
+function drawGlow(ink: Ink, { x, y }: Point, theme: Theme) {
+  ink.globalAlpha = 1;
+  ink.fillStyle = plain("lit", theme);
+  ink.beginPath();
+  ink.roundRect(x - 14, y - 12.5, 28, 25, 8);
+  ink.fill();
+}
+
+/** Returns the x of a box's centre, moved so that the box stays in the gutter. In the lane it may be anywhere. */
+function inGutter({ layout }: Context, { x, y }: Point, width: number): number {
+  const isInLane = y <= layout.clients + layout.lane / 2 + 2;
+  return Math.max(width / 2 + 1, isInLane ? x : Math.min(x, layout.gutter - width / 2 - 1));
+}
+
+function drawLabel(
+  ink: Ink,
+  context: Context,
+  at: Point,
+  label: string,
+  kind: "request" | "reply" | "loss",
+  theme: Theme,
+) {
+  const { gutter, lane } = context.layout;
+  const text = cut(label, Math.floor((gutter - 4) / LETTER));
+  const [width, height] = [Math.min(gutter - 2, text.length * LETTER + 12), Math.max(14, lane - 2)];
+  const x = inGutter(context, at, width);
+  const colour = plain(kind === "loss" ? "hold" : "ink", theme);
+  ink.beginPath();
+  ink.roundRect(x - width / 2, at.y - height / 2, width, height, kind === "request" ? 4 : height / 2);
+  ink.fillStyle = plain(kind === "loss" ? "card" : "lit", theme);
+  ink.strokeStyle = colour;
+  ink.lineWidth = 1.2;
+  ink.fill();
+  ink.stroke();
+  ink.font = `600 10.5px ${FONT}`;
+  ink.fillStyle = colour;
+  ink.fillText(text, x, at.y + 0.5, width - 6);
+}
+
+/** Draws a snapshot as a pile of sheets, which no other message looks like. */
+function drawSnapshot(ink: Ink, context: Context, at: Point, theme: Theme) {
+  const width = Math.min(66, context.layout.gutter - 8);
+  const x = inGutter(context, at, width + 6);
+  ink.lineWidth = 1.2;
+  for (const offset of [3, 0, -3]) {
+    const isTop = offset < 0;
+    ink.beginPath();
+    ink.roundRect(x - width / 2 + offset, at.y - 11 + offset, width, 22, 4);
+    ink.fillStyle = plain(isTop ? "ink" : "card", theme);
+    ink.strokeStyle = plain("ink", theme);
+    ink.fill();
+    ink.stroke();
+  }
+  ink.font = `700 10.5px ${FONT}`;
+  ink.fillStyle = plain("card", theme);
+  ink.fillText(width < 60 ? "snap" : "snapshot", x - 3, at.y - 2.5, width - 4);
+}

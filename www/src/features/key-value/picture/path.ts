@@ -1,0 +1,52 @@
+// The path of the followed operation, below the servers.
+
+import { cut } from "@splitbrain/shared/format.js";
+import { html, nothing, type TemplateResult } from "lit";
+import type { Action, Way } from "splitbrain";
+import type { Connection } from "../../../engine/connection.js";
+import { hasConcurrentRequests, nameIn, type View } from "../../../model/view.js";
+import { drawOperationTime } from "./operation-time.js";
+import { drawStops } from "./stops.js";
+
+/** A path with more events needs the room of the operation's text. */
+const LONG_PATH = 8;
+/** In a narrower picture the latency stands below the stops. */
+const ROOM_FOR_TIME = 900;
+
+/** `width` is that of the picture. A figure has no room for the parts of the latency. */
+export function drawPath(
+  way: Way,
+  connection: Connection,
+  view: View,
+  width: number,
+  isFigure: boolean,
+): TemplateResult {
+  const request = `${nameIn(view.frame, way.client)} #${way.number}`;
+  const time = isFigure ? nothing : drawOperationTime(way, connection, view);
+  const isTimeBelow = time !== nothing && (width < ROOM_FOR_TIME || way.path.length > LONG_PATH);
+  return html`<div class="path ${isTimeBelow ? "time-below" : ""}">
+    <span class="subject" title=${way.text}>${request} ${way.path.length > LONG_PATH ? "" : html`<span class="mono">${cut(way.text, 18)}</span>`}</span>
+    <div class="scroll">${drawStops(way, connection, view)}</div>
+    ${time}
+  </div>`;
+}
+
+/** Draws what stands in place of a path while no operation is followed. `isForgotten`: the user has chosen one that is too old. */
+export function drawInvitation(connection: Connection, view: View, isForgotten: boolean): TemplateResult {
+  const client = view.frame.nodes.find((node) => node.client);
+  if (hasConcurrentRequests(view.frame))
+    return html`<p class="path">Only a sample of the requests is drawn and traced.</p>`;
+  if (isForgotten) return html`<p class="path">The path of this operation is not known at this moment.</p>`;
+  if (view.logs.longest > 0)
+    return html`<p class="path">${client ? "Click an entry to follow its operation." : ""}</p>`;
+  if (!client || connection.story) return html`<p class="path">Each operation becomes an entry in the logs.</p>`;
+  const put = { client: client.id, key: "x", value: "1" };
+  const action: Action =
+    view.config.service === "versions" ? { do: "put-at", ...put, version: 0 } : { do: "put", ...put };
+  const start = async () => {
+    await connection.act(action);
+    connection.play();
+  };
+  return html`<p class="path"><button class="primary" title="${client.name} sends this operation" @click=${start}>Try <span class="mono">put x 1</span></button>
+    <span>and watch it reach every log, then every store.</span></p>`;
+}

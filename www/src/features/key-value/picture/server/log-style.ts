@@ -1,0 +1,211 @@
+// The style of a server's log and snapshot.
+
+import { css } from "lit";
+import { logCellStyle } from "../../../../ui/log-cell.js";
+
+export const logStyle = css`
+  ${logCellStyle}
+  .log {
+    grid-area: log;
+    display: grid;
+    grid-template-columns: var(--columns);
+  }
+  .beyond {
+    grid-area: earlier;
+    text-align: center;
+    color: var(--soft);
+  }
+  .beyond.later {
+    grid-area: later;
+  }
+  .behind {
+    grid-column: 1 / -1;
+    align-self: center;
+    padding-left: 4px;
+    color: var(--soft);
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .snapshot {
+    grid-area: snapshot;
+  }
+  .slot,
+  .snapshot {
+    min-width: 0;
+    padding: 2px;
+    border-radius: 6px;
+  }
+  .card:not(.phone) :is(.slot, .snapshot) {
+    padding: 2px 2px 1px;
+    border-radius: 9px;
+  }
+  .card .slot {
+    margin-inline: 1px;
+  }
+  .picture .snapshot {
+    padding-right: 0;
+  }
+  .slot.lit {
+    background: var(--lit);
+  }
+  .entry,
+  .vacant,
+  .folded,
+  .block {
+    height: var(--entry);
+    border-radius: min(7px, var(--entry) / 4);
+  }
+  .card .slot:not([role]) {
+    align-self: start;
+  }
+  .card .log {
+    min-height: calc(var(--entry) + 19px);
+  }
+  .phone.card .log {
+    min-height: calc(var(--entry) + 15px);
+  }
+  .vacant {
+    background: color-mix(in oklab, var(--line), transparent 72%);
+  }
+  .entry {
+    font-size: 11px;
+  }
+  .entry b:not(:only-child) {
+    font-size: 10px;
+    font-weight: 400;
+  }
+  :is(.narrow, .phone) .entry {
+    font-size: 10px;
+  }
+  .card.tall .log-cell span {
+    overflow: hidden;
+    text-align: center;
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  /* Without a caption, a line below an entry says that it is applied. */
+  .picture:not(.card) .applied .log-cell {
+    border-bottom-color: var(--ink);
+  }
+  .card .duplicate .log-cell span {
+    text-decoration: line-through;
+    text-decoration-thickness: 1px;
+  }
+  .picture:not(.card) :is(.duplicate, .twice) .log-cell {
+    background: var(--card);
+    color: var(--hold);
+    font-size: 10px;
+    font-weight: 600;
+    letter-spacing: -0.04em;
+  }
+  .caption {
+    height: 15px;
+    font-size: 10px;
+    line-height: 15px;
+    text-align: center;
+    color: var(--soft);
+    white-space: nowrap;
+  }
+  .phone .caption {
+    height: 11px;
+    font-size: 10px;
+    line-height: 12px;
+  }
+  .lit .caption {
+    color: var(--ink);
+  }
+  .duplicate .caption {
+    color: var(--hold);
+    font-weight: 600;
+    letter-spacing: -0.03em;
+  }
+  .twice .caption,
+  .picture:not(.card) .twice b {
+    color: var(--broken);
+    font-weight: 700;
+    letter-spacing: -0.04em;
+  }
+  .twice .caption {
+    translate: 0 2px;
+  }
+
+  .block {
+    display: grid;
+    place-content: center;
+    justify-items: center;
+    border: 1px solid var(--faint);
+    background: var(--sunk);
+    font-size: 10px;
+    white-space: nowrap;
+    /* The edges of the folded entries. */
+    box-shadow:
+      2px 0 0 -1px var(--card),
+      3px 0 0 -1px var(--faint),
+      6px 0 0 -3px var(--card),
+      7px 0 0 -3px var(--faint);
+    animation: arrive 0.9s ease-out;
+  }
+  .block.installed {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--card);
+  }
+  .block.none {
+    border-color: transparent;
+    background: none;
+    box-shadow: none;
+    color: var(--soft);
+    animation: none;
+    text-align: center;
+  }
+  .card .block.none {
+    white-space: normal;
+  }
+  .phone .block {
+    font-size: 10px;
+  }
+  .phone:not(.card) .block.none {
+    font-size: 10px;
+    line-height: 1;
+    white-space: normal;
+  }
+  .offer {
+    color: var(--accent);
+  }
+  .snapshot:not(.prominent, :hover, :focus) .offer,
+  .snapshot:is(.prominent, :hover, :focus) .instead {
+    display: none;
+  }
+  .snapshot:hover .offer {
+    text-decoration: underline;
+  }
+  .folded {
+    margin-inline: -4px;
+    border-radius: 0;
+    background: repeating-linear-gradient(90deg, var(--faint) 0 1px, transparent 1px 5px) center / 100% 30% no-repeat;
+    animation: fold 0.6s ease-out;
+  }
+  @keyframes arrive {
+    from {
+      outline: 6px solid var(--lit);
+    }
+    to {
+      outline: 0 solid var(--lit);
+    }
+  }
+  @keyframes fold {
+    from {
+      background-size: 100% 100%;
+    }
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .block,
+    .folded {
+      animation: none;
+    }
+  }
+`;

@@ -1,0 +1,96 @@
+// What a server has made of its log: its store, and its table of each client's last request.
+
+import { count } from "@splitbrain/shared/format.js";
+import { html, nothing, type TemplateResult } from "lit";
+import type { LogRow, Node, StateMachine } from "splitbrain";
+import { type KeyLine, keyLines, type SessionLine, sessionLines } from "../../../../model/service/evidence.js";
+import { pairIn } from "../../../../model/service/wording.js";
+import { nameIn } from "../../../../model/view.js";
+import { type Context, classes, named } from "../context.js";
+
+/** The widths of a key with its value and of a client's last request, where they stand side by side below the log. */
+const KEY_WIDTH = 54;
+const SESSION_WIDTH = 95;
+/** The width of a letter of a value. */
+const LETTER = 7;
+/** With this many lines, the number of items without room has a line of its own. */
+const MANY_LINES = 4;
+
+export function drawStore(context: Context, node: Node, machine?: StateMachine): TemplateResult {
+  const total = machine?.keyCount ?? 0;
+  const lines = machine
+    ? keyLines(machine, context.followed, room(context, total, context.contents.hasLoad ? SESSION_WIDTH : KEY_WIDTH))
+    : [];
+  const isDown = node.status === "down";
+  const size = `${count(total, "key")}${isDown ? " in its snapshot" : ""}`;
+  const label = `${node.name}'s store, ${size}${lines.map(({ key, value }) => `, ${key} = ${value}`).join("")}`;
+  const items = lines.map((line, i) => drawKey(context, line, i === lines.length - 1 && total > lines.length));
+  return html`<div class=${classes("store", isDown && "on-disk")} role="button" tabindex="-1" aria-haspopup="dialog"
+    title="Open ${node.name}'s store: ${size}" @click=${() => context.openStore(node.id)}>
+    ${named(label, html`<span class="name">store</span>${drawItems(context, items, total, isDown ? "lost" : "empty")}`)}
+  </div>`;
+}
+
+export function drawTable(context: Context, node: Node, row: LogRow, machine?: StateMachine): TemplateResult {
+  const { view, followed, layout } = context;
+  const total = machine?.sessions.length ?? 0;
+  const lines = machine
+    ? sessionLines(machine, row, view.operations, followed, room(context, total, SESSION_WIDTH))
+    : [];
+  const isDown = node.status === "down";
+  const explained = total < layout.lines ? lines.find((line) => line.foundDuplicate) : undefined;
+  const items = lines.map(
+    (line) =>
+      html`${drawSession(context, line, total > lines.length && !layout.isPhone && hasCountBeside(layout))}${line === explained ? html`<span class="found">↑ seen before</span>` : nothing}`,
+  );
+  return html`<div class=${classes("table", isDown && "on-disk")} role="group" aria-label="${node.name}'s table of last requests">
+    <span class="name">last</span>${drawItems(context, items, total, isDown ? "lost" : "none yet")}
+  </div>`;
+}
+
+/** Returns how many of `total` items a store or a table shows. */
+function room({ layout }: Context, total: number, itemWidth: number): number {
+  if (layout.isStacked) return Math.max(1, Math.floor(((layout.log + layout.snapshot) / 2 - 34) / itemWidth));
+  return total > layout.lines && layout.lines >= MANY_LINES ? layout.lines - 1 : layout.lines;
+}
+
+/** Draws some of `total` items and the number of the others, or the text `empty` if there are none. */
+function drawItems({ layout }: Context, items: readonly TemplateResult[], total: number, empty: string) {
+  if (items.length === 0) return html`<span class="rest">${empty}</span>`;
+  const rest = (total - items.length).toLocaleString("en");
+  if (total === items.length || (layout.store > 0 && layout.store < 90)) return items;
+  if (layout.lines >= MANY_LINES) return html`${items}<span class="rest">+${rest} more</span>`;
+  // A bare “+3” after a value would read as a sum.
+  const others = layout.isPhone
+    ? html`<span class="rest badge">+${rest}</span>`
+    : html`<span class="rest">+${rest} more</span>`;
+  return html`${items.slice(0, -1)}<span class="with-rest">${items.at(-1)}${others}</span>`;
+}
+
+const hasCountBeside = ({ lines, store }: Context["layout"]) => lines < MANY_LINES && (store === 0 || store >= 90);
+
+function drawKey({ layout }: Context, { key, value, version, emphasis }: KeyLine, sharesLine: boolean) {
+  const width =
+    (layout.store || 110) -
+    12 -
+    (version > 0 ? 20 : 0) -
+    (sharesLine && hasCountBeside(layout) ? (layout.isPhone ? 26 : 44) : 0);
+  const text = pairIn(key, value, Math.floor(width / LETTER));
+  return html`<span class=${classes("item", emphasis)}><span>${text}</span>${
+    version > 0 ? html`<small>v${version}</small>` : nothing
+  }</span>`;
+}
+
+function drawSession(
+  context: Context,
+  { client, life, number, reply, emphasis, foundDuplicate }: SessionLine,
+  isTight: boolean,
+) {
+  const name = nameIn(context.view.frame, client);
+  const answer = reply || "(empty)";
+  const label = `Last request of ${name}: #${number}, answered ${answer}${foundDuplicate ? ", recognised a duplicate" : ""}`;
+  const { table } = context.layout;
+  const text = isTight || (table > 0 && table < 90) ? `${name}#${number}→${answer}` : `${name} #${number} → ${answer}`;
+  return html`<div class=${classes("item", emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" title=${label}
+    @click=${() => context.follow({ client, life, number })}>${named(label, html`<span>${text}</span>`)}</div>`;
+}

@@ -1,0 +1,79 @@
+// The whole store of one server, with a search by the start of a key.
+
+import { count } from "@splitbrain/shared/format.js";
+import { css, html, nothing } from "lit";
+import { customElement, state } from "lit/decorators.js";
+import type { NodeId } from "splitbrain";
+import { nameIn } from "../../../../model/view.js";
+import { Dialog } from "../../../../ui/dialog.js";
+import { textOf } from "../../../../ui/dom/dom.js";
+
+/** The most keys that the engine reports at once. */
+const MAX_KEYS = 200;
+
+@customElement("sb-store")
+export class StoreDialog extends Dialog {
+  static override styles = css`
+    .scroll {
+      height: min(320px, 45dvh);
+    }
+    td {
+      overflow-wrap: anywhere;
+      border-top: 1px solid var(--line);
+    }
+    td:first-child {
+      width: 30%;
+    }
+  `;
+
+  @state() private server: NodeId = 0;
+  /** Is called when the dialog has closed, and no longer decides which keys the engine reports. */
+  closed: () => void = () => {};
+
+  protected override get heading(): string {
+    return this.view ? `${nameIn(this.view.frame, this.server)}'s store` : "Store";
+  }
+
+  get isOpen(): boolean {
+    return this.open;
+  }
+
+  showStoreOf(server: NodeId): void {
+    this.server = server;
+    this.show();
+    this.#search("");
+  }
+
+  protected override updated(changed: Map<PropertyKey, unknown>) {
+    if (changed.get("open") === true) this.closed();
+  }
+
+  #search(prefix: string) {
+    this.connection.machines = { keys: MAX_KEYS, prefix };
+    void this.connection.refresh();
+  }
+
+  protected override body() {
+    const machine = this.view?.machines.find(({ server }) => server === this.server);
+    if (!machine) return html``;
+    const keys = [...machine.keys].sort((a, b) => a.key.localeCompare(b.key, "en", { numeric: true }));
+    const hasVersions = this.view?.config.service === "versions";
+    const source = machine.onDisk ? "The server has crashed. Its snapshot has" : "It has";
+    const found = machine.more
+      ? `The first ${keys.length} are listed: search for the others.`
+      : keys.length < machine.keyCount
+        ? `Found: ${keys.length}.`
+        : "";
+    return html`<label class="field">Keys that start with
+        <input type="search" autocapitalize="off" spellcheck="false" @input=${(event: Event) => this.#search(textOf(event))} /></label>
+      <p class="soft">${source} ${count(machine.keyCount, "key")}${machine.applied > 0 ? ` after entry ${machine.applied}` : ""}. ${found}</p>
+      <div class="scroll" tabindex="0" role="group" aria-label="Keys and values"><table>
+        <thead><tr><th scope="col">Key</th><th scope="col">Value</th>${hasVersions ? html`<th scope="col" class="number">Version</th>` : nothing}</tr></thead>
+        <tbody>${keys.map(
+          ({ key, value, version }) =>
+            html`<tr><td class="mono">${key}</td><td class="mono">${value || html`<span class="soft">(empty)</span>`}</td>
+              ${hasVersions ? html`<td class="number">${version}</td>` : nothing}</tr>`,
+        )}</tbody>
+      </table></div>`;
+  }
+}

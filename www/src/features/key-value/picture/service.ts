@@ -1,0 +1,247 @@
+// The picture of the key/value service: the clients, a row for each server, the messages between them, and the path of one operation.
+//
+// The rows are HTML, and are drawn again only when the engine has sent new logs. In the animation frames between, only the canvas is painted.
+
+import { html, nothing, type PropertyValues } from "lit";
+import { customElement, property, query, state } from "lit/decorators.js";
+import type { NodeId, StateMachine, Way } from "splitbrain";
+import { followedWay, type OperationRef } from "../../../model/operation-trace.js";
+import type { Selection } from "../../../model/selection.js";
+import { CARD_GAP, type ClientCard, clientCards, NAME_CARD } from "../../../model/service/client-cards.js";
+import { cutOff } from "../../../model/service/evidence.js";
+import {
+  type Contents,
+  extraPathHeight,
+  layoutOfFigure,
+  layoutOfService,
+  type ServiceLayout,
+} from "../../../model/service/layout.js";
+import { columnsOf, type LogPage, oldestIndex, startShowing } from "../../../model/service/log-columns.js";
+import { type Port, trunkX } from "../../../model/service/routes.js";
+import { sitesOf } from "../../../model/sites.js";
+import { hasConcurrentRequests, type View } from "../../../model/view.js";
+import { onPictureKey } from "../../../ui/dom/arrow-keys.js";
+import { send } from "../../../ui/dom/dom.js";
+import { Resized } from "../../../ui/dom/resized.js";
+import { Connected } from "../../../ui/panel.js";
+import { hues } from "../../../ui/style/controls.js";
+import type { Theme } from "../../../ui/style/palette.js";
+import { FINGER } from "../../raft/ring/flights.js";
+import { drawClients } from "./clients.js";
+import { type Context, classes } from "./context.js";
+import { drawLegend, legendStyle } from "./legend.js";
+import { logStyle } from "./server/log-style.js";
+import { flightAt, type Moment, paint } from "./motion.js";
+import { drawInvitation, drawPath } from "./path.js";
+import { rowStyle } from "./server/row-style.js";
+import { drawRow } from "./server/server-row.js";
+import { setSizes } from "./sizes.js";
+import { stateMachineStyle } from "./server/state-machine-style.js";
+import { stopsStyle } from "./stops.js";
+import "./server/store-dialog.js";
+import type { StoreDialog } from "./server/store-dialog.js";
+import { serviceStyle } from "./style.js";
+import { stopSubscription, subscribe } from "./subscription.js";
+import { drawPager, drawTitles } from "./titles.js";
+import { drawWires } from "./wires.js";
+
+/** The width that the buttons for paging the log take from the clients, unless they are beside the path. */
+const PAGER_WIDTH = 150;
+
+@customElement("sb-service")
+export class Service extends Connected {
+  static override styles = [hues, stopsStyle, serviceStyle, rowStyle, logStyle, stateMachineStyle, legendStyle];
+
+  @property({ attribute: false }) view: View | null = null;
+  @property({ attribute: false }) selected: Selection = null;
+  /** The operation that is lit; null for the user's newest one. */
+  @property({ attribute: false }) followed: OperationRef | null = null;
+  @property({ type: Boolean }) playing = false;
+  /** In a figure it has no controls. */
+  @property({ type: Boolean }) figure = false;
+  @property() theme: Theme = "light";
+
+  @state() private width = 0;
+  @state() private height = 0;
+  /** The first log index that the user has paged to; null leaves the choice to the picture. */
+  @state() private page: LogPage | null = null;
+  /** The position of the first client in view, if not all have room. */
+  @state() private firstClient = 0;
+
+  @query("canvas") private canvas!: HTMLCanvasElement | null;
+  @query("sb-store") private dialog!: StoreDialog | null;
+
+  #context: Context | null = null;
+  /** The last stores that were not filtered by the dialog's search. */
+  #machines: readonly StateMachine[] = [];
+
+  constructor() {
+    super();
+    new Resized(this, (width, height) => {
+      this.width = Math.floor(width);
+      this.height = Math.floor(height);
+    });
+  }
+
+  override connectedCallback() {
+    super.connectedCallback();
+    this.requestUpdate();
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.dialog?.close();
+    stopSubscription(this.connection);
+  }
+
+  get wantedHeight(): number {
+    const servers = this.view?.logs.rows.length ?? 0;
+    return 112 + extraPathHeight(this.width) + servers * (servers <= 3 ? 70 : 54);
+  }
+
+  protected override shouldUpdate(changed: PropertyValues): boolean {
+    const isOnlyTime = changed.size === 1 && changed.has("view") && this.view?.logs === this.#context?.view.logs;
+    if (isOnlyTime) this.#paint();
+    return !isOnlyTime;
+  }
+
+  protected override willUpdate(changed: PropertyValues) {
+    const { view } = this;
+    if (changed.has("followed") || view?.opened !== this.#context?.view.opened) this.page = null;
+    if (view && changed.has("view") && !this.dialog?.isOpen) this.#machines = view.machines;
+    this.#context = view && this.width > 0 ? this.#contextOf(view) : null;
+  }
+
+  #contextOf(view: View): Context {
+    const { frame, config, logs } = view;
+    const clients = frame.nodes.filter(({ kind }) => kind === "client").map(({ id }) => id);
+    // A user's own service keeps its store inside the program.
+    const hasStore = !config.seating?.service && config.host !== "tester";
+    const contents: Contents = {
+      servers: logs.rows.length,
+      hasClients: clients.length > 0,
+      hasStore,
+      hasTable: hasStore && config.service !== "versions",
+      hasInstalled: this.#machines.some(({ snapshot }) => snapshot && snapshot.from !== null),
+      hasLoad: frame.nodes.some(({ client }) => client?.load || client?.concurrent),
+      hasSites: sitesOf(frame).length > 0,
+    };
+    const hasSnapshots = logs.rows.some(({ first }) => first > 1);
+    const layout = this.figure
+      ? layoutOfFigure(this.width, this.height, contents, hasSnapshots)
+      : layoutOfService(this.width, this.height, contents);
+    const followed = followedWay(view.operations, this.followed);
+    const room = layout.width - (layout.isPhone || this.figure ? 0 : PAGER_WIDTH);
+    const cards = clientCards(clients, room, followed?.client ?? null, this.firstClient);
+    const start = this.#logStart(view, layout, followed);
+    return {
+      view,
+      contents,
+      layout,
+      columns: columnsOf(logs.rows, typeof start === "number" ? logs.from : start, layout),
+      cards,
+      ports: portsOf(view, layout, clients, cards),
+      machines: this.#machines,
+      cutOff: cutOff(frame),
+      followed,
+      selected: this.selected,
+      select: (node) => send(this, "sb-select", { node }),
+      follow: (operation) => send(this, "sb-follow", operation),
+      act: (action) => void this.connection.act(action),
+      allows: (action) => !this.figure && (this.connection.story?.allowed(view)?.has([action]) ?? true),
+      openStore: (server) => this.dialog?.showStoreOf(server),
+    };
+  }
+
+  /** Returns where the log is shown: at the user's page, at the entries of the followed operation, or at the last committed entry. */
+  #logStart({ logs, frame }: View, layout: ServiceLayout, followed: Way | undefined): LogPage {
+    const { page } = this;
+    if (typeof page === "string") return page;
+    if (page !== null && page > logs.longest) return "latest";
+    if (page !== null) return Math.max(page, Math.min(oldestIndex(logs.rows), logs.longest));
+    const indexes = followed?.logged.map(({ index }) => index) ?? [];
+    if (this.followed && followed) return startShowing(indexes, logs.rows, layout);
+    // The end of the log can be a thousand entries beyond the last committed one.
+    if (hasConcurrentRequests(frame)) return Math.max(1, ...logs.rows.map(({ commitIndex }) => commitIndex - 1));
+    return indexes.length > 0 && !followed?.returned ? "latest" : "commit";
+  }
+
+  override render() {
+    const context = this.#context;
+    if (!context) return nothing;
+    const { view, layout, followed, cards } = context;
+    const looks = classes(
+      "picture",
+      layout.density,
+      `words-${layout.words}`,
+      layout.isPhone && "phone",
+      layout.isStacked && "stacked",
+      layout.lines === 1 && "one-line",
+      layout.entry >= 42 && "tall",
+    );
+    const showOthers = () => {
+      this.firstClient += Math.max(1, cards.length - 1);
+    };
+    const turn = (page: LogPage) => {
+      this.page = page;
+    };
+    return html`<div class="box scroll"><div class=${looks}>
+        <div class="cluster" role="group" aria-label="The cluster" @keydown=${onPictureKey} @pointerdown=${this.#onPointerDown}>
+          ${drawWires(context)}
+          ${context.contents.hasClients ? drawClients(context, showOthers) : nothing}
+          ${drawTitles(context)}
+          ${view.logs.rows.map((row, position) => drawRow(context, row, position))}
+          <canvas aria-hidden="true"></canvas>
+        </div>
+        <div class="foot">
+          ${followed ? drawPath(followed, this.connection, view, layout.width, this.figure) : this.figure ? nothing : drawInvitation(this.connection, view, this.followed !== null)}
+          ${this.figure ? nothing : drawLegend(context)}
+          ${this.figure ? nothing : drawPager(context, this.#logStart(view, layout, followed), this.playing, turn)}
+        </div>
+      </div></div>
+      <sb-store .connection=${this.connection} .view=${view} .closed=${this.#redraw}></sb-store>`;
+  }
+
+  readonly #redraw = () => this.requestUpdate();
+
+  protected override updated() {
+    const context = this.#context;
+    if (!context || !this.isConnected) return;
+    setSizes(this.renderRoot.querySelector(".picture") as HTMLElement, context);
+    this.#paint();
+    const from = this.#logStart(context.view, context.layout, context.followed);
+    subscribe(this.connection, context, this.followed, from === "commit" ? "latest" : from, !this.dialog?.isOpen);
+  }
+
+  get #moment(): Moment | null {
+    return this.view && { frame: this.view.frame, now: this.view.now, still: !this.playing, theme: this.theme };
+  }
+
+  #paint() {
+    const moment = this.#moment;
+    if (this.canvas && this.#context && moment) paint(this.canvas, this.#context, moment);
+  }
+
+  /** Selects the message under the pointer. A click would come too late for one that moves. */
+  #onPointerDown(event: PointerEvent) {
+    const [context, moment] = [this.#context, this.#moment];
+    if (!context || !moment || event.button !== 0 || (event.target as Element).closest("[role=button]")) return;
+    const box = (event.currentTarget as HTMLElement).getBoundingClientRect();
+    const scale = box.width / context.layout.width;
+    const at = { x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale };
+    const flight = flightAt(context, moment, at, FINGER);
+    if (flight) send(this, "sb-select", { flight: flight.id });
+  }
+}
+
+/** Returns where the messages of each node start and end. Clients without a card share the one that counts them. */
+function portsOf({ logs }: View, layout: ServiceLayout, clients: readonly NodeId[], cards: readonly ClientCard[]) {
+  const ports = new Map<NodeId, Port>(logs.rows.map(({ server }, row) => [server, { row }]));
+  const last = cards.at(-1);
+  const others = { x: last ? last.x + last.width + CARD_GAP : 0, width: NAME_CARD };
+  for (const id of clients) {
+    const { x, width } = cards.find((card) => card.id === id) ?? others;
+    ports.set(id, { x: x + Math.min(trunkX(layout), width - 8) });
+  }
+  return ports;
+}

@@ -1,0 +1,54 @@
+// The titles of the columns with the log's indexes, and the buttons that page through the log.
+
+import { html, nothing, type TemplateResult } from "lit";
+import { type LogPage, oldestIndex } from "../../../model/service/log-columns.js";
+import type { Context } from "./context.js";
+
+export function drawTitles({ layout, columns }: Context): TemplateResult {
+  const title = (text: string, width: number) => (width > 0 ? html`<span>${text}</span>` : nothing);
+  const showsWord = layout.density !== "narrow" || (columns.at(-1)?.index ?? 0) < 100;
+  return html`<div class="titles" aria-hidden="true">
+    <span class="of-snapshot" ?hidden=${layout.snapshot === 0}>${layout.snapshot < 60 ? "Snap." : "Snapshot"}</span>
+    <div class="log">${columns.map(({ index }, i) => html`<span>${i === 0 && showsWord ? html`<b>Log</b> ${layout.density === "card" && (columns.at(-1)?.index ?? 0) < 100 ? "entry " : ""}` : ""}${index}</span>`)}</div>
+    <div class="machine">
+      ${title("Store", layout.store)}${title(layout.table < 110 ? "Last request" : "Last requests", layout.table)}
+    </div>
+  </div>`;
+}
+
+/** Draws nothing while all entries are in view. `page` is what is shown now, and `turn` gets what to show. */
+export function drawPager(
+  { view, columns, layout }: Context,
+  page: LogPage,
+  isPlaying: boolean,
+  turn: (page: LogPage) => void,
+) {
+  const { rows, longest } = view.logs;
+  const [first, last] = [columns[0]?.index ?? 1, columns.at(-1)?.index ?? 1];
+  const oldest = oldestIndex(rows);
+  // Under load, entries come and go beyond the last column, and the buttons would flicker.
+  const isMoving = isPlaying && page === "commit";
+  const [hasEarlier, hasLater] = [oldest < first, last < longest && !isMoving];
+  if (!hasEarlier && !hasLater) return nothing;
+  const isAway = page !== "commit" && (hasLater || rows.every((row) => row.commitIndex < first));
+  // A server that is far behind has entries before a long stretch that all others have folded into snapshots.
+  const before = Math.max(
+    ...rows
+      .filter((row) => row.first < first && row.first <= row.lastIndex)
+      .map((row) => Math.min(first - 1, row.lastIndex)),
+  );
+  const after = Math.min(...rows.filter((row) => row.lastIndex > last).map((row) => Math.max(last + 1, row.first)));
+  return html`<div class="pager" role="group" aria-label="Pages of the log">
+    <button aria-label="Earlier entries" title="Earlier entries" ?disabled=${!hasEarlier}
+      @click=${() => turn(Math.max(oldest, before - columns.length + 1))}>◂</button>
+    ${
+      layout.isPhone && !hasLater && !isAway
+        ? nothing
+        : html`<button aria-label="Later entries" title="Later entries" ?disabled=${!hasLater}
+            @click=${() => turn(after + columns.length > longest ? "latest" : after)}>▸</button>
+          <button aria-label="Latest entries" title="Follow the last committed entry" ?disabled=${!isAway} @click=${() => turn("commit")}>${
+            layout.isPhone ? "▸▸" : "Latest"
+          }</button>`
+    }
+  </div>`;
+}

@@ -1,0 +1,143 @@
+// Draws the messages in flight on a canvas over the picture of the cluster.
+
+import { span } from "@splitbrain/shared/format.js";
+import type { Flight } from "splitbrain";
+import { type Spot, spotOf } from "../../../model/geometry/flight.js";
+import { distance, type Point } from "../../../model/geometry/geometry.js";
+import { blank, FONT } from "../../../ui/dom/canvas.js";
+import { edge, fill, onFill, plain, type Theme } from "../../../ui/style/palette.js";
+import type { Context } from "./context.js";
+
+/** A mouse this near to a message takes it, in pixels. A finger covers more. */
+const REACH = 14;
+export const FINGER = 24;
+
+/** The marks of Raft's messages and of MapReduce's. */
+export const MARKS = { draw: drawFlights, at: flightAt };
+
+/** Clears the canvas, and draws all messages in flight. `zoom` is the number of CSS pixels for each unit of the layout. */
+function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: Theme, zoom: number): void {
+  const { width, height } = context.layout;
+  const ink = blank(canvas, width, height, zoom);
+  if (!ink) return;
+  ink.textAlign = "center";
+  ink.textBaseline = "middle";
+  for (const flight of context.frame.flights) {
+    const spot = place(context, flight);
+    if (spot) drawFlight(ink, flight, spot, context, theme);
+  }
+  ink.globalAlpha = 1;
+}
+
+/** Returns the nearest message within `reach` pixels of a point. Of equally near ones, the last sent wins. */
+function flightAt(context: Context, at: Point, reach = REACH): Flight | undefined {
+  let found: Flight | undefined;
+  for (const flight of context.frame.flights) {
+    const spot = place(context, flight);
+    const away = spot ? distance(spot.at, at) : reach + 1;
+    if (away > reach) continue;
+    reach = away;
+    found = flight;
+  }
+  return found;
+}
+
+/** Says in a few words what will happen to a message: it is held, will be lost, or arrives some time after `now` (microseconds). */
+export function fate(flight: Flight, now: number): string {
+  if (flight.arrivesAt === null) return "held";
+  if (flight.lost) return "will be lost";
+  return `arrives in ${span(Math.max(0, flight.arrivesAt - now))}`;
+}
+
+/** Returns where a message is drawn now, which is at the pointer while it is dragged; null if it is not visible. */
+export function place(context: Context, flight: Flight): Spot | null {
+  const { at, inset } = context.layout;
+  const from = at.get(flight.from);
+  const to = at.get(flight.to);
+  if (!from || !to) return null;
+  const spot = spotOf(flight, context.now, from, to, [inset.get(flight.from) ?? 0, inset.get(flight.to) ?? 0]);
+  return spot && context.pulled?.flight === flight.id ? { ...spot, at: context.pulled.to, opacity: 1 } : spot;
+}
+
+/** Draws one message at `spot`, in its term's colour: a dot for a heartbeat, else a shape with a letter. A reply is hollow. */
+export function drawFlight(
+  ink: CanvasRenderingContext2D,
+  flight: Flight,
+  spot: Spot,
+  context: Pick<Context, "selected" | "still">,
+  theme: Theme,
+): void {
+  // Only Raft's messages have a term. `plain` gives a theme's colour by its name; `fill`, `edge` and `onFill` give a term's colours.
+  const { term } = flight;
+  const fillColour = term === null ? plain("ink", theme) : fill(term, theme);
+  const outline = term === null ? plain("soft", theme) : edge(term, theme);
+  const letterColour = term === null ? plain("ground", theme) : onFill(term, theme);
+  const { x, y } = spot.at;
+  const isHeartbeat = flight.letter === "";
+  ink.globalAlpha = spot.opacity * (isHeartbeat ? 0.6 : 1);
+  ink.lineWidth = 1.8;
+  if (context.selected !== null && "flight" in context.selected && context.selected.flight === flight.id) {
+    ink.strokeStyle = plain("accent", theme);
+    ink.beginPath();
+    ink.arc(x, y, 15, 0, 2 * Math.PI);
+    ink.stroke();
+  }
+  if (context.still) arrow(ink, spot, isHeartbeat ? 6 : 12, outline);
+  if (isHeartbeat) {
+    ink.beginPath();
+    ink.arc(x, y, flight.reply ? 3 : 3.4, 0, 2 * Math.PI);
+    ink.fillStyle = flight.reply ? plain("ground", theme) : outline;
+    ink.strokeStyle = outline;
+    ink.lineWidth = 1.4;
+    ink.fill();
+    if (flight.reply) ink.stroke();
+    return;
+  }
+  traceOutline(ink, flight, x, y);
+  ink.fillStyle = flight.reply ? plain("ground", theme) : fillColour;
+  ink.strokeStyle = outline;
+  // A held message has no time of arrival, and is dashed.
+  if (flight.arrivesAt === null) ink.setLineDash([3, 2]);
+  ink.fill();
+  ink.stroke();
+  ink.setLineDash([]);
+  ink.font = `700 ${flight.reply ? 13 : 10}px ${FONT}`;
+  ink.fillStyle = flight.reply ? outline : letterColour;
+  ink.fillText(flight.letter, x, y + 0.5);
+}
+
+/** Sets the canvas path to a message's outline, centred at `x`, `y`. The caller fills and strokes it. */
+function traceOutline(ink: CanvasRenderingContext2D, flight: Flight, x: number, y: number): void {
+  ink.beginPath();
+  // A disc is a client's request or its answer, a sheet is a message of MapReduce, and a box is any other, such as Raft's.
+  switch (flight.shape) {
+    case "disc":
+      ink.arc(x, y, 8.5, 0, 2 * Math.PI);
+      break;
+    case "sheet":
+      ink.moveTo(x - 7, y - 8);
+      ink.lineTo(x + 3, y - 8);
+      ink.lineTo(x + 7, y - 4);
+      ink.lineTo(x + 7, y + 8);
+      ink.lineTo(x - 7, y + 8);
+      ink.closePath();
+      break;
+    case "box":
+      ink.roundRect(x - 9, y - 7.5, 18, 15, 4);
+  }
+}
+
+/** Draws an arrowhead `away` pixels ahead of a message, to show its direction while the run is paused. */
+export function arrow(ink: CanvasRenderingContext2D, spot: Spot, away: number, colour: string): void {
+  const dx = Math.sin(spot.heading);
+  const dy = -Math.cos(spot.heading);
+  const tip = { x: spot.at.x + dx * (away + 6), y: spot.at.y + dy * (away + 6) };
+  const base = { x: spot.at.x + dx * away, y: spot.at.y + dy * away };
+  ink.fillStyle = colour;
+  ink.beginPath();
+  ink.moveTo(tip.x, tip.y);
+  ink.lineTo(base.x - dy * 4, base.y + dx * 4);
+  ink.lineTo(base.x + dy * 4, base.y - dx * 4);
+  ink.closePath();
+  ink.fill();
+}

@@ -1,0 +1,183 @@
+// Draws one server's log as a row of the grid. Committed entries are solid, others dashed, and conflicting ones hatched. What the log has
+// just lost is crossed out, and its snapshot is one block.
+
+import { cut } from "@splitbrain/shared/format.js";
+import { nothing, svg } from "lit";
+import type { Entry, LogRow } from "splitbrain";
+import { n } from "../../../model/geometry/geometry.js";
+import { type Columns, shorthand } from "../../../model/log-window.js";
+import { lostBy } from "../../../model/lost.js";
+import { nameIn, nodeOf, type View } from "../../../model/view.js";
+import { logCell } from "../../../ui/log-cell.js";
+import { hue } from "../../../ui/style/palette.js";
+
+/** What all rows share. Sizes are in pixels. */
+export interface Grid extends Columns {
+  readonly view: View;
+  /** The left edge of the first column. */
+  readonly left: number;
+  readonly columnWidth: number;
+  readonly rowHeight: number;
+  readonly entryHeight: number;
+  /** The entries that conflict with another log, as `server:index`. */
+  readonly differing: ReadonlySet<string>;
+  readonly commit: number;
+  isLit(row: LogRow, entry: Entry): boolean;
+  follow(row: LogRow, entry: Entry): void;
+}
+
+const GAP = 3;
+const LOST_WIDTH = 13;
+/** The width of a letter in an entry. */
+const LETTER = 6.7;
+/** Lower rows have no room for text, and those below `HEIGHT_FOR_MARKS` none for the marks under their entries. */
+const HEIGHT_FOR_TEXT = 12;
+export const HEIGHT_FOR_MARKS = 28;
+
+/** Returns the left edge of the column of a log index. The index before `first` has the column that stands for all earlier entries. */
+export const columnX = ({ left, first, columnWidth }: Grid, index: number): number =>
+  left + (index - first + (first > 1 ? 1 : 0)) * columnWidth;
+
+const isShown = ({ first, count }: Grid, index: number) => index >= first && index < first + count;
+
+export function drawRow(grid: Grid, row: LogRow, y: number) {
+  const { frame, now } = grid.view;
+  const lost = lostBy(row, now)?.entries.filter(({ index }) => isShown(grid, index)) ?? [];
+  const isDown = nodeOf(frame, row.server)?.status === "down";
+  const size = Math.min(13, grid.entryHeight - 2);
+  return svg`<g class="log ${isDown ? "down" : ""}" data-server=${row.server}>
+    ${size < 7 ? nothing : svg`<text class="server ${row.server === frame.leader ? "leads" : ""}" x="0" y=${middle(grid, y)} font-size=${size}>${nameIn(frame, row.server)}</text>`}
+    <rect class="slots" x=${grid.left} y=${n(y)} width=${n(columnX(grid, grid.first + grid.count) - grid.left - GAP)} height=${n(grid.entryHeight)} rx="5" />
+    ${drawEarlier(grid, row, y)} ${drawMissing(grid, row, y)}
+    ${row.entries
+      .filter(({ index }) => isShown(grid, index))
+      .map((entry) =>
+        drawEntry(
+          grid,
+          row,
+          entry,
+          y,
+          lost.some(({ index }) => index === entry.index),
+        ),
+      )}
+    ${lost.map((entry) => drawLost(grid, entry, y))}
+    ${grid.rowHeight >= HEIGHT_FOR_MARKS ? drawMarks(grid, row, y + grid.entryHeight) : nothing}
+  </g>`;
+}
+
+const middle = ({ entryHeight }: Grid, y: number) => n(y + entryHeight / 2);
+
+/** Draws a block over the columns `from` to `to`, with the first of `texts` that fits. */
+function drawBlock(
+  grid: Grid,
+  classes: string,
+  [from, to]: [number, number],
+  y: number,
+  title: string,
+  texts: string[],
+) {
+  const x = columnX(grid, from);
+  const width = columnX(grid, to + 1) - x - GAP;
+  const text = grid.entryHeight < HEIGHT_FOR_TEXT ? undefined : texts.find((one) => one.length * 6 <= width + 2);
+  return svg`<g class="block ${classes}"><title>${title}</title>
+    <rect x=${n(x)} y=${n(y)} width=${n(width)} height=${n(grid.entryHeight)} rx="5" />
+    <text x=${n(x + width / 2)} y=${middle(grid, y)}>${text}</text></g>`;
+}
+
+/** Draws what precedes the entries in view: the snapshot, or the entries that are scrolled out. */
+function drawEarlier(grid: Grid, row: LogRow, y: number) {
+  const { first, count } = grid;
+  const base = row.first - 1;
+  const start = Math.max(1, first - 1);
+  if (base > 0) {
+    const end = Math.max(start, Math.min(base, first + count - 1));
+    const texts = [`snapshot up to ${base}`, `snapshot ≤ ${base}`, `≤ ${base}`, `≤${base}`, "≤"];
+    return drawBlock(grid, "base", [start, end], y, `A snapshot has replaced entries 1 to ${base} (§7)`, texts);
+  }
+  const last = Math.min(row.lastIndex, first - 1);
+  if (last === 0) return nothing;
+  return drawBlock(grid, "earlier", [start, start], y, `Entries 1 to ${last}`, [`1–${last}`, `…${last}`, "…"]);
+}
+
+/** Draws the committed entries that a log lacks, and says if a snapshot is on its way to replace them. */
+function drawMissing(grid: Grid, row: LogRow, y: number) {
+  const { frame } = grid.view;
+  const from = Math.max(grid.first, row.lastIndex + 1);
+  const to = Math.min(grid.commit, grid.first + grid.count - 1);
+  if (to < from) return nothing;
+  const isReceiving =
+    (nodeOf(frame, row.server)?.server?.receiving ?? null) !== null ||
+    frame.flights.some((flight) => flight.to === row.server && flight.kind === "snapshot" && !flight.lost);
+  const texts = isReceiving ? ["a snapshot is on its way", "snapshot…"] : to > from ? ["missing"] : [];
+  return drawBlock(grid, "missing", [from, to], y, `Entries ${row.lastIndex + 1} to ${grid.commit} are missing`, texts);
+}
+
+/** Draws an entry with its term and, if there is room, its operation. `replaces` leaves room for the entry that it has replaced. */
+function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaces: boolean) {
+  const { entryHeight: height } = grid;
+  const x = columnX(grid, entry.index);
+  const width = grid.columnWidth - GAP;
+  const free = width - (replaces ? LOST_WIDTH + 2 : 0);
+  const termWidth = 6 + 7 * String(entry.term).length;
+  // A high entry has its operation below its term, and a low one beside it.
+  const isHigh = height >= 32;
+  const letters = Math.floor((free - (isHigh ? 2 : termWidth + 2)) / LETTER);
+  const operation = letters < 3 ? "" : cut(shorthand(entry.text, entry.key), letters);
+  const cell = logCell({
+    term: entry.term,
+    ...(height < HEIGHT_FOR_TEXT ? { label: "" } : { text: operation }),
+    committed: entry.index <= row.commitIndex,
+    conflicts: grid.differing.has(`${row.server}:${entry.index}`),
+    stacked: isHigh,
+    mark: grid.isLit(row, entry) ? "lit" : null,
+  });
+  const isAsked = entry.client !== null;
+  return svg`<g class="entry ${isAsked ? "asked" : ""}" @click=${isAsked ? () => grid.follow(row, entry) : nothing}>
+    <title>${entryInWords(grid.view, entry)}</title>
+    <foreignObject x=${n(x)} y=${n(y)} width=${n(free)} height=${n(height)}>${cell}</foreignObject>
+    ${entry.index > row.durableIndex ? svg`<circle class="unsaved" cx=${n(x + width - 3)} cy=${n(y + 3)} r="3.2"><title>Not on disk yet</title></circle>` : nothing}
+  </g>`;
+}
+
+function drawLost(grid: Grid, entry: Entry, y: number) {
+  const x = columnX(grid, entry.index + 1) - GAP - LOST_WIDTH;
+  const height = Math.min(15, grid.entryHeight);
+  const top = y + (grid.entryHeight - height) / 2;
+  return svg`<g class="lost h${hue(entry.term)}"><title>Removed: ${entryInWords(grid.view, entry)}</title>
+    <rect x=${n(x)} y=${n(top)} width=${LOST_WIDTH} height=${n(height)} rx="3" />
+    <text x=${n(x + LOST_WIDTH / 2)} y=${middle(grid, y)}>${entry.term}</text>
+    <line x1=${n(x + 2)} x2=${n(x + LOST_WIDTH - 2)} y1=${n(top + height - 2)} y2=${n(top + 2)} /></g>`;
+}
+
+/** Draws a line under the applied entries, and the leader's matchIndex and nextIndex for this server. `y` is the entries' lower edge. */
+function drawMarks(grid: Grid, row: LogRow, y: number) {
+  const { frame } = grid.view;
+  const applied = Math.min(row.lastApplied, grid.first + grid.count - 1);
+  const progress = nodeOf(frame, frame.leader)?.server?.progress.find(({ peer }) => peer === row.server);
+  const mark = (name: "match" | "next", index: number | undefined) =>
+    index !== undefined && grid.view.logs.longest > 0 && isShown(grid, index)
+      ? svg`<path class=${name} d="M${n(columnX(grid, index) + (grid.columnWidth - GAP) / 2)} ${n(y + 1)}l4 6h-8z"><title>${name}Index ${index}</title></path>`
+      : nothing;
+  return svg`${
+    applied >= grid.first
+      ? svg`<line class="applied" x1=${grid.left + 2} x2=${n(columnX(grid, applied + 1) - GAP - 2)} y1=${n(y + 3.5)} y2=${n(y + 3.5)} />`
+      : nothing
+  }${mark("match", progress?.matchIndex)}${mark("next", progress?.nextIndex)}`;
+}
+
+/** Describes an entry for its tooltip and for screen readers: its index, term and command, and the client's operation if it has one. */
+export function entryInWords({ frame }: View, { index, term, text, client, number }: Entry): string {
+  const asked = client === null ? "" : `, operation ${number ?? "?"} of ${nameIn(frame, client)}`;
+  return `index ${index}, term ${term}${text && `: ${text}`}${asked}`;
+}
+
+/** Describes the part of a log that is in view, for screen readers. */
+export function rowInWords(grid: Grid, row: LogRow): string {
+  const entries = row.entries
+    .filter(({ index }) => isShown(grid, index))
+    .map(({ index, text, term }) => `${index}: ${text} (term ${term})`);
+  const length =
+    row.first > 1 ? `a snapshot to ${row.first - 1} and entries to ${row.lastIndex}` : `${row.lastIndex} entries`;
+  const progress = `committed ${row.commitIndex}, applied ${row.lastApplied}`;
+  return `${nameIn(grid.view.frame, row.server)}, ${length}, ${progress}: ${entries.join(", ") || "none in view"}`;
+}

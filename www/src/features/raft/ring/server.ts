@@ -1,0 +1,250 @@
+// A server on the stage. Its colour is its term, its fill and text show its role, and the arc around it is the time left on its timer.
+// A thin arc inside is the disk write in progress, and a tag at its lower edge has its site and its snapshot.
+
+import { nothing, type SVGTemplateResult, svg } from "lit";
+import type { Node, NodeId, Server } from "splitbrain";
+import { inWords, type OnItsWay, onItsWay } from "../../../model/commitment.js";
+import { angleOf } from "../../../model/geometry/ellipse.js";
+import { arc, type Box, n, type Point, polar } from "../../../model/geometry/geometry.js";
+import { type Part, partOf } from "../../../model/members.js";
+import { siteOf } from "../../../model/sites.js";
+import { nameIn, ringOf } from "../../../model/view.js";
+import { hue } from "../../../ui/style/palette.js";
+import { type Context, drawLabelLine, drawTag, drawText, nodeButton } from "./context.js";
+
+/** The least radius for three, two and one line of text in a server. */
+const RADIUS_FOR = { three: 31, two: 19, one: 8 };
+
+/** Draws a Raft server with as much as its size allows: name, role, term, and the end of its log if the logs are not beside the ring. */
+export function drawServer(context: Context, node: Node): SVGTemplateResult {
+  const state = stateOf(node);
+  const at = context.layout.at.get(node.id) as Point;
+  const r = context.layout.nodeR;
+  const labels = context.layout.labels?.[node.id];
+  const membership = partOf(context.frame, node.id);
+  const role = roleOf(node, state, membership);
+  const term = `term ${state.term}`;
+  const uncommitted = onItsWay(node, context.logs, context.frame.members);
+  const held = uncommitted?.groups.map(({ held, of }) => `${held} of ${of}`).join(", ");
+  // While a lesson asks a question, the text leaves out how many copies are needed.
+  const copies = uncommitted && !context.asks ? inWords(uncommitted) : held;
+  // The last line of a leader without room outside says how many servers hold its entry.
+  const lastLine = !held || labels?.count ? term : held.includes(",") ? held.replaceAll(" of ", "/") : held;
+  const line = (classes: string, down: number, size: number, text: string) =>
+    drawText(classes, at.x, at.y + r * down, size, text);
+  const small = Math.max(10, r * 0.25);
+
+  let face: unknown = nothing;
+  if (labels?.term) {
+    const size = Math.min(19, Math.round(r * 0.38));
+    const tail = drawLogTail(context, node, {
+      size,
+      corner: size / 5,
+      fontSize: size * 0.64 + 1,
+      baseline: size * 0.73,
+      shows: "term",
+    });
+    // What stands in the circle is centred in it, with or without a log.
+    const lift = tail.length === 0 ? 0 : 0.2;
+    face = [
+      line("name", 0.06 - lift, r * 0.44, node.name),
+      line("role", 0.4 - lift, small, lastLine === term ? role : lastLine),
+      tail,
+    ];
+  } else if (r >= RADIUS_FOR.three)
+    face = [
+      line("name", -0.07, r * 0.44, node.name),
+      line("role", 0.28, small, role),
+      line("role", 0.6, Math.max(9.5, r * 0.22), lastLine),
+    ];
+  else if (r >= RADIUS_FOR.two) {
+    // The outline and the crown show the role.
+    const isPlain = role === state.role;
+    face = [
+      line("name", 0.1, Math.max(12, r * 0.54), node.name),
+      line("role", 0.54, Math.max(9, r * 0.37), isPlain ? lastLine : role),
+    ];
+  } else if (r >= RADIUS_FOR.one) face = line("name", 0.34, r * (node.name.length > 2 ? 0.7 : 0.85), node.name);
+
+  return svg`${serverButton(context, node, membership, uncommitted, [face, drawDiskWrite(context, node, at)])}
+    <g class=${node.status === "up" ? "beside" : "beside down"} aria-hidden="true">
+      ${labels?.term ? drawLabel(labels.term, at, term) : nothing}
+      ${copies && labels?.count ? drawCopies(labels.count, at, copies, held ?? "") : nothing}</g>`;
+}
+
+/** Draws a text in its box, at the side that is nearest to the server at `at`. */
+function drawLabel({ x, y, width, height }: Box, at: Point, text: string, classes = "") {
+  const [left, anchor] = x > at.x ? [x, "start"] : x + width < at.x ? [x + width, "end"] : [x + width / 2, "middle"];
+  return drawLabelLine(left, y + height - 3.5, anchor, text, classes);
+}
+
+/** A letter of the label is about so wide, in pixels. */
+const LETTER = 6.6;
+
+/** Draws how many servers hold a leader's entry: `text`, or `short` if that would not fit. */
+function drawCopies(box: Box, at: Point, text: string, short: string) {
+  const shown = text.length * LETTER <= box.width ? text : text.endsWith("term") ? `${short}, old term` : short;
+  return drawLabel(box, at, shown, "counted");
+}
+
+/** Draws a tag with a server's site and its snapshot. In little room a snapshot has the sign of its block in the logs. */
+function drawServerTag({ frame }: Context, node: Node, at: Point, r: number) {
+  const base = node.server?.base ?? node.durable?.base ?? 0;
+  const site = siteOf(frame, node);
+  if (r < RADIUS_FOR.one) return nothing;
+  if (base === 0) return site ? drawTag(at.x, at.y + r, site) : nothing;
+  const text = site
+    ? r >= RADIUS_FOR.three
+      ? `${site} · ≤ ${base}`
+      : site
+    : r >= 40
+      ? "snapshot"
+      : r >= RADIUS_FOR.two
+        ? `≤ ${base}`
+        : "≤";
+  return svg`<g class="snapshot"><title>A snapshot has replaced entries 1 to ${base} (§7)</title>${drawTag(at.x, at.y + r, text)}</g>`;
+}
+
+/**
+ * Draws the parts that all styles of a server share: circle, timer, crown and votes, with `face` inside the circle. `membership` is
+ * its membership, `uncommitted` a leader's first uncommitted entry, and `haloGap` the pixels between the timer and the selection ring.
+ */
+export function serverButton(
+  context: Context,
+  node: Node,
+  membership: Part,
+  uncommitted: OnItsWay | null,
+  face: unknown,
+  haloGap = 6,
+) {
+  const { role, term } = stateOf(node);
+  const at = context.layout.at.get(node.id) as Point;
+  const { nodeR: r, timerR } = context.layout;
+  const down = node.status === "down";
+  const classes = `server h${hue(term)} ${down ? "" : role} ${membership === "member" ? "" : membership}`;
+  const drawing = svg`
+    <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + haloGap)} />
+    ${down ? nothing : drawTimer(context, node, at)}
+    <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
+    ${node.status === "up" && role === "leader" ? drawCrown(at, r) : nothing}
+    ${face}
+    ${drawServerTag(context, node, at, r)}
+    ${drawVoterDots(context, node, uncommitted, at)}`;
+  return nodeButton(context, node, classes, serverInWords(node, membership), drawing);
+}
+
+/** The state that is drawn: the server's own, or while it is down what is on its disk. */
+type Shown = Pick<Server, "role" | "term" | "lastIndex" | "commitIndex" | "durable">;
+
+/** Returns the Raft state to draw for a server. For a crashed server it is made from the server's disk. */
+export function stateOf(node: Node): Shown {
+  // A crashed server has no `server`.
+  if (node.server) return node.server;
+  const durable = node.durable ?? { known: true, term: 0, votedFor: null, lastIndex: 0, base: 0 };
+  return { role: "follower", term: durable.term, lastIndex: durable.lastIndex, commitIndex: 0, durable };
+}
+
+/** Describes a server for screen readers: its name, role, term and log. `membership` is its membership. */
+export function serverInWords(node: Node, membership: Part = "member"): string {
+  const server = stateOf(node);
+  const state = `term ${server.term}, log ${server.lastIndex}, committed ${server.commitIndex}`;
+  const base = node.server?.base ?? server.durable.base;
+  return `${node.name}, ${roleOf(node, server, membership)}, ${state}${base > 0 ? `, snapshot up to ${base}` : ""}`;
+}
+
+const MEMBERSHIP_WORDS = { joining: "joining", leaving: "leaving", spare: "spare" } as const;
+
+/** Returns the word for a server's state: crashed, paused or its Raft role. A follower that joins, leaves or is a spare says that. */
+export function roleOf(node: Node, server: Shown, membership: Part) {
+  if (node.status !== "up") return node.status === "down" ? "crashed" : "paused";
+  return membership !== "member" && server.role === "follower" ? MEMBERSHIP_WORDS[membership] : server.role;
+}
+
+/** The size of a log entry's square, and the field of the entry that is written in it. */
+export interface TileStyle {
+  readonly size: number;
+  readonly corner: number;
+  readonly fontSize: number;
+  readonly baseline: number;
+  readonly shows: "index" | "term";
+}
+
+/** Draws the last three entries of a server's log inside its circle. An entry that it does not know to be committed is dashed. */
+export function drawLogTail(context: Context, node: Node, { size, corner, fontSize, baseline, shows }: TileStyle) {
+  const at = context.layout.at.get(node.id) as Point;
+  const row = context.logs.find((one) => one.server === node.id);
+  const entries = row?.entries.slice(-3) ?? [];
+  const y = at.y + context.layout.nodeR * 0.34;
+  return entries.map((entry, i) => {
+    const x = at.x + (i - entries.length / 2) * (size + 2) + 1;
+    return svg`<g class=${`entry h${hue(entry.term)} ${entry.index > (row?.commitIndex ?? 0) ? "open" : ""}`}>
+      <rect x=${n(x)} y=${n(y)} width=${size} height=${size} rx=${corner} />
+      <text x=${n(x + size / 2)} y=${n(y + baseline)} font-size=${fontSize}>${entry[shows]}</text></g>`;
+  });
+}
+
+/** Draws the time left on a server's election or heartbeat timer: an arc that shrinks from a full circle until the timer fires. */
+function drawTimer(context: Context, node: Node, at: Point) {
+  const ring = svg`<circle class="track" cx=${n(at.x)} cy=${n(at.y)} r=${n(context.layout.timerR)} />`;
+  const next =
+    node.timers.find((timer) => timer.name === "election") ?? node.timers.find((timer) => timer.name === "heartbeat");
+  if (!next) return ring;
+  const duration = next.firesAt - next.armedAt;
+  const fractionLeft = duration <= 0 ? 0 : (next.firesAt - context.now) / duration;
+  return svg`${ring}<path class=${`timer ${next.name}`} d=${arc(at, context.layout.timerR, fractionLeft)} />`;
+}
+
+/** Draws the progress of the server's disk write, if there is one. If the disk is stalled, the arc is whole and dashed. */
+function drawDiskWrite({ layout, now }: Context, { writes: [write] }: Node, at: Point) {
+  if (!write) return nothing;
+  const { startedAt, doneAt, what } = write;
+  const done = doneAt === null ? 1 : (now - startedAt) / Math.max(1, doneAt - startedAt);
+  return svg`<path class=${doneAt === null ? "write stalled" : "write"} d=${arc(at, layout.nodeR * 0.9, done)}>
+    <title>Writing ${what}${doneAt === null ? ": the disk is stalled" : ""}</title></path>`;
+}
+
+/** Draws the leader's crown, so that its outline is not the only sign of its role. */
+function drawCrown(at: Point, r: number) {
+  const k = r / 46;
+  return svg`<path
+    class="crown"
+    transform="translate(${n(at.x)} ${n(at.y - r * 0.68)}) scale(${n(k)})"
+    d="M-9-5.5l4.5 4.5 4.5-6.5 4.5 6.5 4.5-4.5-1.8 9h-14.4z"
+  />`;
+}
+
+/**
+ * Draws a dot for each voter around a candidate or a leader. It shows that voter's vote, or whether it holds the leader's first uncommitted
+ * entry (`uncommitted`). Each dot is at the voter's own angle on the ring.
+ */
+function drawVoterDots(context: Context, node: Node, uncommitted: OnItsWay | null, at: Point) {
+  const votes = node.server?.votes ?? [];
+  if (node.status !== "up" || (votes.length === 0 && uncommitted === null)) return nothing;
+  // While the members change, those after the change have a second circle.
+  const { voters, next } = context.frame.members;
+  /** Draws the dot of the voter `id`, `away` pixels outside the server's circle, with a tick for yes and a cross for a refused vote. */
+  const drawDot = (id: NodeId, away: number) => {
+    const name = nameIn(context.frame, id);
+    const { vote, tooltip } = uncommitted ? copyAt(id, uncommitted) : voteOf(id, votes);
+    const p = polar(at, context.layout.nodeR + away, angleOf(id, ringOf(context.frame).length));
+    return svg`<g class=${`pip ${vote}`}>
+      <title>${name}: ${tooltip}</title>
+      <circle cx=${n(p.x)} cy=${n(p.y)} r=${context.layout.nodeR < 16 ? 3 : 5} />
+      ${vote === "granted" ? svg`<path d=${`M${n(p.x - 2.4)} ${n(p.y)}l1.8 2 3-3.8`} />` : nothing}
+      ${vote === "refused" ? svg`<path d=${`M${n(p.x - 2)} ${n(p.y - 2)}l4 4m0-4l-4 4`} />` : nothing}
+    </g>`;
+  };
+  return [...voters.map((id) => drawDot(id, 6)), ...(next ?? []).map((id) => drawDot(id, 18))];
+}
+
+/** Returns the state and the tooltip of a leader's dot: whether the voter `id` holds the uncommitted entry. */
+function copyAt(id: NodeId, { held, index }: OnItsWay) {
+  if (held.includes(id)) return { vote: "granted", tooltip: `has entry ${index}` };
+  return { vote: "lacking", tooltip: `not known to have entry ${index}` };
+}
+
+/** Returns the state and the tooltip of a candidate's dot: how the voter `id` has voted. */
+function voteOf(id: NodeId, votes: Server["votes"]) {
+  const vote = votes.find((one) => one.voter === id)?.vote ?? "asked";
+  return { vote, tooltip: vote === "asked" ? "its vote is on the way" : `vote ${vote}` };
+}

@@ -1,0 +1,68 @@
+// What an experiment consists of. `presets/` has them all.
+
+import type { Config, Playground } from "splitbrain";
+import type { Connection } from "../../../engine/connection.js";
+import type { Metric, Setup } from "../../../model/trials/setup.js";
+import type { Point } from "./points.js";
+
+export interface Experiment {
+  readonly title: string;
+  /** Describes the set-up. */
+  readonly about: string;
+  /** The place whose run is the base, unless the experiment brings its own. */
+  readonly place?: "kv" | "mapreduce";
+  /** The story that follows, if the experiment is part of the course. */
+  readonly nextLesson?: string;
+  /** An experiment with a question waits for the user's guess. Any other runs at once. */
+  readonly question?: Question;
+  /** What the source reports, by the value of the first setting. */
+  readonly published?: { readonly source: string; readonly values: Readonly<Record<string, Published>> };
+  /** Explanations by their headings. */
+  readonly notes?: Readonly<Record<string, string>>;
+  /** Rejects with an error for the user. */
+  design(sources: Sources): Promise<Design>;
+}
+
+export interface Sources {
+  /** The engine's settings for a network. */
+  network(name: Parameters<typeof Playground.preset>[0]): Promise<Partial<Config>>;
+  /** The run of the experiment's `place`. */
+  readonly connection?: Connection;
+}
+
+export interface Design<S extends Setup = Setup> {
+  readonly base: S;
+  /** Any of them can be varied. At first, the first one is. */
+  readonly settings: readonly [Setting<S>, ...Setting<S>[]];
+  /** A setting with two values, each of which gets a curve. */
+  readonly curves?: Setting<S>;
+  readonly metrics: readonly [Metric, ...Metric[]];
+  /** Describes a base that comes from the user's run. */
+  readonly summary?: string;
+  /** The number of trials of a point. Their seeds count from 1. */
+  seeds(setup: S): number;
+}
+
+/** Values are texts, as the user reads and types them. */
+export interface Setting<S extends Setup = Setup> {
+  /** That of a number is a plural, or has its unit after a comma. */
+  readonly label: string;
+  readonly values: readonly string[];
+  /** Makes the values whole numbers, or ranges of two, which the user can type and a line can join. */
+  readonly numbers?: { readonly min: number; readonly max: number; readonly areRanges?: boolean };
+  read(setup: S): string;
+  apply(setup: S, value: string): S;
+}
+
+export interface Published {
+  readonly says: string;
+  /** The figures that can be drawn beside our medians. */
+  readonly figures?: Partial<Record<Metric, number>>;
+}
+
+export interface Question {
+  readonly text: string;
+  readonly choices: readonly string[];
+  /** Finds the right choice in the complete points of the first setting; null if they do not decide it. */
+  judge(points: readonly Point[]): { readonly right: number; readonly because: string } | null;
+}

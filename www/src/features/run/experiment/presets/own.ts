@@ -1,0 +1,89 @@
+// The experiments whose base is the user's own run. They take its settings and the rules that are off, but none of its faults.
+
+import { bytes, count, inWords, list } from "@splitbrain/shared/format.js";
+import { separate } from "@splitbrain/shared/jobs/side-data.js";
+import { mayCut } from "@splitbrain/shared/jobs/splits.js";
+import { mixOf } from "../../../../model/load.js";
+import type { JobSetup, ServiceSetup } from "../../../../model/trials/setup.js";
+import { filesOf, splitOptionsOf } from "../../../mapreduce/input/splits.js";
+import { paramsOf } from "../../../mapreduce/job-draft.js";
+import { checkedJob, configOfDraft } from "../../../mapreduce/run.js";
+import { jobStateOf } from "../../../mapreduce/state.js";
+import type { Design, Experiment } from "../experiment.js";
+import {
+  BATCHING,
+  CLIENTS,
+  COMBINER,
+  clientRegion,
+  leaderRegion,
+  READS,
+  SERVERS,
+  splitSize,
+  WORKERS,
+  WRITES,
+} from "../settings.js";
+import { PUTS, THROUGHPUT } from "./service.js";
+
+const rulesText = (off: readonly string[]): string =>
+  off.length > 0 ? ` Switched off: ${list(off.map(inWords))}.` : "";
+
+export const OWN: Readonly<Record<string, Experiment>> = {
+  kv: {
+    title: "Your key/value cluster",
+    about:
+      "Take the settings of your run in Key/value. Vary its servers, clients, read mode, leader's region or batching.",
+    place: "kv",
+    async design({ connection }): Promise<Design<ServiceSetup>> {
+      if (!connection?.view) throw new Error("Key/value has no run yet. Start one there first.");
+      const { config, frame } = connection.view;
+      if (config.service === "versions")
+        throw new Error(
+          "Concurrent requests need sessions, and your run uses versions. Choose sessions under New run in Key/value.",
+        );
+      const sites = config.topology?.sites ?? [];
+      const regions = sites.length > 1 ? [leaderRegion(sites), clientRegion(sites)] : [];
+      return {
+        base: {
+          ...PUTS,
+          clients: 10,
+          writes: mixOf(frame.nodes).writes,
+          config: { ...config, clients: config.clients || 1, without: frame.rulesOff },
+        },
+        settings: [CLIENTS, SERVERS, READS, ...regions, BATCHING, WRITES],
+        // An overloaded leader can lose its followers, which the terms show.
+        metrics: [...THROUGHPUT.metrics, "terms"],
+        seeds: THROUGHPUT.seeds,
+        summary: `These runs have the settings of your run in Key/value, without its faults. Each client sends its next request as soon as it has an answer.${rulesText(frame.rulesOff)}`,
+      };
+    },
+  },
+  job: {
+    title: "Your MapReduce job",
+    about: "Take your program, input and cluster from MapReduce. Vary its workers, split size or combiner.",
+    place: "mapreduce",
+    async design({ connection }): Promise<Design<JobSetup>> {
+      if (!connection?.view) throw new Error("MapReduce has no run yet. Start one there first.");
+      const { frame } = connection.view;
+      const state = jobStateOf(connection);
+      const { draft, source, pasted } = state;
+      const { job, notes } = await checkedJob(connection);
+      const config = { ...(await configOfDraft(connection, job)), without: frame.rulesOff };
+      const options = splitOptionsOf(draft);
+      const files = mayCut(options) && notes.length === 0 ? await filesOf(draft, pasted.text) : [];
+      const { inputs } = separate(source ?? "", files, paramsOf(draft, source ?? ""));
+      const splits = files.length > 0 ? [splitSize(inputs, options)] : [];
+      const size = bytes(job.inputs.reduce((sum, { text }) => sum + text.length, 0));
+      const uncut =
+        splits.length > 0
+          ? ""
+          : " The split size is fixed, because the program reads whole files or the splits came with a run.";
+      return {
+        base: { kind: "job", config, job },
+        settings: [WORKERS, ...splits, COMBINER],
+        metrics: config.mapReduce === "paper" ? ["duration", "shuffled", "localMaps"] : ["duration", "shuffled"],
+        seeds: () => 3,
+        summary: `Your job reads ${size} in ${count(job.inputs.length, "split")}, and has ${count(job.reduceTasks, "reduce task")}. It runs as in the ${config.mapReduce ?? "lab"}, without faults.${uncut}${rulesText(frame.rulesOff)}`,
+      };
+    },
+  },
+};

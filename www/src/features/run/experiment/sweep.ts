@@ -1,0 +1,138 @@
+// Runs the trials of one experiment in workers, and keeps their results while the user watches one of them.
+
+import { count } from "@splitbrain/shared/format.js";
+import type { Connection } from "../../../engine/connection.js";
+import { pythonFor } from "../../../engine/interpreters.js";
+import { codesOf } from "../../../engine/job-queries.js";
+import { Search } from "../../../engine/search.js";
+import type { Extras } from "../../../engine/worker/contract.js";
+import type { RunPlace } from "../../../model/places.js";
+import type { Metric, Setup } from "../../../model/trials/setup.js";
+import { jobStateOf } from "../../mapreduce/state.js";
+import type { Experiment } from "./experiment.js";
+import { batchesOf, firstPlan, type Plan, type Point, pointsOf } from "./points.js";
+
+/** The runs of the application. */
+export interface Places {
+  runOf(place: RunPlace): Promise<Connection>;
+  visit(place: RunPlace): Promise<{ readonly connection: Connection }>;
+}
+
+const PLACE_OF = { election: "raft", service: "kv", job: "mapreduce" } as const;
+/** Each worker holds a copy of a job, so an input of more characters gets only one. */
+const MAX_PARALLEL_INPUT = 20_000_000;
+
+export class Sweep extends Search {
+  plan: Plan | null = null;
+  points: readonly Point[] = [];
+  /** The metric that the user has chosen to see. */
+  metric: Metric | null = null;
+  /** The user's answer to the experiment's question. */
+  guess: number | null = null;
+
+  protected override readonly maxWorkers = 4;
+  protected override readonly keepsWorkers = true;
+  /** One call is a whole job of any size. */
+  protected override readonly timeoutMs = 3_600_000;
+
+  /** The state of the user's run for which the plan holds. */
+  #origin: readonly unknown[] = [];
+  #download = new AbortController();
+
+  constructor(
+    readonly experiment: Experiment,
+    private readonly places: Places,
+  ) {
+    super();
+  }
+
+  get done(): number {
+    return this.points.reduce((sum, { trials }) => sum + trials.length, 0);
+  }
+
+  get total(): number {
+    return this.points.reduce((sum, { seeds }) => sum + seeds, 0);
+  }
+
+  get tally(): string {
+    return `${this.done.toLocaleString("en")} of ${count(this.total, "run")}`;
+  }
+
+  /** Goes on where the user has left, unless they have changed the run that is the base. */
+  async resume(): Promise<void> {
+    const { place, question, design } = this.experiment;
+    const isReady = await this.work(async ([worker]) => {
+      const connection = place && (await this.places.runOf(place));
+      const origin = this.#originIn(connection);
+      if (!this.plan || origin.some((part, i) => part !== this.#origin[i])) {
+        [this.plan, this.points, this.metric] = [null, [], null];
+        this.#follow(firstPlan(await design({ connection, network: (name) => worker.Playground.preset(name) })));
+        this.#origin = origin;
+      }
+      return this.isRunning;
+    });
+    if (isReady && (!question || this.done > 0)) await this.run();
+  }
+
+  /** Runs the trials that are missing. Another `plan` discards the results, which would not be comparable. */
+  async run(plan = this.plan): Promise<void> {
+    if (plan && plan !== this.plan) this.#follow(plan);
+    const batches = batchesOf(this.points);
+    const isLarge = this.points.some(({ setup }) => inputLength(setup) > MAX_PARALLEL_INPUT);
+    await this.work((workers) =>
+      Promise.all(
+        workers.slice(0, isLarge ? 1 : undefined).map(async (worker) => {
+          for (let batch = batches.shift(); batch && this.isRunning; batch = batches.shift()) {
+            await this.#allowProgram(worker, batch.point.setup);
+            this.report({ words: this.tally, done: this.done, of: this.total });
+            batch.point.trials.push(...(await worker.measureTrials(batch.point.setup, batch.seeds)));
+          }
+        }),
+      ),
+    );
+    // After an error in one worker the others may still be busy.
+    if (this.problem) this.cancel();
+  }
+
+  /** Goes to the run of a trial. The user can go back to the run that it replaces. */
+  async open({ setup }: Point, seed: number): Promise<void> {
+    const script = await this.work(async ([worker]) => {
+      await this.#allowProgram(worker, setup);
+      this.report({ words: `Opening the run with seed ${seed}…` });
+      return worker.recordTrial(setup, seed);
+    });
+    if (!script) return;
+    const { connection } = await this.places.visit(PLACE_OF[setup.kind]);
+    await connection.openFound(script, "run");
+    // A trial is no new base, so Back leads to the same results.
+    this.#origin = this.#originIn(connection);
+  }
+
+  override cancel(): void {
+    this.#download.abort();
+    this.#download = new AbortController();
+    super.cancel();
+  }
+
+  /** A program comes from the user's draft, which never holds code that they have refused. */
+  async #allowProgram(worker: Extras, setup: Setup): Promise<void> {
+    const codes = setup.kind === "job" ? codesOf(setup.job) : [];
+    if (codes.length === 0) return;
+    const progress = (done: number) => this.report({ words: "Downloading Python…", done, of: 1 });
+    await worker.allowPrograms(await pythonFor(codes, { progress, signal: this.#download.signal }));
+  }
+
+  #follow(plan: Plan): void {
+    this.points = pointsOf(plan);
+    this.plan = plan;
+  }
+
+  #originIn(connection: Connection | undefined): readonly unknown[] {
+    if (!connection?.view) return [];
+    const { opened, frame } = connection.view;
+    return [opened, frame.rulesOff.join(), this.experiment.place === "mapreduce" && jobStateOf(connection).draft];
+  }
+}
+
+const inputLength = (setup: Setup): number =>
+  setup.kind === "job" ? setup.job.inputs.reduce((sum, { text }) => sum + text.length, 0) : 0;

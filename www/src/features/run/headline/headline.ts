@@ -1,0 +1,137 @@
+// The sentence above the picture, with a hint. The box has a fixed height, so the picture never moves. The text flows around the
+// element's children.
+
+import { inWords, list } from "@splitbrain/shared/format.js";
+import { html, nothing } from "lit";
+import { customElement, property, query } from "lit/decorators.js";
+import { clock } from "../../../engine/clock.js";
+import type { Connection } from "../../../engine/connection.js";
+import { electionAfterFault, type Headline, headline, isDecisive } from "../../../model/headline.js";
+import type { View } from "../../../model/view.js";
+import { send } from "../../../ui/dom/dom.js";
+import { Resized } from "../../../ui/dom/resized.js";
+import { Styled } from "../../../ui/panel.js";
+import { type Held, hold, type Sentence } from "./hold.js";
+import { headlineStyle } from "./style.js";
+
+interface Told extends Headline, Sentence {
+  readonly hint: string;
+}
+
+/** The values of the attribute `size`, in the order in which they are tried. The last one cuts the text off. */
+const SIZES = ["large", "medium", "small", "cut"];
+const STARTING: Told = { text: "The cluster is starting.", hint: "", step: null, section: null, isDecisive: false };
+
+@customElement("sb-headline")
+export class HeadlineBox extends Styled {
+  static override styles = headlineStyle;
+
+  /** The connection changes without becoming another object, so this element is drawn whenever its parent is. */
+  @property({ attribute: false, hasChanged: () => true }) connection!: Connection;
+  @property({ attribute: false }) view: View | null = null;
+  /** Whether this is in an author's page, which has headings of its own and less room. */
+  @property({ type: Boolean, reflect: true }) embedded = false;
+  /** A sentence that takes the place of the run's own. */
+  @property({ attribute: false }) instead: Pick<Told, "text" | "hint" | "step"> | null = null;
+  @query(".text") private text!: HTMLElement;
+  @query("h1") private heading!: HTMLElement;
+  @query(".hint") private hint!: HTMLElement;
+  @query("[popover]") private whole!: HTMLElement;
+
+  #held: Held<Told> | null = null;
+  /** What the held sentence belongs to. After a change of one of these, the headline follows at once. */
+  #context: readonly unknown[] = [];
+  #step = 0;
+  #measured = "";
+
+  constructor() {
+    super();
+    new Resized(this, () => this.#measure());
+  }
+
+  protected override willUpdate() {
+    const { view, connection } = this;
+    if (!view) {
+      this.#held = null;
+      return;
+    }
+    const { frame } = view;
+    const { recorded, subject } = connection;
+    const context = [
+      connection,
+      view.opened,
+      frame.moment.branch,
+      frame.verdict.broken,
+      frame.worst?.text,
+      recorded,
+      subject?.name,
+    ];
+    const hasChanged = context.some((one, i) => one !== this.#context[i]);
+    const playsOn = connection.playing && !hasChanged && frame.moment.step >= this.#step;
+    const current: Told = this.instead
+      ? { ...this.instead, section: null, isDecisive: true }
+      : subject
+        ? { ...subject, hint: subject.hint ?? frame.hint, step: null, isDecisive: false }
+        : {
+            ...headline(view),
+            step: headline(view).step ?? electionAfterFault(view),
+            hint: frame.hint,
+            isDecisive: isDecisive(frame),
+            isProgress: frame.headlineKind === "state" && frame.job !== null,
+          };
+    this.#held = hold(playsOn ? this.#held : null, current, clock.now());
+    this.#context = context;
+    this.#step = frame.moment.step;
+  }
+
+  override render() {
+    const { text, hint, step, section } = this.#held?.shown ?? STARTING;
+    const isBroken = (this.view?.frame.verdict.broken ?? 0) > 0;
+    return html`<div class="text"><slot></slot><h1 role=${this.embedded ? "presentation" : nothing}>${text}</h1>
+      <p><span class="hint">${this.#drawHint(hint, isBroken)}</span>
+        <span class="links">
+          <button class="link more" title="Show the whole text" @click=${this.#showWhole}>More</button>
+          ${isBroken && !this.embedded ? html`<button class="link" title="Show the violated property and its step" @click=${() => send(this, "sb-tab", "checks")}>Checks</button>` : nothing}
+          ${step === null || this.embedded ? nothing : html`<button class="link" title="Show the chain of causes (w)" @click=${() => send(this, "sb-why", step)}>Why?</button>`}
+          ${section === null || this.embedded ? nothing : html`<span class="section">${section}</span>`}
+        </span></p></div>
+      <div popover role="status"></div>`;
+  }
+
+  /** Draws the second line, with its most urgent part first, because its end may be cut off. */
+  #drawHint(hint: string, isBroken: boolean) {
+    const { notice, story } = this.connection;
+    const rulesOff = this.view?.frame.rulesOff.map((rule) => `“${inWords(rule)}”`) ?? [];
+    const warning =
+      rulesOff.length > 0
+        ? html`<span class="warning" role="note">⚠&nbsp;Not the real protocol: ${list(rulesOff)} ${rulesOff.length > 1 ? "are" : "is"} off.</span>`
+        : nothing;
+    if (notice?.kind === "failure") return html`<span class="broken" role="alert">${notice.text}</span> ${warning}`;
+    if (isBroken) return html`<span class=${this.instead ? "" : "broken"}>${hint}</span> ${warning}`;
+    // In a story the hint could give away the answer to a question.
+    return html`${warning} ${story || this.embedded ? nothing : html`<span>${hint}</span>`}`;
+  }
+
+  protected override updated() {
+    if (this.text.textContent !== this.#measured) this.#measure();
+  }
+
+  /** Chooses the largest size at which all of the text fits. */
+  #measure() {
+    const { text } = this;
+    if (!text) return;
+    this.#measured = text.textContent ?? "";
+    for (const size of SIZES) {
+      this.setAttribute("size", size);
+      if (text.offsetHeight <= this.clientHeight) break;
+    }
+  }
+
+  /** Shows a copy of the text, which stays as it is while the run plays on. */
+  readonly #showWhole = () => {
+    const { left, top, width } = this.getBoundingClientRect();
+    this.whole.textContent = `${this.heading.textContent}\n${this.hint.textContent?.trim()}`;
+    Object.assign(this.whole.style, { left: `${left + 8}px`, top: `${top + 4}px`, width: `${width - 16}px` });
+    this.whole.showPopover();
+  };
+}

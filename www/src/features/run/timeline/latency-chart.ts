@@ -1,0 +1,189 @@
+// The chart under the timeline, on its time axis: the median and the 99th percentile of the clients' latency, and their throughput.
+
+import { span } from "@splitbrain/shared/format.js";
+import { css, html } from "lit";
+import { customElement, property, query } from "lit/decorators.js";
+import type { Micros, Service } from "splitbrain";
+import { blank, FONT } from "../../../ui/dom/canvas.js";
+import { Panel } from "../../../ui/panel.js";
+import { plain } from "../../../ui/style/palette.js";
+import type { Picture } from "./picture.js";
+import { xOf } from "./scale.js";
+import { changesIn, inWords, latencyRange, rateInWords, rates } from "./served.js";
+
+type Ink = CanvasRenderingContext2D;
+
+/** One of the two plots, in pixels from the top. */
+interface Band {
+  readonly top: number;
+  readonly bottom: number;
+}
+
+/** The classes of the signs before the texts of `inWords`. */
+const SERIES = ["throughput", "median", "p99"];
+
+@customElement("sb-latency-chart")
+export class LatencyChart extends Panel {
+  static override styles = css`
+    canvas {
+      display: block;
+      width: 100%;
+      height: var(--chart, 72px);
+    }
+    p {
+      display: flex;
+      flex-wrap: wrap;
+      justify-content: center;
+      gap: 0 16px;
+      height: 20px;
+      margin: 0;
+      font-size: 12px;
+      line-height: 16px;
+      font-variant-numeric: tabular-nums;
+    }
+    span:not(:only-child)::before {
+      content: "";
+      display: inline-block;
+      width: 14px;
+      margin-right: 4px;
+      vertical-align: middle;
+      border-top: 2px solid var(--accent);
+    }
+    p span.p99::before {
+      border-top: 2px dotted var(--ink);
+    }
+    p span.throughput::before {
+      border-top: 9px solid var(--faint);
+    }
+    @container (max-width: 620px) {
+      p {
+        height: 32px;
+      }
+      .throughput {
+        width: 100%;
+        text-align: center;
+      }
+    }
+  `;
+
+  @property({ attribute: false }) picture!: Picture;
+  @query("canvas") private canvas!: HTMLCanvasElement;
+
+  #changes: { saved: string | null; times: Micros[] } = { saved: null, times: [] };
+
+  override connectedCallback() {
+    super.connectedCallback();
+    this.requestUpdate();
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.connection.service = null;
+  }
+
+  /** Asks the engine for the figures since the last change. Those of the whole run would mix different conditions. */
+  protected override willUpdate() {
+    const { connection, view } = this;
+    const saved = connection.recorded;
+    if (saved !== this.#changes.saved) this.#changes = { saved, times: changesIn(saved) };
+    const since = this.#changes.times.findLast((at) => at < view.now) ?? 0;
+    if (since === connection.service || !this.isConnected) return;
+    connection.service = since;
+    void connection.refresh();
+  }
+
+  override render() {
+    const texts = this.view.service ? inWords(this.view.service.recent) : [];
+    return html`<canvas role="img" aria-label="Latency and throughput over time. ${texts.join(", ")}"></canvas>
+      <p aria-hidden="true" title="Counted since the last fault, repair or change of the load">${texts.map((text, i) => html`<span class=${SERIES[i] ?? ""}>${text}</span>`)}</p>`;
+  }
+
+  protected override updated() {
+    const { canvas, picture } = this;
+    const { service, now } = this.view;
+    const height = canvas.clientHeight;
+    const ink = picture.width > 0 ? blank(canvas, picture.width, height) : null;
+    if (!ink || !service) return;
+    const { scale, theme } = picture;
+    ink.fillStyle = plain("hold", theme);
+    ink.globalAlpha = 0.1;
+    for (const { from, to } of picture.faults)
+      ink.fillRect(xOf(scale, from), 0, xOf(scale, to ?? picture.known) - xOf(scale, from), height - 6);
+    ink.globalAlpha = 1;
+    const middle = Math.round(height * 0.54);
+    drawLatency(ink, { ...picture, now }, service, { top: 8, bottom: middle });
+    drawThroughput(ink, { ...picture, now }, service, { top: middle + 12, bottom: height - 6 });
+  }
+}
+
+/** Returns the left and the right edge of period number `i`. They are equal if it is out of view. */
+const edgesOf = ({ scale, now }: Picture, { period }: Service, i: number): [number, number] => [
+  xOf(scale, i * period),
+  xOf(scale, Math.min((i + 1) * period, now)),
+];
+
+function drawLatency(ink: Ink, picture: Picture, service: Service, band: Band): void {
+  const [low, high] = latencyRange(service);
+  const yOf = (time: Micros) =>
+    band.bottom - ((band.bottom - band.top) * Math.log(Math.max(low, time) / low)) / Math.log(high / low);
+  ink.fillStyle = plain("line", picture.theme);
+  for (let time = low * 10; time < high; time *= 10) drawRule(ink, picture, yOf(time));
+  drawAxis(ink, picture, band, "latency", service.answers.some(Boolean) ? [span(high), span(low)] : []);
+  for (const [times, colour, dash] of [
+    [service.p99, "ink", [2, 2]],
+    [service.median, "accent", []],
+  ] as const) {
+    ink.beginPath();
+    let end = 0;
+    times.forEach((time, i) => {
+      const [left, right] = edgesOf(picture, service, i);
+      if (!service.answers[i] || left >= right) return;
+      // The line has a gap where nothing was answered.
+      ink[left === end ? "lineTo" : "moveTo"](left, yOf(time));
+      ink.lineTo(right, yOf(time));
+      end = right;
+    });
+    ink.strokeStyle = plain(colour, picture.theme);
+    ink.lineWidth = dash.length > 0 ? 1.2 : 2;
+    ink.setLineDash([...dash]);
+    ink.stroke();
+  }
+}
+
+function drawThroughput(ink: Ink, picture: Picture, service: Service, band: Band): void {
+  const all = rates(service, picture.now);
+  const highest = Math.max(0, ...all);
+  drawAxis(ink, picture, band, "throughput", highest > 0 ? [rateInWords(highest), "0"] : []);
+  ink.beginPath();
+  all.forEach((rate, i) => {
+    const [left, right] = edgesOf(picture, service, i);
+    if (rate > 0) ink.rect(left, band.bottom, right - left, ((band.top - band.bottom) * rate) / highest);
+  });
+  ink.fillStyle = plain("faint", picture.theme);
+  ink.fill();
+}
+
+const drawRule = (ink: Ink, { scale }: Picture, y: number) =>
+  ink.fillRect(scale.left, Math.round(y), scale.right - scale.left, 1);
+
+/** Draws the upper and the lower edge of a plot with their values, and its name between them if that has room. */
+function drawAxis(
+  ink: Ink,
+  picture: Picture,
+  { top, bottom }: Band,
+  name: string,
+  [high = "", low = ""]: string[],
+): void {
+  const { scale, theme } = picture;
+  const write = (text: string, y: number) => ink.fillText(text, scale.left - 4, y, scale.left - 6);
+  ink.fillStyle = plain("line", theme);
+  for (const y of [top, bottom]) drawRule(ink, picture, y);
+  ink.font = `10px ${FONT}`;
+  ink.textAlign = "right";
+  ink.textBaseline = "middle";
+  ink.fillStyle = plain("soft", theme);
+  write(high, top + 1);
+  write(low, bottom);
+  ink.fillStyle = plain("ink", theme);
+  if (bottom - top > 24) write(name, (top + bottom) / 2);
+}

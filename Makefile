@@ -18,13 +18,13 @@ files = $(wildcard $(shell find $(wildcard $(1)) \( -name node_modules -o -name 
 code = $(call files,$(1),-o -name tests -o -name '*tests.rs')
 EVERYTHING := $(wildcard $(shell git ls-files --cached --others --exclude-standard 2>/dev/null))
 
-RUST_SETUP := Cargo.toml Cargo.lock rust-toolchain.toml .cargo/config.toml $(wildcard core/Cargo.toml core/*/Cargo.toml web/Cargo.toml web/*/Cargo.toml)
+RUST_SETUP := Cargo.toml Cargo.lock rust-toolchain.toml .cargo/config.toml $(wildcard core/Cargo.toml core/mit/Cargo.toml core/addons/*/Cargo.toml web/Cargo.toml web/modules/*/Cargo.toml)
 CRATE := $(RUST_SETUP) $(call code,core/src) $(wildcard core/example-protocols/*.js core/example-jobs/*.js)
 LABS := $(call code,core/mit/src)
-LOGS := $(call code,core/logs/src core/logs/formats core/questions/src)
-INTERPRETER := $(call code,web/script/src)
-BINDING := $(call code,web/src web/allocator/src)
-ENGINE := $(CRATE) $(LABS) $(LOGS) $(INTERPRETER) $(BINDING) $(call code,web/player/src web/extras/src)
+LOGS := $(call code,core/addons/server-logs/src core/addons/server-logs/formats core/addons/log-questions/src)
+INTERPRETER := $(call code,web/modules/script/src)
+BINDING := $(call code,web/src web/modules/allocator/src)
+ENGINE := $(CRATE) $(LABS) $(LOGS) $(INTERPRETER) $(BINDING) $(call code,web/modules/player/src web/modules/extras/src)
 # The program behind `cargo sweep`, `cargo labs` and `cargo protocol`.
 RUNNERS := $(CRATE) $(LABS) $(INTERPRETER) tests/Cargo.toml $(call files,tests/runner tests/bench)
 RUST := $(RUST_SETUP) $(filter %.rs %/Cargo.toml,$(EVERYTHING))
@@ -37,7 +37,7 @@ NODE := $(NPM) $(NODE_MARK)
 
 WASM := web/pkg/splitbrain_bg.wasm
 WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/finish-modules.mjs tools/patch.mjs tools/wasm.sh tools/clang.sh tools/versions.sh
-SHARED := $(call files,web/shared/src core/example-jobs web/script/src/module web/go-host/src web/go-host/go web/python/src tools/notices tools/patch.mjs) web/tsconfig.json www/tsconfig.json
+SHARED := $(call files,web/shared/src core/example-jobs web/modules/script/src/module web/addons/go-host/src web/addons/go-host/go web/addons/python/src tools/notices tools/patch.mjs) web/tsconfig.json www/tsconfig.json
 PAGE_SOURCES := $(SHARED) $(call files,www/src www/build core/example-protocols core/scenarios) $(wildcard web/package/protocol*.d.ts)
 CLI_SOURCES := $(SHARED) $(call files,web/cli/src) tools/serve.mjs
 DIST := www/dist/index.html
@@ -52,7 +52,7 @@ TARBALL := target/splitbrain-$(VERSION).tgz
 # Our labs in Go, as a student would write them, and versions with one bug each. The page offers one of these to try.
 GO := target/go/raft.wasm
 GO_EXAMPLE := target/go/lost-vote.wasm
-GO_SOURCES := $(call files,tests/go/src tests/go/2026 web/go-host/go) $(filter-out %.test.mjs tests/go/proofs.mjs,$(wildcard tests/go/*.mjs)) tools/versions.sh
+GO_SOURCES := $(call files,tests/go/src tests/go/2026 web/addons/go-host/go) $(filter-out %.test.mjs tests/go/proofs.mjs,$(wildcard tests/go/*.mjs)) tools/versions.sh
 
 # With QUICK=1, as in `make play` and `make test`, the modules are compiled sooner and are larger and slower, and the example in Go is
 # built only if Go is installed. The mark says that the modules in web/pkg are the published ones, which then serve for both.
@@ -73,7 +73,7 @@ step = tools/stage.sh build
 # A build that fails must not leave its target looking fresh.
 .DELETE_ON_ERROR:
 
-$(NPM): package.json package-lock.json www/package.json $(filter-out web/pkg/%,$(wildcard web/*/package.json))
+$(NPM): package.json package-lock.json www/package.json web/cli/package.json web/shared/package.json $(wildcard web/addons/*/package.json)
 	@$(step) npm "installing the npm packages" npm ci --no-fund --no-audit
 	@touch $@
 

@@ -81,10 +81,10 @@ vitest_files = $(filter $(1)/%,$(filter-out %.md,$(EVERYTHING)))
 
 # ---- Builds that only tests need -----------------------------------------------------------------------------------------------
 
-RUST_UNIT_SOURCES := $(ENGINE) $(call files,core/src core/mit/src web/src web/script/src)
+RUST_UNIT_SOURCES := $(ENGINE) $(call files,core/src core/mit/src web/src web/modules/script/src)
 # Lab 1 reads Moby Dick, which an npm package has.
 ENGINE_TESTS := $(NPM) docs/costs.md docs/protocols.md docs/scenarios.md docs/stories.md tests/protocols/saved.json \
-	$(call files,tests/engine tests/jobs tests/wasm/native.* core/scenarios core/example-protocols web/script)
+	$(call files,tests/engine tests/jobs tests/wasm/native.* core/scenarios core/example-protocols web/modules/script)
 
 # Also builds the runner, as Cargo does for every test of its package.
 NATIVE := $(OUT)/native.ok
@@ -144,8 +144,8 @@ $(OUT)/promises.ok: $(PROMISES) | $(NATIVE)
 $(OUT)/engine-more.ok: $(RUNNERS) $(ENGINE_TESTS) | $(NATIVE)
 	@$(tests) "the other tests of the engine" $(test_mission) --test engine -- $(MISSION_TESTS:%=--skip %) --skip stories::
 
-$(OUT)/addons-native.ok: $(ENGINE) $(RUNNERS) $(call files,core/logs core/questions core/examples core/scenarios core/example-protocols tests/jobs) \
-		$(call files,web/allocator web/extras web/script) | $(NATIVE)
+$(OUT)/addons-native.ok: $(ENGINE) $(RUNNERS) $(call files,core/addons/server-logs core/addons/log-questions core/examples core/scenarios core/example-protocols tests/jobs) \
+		$(call files,web/modules/allocator web/modules/extras web/modules/script) | $(NATIVE)
 	@$(tests) "the other crates and the examples, natively" sh -ec '\
 		$(test_workspace) $(MISSION_CRATES:%=--exclude %) --lib -- --quiet; \
 		$(test_workspace) --exclude splitbrain-tests --test "*" --examples; \
@@ -193,15 +193,15 @@ $(OUT)/types.ok: $(WASM) $(NODE) $(filter %.ts %.mjs %.json %.py,$(EVERYTHING))
 	@$(tool) "types" sh -ec 'for project in $(wildcard www/tsconfig.json web/tsconfig.json tests/*/tsconfig.json); do $(BIN)/tsc --noEmit -p $$project; done; \
 		$(BIN)/pyright --warnings'
 
-$(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/go-host/test web/python/test web/shared/test web/simulation)
+$(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/addons/go-host/test web/addons/python/test web/shared/test web/simulation)
 	@$(tests) "unit tests of the command, the library, the Go host, Python and their shared code" $(BIN)/vitest run --root web --maxWorkers 100% .test.ts
 
 $(OUT)/tools.ok: $(NODE) $(call files,tools)
 	@$(tests) "unit tests of the tools" $(node_test) tools/*.test.mjs
 
-$(OUT)/script.ok: $(WASM) $(NODE) $(wildcard web/script/*.json web/script/*.golden web/script/tests/*.mjs)
+$(OUT)/script.ok: $(WASM) $(NODE) $(wildcard web/modules/script/*.json web/modules/script/*.golden web/modules/script/tests/*.mjs)
 	@# With less of a stack than a browser has, so that a program that uses up its own does not use up that one.
-	@$(tests) "user code as WebAssembly answers as it does natively" node --stack-size=700 --test-reporter=spec web/script/tests/wasm.test.mjs
+	@$(tests) "user code as WebAssembly answers as it does natively" node --stack-size=700 --test-reporter=spec web/modules/script/tests/wasm.test.mjs
 
 $(OUT)/data-flow.ok: $(WASM) $(NODE) $(call files,tests/data-flow)
 	@$(tests) "the flow, the records and the lineage of a job follow from its inputs" $(node_test) tests/data-flow/*.test.mjs
@@ -238,7 +238,7 @@ $(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/example-protocols/index.jso
 $(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) tests/page/support/frames.mjs docs/embedding.md docs/figures.md
 	@$(tests) "the element in the pages of others" $(in_chrome) $(node_test) tests/embedding/*.test.mjs
 
-$(OUT)/page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/page) $(call files,tests/jobs) web/script/hostile.json www/test/scanner.ts
+$(OUT)/page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/page) $(call files,tests/jobs) web/modules/script/hostile.json www/test/scanner.ts
 	@$(tests) "the page in a real browser" $(page_tests) --exclude journeys.test.ts
 
 $(OUT)/first-load.ok: $(DIST) tools/first-load.mjs tools/serve.mjs

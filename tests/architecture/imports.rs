@@ -143,13 +143,14 @@ fn a_module_imports_only_what_it_may() {
 
 #[test]
 fn a_module_of_the_log_reader_imports_only_those_that_are_declared_before_it() {
-    let source = |file: &str| text(&root().join("core/logs/src").join(file)).unwrap_or_default();
+    let source =
+        |file: &str| text(&root().join("core/addons/server-logs/src").join(file)).unwrap_or_default();
     let position = |file: &str, module: Option<&String>| source(file).find(&format!("mod {};", module?));
     let rank = |path: &[String]| {
         Some((position("lib.rs", path.first())?, position(&format!("{}/mod.rs", path[0]), path.get(1))))
     };
     let mut compared = 0;
-    for (name, path) in files("core/logs/src") {
+    for (name, path) in files("core/addons/server-logs/src") {
         let file = File::parse(&name, &text(&path).expect("source code is text"));
         for import in file.source.paths.iter().filter(|_| !file.path.is_empty()) {
             assert!(

@@ -121,7 +121,7 @@ fn in_cycles(mut features: Features) -> Vec<String> {
 fn imports_point_downward() {
     let features = features();
     let mut wrong = Vec::new();
-    let folders = ["www/src", "web/cli", "web/go-host", "web/python", "web/shared"];
+    let folders = ["www/src", "web/cli", "web/addons/go-host", "web/addons/python", "web/shared"];
     for (name, path) in folders.into_iter().flat_map(files) {
         let is_code = [".ts", ".js", ".mjs"].iter().any(|end| name.ends_with(end));
         wrong.extend(violations(&name, &text(&path).filter(|_| is_code).unwrap_or_default(), &features));
@@ -191,8 +191,8 @@ fn each_rule_refuses_what_it_should_and_no_more() {
         ("web/cli/src/x.ts", "../../../www/src/model/y.js", true),
         ("web/shared/src/x.ts", "splitbrain-www/src/model/y.js", true),
         ("web/cli/src/x.ts", "@splitbrain/go-host/y.js", false),
-        ("web/go-host/src/x.ts", "@splitbrain/shared/y.js", false),
-        ("web/go-host/src/x.ts", "../../cli/src/y.js", true),
+        ("web/addons/go-host/src/x.ts", "@splitbrain/shared/y.js", false),
+        ("web/addons/go-host/src/x.ts", "../../cli/src/y.js", true),
         ("web/shared/src/x.ts", "@splitbrain/go-host/y.js", true),
     ] {
         let found = violations(file, &format!("import \"{specifier}\";"), &features);

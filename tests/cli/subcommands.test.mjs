@@ -64,7 +64,10 @@ subcommand("test", "passes a service where it is right, and saves the run in whi
 
 subcommand("file", "writes the Go file, but not over another one", () => {
   out("file", 0);
-  assert.equal(folder.read("splitbrain_test.go"), readFileSync(ours("web/go-host/go/splitbrain_test.go"), "utf8"));
+  assert.equal(
+    folder.read("splitbrain_test.go"),
+    readFileSync(ours("web/addons/go-host/go/splitbrain_test.go"), "utf8"),
+  );
   folder.refuses("splitbrain file", 2, /splitbrain_test\.go/);
 });
 

@@ -9,7 +9,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { serviceFile } from "../../web/go-host/go/compose.mjs";
+import { serviceFile } from "../../web/addons/go-host/go/compose.mjs";
 import { programs, usual } from "./programs.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -18,7 +18,7 @@ const out = join(root, "target/go");
 const go = execFileSync(join(root, "tools/go.sh"), { encoding: "utf8" }).trim();
 const env = { ...process.env, GOOS: "js", GOARCH: "wasm", GOTOOLCHAIN: "local", GOFLAGS: "" };
 
-const ours = (file) => readFileSync(join(root, "web/go-host/go", file), "utf8");
+const ours = (file) => readFileSync(join(root, "web/addons/go-host/go", file), "utf8");
 
 /** Returns the text of splitbrain_test.go for the package in a folder of src, or null if it gets none. */
 function hostFile(folder) {
@@ -86,7 +86,7 @@ function versionFile() {
 }
 
 const changed = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-const sources = ["tests/go", "web/go-host/go"].flatMap((folder) =>
+const sources = ["tests/go", "web/addons/go-host/go"].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true }).map((file) => join(root, folder, file)),
 );
 const isTest = (file) => /\.(test|proof)\.mjs$|[\\/](proofs|support)\b/.test(file.slice(root.length));

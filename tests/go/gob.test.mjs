@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { test } from "node:test";
-import { gobFiles } from "../../web/go-host/go/gob/overlay.mjs";
+import { gobFiles } from "../../web/addons/go-host/go/gob/overlay.mjs";
 import { scratch } from "../embedding/support/packed.mjs";
 import { commandIn, env, go, repository } from "./support/class.mjs";
 import { assertFasterGob } from "./support/gob.mjs";

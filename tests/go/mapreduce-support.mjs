@@ -11,7 +11,7 @@ import "./support/short-runs.mjs";
 const { outputFiles } = buildSync({
   stdin: {
     contents: 'export * from "./mapreduce/tests.ts"; export { Program } from "./runtime/program.ts";',
-    resolveDir: fileURLToPath(new URL("../../web/go-host/src", import.meta.url)),
+    resolveDir: fileURLToPath(new URL("../../web/addons/go-host/src", import.meta.url)),
   },
   bundle: true,
   format: "esm",

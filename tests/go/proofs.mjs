@@ -17,8 +17,8 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 const INPUTS = [
   "web/pkg/labs_bg.wasm",
   "tests/go",
-  "web/go-host/go",
-  "web/go-host/src",
+  "web/addons/go-host/go",
+  "web/addons/go-host/src",
   "web/shared/src",
   "web/cli/src",
   "docs/grading",

@@ -6,7 +6,7 @@ import { basename, join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Plugin } from "vite";
 import { checkReplaced, patched } from "../../tools/patch.mjs";
-import { serviceFile } from "../../web/go-host/go/compose.mjs";
+import { serviceFile } from "../../web/addons/go-host/go/compose.mjs";
 import { PYTHON_FILES, PYTHON_NOTICES } from "../../web/shared/src/optional-parts.js";
 import { course } from "./course.js";
 import { shelf } from "./example-protocols.js";
@@ -35,8 +35,8 @@ const ETCD_LOGS = ["s1", "s2", "s3"].map((name) => `../../tests/logs/samples/etc
 const serviceShim = (name: string) => () =>
   serviceFile(
     name,
-    copy("../../web/go-host/go/splitbrain_test.go")().toString(),
-    copy("../../web/go-host/go/service.go.txt")().toString(),
+    copy("../../web/addons/go-host/go/splitbrain_test.go")().toString(),
+    copy("../../web/addons/go-host/go/service.go.txt")().toString(),
   );
 
 /** Files that are made while building. What only the laboratory needs is left out of the package. */
@@ -51,8 +51,12 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array | Pro
     make: texts("../src/features/addons/server-logs/student.log"),
     isLarge: true,
   },
-  shim: { file: "go/splitbrain_test.go", make: copy("../../web/go-host/go/splitbrain_test.go"), isLarge: true },
-  "shim-mr": { file: "go/mr/splitbrain_test.go", make: copy("../../web/go-host/go/mapreduce_test.go"), isLarge: true },
+  shim: { file: "go/splitbrain_test.go", make: copy("../../web/addons/go-host/go/splitbrain_test.go"), isLarge: true },
+  "shim-mr": {
+    file: "go/mr/splitbrain_test.go",
+    make: copy("../../web/addons/go-host/go/mapreduce_test.go"),
+    isLarge: true,
+  },
   "shim-kvraft": { file: "go/kvraft/splitbrain_test.go", make: serviceShim("kvraft"), isLarge: true },
   "shim-kvsrv": { file: "go/kvsrv/splitbrain_test.go", make: serviceShim("kvsrv"), isLarge: true },
   manuals: { file: "docs/manuals.html", make: manualIndex, isLarge: true },

@@ -7,7 +7,7 @@ import { PYTHON_BYTES, PYTHON_FILES } from "../../web/shared/src/optional-parts.
 /** The `define` of a build without Python. */
 export const WITHOUT_PYTHON = { "import.meta.env.WITHOUT_PYTHON": "true" };
 
-const require = createRequire(new URL("../../web/python/", import.meta.url));
+const require = createRequire(new URL("../../web/addons/python/", import.meta.url));
 const read = (name: string) => readFileSync(require.resolve(`pyodide/${name}`));
 
 /** Returns Pyodide's files. Throws if they are not the ones that the page expects. */

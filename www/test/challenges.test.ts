@@ -5,8 +5,6 @@ import initExtras, * as wasm from "splitbrain/extras";
 import initScript, { runProtocol } from "splitbrain/script";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Extras } from "../src/engine/worker/contract.js";
-import { goalsOf, passes, refusal, scriptOf, testLevel } from "../src/features/addons/workshop/challenges/checker.js";
-import { underSameExam, withoutExam } from "../src/features/addons/workshop/challenges/exam.js";
 import {
   CHALLENGES,
   type Challenge,
@@ -14,6 +12,8 @@ import {
   examined,
   type Level,
 } from "../src/features/addons/workshop/challenges/challenges.js";
+import { goalsOf, passes, refusal, scriptOf, testLevel } from "../src/features/addons/workshop/challenges/checker.js";
+import { underSameExam, withoutExam } from "../src/features/addons/workshop/challenges/exam.js";
 
 const extras = wasm as unknown as Extras;
 const SEEDS = Number(process.env.SEEDS ?? 0);

@@ -3,11 +3,18 @@
 import { inputFile, inputsOf } from "@splitbrain/shared/jobs/splits.js";
 import type { Config } from "splitbrain";
 import { expect, test } from "vitest";
-import { inputOf, jobsIn, optionsOf, ownInputOf, programOf, type SavedJob } from "../src/features/mapreduce/saved-jobs.js";
 import { clusterOf, configFor, isSameCluster } from "../src/features/mapreduce/cluster.js";
 import { choiceOf, FIRST_DRAFT, type JobDraft } from "../src/features/mapreduce/job-draft.js";
 import { isFromHeader } from "../src/features/mapreduce/problem.js";
 import { commandsFor } from "../src/features/mapreduce/program/commands.js";
+import {
+  inputOf,
+  jobsIn,
+  optionsOf,
+  ownInputOf,
+  programOf,
+  type SavedJob,
+} from "../src/features/mapreduce/saved-jobs.js";
 import { entryOf, storedDraftIn } from "../src/features/mapreduce/stored-draft.js";
 
 const SECOND = 1_000_000;

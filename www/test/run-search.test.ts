@@ -2,8 +2,8 @@
 
 import type { SearchBatch, SearchOptions } from "splitbrain/extras";
 import { beforeEach, expect, test, vi } from "vitest";
-import { CounterexampleSearch } from "../src/features/addons/workshop/search/counterexample-search.js";
 import { NeedsSearch } from "../src/features/addons/workshop/assumptions/search.js";
+import { CounterexampleSearch } from "../src/features/addons/workshop/search/counterexample-search.js";
 
 let fails: (seed: number, without: unknown) => boolean;
 /** The number of runs in a batch that begins with this seed. */

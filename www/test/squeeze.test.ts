@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { along, type Scale } from "../src/features/run/diagram/picture.js";
 import { shortNames } from "../src/features/addons/server-logs/drawn.js";
 import { Squeezed } from "../src/features/addons/server-logs/squeeze.js";
+import { along, type Scale } from "../src/features/run/diagram/picture.js";
 
 const [MS, DAY] = [1_000, 86_400e6];
 const ORIGIN = Date.UTC(2026, 2, 4, 9, 20) * 1000;

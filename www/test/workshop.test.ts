@@ -2,7 +2,13 @@ import { expect, test } from "vitest";
 import shelf from "../../core/example-protocols/index.json";
 import firstTypes from "../../web/package/protocol.d.ts?raw";
 import laterTypes from "../../web/package/protocol-all.d.ts?raw";
-import { expectsNode, namesAfter, optionsAt, parseApi, plannedValue } from "../src/features/addons/workshop/editor/api.js";
+import {
+  expectsNode,
+  namesAfter,
+  optionsAt,
+  parseApi,
+  plannedValue,
+} from "../src/features/addons/workshop/editor/api.js";
 import { changedLines, difference, toggled } from "../src/features/addons/workshop/edits.js";
 
 const types = `${firstTypes}\n${laterTypes}`;

@@ -16,7 +16,7 @@ const root = fileURLToPath(new URL("../../..", import.meta.url));
 /** A folder with what runs Go programs, as one JavaScript file, `go.js`. */
 export const folder = scratch();
 await bundle({
-  entryPoints: [join(root, "web/go-host/src/runtime/program.ts")],
+  entryPoints: [join(root, "web/addons/go-host/src/runtime/program.ts")],
   bundle: true,
   format: "esm",
   outfile: join(folder, "go.js"),

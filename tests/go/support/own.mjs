@@ -10,7 +10,7 @@ import "./short-runs.mjs";
 await init();
 
 const contents = 'export { Program } from "./program.js"; export * from "./suite.js";';
-const resolveDir = fileURLToPath(new URL("../../../web/go-host/src/runtime", import.meta.url));
+const resolveDir = fileURLToPath(new URL("../../../web/addons/go-host/src/runtime", import.meta.url));
 const { outputFiles } = await build({ stdin: { contents, resolveDir }, bundle: true, format: "esm", write: false });
 const { Program, runGoTest, testsIn } = await import(
   `data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString("base64")}`

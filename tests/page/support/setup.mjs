@@ -16,7 +16,7 @@ export default async function setup(project) {
   });
   project.provide("address", server.address);
   project.provide("browser", browser.wsEndpoint());
-  const hostile = new URL("../../../web/script/hostile.json", import.meta.url);
+  const hostile = new URL("../../../web/modules/script/hostile.json", import.meta.url);
   project.provide("hostile", existsSync(hostile) ? JSON.parse(readFileSync(hostile, "utf8")) : []);
   project.provide("ownProgram", readFileSync(new URL("../../jobs/own-program.json", import.meta.url), "utf8"));
   return async () => {

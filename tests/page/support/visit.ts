@@ -15,7 +15,7 @@ declare module "vitest" {
     proofs: boolean;
     /** The side that is delayed to find races: `page`, `test` or neither. */
     slow: string;
-    /** Programs that mean no good, as web/script/hostile.json lists them. */
+    /** Programs that mean no good, as web/modules/script/hostile.json lists them. */
     hostile: readonly Hostile[];
     /** A run with a program, recorded natively: tests/jobs/own-program.json. */
     ownProgram: string;

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
-import extraTest from "../../../go-host/go/shards_test.go?raw";
+import extraTest from "../../../addons/go-host/go/shards_test.go?raw";
 
 /** Go runs the tests in the order of their files' names, so this one comes after the course's shardkv_test.go. */
 export const EXTRA_TEST_FILE = "splitbrain_faults_test.go";

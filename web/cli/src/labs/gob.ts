@@ -2,9 +2,9 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import entries from "../../../go-host/go/gob/entries.go?raw";
-import { gobFiles } from "../../../go-host/go/gob/overlay.mjs";
-import types from "../../../go-host/go/gob/types.go?raw";
+import entries from "../../../addons/go-host/go/gob/entries.go?raw";
+import { gobFiles } from "../../../addons/go-host/go/gob/overlay.mjs";
+import types from "../../../addons/go-host/go/gob/types.go?raw";
 import { go } from "./go.js";
 
 /** Returns the texts that the build reads in place of files of Go's library, by their paths; none if this Go keeps its own gob. */

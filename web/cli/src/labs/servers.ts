@@ -3,9 +3,9 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import execFile from "../../../go-host/go/processes/exec.go?raw";
-import sockrpcFile from "../../../go-host/go/processes/sockrpc.go?raw";
-import systemFile from "../../../go-host/go/processes/system.go?raw";
+import execFile from "../../../addons/go-host/go/processes/exec.go?raw";
+import sockrpcFile from "../../../addons/go-host/go/processes/sockrpc.go?raw";
+import systemFile from "../../../addons/go-host/go/processes/system.go?raw";
 import { goFilesIn, packageIn } from "./repository.js";
 
 type Replaced = Readonly<Record<string, string>>;

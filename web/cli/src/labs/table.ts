@@ -1,10 +1,10 @@
 // The labs of MIT's course 6.5840. Students know a part by a name that depends on the year, such as 3A; the engine's suite for it does not.
 
 import { existsIn, labsOf, type Years, yearsWith } from "@splitbrain/shared/course-years.js";
-import { serviceFile } from "../../../go-host/go/compose.mjs";
-import mapReduceHost from "../../../go-host/go/mapreduce_test.go?raw";
-import serviceHost from "../../../go-host/go/service.go.txt?raw";
-import raftHost from "../../../go-host/go/splitbrain_test.go?raw";
+import { serviceFile } from "../../../addons/go-host/go/compose.mjs";
+import mapReduceHost from "../../../addons/go-host/go/mapreduce_test.go?raw";
+import serviceHost from "../../../addons/go-host/go/service.go.txt?raw";
+import raftHost from "../../../addons/go-host/go/splitbrain_test.go?raw";
 
 export interface Lab {
   /** The name in a rubric and after `--lab`. The built program is called `<name>.wasm`. */

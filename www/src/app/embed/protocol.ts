@@ -2,12 +2,12 @@
 
 import { cut, errorText } from "@splitbrain/shared/format.js";
 import { extras } from "../../engine/extras.js";
-import { authorsFile, linkedText, openLinked } from "../../features/lessons/linked.js";
 import { savedProtocol } from "../../features/addons/workshop/drafts.js";
 import { loadExamples } from "../../features/addons/workshop/examples.js";
 import type { Source } from "../../features/addons/workshop/sources.js";
 import { configOf } from "../../features/addons/workshop/trial.js";
 import { workshopOf } from "../../features/addons/workshop/workshop.js";
+import { authorsFile, linkedText, openLinked } from "../../features/lessons/linked.js";
 import { type Host, needsConsent, protocolOf } from "./opening.js";
 
 export { steerProgram } from "./program.js";

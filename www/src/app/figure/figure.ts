@@ -3,8 +3,8 @@
 import { PREFIX } from "@splitbrain/shared/link.js";
 import type { PendingRun } from "../../engine/consent.js";
 import type { SuspendedRun } from "../../engine/session-run.js";
-import type { Clip } from "../../features/run/export/export.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
+import type { Clip } from "../../features/run/export/export.js";
 import { type RunPosition, type Scene, sceneAt } from "../../model/narration.js";
 import { placeFor, routeOf } from "../../model/places.js";
 import { isAboutService } from "../../model/sections.js";

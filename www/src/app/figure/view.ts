@@ -91,7 +91,8 @@ export class FigureView extends Workspace {
     }
     const nodes = ringOf(this.connection.view?.frame ?? { nodes: [] });
     if (this.scenes.showsLogsOnly) await downloaded(tracked(import("../../features/raft/ring/log-grid.js")));
-    if (nodes.some(({ kind }) => kind !== "server")) await downloaded(tracked(import("../../features/raft/ring/other.js")));
+    if (nodes.some(({ kind }) => kind !== "server"))
+      await downloaded(tracked(import("../../features/raft/ring/other.js")));
     this.requestUpdate();
     await this.drawn();
     this.style.setProperty("--wanted", `${Math.ceil(this.picture?.wantedHeight ?? ringHeight(nodes.length))}px`);

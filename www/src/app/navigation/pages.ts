@@ -51,7 +51,8 @@ export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
   sort: experiment("sort"),
   logs: {
     // The section holds log patterns.
-    load: async (section) => void (await tracked(import("../../features/addons/server-logs/view.js"))).receive([], section),
+    load: async (section) =>
+      void (await tracked(import("../../features/addons/server-logs/view.js"))).receive([], section),
     draw: ({ connection, theme }) => html`<sb-server-logs .connection=${connection} .theme=${theme}></sb-server-logs>`,
   },
   histories: {

@@ -2,10 +2,10 @@
 
 import { tracked } from "../../engine/clock.js";
 import { listing } from "../../engine/stories.js";
-import { catalogueOf, entriesIn, lessonsIn } from "../../features/lessons/entries.js";
-import { addServer } from "../../features/raft/add-server.js";
 import { loadExamples } from "../../features/addons/workshop/examples.js";
 import { CHALLENGE, ownProtocols, STARTER } from "../../features/addons/workshop/sources.js";
+import { catalogueOf, entriesIn, lessonsIn } from "../../features/lessons/entries.js";
+import { addServer } from "../../features/raft/add-server.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { addressOf, PLACES, type PlaceId } from "../../model/places.js";
 import type { Page } from "../page.js";

@@ -45,7 +45,7 @@ const KEYS: Rows = [
   ["Escape", "Close what is open, or deselect"],
 ];
 
-/** The keys beside a protocol. What they do is in features/workshop/layout.ts. */
+/** The keys beside a protocol. What they do is in features/addons/workshop/layout.ts. */
 const PROTOCOL_KEYS: Rows = [
   ["g", "Focus the editor. Escape, then Tab, leaves it"],
   ["k", "Protocol API reference"],

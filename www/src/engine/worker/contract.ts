@@ -67,7 +67,7 @@ export interface Answer {
 
 // ── The extras ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** All that `web/extras` exports, and the worker's `additions`, as the page calls them: `await new extras.Hunt(run, 1)`. */
+/** All that `web/modules/extras` exports, and the worker's `additions`, as the page calls them: `await new extras.Hunt(run, 1)`. */
 export type Extras = Remote<typeof exported & typeof additions>;
 
 /** The part of the extras that the player has too. */

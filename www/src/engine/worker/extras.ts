@@ -1,4 +1,4 @@
-// Carries out the page's calls of the extras. It finds functions and classes by name, so a new export of `web/extras` needs no code here.
+// Carries out the page's calls of the extras. It finds functions and classes by name, so a new export of `web/modules/extras` needs no code here.
 
 import { transfer } from "comlink";
 import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";

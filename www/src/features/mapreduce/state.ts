@@ -11,9 +11,9 @@ import type { Problem } from "../../model/job.js";
 import { store, stored } from "../../ui/dom/storage.js";
 import type { Draft } from "../../ui/drafts/draft.js";
 import { draftAt } from "../../ui/drafts/store.js";
-import { fingerprintOf, inputOf, jobsIn, optionsOf, ownInputOf, programOf, type SavedJob } from "./saved-jobs.js";
 import { sideFilesOf, splitsOf } from "./input/splits.js";
 import { choiceOf, codeChange, engineAppOf, FIRST_DRAFT, type JobDraft, paramsOf, sourceOf } from "./job-draft.js";
+import { fingerprintOf, inputOf, jobsIn, optionsOf, ownInputOf, programOf, type SavedJob } from "./saved-jobs.js";
 import { entryOf, type StoredDraft, storedDraftIn } from "./stored-draft.js";
 
 export { type Cluster, clusterOf } from "./cluster.js";

@@ -3,9 +3,9 @@
 import { readdirSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { MessageChannel } from "node:worker_threads";
+import { isDocument, isPatternFile } from "@splitbrain/shared/addons/server-logs/file-names.js";
 import { errorText } from "@splitbrain/shared/format.js";
 import { beginsHistory } from "@splitbrain/shared/history-start.js";
-import { isDocument, isPatternFile } from "@splitbrain/shared/logs/file-names.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { type ServerLogs, sizeLimits } from "splitbrain/extras";
 import { reasonOf, UsageError } from "../../command.js";

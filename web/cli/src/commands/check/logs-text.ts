@@ -1,8 +1,8 @@
 // What `splitbrain check` prints about logs. Every location is written as file:line, which editors and terminals can open.
 
+import { where, whereAll } from "@splitbrain/shared/addons/server-logs/answer.js";
+import { type Item, outlineOf, quote } from "@splitbrain/shared/addons/server-logs/outline.js";
 import { count } from "@splitbrain/shared/format.js";
-import { where, whereAll } from "@splitbrain/shared/logs/answer.js";
-import { type Item, outlineOf, quote } from "@splitbrain/shared/logs/outline.js";
 import type { LogPlace, LogPlay, LogsReport, ServerLogs } from "splitbrain/extras";
 
 const MAX_GUESSES = 20;

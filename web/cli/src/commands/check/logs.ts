@@ -2,8 +2,8 @@
 
 import { resolve } from "node:path";
 import { setImmediate as yieldToSignals } from "node:timers/promises";
+import { overall } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
-import { overall } from "@splitbrain/shared/logs/answer.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { type LogsReport, ServerLogs } from "splitbrain/extras";
 import { interruptible, type Outcome, UsageError, wholeNumber } from "../../command.js";

@@ -1,8 +1,8 @@
 // `splitbrain check --report`: the report on logs as Markdown, with its picture beside it.
 
 import { basename } from "node:path";
-import { markdownOf } from "@splitbrain/shared/logs/markdown.js";
-import { svgOf } from "@splitbrain/shared/logs/svg.js";
+import { markdownOf } from "@splitbrain/shared/addons/server-logs/markdown.js";
+import { svgOf } from "@splitbrain/shared/addons/server-logs/svg.js";
 import type { LogsReport, ServerLogs } from "splitbrain/extras";
 import { UsageError } from "../../command.js";
 import { outputFile } from "../../io/output.js";

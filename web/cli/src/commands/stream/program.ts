@@ -2,10 +2,18 @@
 // without the limits on steps and memory.
 
 import { promiseHooks } from "node:v8";
-import utcDate from "../../../../script/src/module/date.js?raw";
-import type { Host, Load, Module, Position, Prepare, Step, UtcDate } from "../../../../script/src/module/host.js";
-import load from "../../../../script/src/module/load.js?raw";
-import prepare from "../../../../script/src/module/step.js?raw";
+import utcDate from "../../../../modules/script/src/module/date.js?raw";
+import type {
+  Host,
+  Load,
+  Module,
+  Position,
+  Prepare,
+  Step,
+  UtcDate,
+} from "../../../../modules/script/src/module/host.js";
+import load from "../../../../modules/script/src/module/load.js?raw";
+import prepare from "../../../../modules/script/src/module/step.js?raw";
 import type { Place } from "../../jobs/problem.js";
 import { fieldOf, fieldOfJsonKey, fieldOfValue, keyIn, keyText, valueIn } from "./pairs.js";
 import { createRealm, evaluate, explained, type Realm } from "./realm.js";

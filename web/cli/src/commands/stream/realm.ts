@@ -1,4 +1,4 @@
-// The global environment of a program in Node's own engine. It lacks what the page's interpreter (web/script) lacks, so that a program
+// The global environment of a program in Node's own engine. It lacks what the page's interpreter (web/modules/script) lacks, so that a program
 // gives the same output in both. It is not a sandbox: a program that wants to can reach Node.
 
 import { format } from "node:util";

@@ -1,7 +1,13 @@
 // Draws the headline, the verdicts with their findings, and what happened.
 
+import {
+  chiefOutage,
+  firstViolation,
+  hasFindings,
+  lengthOf,
+  safetySentence,
+} from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, cut, inWords } from "@splitbrain/shared/format.js";
-import { chiefOutage, firstViolation, hasFindings, lengthOf, safetySentence } from "@splitbrain/shared/logs/answer.js";
 import { html, nothing } from "lit";
 import type { Rule } from "splitbrain";
 import type { LogFinding, LogsReport, LogVerdict } from "splitbrain/extras";

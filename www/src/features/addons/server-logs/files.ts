@@ -1,9 +1,9 @@
 // The files that a user brings, and our examples: they are unpacked and kept as they are now, since a log on a disk may still grow.
 
+import { isDocument } from "@splitbrain/shared/addons/server-logs/file-names.js";
 import { bytes } from "@splitbrain/shared/format.js";
 import { DamagedGzip, gunzipped } from "@splitbrain/shared/jobs/gzip.js";
 import type { Source } from "@splitbrain/shared/jobs/read.js";
-import { isDocument } from "@splitbrain/shared/logs/file-names.js";
 import { sleep } from "../../../engine/clock.js";
 import { download } from "../../../engine/download.js";
 import { kindOf } from "../../../ui/files/kind.js";

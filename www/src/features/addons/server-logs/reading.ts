@@ -1,10 +1,10 @@
 // The user's logs and what the engine has read in them. The engine has a worker of its own, which keeps the lines. There is one reading, and
 // it lasts while the cluster is shown.
 
+import { chiefOutage, firstViolation } from "@splitbrain/shared/addons/server-logs/answer.js";
+import { isPatternFile } from "@splitbrain/shared/addons/server-logs/file-names.js";
 import { bytes, count, cut, errorText, sentence } from "@splitbrain/shared/format.js";
 import { decode } from "@splitbrain/shared/link.js";
-import { chiefOutage, firstViolation } from "@splitbrain/shared/logs/answer.js";
-import { isPatternFile } from "@splitbrain/shared/logs/file-names.js";
 import type { LogFinding, LogMeaning, LogPlace, LogPlay, LogSentence, ServerLogs } from "splitbrain/extras";
 import { clock } from "../../../engine/clock.js";
 import { Search } from "../../../engine/search.js";

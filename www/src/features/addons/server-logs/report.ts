@@ -1,7 +1,14 @@
 // Draws the incident report: alerts, the first paragraph, the leaders, and each outage with its cause. The verdicts follow, unless one has a finding.
 
+import {
+  chiefOutage,
+  hasFindings,
+  isInferred,
+  lengthOf,
+  outageName,
+  timesOf,
+} from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, inWords } from "@splitbrain/shared/format.js";
-import { chiefOutage, hasFindings, isInferred, lengthOf, outageName, timesOf } from "@splitbrain/shared/logs/answer.js";
 import { html, nothing } from "lit";
 import type {
   LogAlert,

@@ -1,7 +1,7 @@
 // Saves the report as Markdown with its picture. They come in one archive, because a browser may block a second download.
 
-import { markdownOf } from "@splitbrain/shared/logs/markdown.js";
-import { svgOf } from "@splitbrain/shared/logs/svg.js";
+import { markdownOf } from "@splitbrain/shared/addons/server-logs/markdown.js";
+import { svgOf } from "@splitbrain/shared/addons/server-logs/svg.js";
 import { strToU8, zipSync } from "fflate";
 import { download } from "../../../ui/dom/dom.js";
 import type { Drawn } from "./drawn.js";

@@ -1,6 +1,6 @@
 // Draws the periods without a leader behind the diagram of logs, and the warnings beside its lanes.
 
-import { gravestFirst, lengthOf } from "@splitbrain/shared/logs/answer.js";
+import { gravestFirst, lengthOf } from "@splitbrain/shared/addons/server-logs/answer.js";
 import type { LogMoment } from "splitbrain/extras";
 import { bisect } from "../../../model/bisect.js";
 import { plain } from "../../../ui/style/palette.js";

@@ -14,9 +14,9 @@ import { isNarrow, send } from "../../../ui/dom/dom.js";
 import { statusOf } from "../../../ui/search-panel.js";
 import { controls } from "../../../ui/style/controls.js";
 import { assumptionsStyle, drawAssumptions } from "./assumptions/assumptions.js";
-import type { SearchResult } from "./search/counterexample-search.js";
 import { difference } from "./edits.js";
 import type { WorkshopLayout } from "./layout.js";
+import type { SearchResult } from "./search/counterexample-search.js";
 import { originalOf } from "./sources.js";
 
 /** The property that every protocol has. It is listed once it is violated, or if there is no other. */

@@ -7,9 +7,9 @@ import { Search } from "../../../../engine/search.js";
 import { withCode } from "../../../../ui/dom/inline-code.js";
 import { statusOf } from "../../../../ui/search-panel.js";
 import { controls } from "../../../../ui/style/controls.js";
+import { type Challenge, credit, type Figure, type Level } from "./challenges.js";
 import { goalsOf, passes, refusal, scriptOf, testLevel, type Verdict } from "./checker.js";
 import { hasPassed, levelsPassed, rememberPass } from "./progress.js";
-import { type Challenge, credit, type Figure, type Level } from "./challenges.js";
 
 export interface ChallengeEvents {
   /** Asks to open a run of the exam on the stage. */

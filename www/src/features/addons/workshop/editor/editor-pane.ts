@@ -14,15 +14,15 @@ import { beatsStyle, type CopyStatus, drawBeats, drawCopyButtons } from "../../.
 import { coverageStyle, drawCoverage } from "../../../../ui/coverage.js";
 import { DOWNLOAD_FAILED } from "../../../../ui/panel.js";
 import { controls } from "../../../../ui/style/controls.js";
-import { type Api, parseApi } from "./api.js";
-import type { Knowledge } from "./completion.js";
-import type { SearchResult } from "../search/counterexample-search.js";
-import type { ProtocolCode } from "./editor.js";
 import { difference } from "../edits.js";
 import { loadExamples } from "../examples.js";
 import type { WorkshopLayout } from "../layout.js";
-import { drawReference } from "./reference.js";
+import type { SearchResult } from "../search/counterexample-search.js";
 import { fileNameOf, OWN, originalOf, STARTER } from "../sources.js";
+import { type Api, parseApi } from "./api.js";
+import type { Knowledge } from "./completion.js";
+import type { ProtocolCode } from "./editor.js";
+import { drawReference } from "./reference.js";
 
 /** The consequence of an error, by where it occurred. */
 const CONSEQUENCES = {

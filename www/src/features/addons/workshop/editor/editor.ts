@@ -7,8 +7,8 @@ import { css, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { Code } from "../../../../ui/code-editor/code.js";
 import { paneLook } from "../../../../ui/code-editor/pane.js";
-import { assistance, type Knowledge } from "./completion.js";
 import { changedLines } from "../edits.js";
+import { assistance, type Knowledge } from "./completion.js";
 
 /** The sentence of an error, below its line. */
 class Sentence extends WidgetType {

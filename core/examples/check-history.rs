@@ -4,7 +4,7 @@
 //! cargo run --release -p splitbrain --example check-history -- --model register FILE
 //! ```
 
-use splitbrain::check::history::{self, File, Options, porcupine};
+use splitbrain::addons::histories::{self, File, Options, porcupine};
 use splitbrain::check::linearizable::Model;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -88,10 +88,10 @@ fn parse_args() -> Result<Args, String> {
 }
 
 fn parse_model(name: &str) -> Result<Model, String> {
-    history::model_named(name).ok_or_else(|| {
+    histories::model_named(name).ok_or_else(|| {
         format!(
             "there is no model `{name}`: there are {}. A model in JavaScript needs `splitbrain check`",
-            history::model_names()
+            histories::model_names()
         )
     })
 }
@@ -115,7 +115,7 @@ fn read_history(path: &Path) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     for file in files {
         // Read one byte more than the size limit `MAX_FILE_BYTES`, so that `File::read` notices a file that is too long.
-        let bytes_left = history::MAX_FILE_BYTES + 1 - bytes.len();
+        let bytes_left = histories::MAX_FILE_BYTES + 1 - bytes.len();
         std::fs::File::open(file)?.take(bytes_left as u64).read_to_end(&mut bytes)?;
     }
     Ok(bytes)

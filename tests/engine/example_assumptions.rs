@@ -1,7 +1,7 @@
 //! Tests that the example protocols hold under their assumptions, and need each of them.
 
+use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::{Config, examples};
-use splitbrain::protocols::scripted::Protocol;
 use splitbrain::search::protocol::ProtocolSearch;
 use splitbrain::search::shrink::Shrink;
 use splitbrain_tests::stories::{parse, runtime};

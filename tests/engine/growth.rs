@@ -1,5 +1,7 @@
 //! The settings that exist only under `--cfg splitbrain_unstable`: the no-op entry, and fingerprints without the texts of errors.
 
+use splitbrain::addons::workshop::scripted::interpreter::{Answer, Task};
+use splitbrain::addons::workshop::scripted::{Interpreter, Protocol, ProtocolError, Runtime};
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::config::Coordination;
 use splitbrain::cluster::member::View;
@@ -8,8 +10,6 @@ use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::{self, Failure, FailureKind};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Program};
-use splitbrain::protocols::scripted::interpreter::{Answer, Task};
-use splitbrain::protocols::scripted::{Interpreter, Protocol, ProtocolError, Runtime};
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain::swarm::{Plan, Run, profile};

@@ -1,12 +1,12 @@
 //! Tests of stories whose nodes run a protocol in JavaScript: their lines, their errors, and runs that are written as such stories.
 
 use serde_json::Value;
+use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::base::time::Time;
 use splitbrain::check::Property;
 use splitbrain::cluster::examples::{self, EXAMPLES};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::scripted::Protocol;
 use splitbrain::scenario::{
     EntryKind, GoalChecker, Scenario, Source, Standing, acts, language, write, write_test,
 };

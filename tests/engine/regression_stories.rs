@@ -1,8 +1,8 @@
 //! Tests of the stories that are saved as regression tests, and of the lines that they use.
 
 use super::protocol_stories::{shelf_json, verdict_with};
+use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::{Config, examples};
-use splitbrain::protocols::scripted::Protocol;
 use splitbrain::scenario::{Scenario, write_regression_test};
 use splitbrain::search::protocol::run as attack;
 use splitbrain::search::shrink::Shrink;

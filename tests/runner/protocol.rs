@@ -3,8 +3,8 @@
 use crate::{Status, print};
 use cpu_time::ProcessTime;
 use lexopt::prelude::*;
+use splitbrain::addons::workshop::scripted::{Protocol, Runtime};
 use splitbrain::cluster::{Config, Watch};
-use splitbrain::protocols::scripted::{Protocol, Runtime};
 use splitbrain::search::protocol::{self, ProtocolSearch};
 use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::timeline::SavedRun;

@@ -1,7 +1,7 @@
 //! Reads stories natively, also those whose nodes run a protocol in JavaScript.
 
+use splitbrain::addons::workshop::scripted::Runtime;
 use splitbrain::protocols::mapreduce::Engine;
-use splitbrain::protocols::scripted::Runtime;
 use splitbrain::scenario::{Scenario, ScenarioError};
 use std::rc::Rc;
 

@@ -5,7 +5,7 @@ use crate::moment::Micros;
 use crate::protocol::{Breach, only_with_protocols};
 use crate::run::Run;
 use serde::Serialize;
-use splitbrain::check::protocol::NO_NODE_FAILS;
+use splitbrain::addons::workshop::checker::NO_NODE_FAILS;
 use tsify::Tsify;
 
 /// A property and its present state.

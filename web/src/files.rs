@@ -4,8 +4,8 @@ use crate::convert::give;
 use crate::error::{CallError, Code};
 use crate::playground::Answer;
 use serde::Serialize;
+use splitbrain::addons::histories;
 use splitbrain::base::text;
-use splitbrain::check::history;
 use splitbrain::cluster::Watch;
 use splitbrain::sim::timeline::SavedRun;
 use tsify::Tsify;
@@ -41,7 +41,7 @@ pub fn decode_text_file(bytes: &[u8]) -> Answer {
 /// Returns the size limits of files, so that a larger file can be refused before it is read.
 #[wasm_bindgen(js_name = sizeLimits, unchecked_return_type = "SizeLimits")]
 pub fn size_limits() -> Answer {
-    Ok(give(&SizeLimits { history: history::MAX_FILE_BYTES as u32, log: text::MAX_BYTES as u32 })?)
+    Ok(give(&SizeLimits { history: histories::MAX_FILE_BYTES as u32, log: text::MAX_BYTES as u32 })?)
 }
 
 /// Parses a saved run. If the text is another kind of file that Splitbrain reads, the error names that kind.

@@ -4,13 +4,14 @@ use crate::moment::Micros;
 use crate::operations::OperationId;
 use crate::server::console_reply;
 use serde::Serialize;
+use splitbrain::addons::workshop::scripted;
 use splitbrain::cluster::member::{Member, Message};
 use splitbrain::cluster::operations::has_concurrent_requests;
 use splitbrain::node::{Message as _, NodeId};
+use splitbrain::protocols::kv;
 use splitbrain::protocols::kv::message::Outcome;
 use splitbrain::protocols::raft::Message::{AppendEntries, InstallSnapshot};
 use splitbrain::protocols::shards;
-use splitbrain::protocols::{kv, scripted};
 use splitbrain::sim::World;
 use tsify::Tsify;
 

@@ -3,11 +3,11 @@
 
 use crate::moment::Micros;
 use serde::{Serialize, Serializer};
-use splitbrain::check::assumptions;
+use splitbrain::addons::workshop::breaches;
+use splitbrain::addons::workshop::scripted::{self, Runtime};
 use splitbrain::cluster::protocol::handler_line;
 use splitbrain::cluster::{Member, Watch};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::scripted::{self, Runtime};
 use splitbrain::sim::World;
 use std::cell::RefCell;
 use tsify::Tsify;
@@ -75,8 +75,8 @@ pub struct Breach {
     pub why: String,
 }
 
-impl From<&assumptions::Breach> for Breach {
-    fn from(assumptions::Breach { id, moment, node, why, .. }: &assumptions::Breach) -> Breach {
+impl From<&breaches::Breach> for Breach {
+    fn from(breaches::Breach { id, moment, node, why, .. }: &breaches::Breach) -> Breach {
         Breach { id: id.to_string(), step: moment.step, at: moment.at.0, node: *node, why: why.clone() }
     }
 }

@@ -9,11 +9,11 @@ use crate::job::JobInput;
 use crate::moment::{Moment, Progress};
 use crate::protocol::runtime;
 use crate::reply_drop::ReplyDrop;
+use splitbrain::addons::workshop::scripted;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::describe::describe_step;
 use splitbrain::protocols::mapreduce::{Bytes, Hash, JobError};
-use splitbrain::protocols::scripted;
 use splitbrain::sim::timeline::{MAX_TIME, SavedRun, Target, Timeline};
 use std::collections::BTreeSet;
 

@@ -8,8 +8,8 @@
 //! In reading order: [`raft`] checks the five properties of the Raft paper's Figure 3 and the promises on which they
 //! rest; [`service`] the key/value service; [`mapreduce`] jobs and
 //! their files; [`liveness`] what must happen once faults have stopped; and [`stability`] that a stable leader is then not
-//! replaced; [`protocol`] what a user's protocol says of itself. Each reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] and
-//! [`history`] check histories of any system.
+//! replaced. Each reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] checks
+//! the histories of any system.
 
 pub mod raft;
 pub mod service;
@@ -17,10 +17,7 @@ pub mod shards;
 pub mod mapreduce;
 pub mod liveness;
 pub mod stability;
-pub mod protocol;
-pub mod assumptions;
 pub mod linearizable;
-pub mod history;
 
 use crate::base::time::Time;
 use crate::node::NodeId;

@@ -13,31 +13,24 @@ pub mod rules;
 pub mod quorum;
 pub mod roster;
 mod peers;
-pub mod attempts;
 pub mod act;
-pub mod protocol;
-mod monitor;
-pub mod examples;
 pub mod shards;
 pub mod tester;
 pub mod watch;
 pub mod progress;
-pub mod operations;
-pub mod service;
-pub mod losses;
-pub mod evidence;
-pub mod periods;
-mod histogram;
 pub(crate) mod description;
-pub mod news;
-pub mod achievements;
-pub mod difference;
+mod records;
+mod addons;
 
 pub use crate::compat::cluster::*;
 pub use act::Act;
+pub use addons::{evidence, examples, protocol};
 pub use config::Config;
 #[cfg(splitbrain_unstable)]
 pub use config::{initial, topology};
 pub use member::{Kind, Member};
+pub use records::{
+    achievements, attempts, difference, headline_events, losses, operations, periods, service,
+};
 pub use roster::Roster;
 pub use watch::{Mark, MarkKind, Watch};

@@ -1,16 +1,20 @@
 //! Earlier names in [`crate::check`].
 
 use crate::check::Verdicts;
-use crate::check::linearizable::Checker;
-use crate::protocols::scripted::ProtocolError;
 
 #[doc(no_inline)]
 pub use crate::addons::go::goroutines;
+#[doc(no_inline)]
+pub use crate::addons::histories as history;
+#[doc(no_inline)]
+pub use crate::addons::workshop::{breaches as assumptions, checker as protocol};
 pub use crate::check::StepTime as Moment;
 
-/// The earlier name of [`protocol`](crate::check::protocol).
+/// The earlier name of [`checker`](crate::addons::workshop::checker).
 pub mod claims {
-    pub use crate::check::protocol::{NO_NODE_FAILS, ProtocolChecker as Claims, RECOVERY_TIME as CALM};
+    pub use crate::addons::workshop::checker::{
+        NO_NODE_FAILS, ProtocolChecker as Claims, RECOVERY_TIME as CALM,
+    };
 }
 
 /// The earlier name of [`stability`](crate::check::stability).
@@ -26,26 +30,10 @@ pub mod guest {
     };
 }
 
-pub(crate) mod history {
-    pub use crate::check::history::{MAX_FILE_BYTES as LONGEST, MAX_OPERATIONS as MOST};
-}
-
 pub(crate) mod linearizable {
     pub use crate::check::linearizable::{Checker as Judge, check as judge};
 }
 
-impl crate::check::protocol::ProtocolChecker {
-    renamed_methods! {
-        fn judge_always(self: &mut Self, verdicts: &mut Verdicts) = check_invariants;
-        fn judge_eventually(self: &mut Self, verdicts: &mut Verdicts) = check_liveness;
-        fn mistake(self: &Self) -> Option<ProtocolError> = error;
-    }
-}
-
 impl crate::check::liveness::Liveness {
     renamed_methods! { fn judge(self: &mut Self, verdicts: &mut Verdicts) = check; }
-}
-
-impl crate::check::history::File {
-    renamed_methods! { fn judge(self: &Self) -> Checker<'_> = checker; }
 }

@@ -1,5 +1,7 @@
 //! Earlier names in [`crate::cluster`].
 
+#[doc(no_inline)]
+pub use crate::cluster::headline_events as news;
 pub use crate::describe::Diagram;
 
 use crate::check::Property;
@@ -22,7 +24,7 @@ pub mod tell {
     pub use crate::cluster::achievements::{
         ACHIEVEMENTS as FEATS, Achievement as Feat, Achievements as Feats, Occurrence as ToldFeat,
     };
-    pub use crate::cluster::news::News;
+    pub use crate::cluster::headline_events::News;
     pub use crate::describe::{Description as Told, Template as StateSentence, describe_step as tell};
     pub use crate::describe::{HEADLINES, HINTS, Headline, Topic, headline};
 }

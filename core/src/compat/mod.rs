@@ -21,4 +21,6 @@ pub(crate) mod search;
 pub(crate) mod cluster;
 pub(crate) mod act;
 pub(crate) mod member;
+pub(crate) mod histories;
+pub(crate) mod workshop;
 pub(crate) mod root;

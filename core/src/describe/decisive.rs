@@ -2,11 +2,11 @@
 
 use super::state::ClusterState;
 use crate::check::{Property, Violation};
+use crate::cluster::headline_events::Decisive;
 use crate::cluster::member::Member;
 use crate::cluster::member::client::{op, reply};
 use crate::cluster::member::coordinator::Coordinator;
 use crate::cluster::member::phrases::upper;
-use crate::cluster::news::Decisive;
 use crate::cluster::operations::Traced;
 use crate::cluster::service::events::PathEventKind;
 use crate::cluster::watch::Highlight;

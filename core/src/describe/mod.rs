@@ -9,12 +9,13 @@ mod violation;
 mod blame;
 mod operation_time;
 mod shards;
-pub mod causes;
 pub mod diagram;
+mod addons;
 
 // The cluster's marks and news contain descriptions of steps, so that part is defined in `cluster`.
 pub use crate::cluster::description::{Description, describe_step};
 pub use crate::cluster::member::phrases::Topic;
+pub use addons::causes;
 pub use blame::blame;
 pub use diagram::Diagram;
 pub use headline::{Focus, HEADLINES, HINTS, Headline, HeadlineKind, Template, headline, headline_for};

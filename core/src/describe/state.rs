@@ -1,18 +1,18 @@
 //! Queries about the present state of a cluster, for the conditions of headlines and hints.
 
 use super::{Focus, HeadlineKind, decisive, describe_step, describe_violation};
+use crate::addons::workshop::breaches::Breach;
+use crate::addons::workshop::scripted::Assumption;
 use crate::check::Violation;
-use crate::check::assumptions::Breach;
+use crate::cluster::headline_events::{Decisive, MIN_EVENT_TIME, Rank, Report};
 use crate::cluster::member::client;
 use crate::cluster::member::phrases::{Topic, join_with_and};
 use crate::cluster::member::{Member, View};
-use crate::cluster::news::{Decisive, MIN_EVENT_TIME, Rank, Report};
 use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{Roster, leader, server};
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use crate::protocols::raft::{Role, Term};
-use crate::protocols::scripted::Assumption;
 use crate::sim::{Action, Cause, Gate, Status, World};
 use alloc::format;
 use alloc::string::String;

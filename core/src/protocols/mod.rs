@@ -5,5 +5,6 @@ pub mod raft;
 pub mod kv;
 pub mod mapreduce;
 pub mod two_phase_commit;
-pub mod scripted;
 pub mod shards;
+
+pub use crate::compat::protocols::*;

@@ -1,8 +1,8 @@
 //! Facts: the conditions that a scenario can wait for or assert, and their evaluation.
 
 use super::NodeName;
+use super::addons::protocol::ProtocolFact;
 use super::flights::Flights;
-use super::protocol::ProtocolFact;
 #[cfg(splitbrain_unstable)]
 use crate::base::time::{Span, Time};
 use crate::check::Property;

@@ -1,11 +1,11 @@
 //! Selects messages in flight for a scenario: by kind, sender and receiver.
 
 use super::NodeName;
+use crate::addons::workshop::scripted::interpreter::Event;
+use crate::addons::workshop::scripted::{Program, message};
 use crate::cluster::member::{Member, Message};
 use crate::cluster::roster::Roster;
 use crate::node::{Message as _, NodeId};
-use crate::protocols::scripted::interpreter::Event;
-use crate::protocols::scripted::{Program, message};
 use crate::sim::{Flight, FlightId, World};
 use alloc::format;
 use alloc::string::String;

@@ -74,9 +74,6 @@
 //! `core/scenarios/course.txt` has the chapters with their lessons, and every other scenario.
 
 mod fact;
-mod protocol;
-mod assumptions;
-mod source;
 mod job;
 mod head;
 mod quotes;
@@ -96,8 +93,11 @@ mod statement;
 mod language;
 mod write;
 mod write_job;
-mod regression;
+mod addons;
 
+pub use addons::protocol::{Expected, ProtocolFact};
+pub use addons::regression::write_regression_test;
+pub use addons::source::Source;
 pub use fact::{Fact, Many};
 pub use flights::{Flights, Which, kinds};
 pub use goal::{ANYTHING, Allowed, Goal, Wanted};
@@ -106,21 +106,18 @@ pub use head::{Head, Shown};
 pub use language::{Chapter, Entry, EntryKind, language};
 pub use notes::name as note_name;
 pub use parse::PANELS;
-pub use protocol::{Expected, ProtocolFact};
 pub use question::{Answered, Choice, Question};
-pub use regression::write_regression_test;
 pub use run::{Failure, Played, Transcript};
-pub use source::Source;
 pub use statement::acts;
 pub use write::{Narration, write, write_named_test, write_showing, write_test};
 
+use crate::addons::workshop::scripted::{Protocol, Runtime};
 use crate::base::time::Span;
 use crate::check::Property;
 use crate::cluster::act::Act;
 use crate::cluster::config::Config;
 use crate::describe::Topic;
 use crate::protocols::kv::Op;
-use crate::protocols::scripted::{Protocol, Runtime};
 use crate::sim::{Fault, FlightAction, Gate};
 use alloc::string::String;
 use alloc::vec::Vec;

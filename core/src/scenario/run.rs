@@ -1,6 +1,8 @@
 //! Runs a scenario line by line, on a timeline like that of any other run.
 
+use super::addons::assumptions;
 use super::directive::{Directive, carried};
+use super::fact;
 use super::flights::{Flights, in_flight};
 use super::goal::Goal;
 use super::goal_checker::{GoalChecker, GoalStatus, Standing};
@@ -10,7 +12,7 @@ use super::stage::{self, Stage};
 use super::{
     Beat, Change, Ends, Fact, Line, NodeName, NodeSelector, NodeStatement, Scenario, ScenarioError, Statement,
 };
-use super::{assumptions, fact};
+use crate::addons::workshop::scripted::is_used;
 use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
 use crate::cluster::member::Note;
@@ -21,7 +23,6 @@ use crate::cluster::watch::Watch;
 use crate::describe::{Topic, describe_step};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::Input;
-use crate::protocols::scripted::is_used;
 use crate::sim::timeline::{MAX_TIME, RunPosition, Target, Timeline};
 use crate::sim::{Fault, FlightAction};
 use alloc::collections::{BTreeMap, VecDeque};

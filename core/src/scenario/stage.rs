@@ -2,12 +2,12 @@
 
 use super::NodeName;
 use super::fact::{Fact, Scene};
+use crate::addons::workshop::scripted::Program;
 use crate::base::time::Time;
 use crate::cluster::member::{Member, Note};
 use crate::cluster::roster::{Roster, leader};
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
-use crate::protocols::scripted::Program;
 use crate::sim::Step;
 use crate::sim::timeline::Timeline;
 use alloc::collections::BTreeMap;

@@ -2,11 +2,12 @@
 //!
 //! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded run, writing fails.
 
+use super::addons::source;
 use super::goal::word;
 use super::parse::{beat, check_picture, default_config};
 use super::run::Runner;
 use super::write_job::{is_plain, job_lines};
-use super::{Beat, Fact, Scenario, Shown, Statement, source};
+use super::{Beat, Fact, Scenario, Shown, Statement};
 use crate::base::time::Span;
 use crate::check::{Property, Violation};
 use crate::cluster::act::Act;

@@ -1,7 +1,7 @@
 //! Which faults a search may inject into a protocol, and how many of each kind it has injected.
 
 use super::random::FaultCategory;
-use crate::protocols::scripted::{Assumption, AssumptionId, Assumptions, Program};
+use crate::addons::workshop::scripted::{Assumption, AssumptionId, Assumptions, Program};
 use alloc::vec::Vec;
 use core::ops::AddAssign;
 

@@ -12,13 +12,13 @@ pub mod searchable;
 pub mod fault_model;
 pub mod attack;
 pub mod own;
-pub mod protocol;
-pub mod story;
 pub mod random;
 pub mod guided;
 pub mod long_wait;
 pub mod odds;
 pub mod model_checking;
 pub mod shrink;
+mod addons;
 
 pub use crate::compat::search::*;
+pub use addons::{protocol, story};

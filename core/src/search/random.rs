@@ -2,8 +2,8 @@
 
 use super::attack::Attack;
 use super::protocol::Totals;
+use crate::addons::workshop::checker::ProtocolChecker;
 use crate::base::time::{Span, Time};
-use crate::check::protocol::ProtocolChecker;
 use crate::check::{Property, Violation};
 use crate::cluster::act::Act;
 use crate::cluster::member::View;

@@ -1,13 +1,13 @@
 //! What the adversary and the shrinker need to know of a cluster, so that they work for any kind of node.
 
 use super::fault_model::FaultModel;
+use crate::addons::workshop::breaches::Breaches;
+use crate::addons::workshop::checker::ProtocolChecker;
+use crate::addons::workshop::scripted::client::RETRY_TIMEOUT;
 use crate::base::time::Span;
 use crate::check::Verdicts;
-use crate::check::assumptions::Breaches;
-use crate::check::protocol::ProtocolChecker;
 use crate::cluster::{Act, Config, Kind, Watch};
 use crate::node::NodeId;
-use crate::protocols::scripted::client::RETRY_TIMEOUT;
 use crate::sim::timeline::Subject;
 use crate::sim::{Fault, World};
 use crate::swarm::rng::Rng;

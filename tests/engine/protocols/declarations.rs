@@ -2,7 +2,7 @@
 
 use super::errors::assert_blames;
 use super::*;
-use splitbrain::protocols::scripted::AssumptionId;
+use splitbrain::addons::workshop::scripted::AssumptionId;
 use splitbrain::search::protocol::trial;
 use splitbrain::sim::Fault;
 

@@ -1,7 +1,7 @@
 //! Every mistake in a protocol ends in a sentence with its line. In each program here, the line to blame ends with `//!`.
 
 use super::*;
-use splitbrain::protocols::scripted::ProtocolError;
+use splitbrain::addons::workshop::scripted::ProtocolError;
 use splitbrain::search::protocol::trial;
 use splitbrain::sim::{Fault, Status};
 

@@ -1,7 +1,7 @@
 //! What the searches find and report under a protocol's assumptions.
 
 use super::*;
-use splitbrain::protocols::scripted::AssumptionId;
+use splitbrain::addons::workshop::scripted::AssumptionId;
 use splitbrain::search::fault_model::{Exclusion, FaultKind};
 use splitbrain::search::model_checking::{Limits, Search};
 use splitbrain::search::protocol::ProtocolSearch;

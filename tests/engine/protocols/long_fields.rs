@@ -1,7 +1,7 @@
 //! The interpreter keeps the values of long fields between calls. No answer may depend on that.
 
-use splitbrain::protocols::scripted::Interpreter as _;
-use splitbrain::protocols::scripted::interpreter::{Answer, Call, Task};
+use splitbrain::addons::workshop::scripted::Interpreter as _;
+use splitbrain::addons::workshop::scripted::interpreter::{Answer, Call, Task};
 use splitbrain::swarm::rng::Rng;
 use splitbrain_script::Protocols;
 use std::rc::Rc;

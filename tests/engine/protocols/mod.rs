@@ -13,10 +13,10 @@ mod within_assumptions;
 mod causes;
 mod textbook;
 
+use splitbrain::addons::workshop::scripted::{Protocol, Runtime};
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::scripted::{Protocol, Runtime};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain_script::Protocols;
 use std::rc::Rc;

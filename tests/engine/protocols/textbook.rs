@@ -1,7 +1,7 @@
 //! Protocols from textbooks get the verdicts of those books.
 
 use super::*;
-use splitbrain::protocols::scripted::AssumptionId;
+use splitbrain::addons::workshop::scripted::AssumptionId;
 use splitbrain::search::protocol::ProtocolSearch;
 use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::{Fault, FlightAction, FlightId};

@@ -44,12 +44,12 @@ pub(crate) fn check(history: &[Operation]) -> Option<f64> {
     }
     // Texts cannot be sent to another thread, so they are written as JSON and read again there.
     let told: Vec<String> =
-        keys.values().map(|of_key| splitbrain::check::history::lines::write(of_key)).collect();
+        keys.values().map(|of_key| splitbrain::addons::histories::lines::write(of_key)).collect();
     let (send, receive) = mpsc::channel();
     let judge = move || {
         let read = |text: &String| {
             let model = splitbrain::check::linearizable::Model::KeyValue;
-            splitbrain::check::history::lines::read(text, model).expect("it was just written").operations
+            splitbrain::addons::histories::lines::read(text, model).expect("it was just written").operations
         };
         let keys: Vec<Vec<Operation>> = told.iter().map(read).collect();
         let start = ThreadTime::now();

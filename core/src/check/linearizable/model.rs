@@ -1,7 +1,7 @@
 //! The models by which histories are checked: what an object does with a call if it handles one at a time.
 
 use super::operation::{Call, Operation, Reply, Value};
-use super::questions::Questions;
+use super::pending_reads::PendingReads;
 use crate::protocols::kv::text::Text;
 use alloc::vec::Vec;
 
@@ -62,7 +62,7 @@ pub(super) trait Object: Clone + Eq {
 
     /// Lets the search merge states: returns one shared state if no remaining operation can observe this value, now or after more calls,
     /// and otherwise this state. The argument has the texts that the remaining operations read or compare with.
-    fn seen_by(self, _: &Questions) -> Self {
+    fn seen_by(self, _: &PendingReads) -> Self {
         self
     }
 
@@ -150,7 +150,7 @@ impl Object for Cell {
     }
 
     /// Replaces the value by `Unseen` if no remaining operation reads or compares a text that begins with it.
-    fn seen_by(self, questions: &Questions) -> Self {
+    fn seen_by(self, questions: &PendingReads) -> Self {
         match &self {
             Cell::Holds(Some(held)) if !held.is_empty() && !questions.are_left(held) => Cell::Unseen,
             _ => self,

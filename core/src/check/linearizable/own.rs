@@ -11,7 +11,7 @@ use serde::Serialize;
 /// A user's own model: what an object does if it handles one operation at a time.
 ///
 /// ```
-/// use splitbrain::check::history::{File, Options};
+/// use splitbrain::addons::histories::{File, Options};
 /// use splitbrain::check::linearizable::{Call, Checker, Model, Operation, Reply, Specification};
 ///
 /// struct Counter;

@@ -6,8 +6,8 @@
 use super::memo::Memo;
 use super::model::Object;
 use super::operation::Operation;
+use super::pending_reads::PendingReads;
 use super::program_order::predecessors;
-use super::questions::Questions;
 use crate::base::fingerprint::Fingerprint;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -52,7 +52,7 @@ pub(super) struct Search<'a, S> {
     /// The operations that the frames may execute next, one frame after the other.
     candidates: Vec<u32>,
     memo: Memo<S>,
-    questions: Questions,
+    questions: PendingReads,
     /// The furthest point that the search reached before it had to go back.
     furthest: Option<Furthest>,
     /// The first state, until the search begins.
@@ -129,7 +129,7 @@ impl<'a, S: Object> Search<'a, S> {
             frames: Vec::new(),
             candidates: Vec::new(),
             memo: Memo::new(),
-            questions: Questions::new(&ops),
+            questions: PendingReads::new(&ops),
             furthest: None,
             initial: Some(initial),
             until: u64::MAX,

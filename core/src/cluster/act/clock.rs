@@ -5,10 +5,10 @@
 
 use super::Act;
 use super::translate::{Cluster, Translated};
+use crate::addons::workshop::scripted::{Name, client, is_used};
 use crate::base::time::Span;
 use crate::cluster::member::{Kind, Request};
 use crate::node::{Intervention, NodeId};
-use crate::protocols::scripted::{Name, client, is_used};
 use crate::sim::Action;
 use alloc::format;
 use alloc::string::{String, ToString as _};

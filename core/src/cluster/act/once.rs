@@ -1,8 +1,8 @@
 //! The action that makes a protocol's client send a request without retries.
 
 use super::Act;
+use crate::addons::workshop::scripted::client::{asked_once, name_once};
 use crate::node::NodeId;
-use crate::protocols::scripted::client::{asked_once, name_once};
 
 impl Act {
     /// Returns the action that makes the client ask `node` for `what`, and never ask again. `value` is written as in JavaScript.

@@ -10,6 +10,7 @@ mod costs;
 mod job_costs;
 pub(super) mod mit;
 
+use crate::addons::workshop::scripted::{Protocol, Runtime};
 use crate::base::rng::Ratio;
 use crate::base::time::Span;
 use crate::protocols::kv::Guests;
@@ -17,7 +18,6 @@ use crate::protocols::kv::guest::GuestOptions;
 use crate::protocols::kv::server::{Host, Reads};
 use crate::protocols::kv::store::Service;
 use crate::protocols::mapreduce::{Disks, Engine};
-use crate::protocols::scripted::{Protocol, Runtime};
 use crate::sim::{Quality, Settings};
 use alloc::collections::BTreeMap;
 use alloc::format;

@@ -20,13 +20,13 @@ mod wrap;
 
 pub use crate::compat::member::*;
 
+use crate::addons::workshop::scripted::{
+    Client as Caller, Message as ScriptedMessage, Note as ScriptedNote, Scripted,
+};
 use crate::base::time::Time;
 use crate::check::Verdicts;
 use crate::cluster::config::Config;
 use crate::node::{self, Effect, FileOp, Files, Input, Node, NodeId, Outbox};
-use crate::protocols::scripted::{
-    Client as Caller, Message as ScriptedMessage, Note as ScriptedNote, Scripted,
-};
 use crate::protocols::shards::{Controller, Message as ShardsMessage, Note as ShardsNote, Replica, User};
 use crate::protocols::two_phase_commit::{
     Manager, Message as TransactionMessage, Note as TransactionNote, Participant,

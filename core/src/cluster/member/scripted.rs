@@ -6,11 +6,11 @@
 use super::part::{Called, Part, Setup, Shown};
 use super::phrases::{Names, Phrase, Sentence, Topic, join_with_and};
 use super::turn::Turn;
-use crate::cluster::config::Config;
-use crate::node::{FileOp, Input, NodeId};
-use crate::protocols::scripted::{
+use crate::addons::workshop::scripted::{
     Client, Data, Message, Name, Program, Scripted, State, client, is_used, node,
 };
+use crate::cluster::config::Config;
+use crate::node::{FileOp, Input, NodeId};
 use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;

@@ -211,7 +211,7 @@ macro_rules! kinds {
 
             #[inline]
             fn can_order_links() -> bool {
-                crate::protocols::scripted::is_used()
+                crate::addons::workshop::scripted::is_used()
             }
 
             fn boot(config: &MemberConfig, durable: &Files<Member>) -> Member {

@@ -2,16 +2,17 @@
 
 use super::step::{heard, touched, views};
 use crate::addons::go;
+use crate::addons::workshop::checker::ProtocolChecker;
+use crate::addons::workshop::scripted;
 use crate::check::mapreduce::{self as jobs, CoordinatorStep};
-use crate::check::protocol::ProtocolChecker;
 use crate::check::raft::{Cause as RaftCause, Disks, Turn};
 use crate::check::{StepTime, Verdicts, raft, service};
+use crate::cluster::addons::monitor::Monitor;
 use crate::cluster::config::Config;
 use crate::cluster::member::client::op;
 use crate::cluster::member::coordinator::Coordinator;
 use crate::cluster::member::transactions::promises;
 use crate::cluster::member::{Content, File, KindCheckers, Member, Message, Timer, View};
-use crate::cluster::monitor::Monitor;
 use crate::cluster::progress::Progress;
 use crate::cluster::protocol;
 use crate::cluster::quorum::{durable, saved};
@@ -21,7 +22,7 @@ use crate::node::{Effect, FileOp, NodeId};
 use crate::protocols::kv::server::{Host, Reads};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{Log, Message as RaftMessage, Timer as RaftTimer};
-use crate::protocols::{kv, mapreduce, scripted, shards};
+use crate::protocols::{kv, mapreduce, shards};
 use crate::sim::{Cause, Change, Step, World, WorldEvent};
 use alloc::boxed::Box;
 use alloc::rc::Rc;

@@ -5,13 +5,13 @@
 //! such mark for an achievement, so a run has these marks only after [`Watch::with_highlights`](super::Watch::with_highlights).
 
 use super::marks::{Mark, MarkKind};
-use crate::check::assumptions::{Breach, Breaches};
+use crate::addons::workshop::breaches::{Breach, Breaches};
+use crate::addons::workshop::scripted::{self, AssumptionId};
 use crate::cluster::member::{Member, Note};
 use crate::cluster::service::events::{PathEvent, PathEventKind, RequestId};
 use crate::cluster::service::replicas::SnapshotRecord;
 use crate::node::NodeId;
 use crate::protocols::mapreduce;
-use crate::protocols::scripted::{self, AssumptionId};
 use crate::sim::{Cause, Step};
 use alloc::vec::Vec;
 

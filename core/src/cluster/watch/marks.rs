@@ -1,6 +1,7 @@
 //! The marks on the timeline: which steps get one, and what it says.
 
 use super::step::{is_fault, views};
+use crate::addons::workshop::scripted;
 use crate::base::time::Time;
 use crate::check::Violation;
 use crate::cluster::description::describe_step;
@@ -9,7 +10,7 @@ use crate::cluster::member::coordinator::Coordinator;
 use crate::cluster::roster::Roster;
 use crate::node::NodeId;
 use crate::protocols::raft::{Role as RaftRole, Term};
-use crate::protocols::{kv, mapreduce, scripted};
+use crate::protocols::{kv, mapreduce};
 use crate::sim::{Change, Step};
 use alloc::rc::Rc;
 use alloc::string::String;

@@ -12,6 +12,7 @@ mod tests;
 pub use counts::Counts;
 pub use event::{Event, EventKind, MessagePath};
 
+use crate::addons::workshop::scripted::is_used;
 use crate::base::time::{Span, Time};
 use crate::cluster::member::phrases::upper;
 use crate::cluster::member::{Member, Message};
@@ -19,7 +20,6 @@ use crate::cluster::watch::Watch;
 use crate::describe::causes::{CausalChain, Trace};
 use crate::describe::{Description, Topic, describe_step};
 use crate::node::{Message as _, NodeId};
-use crate::protocols::scripted::is_used;
 use crate::sim::timeline::{RunPosition, SavedPosition, Target, Timeline};
 use crate::sim::{Fate, World, WorldEvent};
 use alloc::format;

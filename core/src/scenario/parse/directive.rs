@@ -4,7 +4,7 @@ use super::protocol::claims;
 use super::statement::statement;
 use super::tokens::{number, split};
 use super::{Loaded, Read};
-use crate::protocols::scripted::{Program, is_used};
+use crate::addons::workshop::scripted::{Program, is_used};
 use crate::scenario::directive::Directive;
 use crate::scenario::flights::ANY;
 use crate::scenario::{Beat, Statement};

@@ -4,9 +4,9 @@
 
 use super::tokens::{addressed, nodes, number, word};
 use super::{Loaded, Read, protocol};
+use crate::addons::workshop::scripted::is_used;
 use crate::base::unstable::with_remedy;
 use crate::check::Property;
-use crate::protocols::scripted::is_used;
 use crate::protocols::shards::store::State as ShardState;
 use crate::scenario::NodeName;
 use crate::scenario::fact::{Fact, Many};

@@ -3,9 +3,9 @@
 
 use super::syntax::{LineError, Syntax, parse_by_first_word};
 use super::tokens::{number, split, switch};
+use crate::addons::workshop::scripted::Protocol;
 use crate::cluster::examples::{self, EXAMPLES, Example};
-use crate::protocols::scripted::Protocol;
-use crate::scenario::source::occurrences;
+use crate::scenario::addons::source::occurrences;
 use crate::scenario::{ScenarioError, Source};
 use alloc::format;
 use alloc::string::String;

@@ -5,10 +5,11 @@
 use super::Read;
 use super::fact::{FactForm, flight, node_with_suffix, shown, syntax, unknown};
 use super::tokens::{nodes, number};
-use crate::check::protocol::NO_NODE_FAILS;
-use crate::protocols::scripted::Program;
+use crate::addons::workshop::checker::NO_NODE_FAILS;
+use crate::addons::workshop::scripted::Program;
+use crate::scenario::addons::assumptions;
 use crate::scenario::quotes::split_outside;
-use crate::scenario::{Expected, Fact, ProtocolFact, assumptions};
+use crate::scenario::{Expected, Fact, ProtocolFact};
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;

@@ -1,8 +1,8 @@
 //! Draws the faults of one run, within the bounds of a fault model.
 
+use crate::addons::workshop::scripted::Assumptions;
 use crate::base::time::{Span, Time};
 use crate::node::{Node, NodeId};
-use crate::protocols::scripted::Assumptions;
 use crate::search::fault_model::{FaultKind, FaultModel};
 use crate::search::random::FaultCategory;
 use crate::sim::{Fault, Flight, FlightAction, FlightId, Gate, Status, World, WorldEvent};

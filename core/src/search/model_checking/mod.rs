@@ -5,14 +5,14 @@
 //! and random draws are no part of a state, because the search takes every order that they could lead to.
 //!
 //! A state is a few numbers: one for each node, one for each message in flight and one for the memory of the checkers
-//! (`past`). Nodes are functions, so what a node does with an event is computed once (`turns`). All else is looking up
+//! (`checker_state`). Nodes are functions, so what a node does with an event is computed once (`turns`). All else is looking up
 //! and adding, which takes less than a microsecond for each event.
 //!
 //! Two states are taken for equal if their 64-bit hashes are equal. Among ten million states, that is wrong with a
 //! probability of about one in four hundred thousand.
 
 mod event;
-mod past;
+mod checker_state;
 mod protocol;
 mod replay;
 mod run;
@@ -21,16 +21,16 @@ mod table;
 mod tests;
 mod turns;
 
+pub use checker_state::Checker;
 pub use event::{Event, Limits};
-pub use past::Checker;
 pub use run::{Counterexample, Search};
 
 use crate::check::Violation;
 use crate::node::{Node, NodeId};
 use crate::sim::World;
 use alloc::vec::Vec;
+use checker_state::{OUTSIDE, Pasts};
 use event::Spent;
-use past::{OUTSIDE, Pasts};
 use table::Table;
 use turns::{Code, Turns};
 

@@ -1,14 +1,14 @@
 //! Model checking of a user's protocol: its invariants, within its assumptions.
 
 use super::event::Limits;
+use crate::addons::workshop::checker::ProtocolChecker;
+use crate::addons::workshop::scripted::AssumptionId;
 use crate::base::fingerprint::fingerprint;
 use crate::base::time::Time;
-use crate::check::protocol::ProtocolChecker;
 use crate::check::{Verdicts, Violation};
 use crate::cluster::member::View;
 use crate::cluster::{Member, Watch};
 use crate::node::NodeId;
-use crate::protocols::scripted::AssumptionId;
 use crate::sim::timeline::Timeline;
 use crate::sim::{Change, Status};
 use alloc::format;

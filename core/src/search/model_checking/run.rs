@@ -1,7 +1,7 @@
 //! Model checking of the playground's cluster from one moment of a run, with the run's own checkers.
 
+use super::checker_state::Checker;
 use super::event::{Event, Limits};
-use super::past::Checker;
 use super::protocol::{Invariants, limits_within_assumptions};
 use super::replay::{freeze, replay};
 use super::{ModelChecker, Part, Progress};

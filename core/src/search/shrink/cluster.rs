@@ -5,10 +5,10 @@
 use super::case::{Broken, Case, Planned};
 use super::edits::{Edit, halve_pause};
 use super::nodes::renumber;
+use crate::addons::workshop::scripted::Protocol;
 use crate::base::time::{Span, Time};
 use crate::cluster::{Act, Config, Kind, Watch};
 use crate::node::NodeId;
-use crate::protocols::scripted::Protocol;
 use crate::search::attack::Attack;
 use crate::sim::Fault;
 use alloc::vec::Vec;

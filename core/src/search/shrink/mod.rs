@@ -13,7 +13,7 @@ mod story;
 mod tests;
 
 use super::searchable::Searchable;
-use crate::check::assumptions::Breaches;
+use crate::addons::workshop::breaches::Breaches;
 use crate::check::{Property, Violation};
 use crate::cluster::Watch;
 use crate::scenario::{Narration, write_named_test, write_regression_test};

@@ -2,11 +2,11 @@
 //! asks for.
 
 mod slot;
-mod happen;
+mod events;
 mod effects;
 mod fault;
-mod allows;
-mod enact;
+mod validate;
+mod apply;
 mod order;
 mod traffic;
 mod silent;

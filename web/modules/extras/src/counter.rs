@@ -1,6 +1,6 @@
 //! Recognises the history of a counter. Its calls have the names of a set's, so the parser's own error would name the wrong cause.
 
-use splitbrain::check::history::{File, Options};
+use splitbrain::addons::histories::{File, Options};
 use splitbrain::check::linearizable::{Call, Model, Reply};
 
 pub(crate) const REFUSAL: &str = "this is a Jepsen history of a counter, for which no model is built in. \

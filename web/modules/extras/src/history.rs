@@ -7,7 +7,7 @@ use crate::own_model::{OwnModel, Scripted};
 use crate::record::drawn_record;
 use js_sys::Function;
 use serde::{Deserialize, Serialize};
-use splitbrain::check::history::{self, File, Options, jepsen, lines, porcupine};
+use splitbrain::addons::histories::{self, File, Options, jepsen, lines, porcupine};
 use splitbrain::check::linearizable::{Checker, Failure, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
 use splitbrain_mit::Diagnosis;
@@ -268,7 +268,7 @@ impl History {
             verdict: verdict_word(&judge),
             steps: judge.steps(),
             keys: judge.parts().iter().map(|part| judged_key(&judge, part)).collect(),
-            model: history::name_of(self.file.model),
+            model: histories::name_of(self.file.model),
             notes: self.file.notes.clone(),
             doubt: self.doubt(&judge),
             shortage: shortage(&judge),
@@ -305,7 +305,7 @@ impl History {
             verdict: verdict_word(&judge),
             text: file.report(&judge),
             drawing,
-            model: history::name_of(file.model),
+            model: histories::name_of(file.model),
             operations: file.history.operations.len() as u32,
             keys: judge.parts().len() as u32,
             steps: judge.steps(),
@@ -341,7 +341,7 @@ impl History {
 impl History {
     /// Creates the history of a simulated run. `origins` gives each operation's session, number and moments in that run.
     pub(crate) fn with_origins(model: Model, operations: Vec<Operation>, origins: Vec<Origin>) -> History {
-        let file = File::of(model, history::History { operations, lines: Vec::new() });
+        let file = File::of(model, histories::History { operations, lines: Vec::new() });
         History { file, origins: Some(origins), own: None, memory: MEMORY }
     }
 
@@ -447,9 +447,9 @@ fn shortage(judge: &Checker<'_>) -> Option<MemoryShortage> {
 fn model_named(name: &str) -> Result<Model, JsError> {
     let unknown = || {
         Code::InvalidArgument
-            .error(format!("there is no model `{name}`: there are {}", history::model_names()))
+            .error(format!("there is no model `{name}`: there are {}", histories::model_names()))
     };
-    history::model_named(name).ok_or_else(unknown)
+    histories::model_named(name).ok_or_else(unknown)
 }
 
 /// Returns the checker's verdict as the word that the page expects: `yes` (linearizable), `no` or `undecided`.

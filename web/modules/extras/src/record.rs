@@ -2,7 +2,7 @@
 
 use crate::history::HistoryOperation;
 use serde::Serialize;
-use splitbrain::check::history::record::{Note, Record, Times};
+use splitbrain::addons::histories::record::{Note, Record, Times};
 use splitbrain::check::linearizable::{Model, Operation};
 use splitbrain_web::server::cut;
 use tsify::Tsify;
@@ -72,7 +72,7 @@ pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
 pub(crate) fn operations(record: &Record, understood: &[Operation]) -> Vec<HistoryOperation> {
     let time_divisor = time_divisor(record);
     // Converts the operation at the index `place` for the page.
-    let for_page = |(place, bar): (usize, &splitbrain::check::history::record::Bar)| {
+    let for_page = |(place, bar): (usize, &splitbrain::addons::histories::record::Bar)| {
         let operation = understood.get(place);
         HistoryOperation {
             process: bar.client as f64,

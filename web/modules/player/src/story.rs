@@ -3,8 +3,8 @@
 
 use crate::give;
 use serde::Serialize;
+use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::Watch;
-use splitbrain::protocols::scripted::Protocol;
 use splitbrain::scenario::{
     self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Head, Played, Scenario, ScenarioError,
     Source, Standing,

@@ -1,7 +1,7 @@
 //! The exports of the WebAssembly module, and the only function that the engine needs from its host.
 #![allow(unsafe_code)] // C finds a function by its name: it must be `no_mangle`.
 
-use splitbrain::protocols::scripted::Interpreter as _;
+use splitbrain::addons::workshop::scripted::Interpreter as _;
 use splitbrain_allocator::{FreeLists, GrowAhead};
 use std::alloc::System;
 use wasm_bindgen::JsError;

@@ -3,8 +3,8 @@
 use super::work_for;
 use crate::{give, seed_of};
 use serde::{Deserialize, Serialize};
+use splitbrain::addons::workshop::scripted::{AssumptionId, Protocol};
 use splitbrain::cluster::Config;
-use splitbrain::protocols::scripted::{AssumptionId, Protocol};
 use splitbrain::search::fault_model::{Exclusion, FaultModel};
 use splitbrain::search::protocol::{ProtocolSearch, Totals, confirm};
 use splitbrain::search::random::FaultCategory;

@@ -6,12 +6,12 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use rquickjs::{Ctx, Function, Object, Result, Value};
-use splitbrain::base::rng::KeyedRng;
-use splitbrain::protocols::scripted::Assumption;
-use splitbrain::protocols::scripted::extension::{Declarations, DeclaredNode, Surroundings};
-use splitbrain::protocols::scripted::interpreter::{
+use splitbrain::addons::workshop::scripted::Assumption;
+use splitbrain::addons::workshop::scripted::extension::{Declarations, DeclaredNode, Surroundings};
+use splitbrain::addons::workshop::scripted::interpreter::{
     ASKED, DeclaredProperty, Event, Field, Handler, HandlerEffect, Outline, Planned,
 };
+use splitbrain::base::rng::KeyedRng;
 
 use super::cache::Cache;
 use super::read::read;

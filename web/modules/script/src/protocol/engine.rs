@@ -4,9 +4,11 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use rquickjs::{Array, Context, Ctx, Function, Object, Persistent, Value};
-use splitbrain::protocols::scripted::extension::{Condition, Evaluation, Query, Reply, Surroundings};
-use splitbrain::protocols::scripted::interpreter::{Answer, Call, HandlerEffect, Reaction, Task, Verdict};
-use splitbrain::protocols::scripted::{AssumptionId, ProtocolError};
+use splitbrain::addons::workshop::scripted::extension::{Condition, Evaluation, Query, Reply, Surroundings};
+use splitbrain::addons::workshop::scripted::interpreter::{
+    Answer, Call, HandlerEffect, Reaction, Task, Verdict,
+};
+use splitbrain::addons::workshop::scripted::{AssumptionId, ProtocolError};
 
 use super::cache::Cache;
 use super::call_context::{CallContext, UNDECIDED, functions};

@@ -1,6 +1,6 @@
 //! Converts what a protocol has thrown, and the limits that it has exceeded, into sentences for its author.
 
-use splitbrain::protocols::scripted::ProtocolError;
+use splitbrain::addons::workshop::scripted::ProtocolError;
 
 use crate::absent;
 use crate::failure::{position, shortened};

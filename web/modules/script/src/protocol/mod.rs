@@ -1,4 +1,4 @@
-//! Runs protocols that users write: the interpreter of `splitbrain::protocols::scripted`.
+//! Runs protocols that users write: the interpreter of `splitbrain::addons::workshop::scripted`.
 //!
 //! A new engine takes two milliseconds, and a search calls handlers millions of times. So each protocol keeps one engine. No state lives
 //! in it: a field is made from its text when a handler first reads it, and is written as text again when the handler ends.
@@ -18,9 +18,9 @@ mod write;
 
 use std::cell::RefCell;
 
-use splitbrain::protocols::scripted::extension::{Query, Reply};
-use splitbrain::protocols::scripted::interpreter::{Answer, Task};
-use splitbrain::protocols::scripted::{Interpreter, ProtocolError};
+use splitbrain::addons::workshop::scripted::extension::{Query, Reply};
+use splitbrain::addons::workshop::scripted::interpreter::{Answer, Task};
+use splitbrain::addons::workshop::scripted::{Interpreter, ProtocolError};
 
 use engine::Engine;
 

@@ -1,8 +1,8 @@
 //! Checks the requests of a protocol's client as the history of registers, and explains an answer that is not linearizable.
 
 use rquickjs::{Ctx, FromJs, Object, Result, Value};
+use splitbrain::addons::workshop::scripted::Data;
 use splitbrain::check::linearizable::{self, Call, Checker, Operation, Reply, Verdict};
-use splitbrain::protocols::scripted::Data;
 
 /// The checker's steps for a verdict. They bound its memory too; a limit in bytes would differ between machines.
 const MAX_STEPS: u64 = 500_000;

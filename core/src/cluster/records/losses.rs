@@ -1,0 +1,114 @@
+//! The entries that logs have lost: those that a leader has replaced with its own, and those that were not on the disk when the
+//! server crashed.
+//!
+//! Only the last loss of each server is kept, as the log before it. Logs are shared, so that costs no copy. The timeline keeps the losses
+//! with its checkpoints, so they are right after a seek and on every branch.
+
+use crate::check::StepTime;
+use crate::cluster::member::{Member, View};
+use crate::cluster::quorum::durable;
+use crate::node::NodeId;
+use crate::protocols::kv::Command;
+use crate::protocols::raft::Log;
+use crate::sim::{Cause, World};
+use alloc::collections::BTreeMap;
+
+/// The last loss of each server.
+#[derive(Clone, Debug, Default)]
+pub struct Losses(BTreeMap<NodeId, Loss>);
+
+/// A step in which a log lost entries.
+#[derive(Clone, Debug)]
+pub struct Loss {
+    /// The log before that step.
+    pub log: Log<Command>,
+    /// The step.
+    pub moment: StepTime,
+    /// The leader whose entries took their place; none if the server crashed.
+    pub leader: Option<NodeId>,
+}
+
+impl Losses {
+    /// Returns the last step in which this server's log lost entries; none if it has never lost any.
+    pub fn of(&self, server: NodeId) -> Option<&Loss> {
+        self.0.get(&server)
+    }
+
+    /// Records the loss if a log lost entries in the step just taken.
+    pub fn observe(&mut self, world: &World<Member>) {
+        let step = world.last_step();
+        let Some(change) = &step.change else { return };
+        let (Some(View::Server(before)), after) = change.views() else { return };
+        let log = &before.raft.log;
+        let is_kept = match after {
+            Some(View::Server(after)) => has_all_entries_of(&after.raft.log, log),
+            // The server crashed, so only the log on its disk is left.
+            _ => has_all_entries_of(durable(world, change.node).log, log),
+        };
+        if !is_kept {
+            let moment = StepTime { step: step.number, at: step.at };
+            let leader = match step.cause {
+                Cause::Arrival { from, .. } => Some(from),
+                _ => None,
+            };
+            self.0.insert(change.node, Loss { log: log.clone(), moment, leader });
+        }
+    }
+}
+
+/// Returns true if `log` has lost nothing of the log `earlier`: it still has the last entry of `earlier`, or a snapshot in its place.
+fn has_all_entries_of(log: &Log<Command>, earlier: &Log<Command>) -> bool {
+    earlier.last_index() <= log.base_index() || log.extends(earlier)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::time::Time;
+    use crate::cluster::roster::{leader, server};
+    use crate::cluster::{Act, Config, Watch};
+    use crate::sim::Fault;
+    use crate::sim::timeline::{Target, Timeline};
+
+    /// Three servers whose leader is the only one that has the second of two entries. Returns the leader.
+    fn ahead() -> (Timeline<Watch>, NodeId) {
+        let config = Config { servers: 3, clients: 1, workers: 0, seed: 5, ..Config::default() };
+        let mut timeline = Timeline::open(config).unwrap();
+        while timeline.step(Time(2_000_000)) {}
+        let put = |key: &str| Act::Put { client: NodeId(3), key: key.into(), value: "1".into() };
+        timeline.act(put("x")).unwrap();
+        while timeline.step(Time(2_500_000)) {}
+        timeline.act(put("y")).unwrap();
+        let old = leader(timeline.world()).unwrap();
+        while server(timeline.world(), old).unwrap().raft.log.last_index() < 2 {
+            assert!(timeline.step(Time(3_000_000)));
+        }
+        (timeline, old)
+    }
+
+    #[test]
+    fn an_entry_that_another_leader_replaced_is_known_with_that_leader_until_time_is_turned_back() {
+        let (mut timeline, old) = ahead();
+        timeline.act(Fault::Isolate { node: old }).unwrap();
+        while timeline.step(Time(6_000_000)) {}
+        let before = timeline.world().now();
+        assert!(timeline.subject().losses().of(old).is_none());
+        timeline.act(Fault::Heal).unwrap();
+        while timeline.step(Time(8_000_000)) {}
+        let new = leader(timeline.world()).unwrap();
+        let loss = timeline.subject().losses().of(old).unwrap();
+        assert_eq!((loss.leader, loss.log.last_index()), (Some(new), 2));
+        assert!(timeline.subject().losses().of(new).is_none());
+        timeline.seek(Target { at: before, step: None }, &mut || true);
+        assert!(timeline.subject().losses().of(old).is_none());
+    }
+
+    #[test]
+    fn a_crash_takes_the_entries_that_are_not_on_the_disk() {
+        let (mut timeline, old) = ahead();
+        timeline.act(Fault::Crash { node: old }).unwrap();
+        let loss = timeline.subject().losses().of(old).unwrap();
+        assert_eq!((loss.leader, loss.log.last_index()), (None, 2));
+        assert_eq!(durable(timeline.world(), old).log.last_index(), 1);
+    }
+}

@@ -1,0 +1,3 @@
+//! The descriptions that serve only the protocol workshop.
+
+pub mod causes;

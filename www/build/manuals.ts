@@ -42,8 +42,28 @@ body > * { max-width: var(--measure); overflow-wrap: break-word; }
 h2 { margin-top: 1.6em; }
 table { display: block; overflow-x: auto; }`;
 
-export const manualIndex = () =>
-  page(`# Manuals\n\n${NAMES.map((name) => `- [${titleOf(textOf(name))}](${name}.md)`).join("\n")}`);
+interface Group {
+  readonly purpose: string;
+  readonly names: readonly string[];
+}
+
+/** Reads the groups of manuals from the README's table, so that the site and the README have one list. */
+export function manualGroups(): Group[] {
+  const readme = readFileSync(from("../../README.md"), "utf8");
+  const table = readme.slice(readme.indexOf("## Manuals"));
+
+  return [...table.matchAll(/^\| (.+?) \| (\[.+) \|$/gm)].map(([, purpose = "", links = ""]) => ({
+    purpose,
+    names: links.match(/(?<=\(docs\/)[\w-]+(?=\.md\))/g) ?? [],
+  }));
+}
+
+function listOf({ purpose, names }: Group): string {
+  const items = names.map((name) => `- [${titleOf(textOf(name))}](${name}.md)`);
+  return `## ${purpose}\n\n${items.join("\n")}`;
+}
+
+export const manualIndex = () => page(["# Manuals", ...manualGroups().map(listOf)].join("\n\n"));
 
 /** The files that the index leads to. */
 export const MANUALS = [

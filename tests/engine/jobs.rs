@@ -6,7 +6,7 @@ use splitbrain::cluster::member::{Message, View};
 use splitbrain::cluster::{Act, Config, Member, Watch};
 use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::mapreduce::{
-    Disks, Doing, Input, Job, JobId, JobView, Program, Records, Spec, Stage, TaskId,
+    Activity, Disks, Input, Job, JobId, JobView, Program, Records, Spec, Stage, TaskId,
 };
 use splitbrain::sim::timeline::Subject;
 use splitbrain::sim::{Cause, Fault, World};
@@ -88,13 +88,13 @@ impl Ground {
     }
 
     /// Returns what a worker does, and at which attempt at which task.
-    fn doing(&self, worker: NodeId) -> Option<(Doing, Option<(TaskId, u32)>)> {
+    fn doing(&self, worker: NodeId) -> Option<(Activity, Option<(TaskId, u32)>)> {
         let Some(View::Worker(view)) = self.world.view(worker) else { return None };
         Some((view.doing, view.attempt.as_ref().map(|attempt| (attempt.task, attempt.attempt))))
     }
 
     fn works_on(&self, worker: NodeId, task: TaskId) -> bool {
-        matches!(self.doing(worker), Some((Doing::Working { .. }, Some((on, _)))) if on == task)
+        matches!(self.doing(worker), Some((Activity::Working { .. }, Some((on, _)))) if on == task)
     }
 
     /// Runs the job to its end, lets slow workers finish, and asserts that the result is correct.

@@ -8,7 +8,7 @@ use splitbrain::cluster::{Roster, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::script::FailureKind;
 use splitbrain::protocols::mapreduce::{
-    self, Doing, File, Hash, Input, JobView, Phase, Program, Records, Spec, Stage, TaskState, WorkerView,
+    self, Activity, File, Hash, Input, JobView, Phase, Program, Records, Spec, Stage, TaskState, WorkerView,
 };
 use splitbrain::sim::World;
 use splitbrain::sim::timeline::Subject as _;
@@ -288,30 +288,30 @@ fn task(task: mapreduce::Task, input: String) -> Task {
 
 /// Names the step that a worker's attempt has reached; `idle` if it makes none.
 #[must_use]
-pub fn stage(doing: Doing) -> &'static str {
+pub fn stage(doing: Activity) -> &'static str {
     match doing {
-        Doing::Asking | Doing::Waiting | Doing::Resting | Doing::Gone => "idle",
-        Doing::Reading { .. } => "reading",
-        Doing::Working { .. } => "computing",
-        Doing::Writing { .. } => "writing",
-        Doing::Renaming => "renaming",
-        Doing::Reporting => "reporting",
+        Activity::Asking | Activity::Waiting | Activity::Resting | Activity::Gone => "idle",
+        Activity::Reading { .. } => "reading",
+        Activity::Working { .. } => "computing",
+        Activity::Writing { .. } => "writing",
+        Activity::Renaming => "renaming",
+        Activity::Reporting => "reporting",
     }
 }
 
 /// Describes a worker's activity in a few words.
-fn describe_activity(doing: Doing) -> String {
+fn describe_activity(doing: Activity) -> String {
     match doing {
-        Doing::Asking => "asks for a task".to_owned(),
-        Doing::Waiting => "waits for a task".to_owned(),
-        Doing::Resting => "idle: there is no job".to_owned(),
-        Doing::Gone => "has stopped asking".to_owned(),
-        Doing::Reading { got, of } => format!("reads, {got} of {of} pieces"),
-        Doing::Working { bytes, records: 1 } => format!("computes, {bytes} bytes and 1 record"),
-        Doing::Working { bytes, records } => format!("computes, {bytes} bytes and {records} records"),
-        Doing::Writing { complete, of } => format!("writes, {complete} of {of} files"),
-        Doing::Renaming => "renames its files".to_owned(),
-        Doing::Reporting => "reports".to_owned(),
+        Activity::Asking => "asks for a task".to_owned(),
+        Activity::Waiting => "waits for a task".to_owned(),
+        Activity::Resting => "idle: there is no job".to_owned(),
+        Activity::Gone => "has stopped asking".to_owned(),
+        Activity::Reading { got, of } => format!("reads, {got} of {of} pieces"),
+        Activity::Working { bytes, records: 1 } => format!("computes, {bytes} bytes and 1 record"),
+        Activity::Working { bytes, records } => format!("computes, {bytes} bytes and {records} records"),
+        Activity::Writing { complete, of } => format!("writes, {complete} of {of} files"),
+        Activity::Renaming => "renames its files".to_owned(),
+        Activity::Reporting => "reports".to_owned(),
     }
 }
 

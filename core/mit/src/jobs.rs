@@ -16,8 +16,8 @@ use splitbrain::cluster::roster::{coordinator, in_charge};
 use splitbrain::cluster::{Act, Config, Member, watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{
-    Doing, FileName, Input, Job, JobId, JobView, Phase, Program, Stage, Store, StoreView, StoredFile, TaskId,
-    WorkerView,
+    Activity, FileName, Input, Job, JobId, JobView, Phase, Program, Stage, Store, StoreView, StoredFile,
+    TaskId, WorkerView,
 };
 use splitbrain::sim::{Fault, World};
 
@@ -148,12 +148,12 @@ impl Lab1 {
         before: Option<&WorkerView>,
         after: &WorkerView,
     ) {
-        let is_working = |view: &WorkerView| matches!(view.doing, Doing::Working { .. });
+        let is_working = |view: &WorkerView| matches!(view.doing, Activity::Working { .. });
         if before.is_some_and(is_working) && !is_working(after) {
             self.record_end_of_work(node, world.now());
         }
         // The worker begins to compute. It calls map or reduce once for each of the `records` (or keys) in its input.
-        if let Doing::Working { records: calls, .. } = after.doing
+        if let Activity::Working { records: calls, .. } = after.doing
             && !before.is_some_and(is_working)
             && let Some(attempt) = &after.attempt
         {
@@ -162,7 +162,7 @@ impl Lab1 {
             self.draw_crash_or_sleep(node, calls, from);
         }
         // A worker rests after it was told that no job is running.
-        if after.doing == Doing::Resting {
+        if after.doing == Activity::Resting {
             self.dismissed.insert(node);
             if self.files_at_first_dismissal.is_none() {
                 self.files_at_first_dismissal = Some(files(world).cloned().unwrap_or_default());

@@ -27,9 +27,21 @@ pub(crate) mod kv {
 }
 
 pub(crate) mod mapreduce {
-    pub use crate::protocols::mapreduce::view::CoordinatorRole as Seat;
+    pub use super::{mapreduce_message::*, mapreduce_replicated_state::*, mapreduce_view::*};
     #[doc(no_inline)]
     pub use crate::protocols::mapreduce::{
         interpreter_cache as engine, replicated_state as kept, user_program as module,
     };
+}
+
+pub(crate) mod mapreduce_message {
+    pub use crate::protocols::mapreduce::message::AttemptOutcome as Ending;
+}
+
+pub(crate) mod mapreduce_replicated_state {
+    pub use crate::protocols::mapreduce::replicated_state::{KvReply as Kept, KvRequest as Keep};
+}
+
+pub(crate) mod mapreduce_view {
+    pub use crate::protocols::mapreduce::view::{Activity as Doing, CoordinatorRole as Seat};
 }

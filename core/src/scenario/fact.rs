@@ -16,7 +16,7 @@ use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use crate::protocols::kv::{Clerk, ClerkView, Reply, ServerView};
 #[cfg(splitbrain_unstable)]
-use crate::protocols::mapreduce::{Doing, Phase, Worker};
+use crate::protocols::mapreduce::{Activity, Phase, Worker};
 use crate::protocols::mapreduce::{JobView, Stage, Task, TaskState};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{self, Role};
@@ -336,10 +336,12 @@ impl Scene<'_> {
             Fact::MapsDone(count) => self.job().is_some_and(|job| job.maps_completed == *count),
             #[cfg(splitbrain_unstable)]
             Fact::ReduceFetched => {
-                any_reduce(self.world, |doing| !matches!(doing, Doing::Reading { got: 0, .. }))
+                any_reduce(self.world, |doing| !matches!(doing, Activity::Reading { got: 0, .. }))
             }
             #[cfg(splitbrain_unstable)]
-            Fact::ReduceComputing => any_reduce(self.world, |doing| matches!(doing, Doing::Working { .. })),
+            Fact::ReduceComputing => {
+                any_reduce(self.world, |doing| matches!(doing, Activity::Working { .. }))
+            }
             Fact::ReduceBegun => {
                 let begun = |task: &Task| task.state != TaskState::Idle;
                 self.job().is_some_and(|job| job.reduces.iter().any(|(_, task)| begun(task)))
@@ -531,7 +533,7 @@ fn is_answer(given: &Reply, answer: &str) -> bool {
 
 /// Returns true if some worker does this in an attempt at a reduce task.
 #[cfg(splitbrain_unstable)]
-fn any_reduce(world: &World<Member>, is_it: fn(Doing) -> bool) -> bool {
+fn any_reduce(world: &World<Member>, is_it: fn(Activity) -> bool) -> bool {
     world
         .ids()
         .filter_map(|node| world.view(node)?.of::<Worker>()?.attempt_in(Phase::Reduce))

@@ -5,7 +5,7 @@ use super::stage::Stage;
 use crate::cluster::member::View;
 use crate::cluster::roster::{coordinator, in_charge};
 use crate::node::NodeId;
-use crate::protocols::mapreduce::{Doing, Task, TaskId, TaskState};
+use crate::protocols::mapreduce::{Activity, Task, TaskId, TaskState};
 use crate::sim::Status;
 use alloc::format;
 use alloc::string::String;
@@ -42,7 +42,7 @@ impl HarmlessCrashes {
         for worker in roster.workers() {
             let Some(View::Worker(view)) = world.view(worker) else { continue };
             match &view.attempt {
-                Some(attempt) if view.doing == Doing::Reporting => {
+                Some(attempt) if view.doing == Activity::Reporting => {
                     self.unburdened.push((worker, Some(attempt.task)))
                 }
                 None if !is_awaited(worker) => self.unburdened.push((worker, None)),

@@ -9,7 +9,7 @@ use crate::cluster::member::{Timer, View};
 use crate::cluster::progress::is_timeout_now;
 use crate::cluster::{Config, Member};
 use crate::node::NodeId;
-use crate::protocols::mapreduce::{Doing, JobId, JobView, TaskState};
+use crate::protocols::mapreduce::{Activity, JobId, JobView, TaskState};
 use crate::protocols::raft::Role;
 use crate::sim::{
     Action, Cause, Fate, Fault, FlightAction, FlightId, Gate, Missed, Status, Step, World, WorldEvent,
@@ -283,7 +283,7 @@ impl Effects {
                 }
             }
             (before, Some(View::Worker(after))) => {
-                let works = |doing| matches!(doing, Doing::Working { .. });
+                let works = |doing| matches!(doing, Activity::Working { .. });
                 let begins = works(after.doing)
                     && !matches!(before, Some(View::Worker(before)) if works(before.doing));
                 // The speed is in per cent of the normal one.

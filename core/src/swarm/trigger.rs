@@ -3,7 +3,7 @@
 use crate::cluster::member::{Member, View};
 use crate::node::NodeId;
 use crate::protocols::kv;
-use crate::protocols::mapreduce::Doing;
+use crate::protocols::mapreduce::Activity;
 use crate::protocols::raft::Role;
 use crate::sim::Step;
 
@@ -50,12 +50,12 @@ pub fn after(step: &Step<Member>) -> Option<(Trigger, NodeId)> {
         (View::Worker(before), View::Worker(after)) => {
             // Numbers the stages of a worker's task, so that progress within one stage is no event.
             let stage = |doing| match doing {
-                Doing::Asking | Doing::Waiting | Doing::Resting | Doing::Gone => 0,
-                Doing::Reading { .. } => 1,
-                Doing::Working { .. } => 2,
-                Doing::Writing { .. } => 3,
-                Doing::Renaming => 4,
-                Doing::Reporting => 5,
+                Activity::Asking | Activity::Waiting | Activity::Resting | Activity::Gone => 0,
+                Activity::Reading { .. } => 1,
+                Activity::Working { .. } => 2,
+                Activity::Writing { .. } => 3,
+                Activity::Renaming => 4,
+                Activity::Reporting => 5,
             };
             (stage(before.doing) != stage(after.doing)).then_some(Trigger::Worked)?
         }

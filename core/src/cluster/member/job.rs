@@ -9,7 +9,7 @@ use crate::cluster::config::{Config as Cluster, Coordination};
 use crate::node::NodeId;
 #[cfg(splitbrain_unstable)]
 use crate::protocols::mapreduce::locality::Racks;
-use crate::protocols::mapreduce::message::{Answer, Ending, FileRequest, Message};
+use crate::protocols::mapreduce::message::{Answer, AttemptOutcome, FileRequest, Message};
 use crate::protocols::mapreduce::{Config, Disks, Store};
 use alloc::format;
 use alloc::string::String;
@@ -71,7 +71,9 @@ impl Phrase for Message {
     fn phrase(&self) -> String {
         match self {
             Message::Answer { answer: Answer::Run(run), .. } => format!("the assignment of {}", run.task),
-            Message::Report { task, ending: Ending::Completed(_), .. } => format!("the report of {task}"),
+            Message::Report { task, ending: AttemptOutcome::Completed(_), .. } => {
+                format!("the report of {task}")
+            }
             Message::Report { task, .. } => format!("the report that {task} failed"),
             Message::File { request: FileRequest::Append { file, .. }, .. } => format!("a piece of {file}"),
             Message::File { request: FileRequest::Read { file, .. }, .. } => {

@@ -14,7 +14,7 @@ use crate::cluster::rules::AllRules;
 use crate::cluster::watch::{Lane, Mark, MarkKind, heard, is_fault, views};
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command};
-use crate::protocols::mapreduce::{self, Ending, JobId, JobView, Stage, TaskState, Worker};
+use crate::protocols::mapreduce::{self, AttemptOutcome, JobId, JobView, Stage, TaskState, Worker};
 use crate::protocols::raft::{self, Role, Term};
 use crate::sim::{Action, Cause, Step, World};
 use alloc::format;
@@ -342,7 +342,8 @@ fn result_was_late(scene: &Scene<'_>) -> Option<String> {
 
 /// Recognises a backup attempt that completes its task. It misses those of replicated coordinators, which count a report in a later step.
 fn backup_won(scene: &Scene<'_>) -> Option<String> {
-    let mapreduce::Message::Report { task, attempt, ending: Ending::Completed(_), .. } = heard(scene.step)?
+    let mapreduce::Message::Report { task, attempt, ending: AttemptOutcome::Completed(_), .. } =
+        heard(scene.step)?
     else {
         return None;
     };

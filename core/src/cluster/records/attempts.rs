@@ -10,7 +10,7 @@ use crate::cluster::member::{Member, Message, View};
 use crate::cluster::watch::views;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{
-    self, CoordinatorRole, CoordinatorView, Ending, JobId, JobView, Phase, Task, TaskId, TaskState,
+    self, AttemptOutcome, CoordinatorRole, CoordinatorView, JobId, JobView, Phase, Task, TaskId, TaskState,
     WorkerView,
 };
 use crate::sim::{Cause, World};
@@ -153,7 +153,7 @@ impl Attempts {
             // `Reporting` means that the worker had finished the task and was sending its report to the coordinator.
             let reported = matches!(
                 before.and_then(|view| view.attempt_in(phase)),
-                Some((_, mapreduce::Doing::Reporting))
+                Some((_, mapreduce::Activity::Reporting))
             );
             self.update_open(|attempt| {
                 if (attempt.task, attempt.attempt, attempt.worker) == (task, number, worker) {
@@ -208,7 +208,7 @@ impl Attempts {
     #[cfg(splitbrain_unstable)]
     fn observe_reading(&mut self, at: Time, worker: NodeId, before: &WorkerView, after: &WorkerView) {
         let reduces = |view: &WorkerView| {
-            matches!(view.attempt_in(Phase::Reduce), Some((_, mapreduce::Doing::Working { .. })))
+            matches!(view.attempt_in(Phase::Reduce), Some((_, mapreduce::Activity::Working { .. })))
         };
         let has_fetched = reduces(after) && !reduces(before);
         if has_fetched || before.read_from != after.read_from {
@@ -224,9 +224,11 @@ impl Attempts {
     fn observe_report(&mut self, from: NodeId, message: &mapreduce::Message) {
         let mapreduce::Message::Report { job, task, attempt: number, ending, .. } = message else { return };
         let (end, why) = match ending {
-            Ending::Completed(_) => return,
-            Ending::Failed(failure) => (End::Failed, format!("{failure}")),
-            Ending::Unread { map, .. } => (End::Lost, format!("the output of map {map} could not be read")),
+            AttemptOutcome::Completed(_) => return,
+            AttemptOutcome::Failed(failure) => (End::Failed, format!("{failure}")),
+            AttemptOutcome::Unread { map, .. } => {
+                (End::Lost, format!("the output of map {map} could not be read"))
+            }
         };
         if *job == self.job {
             self.update_open(|attempt| {

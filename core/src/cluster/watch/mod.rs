@@ -203,7 +203,7 @@ impl Watch {
 /// machine, or there was no interpreter.
 fn is_reproducible(message: &mapreduce::Message) -> bool {
     match message {
-        mapreduce::Message::Report { ending: mapreduce::Ending::Failed(failure), .. } => {
+        mapreduce::Message::Report { ending: mapreduce::AttemptOutcome::Failed(failure), .. } => {
             failure.kind.is_portable()
         }
         _ => true,

@@ -3,7 +3,7 @@
 
 use super::config::{Config, Timer};
 use super::job::{JobId, TaskId};
-use super::message::{Call, Ending, FileRequest, Message};
+use super::message::{AttemptOutcome, Call, FileRequest, Message};
 use crate::base::tree::Tree;
 use crate::node::{Node, NodeId, Outbox};
 use alloc::collections::VecDeque;
@@ -19,7 +19,7 @@ pub(super) enum Question {
     /// To the coordinator: give me a task.
     Task,
     /// To the coordinator: this attempt ended in this way.
-    Report { job: JobId, task: TaskId, attempt: u32, ending: Ending },
+    Report { job: JobId, task: TaskId, attempt: u32, ending: AttemptOutcome },
     /// To the store, or to the worker that has the files: do this with them.
     File(NodeId, FileRequest),
 }

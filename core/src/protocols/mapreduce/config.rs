@@ -2,7 +2,7 @@
 
 use super::interpreter_cache::Engine;
 use super::job::{Job, JobError, JobId};
-use super::replicated_state::{Keep, Kept};
+use super::replicated_state::{KvReply, KvRequest};
 use super::rules::{Rule, Rules};
 use super::script::Failure;
 use crate::base::time::Span;
@@ -195,14 +195,14 @@ pub enum Request {
     /// Run a job.
     Submit(Job),
     /// An answer of the replicated store.
-    Kept(Kept),
+    Kept(KvReply),
 }
 
 /// What a coordinator tells its host, the program that runs it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Output {
     /// A request to the replicated store, which survives a crash of the coordinator.
-    Keep(Keep),
+    Keep(KvRequest),
     /// The job was accepted and is running under this number.
     Accepted {
         /// The job's number.

@@ -11,6 +11,8 @@ use crate::node::{self, NodeId};
 use alloc::rc::Rc;
 use serde::{Deserialize, Serialize};
 
+pub use crate::compat::protocols::mapreduce_message::*;
+
 /// The number of a request: first the sender's incarnation, then a count. A node that crashed and booted again therefore
 /// ignores answers to requests from before the crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -48,7 +50,7 @@ pub enum Message {
         /// The number of the attempt.
         attempt: u32,
         /// How the attempt ended.
-        ending: Ending,
+        ending: AttemptOutcome,
     },
     /// Coordinator to worker: the report has arrived. It is also sent if the report no longer mattered.
     Reported {
@@ -119,7 +121,7 @@ pub struct JobStatus {
 
 /// How an attempt ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub enum Ending {
+pub enum AttemptOutcome {
     /// The attempt is complete and its output is committed. The report also carries the attempt's counters (§4.9).
     Completed(Rc<Counters>),
     /// The program failed.

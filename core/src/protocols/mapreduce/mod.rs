@@ -60,15 +60,17 @@ pub use counters::Counters;
 pub use interpreter_cache::Engine;
 pub(crate) use interpreter_cache::Packed;
 pub use job::{File, FileName, Input, Job, JobError, JobId, Phase, Recipe, Records, Spec, TaskId};
-pub use message::{Answer, Assignment, Call, Ending, FileOutcome, FileRequest, Message, Move, Source};
+pub use message::{
+    Answer, Assignment, AttemptOutcome, Call, FileOutcome, FileRequest, Message, Move, Source,
+};
 pub use note::Note;
 pub use program::Program;
-pub use replicated_state::{Keep, Kept};
+pub use replicated_state::{KvReply, KvRequest};
 pub use rules::{Rule, Rules};
 pub use store::{Chunk, Store};
 pub use user_program::Module;
 pub use view::{
-    CoordinatorRole, CoordinatorView, Doing, JobFailure, JobView, Run, Stage, StoreView, StoredFile, Task,
+    Activity, CoordinatorRole, CoordinatorView, JobFailure, JobView, Run, Stage, StoreView, StoredFile, Task,
     TaskState, WorkerView,
 };
 pub use worker::{Worker, WorkerContent, WorkerFile};

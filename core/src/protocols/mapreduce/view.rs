@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 use core::fmt::{self, Debug};
 use serde::{Deserialize, Serialize, Serializer};
 
-pub use crate::compat::protocols::mapreduce::*;
+pub use crate::compat::protocols::mapreduce_view::*;
 
 /// A coordinator's role among its replicas.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -188,7 +188,7 @@ pub struct WorkerView {
     /// A number that grows with each boot. It starts from the time at which the worker first booted with an empty disk.
     pub incarnation: u64,
     /// What it is doing.
-    pub doing: Doing,
+    pub doing: Activity,
     /// The attempt that it is making, if any.
     pub attempt: Option<Assignment>,
     /// When it received that attempt, by its own clock.
@@ -202,7 +202,7 @@ pub struct WorkerView {
     /// The attempt at a reduce task that it makes while `attempt` is a map (§5.3).
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
-    pub beside: Option<Rc<(Assignment, Doing)>>,
+    pub beside: Option<Rc<(Assignment, Activity)>>,
     /// The node from which its map reads the split, if splits have replicas (§3.4).
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
@@ -215,7 +215,7 @@ pub struct WorkerView {
 
 /// The activities of a worker: it asks, reads, computes, writes, renames, reports, and asks again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Doing {
+pub enum Activity {
     /// It has asked for a task and waits for the answer.
     Asking,
     /// No task can be handed out now: it will ask again.
@@ -274,7 +274,7 @@ impl CoordinatorView {
 
 impl WorkerView {
     /// Returns its attempt at a task of this phase, and what it does in that attempt.
-    pub fn attempt_in(&self, phase: Phase) -> Option<(&Assignment, Doing)> {
+    pub fn attempt_in(&self, phase: Phase) -> Option<(&Assignment, Activity)> {
         #[cfg(splitbrain_unstable)]
         if let (Phase::Reduce, Some((attempt, doing))) = (phase, self.beside.as_deref()) {
             return Some((attempt, *doing));

@@ -11,7 +11,7 @@ use crate::cluster::member::phrases::{Names, Sentence, Topic};
 use crate::cluster::member::turn::Turn;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::kv::Clerk;
-use crate::protocols::mapreduce::message::{Answer, Ending};
+use crate::protocols::mapreduce::message::{Answer, AttemptOutcome};
 use crate::protocols::mapreduce::{self, Note, Request, Stage, TaskId, Worker};
 use alloc::format;
 use alloc::string::String;
@@ -146,12 +146,12 @@ fn describe_message(
         mapreduce::Message::Ask { .. } => describe_assignment(turn, &sender, name),
         #[cfg(splitbrain_unstable)]
         mapreduce::Message::AskForReduce { .. } => describe_assignment(turn, &sender, name),
-        mapreduce::Message::Report { task, attempt, ending: Ending::Failed(failure), .. } => {
+        mapreduce::Message::Report { task, attempt, ending: AttemptOutcome::Failed(failure), .. } => {
             let rest = if noted(Note::JobFailed) { " The job fails." } else { "" };
             let text = format!("{sender} could not compute {task}, attempt {attempt}: {failure}.{rest}");
             Sentence::new(Topic::Mapreduce, "MapReduce §4.6", text)
         }
-        mapreduce::Message::Report { task, ending: Ending::Unread { map, .. }, .. } => {
+        mapreduce::Message::Report { task, ending: AttemptOutcome::Unread { map, .. }, .. } => {
             let rest = if noted(Note::OutputLost) { " It runs again." } else { "" };
             let text = format!("{sender} could not read the output of map {map} for {task}.{rest}");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)

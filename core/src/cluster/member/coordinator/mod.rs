@@ -12,7 +12,7 @@ use crate::base::time::Time;
 use crate::node::{self, Effect, Files, Input, Node, Outbox, Through};
 use crate::protocols::kv::store::VALUE_LIMIT;
 use crate::protocols::kv::{Clerk, Op, Reply, Text, clerk};
-use crate::protocols::mapreduce::{self, CoordinatorView, Keep, Kept};
+use crate::protocols::mapreduce::{self, CoordinatorView, KvReply, KvRequest};
 use alloc::collections::VecDeque;
 use serde::{Deserialize, Serialize};
 
@@ -82,7 +82,7 @@ fn route_kv_effect(effect: Effect<Clerk>, out: &mut impl Outbox<Coordinator>) ->
         let clerk::Output::Returned { reply, .. } = output else { return None };
         // `key` is the seed for requests that need random numbers. An answer needs none.
         return Some(PartInput::Job(Input::Call {
-            request: mapreduce::Request::Kept(to_kept(reply)),
+            request: mapreduce::Request::Kept(to_kv_reply(reply)),
             key: 0,
         }));
     }
@@ -190,12 +190,12 @@ where
 }
 
 /// Converts a coordinator's request for its stored state into an operation of the key/value service.
-fn to_op(keep: Keep) -> Op {
+fn to_op(keep: KvRequest) -> Op {
     match keep {
-        Keep::Get { key } => Op::Get { key: Text::from(&*key) },
-        Keep::Put { key, value } => Op::Put { key: Text::from(&*key), value: Text::from(&*value) },
-        Keep::Delete { key } => Op::Delete { key: Text::from(&*key) },
-        Keep::Change { key, expected, value } => Op::Cas {
+        KvRequest::Get { key } => Op::Get { key: Text::from(&*key) },
+        KvRequest::Put { key, value } => Op::Put { key: Text::from(&*key), value: Text::from(&*value) },
+        KvRequest::Delete { key } => Op::Delete { key: Text::from(&*key) },
+        KvRequest::Change { key, expected, value } => Op::Cas {
             key: Text::from(&*key),
             expected: expected.map(|expected| Text::from(&*expected)),
             value: Text::from(&*value),
@@ -204,13 +204,13 @@ fn to_op(keep: Keep) -> Op {
 }
 
 /// Converts a reply of the key/value service into the answer for the coordinator.
-fn to_kept(reply: Reply) -> Kept {
+fn to_kv_reply(reply: Reply) -> KvReply {
     match reply {
-        Reply::Value(value) => Kept::Value(value.map(|value| value.as_str().into())),
-        Reply::Done => Kept::Done,
-        Reply::NotEqual => Kept::NotEqual,
+        Reply::Value(value) => KvReply::Value(value.map(|value| value.as_str().into())),
+        Reply::Done => KvReply::Done,
+        Reply::NotEqual => KvReply::NotEqual,
         // Only a service with versions gives the last two, and coordinators do not use it.
-        Reply::TooLong | Reply::Versioned(..) | Reply::Maybe => Kept::TooLong,
+        Reply::TooLong | Reply::Versioned(..) | Reply::Maybe => KvReply::TooLong,
     }
 }
 

@@ -10,7 +10,7 @@ use crate::cluster::roster::in_charge;
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::tests::{TEXT, job};
-use crate::protocols::mapreduce::{CoordinatorView, Doing, Input, Job, JobId, JobView, Program, Stage};
+use crate::protocols::mapreduce::{Activity, CoordinatorView, Input, Job, JobId, JobView, Program, Stage};
 use crate::sim::timeline::Subject;
 use crate::sim::{Fault, World};
 use alloc::format;
@@ -201,7 +201,7 @@ fn an_attempt_whose_report_arrives_after_its_workers_crash_has_been_committed() 
     run.submit();
     let reports = |run: &Run| {
         let doing = |node| match run.world.view(node) {
-            Some(View::Worker(view)) if view.doing == Doing::Reporting => {
+            Some(View::Worker(view)) if view.doing == Activity::Reporting => {
                 view.attempt.as_ref().map(|run| run.task)
             }
             _ => None,

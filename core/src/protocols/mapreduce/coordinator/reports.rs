@@ -9,7 +9,7 @@ use crate::protocols::mapreduce::calls::Question;
 use crate::protocols::mapreduce::config::{Output, Timer};
 use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::job::{JobId, Phase, TaskId};
-use crate::protocols::mapreduce::message::{Call, Ending, FileRequest};
+use crate::protocols::mapreduce::message::{AttemptOutcome, Call, FileRequest};
 use crate::protocols::mapreduce::note::Note;
 use crate::protocols::mapreduce::replicated_state::Event;
 use crate::protocols::mapreduce::rules::Rule;
@@ -34,7 +34,7 @@ impl Coordinator {
         at: Time,
         worker: NodeId,
         report_id: ReportId,
-        ending: &Ending,
+        ending: &AttemptOutcome,
         out: &mut impl Outbox<Coordinator>,
     ) -> bool {
         let rules = self.config.rules;
@@ -67,7 +67,7 @@ impl Coordinator {
             return known_task.is_none() || self.replica.role == CoordinatorRole::Alone;
         }
         match ending {
-            Ending::Completed(counters) => {
+            AttemptOutcome::Completed(counters) => {
                 if self.needs_no_more_work(task) {
                     // The report is late and need not be recorded. `complete_task` notes it as late.
                     self.complete_task(at, worker, task, attempt, counters, out);
@@ -79,11 +79,11 @@ impl Coordinator {
                 // coordinator if the one in charge has changed.
                 self.needs_no_more_work(task)
             }
-            Ending::Failed(failure) => {
+            AttemptOutcome::Failed(failure) => {
                 self.handle_failed_attempt(at, worker, task, attempt, failure, out);
                 true
             }
-            Ending::Unread { map, attempt: map_attempt } => {
+            AttemptOutcome::Unread { map, attempt: map_attempt } => {
                 self.handle_unreadable_output(at, task, attempt, *map, *map_attempt, out);
                 true
             }

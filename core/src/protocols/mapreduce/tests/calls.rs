@@ -80,7 +80,7 @@ fn a_chunk_that_arrives_twice_counts_once() {
     worker.reads(STORE, "", 0);
     worker.reads(STORE, "", 0);
     assert!(worker.noted(Note::AnswerStale));
-    assert_eq!(worker.doing(), Doing::Reading { got: 1, of: 3 });
+    assert_eq!(worker.doing(), Activity::Reading { got: 1, of: 3 });
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn an_answer_of_the_wrong_kind_leaves_its_request_open() {
     worker.file_reply(STORE, FileOutcome::Done);
     assert!(worker.noted(Note::NotForMe));
     worker.reads(STORE, "", 0);
-    assert_eq!(worker.doing(), Doing::Reading { got: 1, of: 3 });
+    assert_eq!(worker.doing(), Activity::Reading { got: 1, of: 3 });
 }
 
 #[test]
@@ -98,7 +98,11 @@ fn an_attempt_that_ends_drops_its_open_and_its_queued_requests() {
     let sources = [W1, W2, W3].map(|worker| Some(Source { worker, attempt: 1 })).into();
     worker.told(Answer::Run(Assignment { maps: 3, sources, ..assignment(TaskId::reduce(0)) }));
     (0..=config().patience).for_each(|_| worker.ring(Timer::Retry));
-    assert_eq!(worker.reported(), Some(Ending::Unread { map: 0, attempt: 1 }), "no read holds the report up");
+    assert_eq!(
+        worker.reported(),
+        Some(AttemptOutcome::Unread { map: 0, attempt: 1 }),
+        "no read holds the report up"
+    );
 }
 
 #[test]

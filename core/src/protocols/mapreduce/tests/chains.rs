@@ -278,7 +278,7 @@ fn a_coordinator_that_is_deposed_between_two_steps_refuses_no_job() {
     first.completes_a_task(W1);
     // The last task is recorded, the files are cleaned up, and the number of the next job is claimed.
     stores.serve_at_most(2, &mut first);
-    for answer in [Kept::Done, Kept::NotEqual] {
+    for answer in [KvReply::Done, KvReply::NotEqual] {
         first.feed(Input::Call { request: Request::Kept(answer), key: 0 });
     }
     assert!(first.noted(Note::Deposed) && first.outputs().is_empty());

@@ -34,7 +34,14 @@ impl Harness<Coordinator> {
         self.heard_of(job, by, task, attempt, completed());
     }
 
-    pub(super) fn heard_of(&mut self, job: JobId, by: u16, task: TaskId, attempt: u32, ending: Ending) {
+    pub(super) fn heard_of(
+        &mut self,
+        job: JobId,
+        by: u16,
+        task: TaskId,
+        attempt: u32,
+        ending: AttemptOutcome,
+    ) {
         let call = Call { incarnation: 1, number: 99 };
         self.hear(worker(by), Message::Report { call, job, task, attempt, ending });
         assert!(self.said().contains(&Message::Reported { call }), "every report is acknowledged");

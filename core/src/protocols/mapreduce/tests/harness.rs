@@ -209,7 +209,7 @@ impl Harness<Coordinator> {
     }
 
     /// Lets a worker report the end of an attempt, and returns the receipt that is due for the report.
-    pub(super) fn hears_of(&mut self, worker: NodeId, run: &Assignment, ending: Ending) -> Message {
+    pub(super) fn hears_of(&mut self, worker: NodeId, run: &Assignment, ending: AttemptOutcome) -> Message {
         let call = self.new_call();
         self.hear(
             worker,
@@ -224,7 +224,7 @@ impl Harness<Coordinator> {
         let run = self.hands_out(worker);
         let mut counters = Counters::new();
         counters.add("tasks", 1);
-        self.hears_of(worker, &run, Ending::Completed(counters.into()));
+        self.hears_of(worker, &run, AttemptOutcome::Completed(counters.into()));
         run
     }
 
@@ -341,16 +341,18 @@ impl Stores {
         }
     }
 
-    fn execute(&mut self, keep: Keep) -> Kept {
+    fn execute(&mut self, keep: KvRequest) -> KvReply {
         match keep {
-            Keep::Get { key } => return Kept::Value(self.values.get(&key).cloned()),
-            Keep::Change { key, expected, .. } if self.values.get(&key) != expected.as_ref() => {
-                return Kept::NotEqual;
+            KvRequest::Get { key } => return KvReply::Value(self.values.get(&key).cloned()),
+            KvRequest::Change { key, expected, .. } if self.values.get(&key) != expected.as_ref() => {
+                return KvReply::NotEqual;
             }
-            Keep::Put { key, value } | Keep::Change { key, value, .. } => self.values.insert(key, value),
-            Keep::Delete { key } => self.values.remove(&key),
+            KvRequest::Put { key, value } | KvRequest::Change { key, value, .. } => {
+                self.values.insert(key, value)
+            }
+            KvRequest::Delete { key } => self.values.remove(&key),
         };
-        Kept::Done
+        KvReply::Done
     }
 }
 
@@ -387,7 +389,7 @@ impl Harness<Worker> {
         self.told(Answer::Run(assignment(task)));
     }
 
-    pub(super) fn doing(&self) -> Doing {
+    pub(super) fn doing(&self) -> Activity {
         self.node.view().doing
     }
 
@@ -416,7 +418,7 @@ impl Harness<Worker> {
     }
 
     /// Returns the ending that the worker reported because of the last input.
-    pub(super) fn reported(&self) -> Option<Ending> {
+    pub(super) fn reported(&self) -> Option<AttemptOutcome> {
         self.said().into_iter().find_map(|message| match message {
             Message::Report { ending, .. } => Some(ending),
             _ => None,

@@ -4,10 +4,10 @@ use super::simulator::{Simulator, Weather, worker};
 use super::*;
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
 
-fn failed(record: u32) -> Ending {
+fn failed(record: u32) -> AttemptOutcome {
     let message = String::from("the record is no number");
     let (kind, record) = (FailureKind::Thrown, Some(record));
-    Ending::Failed(Rc::new(Failure { kind, message, line: Some(3), column: Some(7), record }))
+    AttemptOutcome::Failed(Rc::new(Failure { kind, message, line: Some(3), column: Some(7), record }))
 }
 
 fn skipping(app: Program, reduce_tasks: u32) -> Job {
@@ -120,7 +120,7 @@ fn a_map_whose_output_cannot_be_read_runs_again_and_counts_once() {
     let Answer::Run(run) = harness.asked(2, 1) else { panic!("there are reduces") };
     let source = Source { worker: worker(1), attempt: 1 };
     assert_eq!((run.task, &*run.sources), (TaskId::reduce(0), &[Some(source); 4][..]));
-    let unread = || Ending::Unread { map: 2, attempt: 1 };
+    let unread = || AttemptOutcome::Unread { map: 2, attempt: 1 };
     harness.heard_of(JobId(1), 2, run.task, run.attempt, unread());
     assert!(harness.noted(Note::OutputLost));
     assert_eq!(harness.given(2, 2), Some((TaskId::map(2), 2)), "before any reduce");
@@ -149,7 +149,7 @@ fn a_worker_that_gets_no_answer_from_another_says_so_and_asks_for_another_task()
     harness.ring(Timer::Retry);
     assert!(harness.noted(Note::SourceSilent));
     let is_report = |message: &Message| {
-        matches!(message, Message::Report { ending: Ending::Unread { map: 0, attempt: 4 }, .. })
+        matches!(message, Message::Report { ending: AttemptOutcome::Unread { map: 0, attempt: 4 }, .. })
     };
     assert!(harness.said().iter().any(is_report));
 
@@ -232,7 +232,7 @@ fn a_failure_that_no_single_record_causes_is_not_skipped() {
     for _ in 0..config().max_failures {
         let run = coordinator.hands_out(W1);
         assert!(run.skip.is_empty());
-        coordinator.hears_of(W1, &run, Ending::Failed(endless.clone()));
+        coordinator.hears_of(W1, &run, AttemptOutcome::Failed(endless.clone()));
     }
     assert_eq!(coordinator.outputs(), [Output::JobFailed { job: JobId(1) }]);
 }
@@ -267,9 +267,9 @@ fn a_late_report_of_unread_output_frees_its_reduce_and_spares_the_new_output() {
     let mut coordinator = Harness::loaded(&single_split(), &config);
     coordinator.completes_a_task(W1);
     let (first, second) = (coordinator.hands_out(W2), coordinator.hands_out(W3));
-    coordinator.hears_of(W2, &first, Ending::Unread { map: 0, attempt: 1 });
+    coordinator.hears_of(W2, &first, AttemptOutcome::Unread { map: 0, attempt: 1 });
     coordinator.completes_a_task(W2);
-    coordinator.hears_of(W3, &second, Ending::Unread { map: 0, attempt: 1 });
+    coordinator.hears_of(W3, &second, AttemptOutcome::Unread { map: 0, attempt: 1 });
     assert_eq!((coordinator.job().lost, coordinator.job().stage), (1, Stage::Reduce));
     for reduce in [first.task, second.task] {
         let again = coordinator.hands_out(W3);
@@ -286,7 +286,7 @@ fn a_failed_job_acknowledges_the_reports_of_its_other_attempts_and_does_not_chan
     assert_eq!(coordinator.said_to(STORE).len(), 1, "its temporary files are removed");
     let job = coordinator.job();
     assert!(!job.stage.has_output());
-    for ending in [failed(0), Ending::Unread { map: 0, attempt: 1 }, completed()] {
+    for ending in [failed(0), AttemptOutcome::Unread { map: 0, attempt: 1 }, completed()] {
         let receipt = coordinator.hears_of(W2, &other, ending);
         assert_eq!((coordinator.said(), coordinator.job()), ([receipt].into(), job.clone()));
     }
@@ -313,7 +313,7 @@ fn a_report_ends_the_attempt_that_it_names_and_no_other_of_the_same_worker() {
     let second = coordinator.hands_out(W2);
     coordinator.hears_of(W2, &first, failed(0));
     assert!(coordinator.noted(Note::ReportLate));
-    coordinator.hears_of(W2, &second, Ending::Unread { map: 0, attempt: 1 });
+    coordinator.hears_of(W2, &second, AttemptOutcome::Unread { map: 0, attempt: 1 });
     assert_eq!(coordinator.workers_of(second.task), []);
 }
 

@@ -68,13 +68,13 @@ fn replicated(config: Config) -> Config {
 }
 
 /// The ending of a completed attempt that has counted nothing.
-pub(crate) fn completed() -> Ending {
-    Ending::Completed(Rc::default())
+pub(crate) fn completed() -> AttemptOutcome {
+    AttemptOutcome::Completed(Rc::default())
 }
 
 /// The ending of an attempt whose program has thrown an exception.
-fn thrown() -> Ending {
-    Ending::Failed(script::Failure::new(script::FailureKind::Thrown, "no").into())
+fn thrown() -> AttemptOutcome {
+    AttemptOutcome::Failed(script::Failure::new(script::FailureKind::Thrown, "no").into())
 }
 
 /// Returns the intermediate file that a map writes for reduce task 0.

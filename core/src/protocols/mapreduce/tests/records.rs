@@ -40,7 +40,7 @@ fn throw_at_bad<'a>(records: impl Iterator<Item = &'a str>) -> Result<(), Failur
 
 /// Lets a worker make an attempt whose only input is this text. Returns its report, and the files that it has
 /// left.
-fn attempt(task: TaskId, input: &str, skip: &[u32], combine: bool) -> (Ending, Vec<String>) {
+fn attempt(task: TaskId, input: &str, skip: &[u32], combine: bool) -> (AttemptOutcome, Vec<String>) {
     let program = Program::Script { code: "line count".into() };
     let recipe = Rc::new(Recipe { program, records: Records::Lines, combine });
     let mut worker = Harness::<Worker>::new(&Config { engine: Engine::new(Rc::new(LineCount)), ..config() });
@@ -54,8 +54,8 @@ fn attempt(task: TaskId, input: &str, skip: &[u32], combine: bool) -> (Ending, V
     (worker.reported().expect("the attempt is reported"), files)
 }
 
-fn counters(ending: &Ending) -> Vec<(&str, u64)> {
-    let Ending::Completed(counters) = ending else { panic!("expected a completion, not {ending:?}") };
+fn counters(ending: &AttemptOutcome) -> Vec<(&str, u64)> {
+    let AttemptOutcome::Completed(counters) = ending else { panic!("expected a completion, not {ending:?}") };
     counters.iter().collect()
 }
 
@@ -65,7 +65,10 @@ fn a_failure_names_its_record_among_all_of_the_task_and_leaves_no_file() {
     let reduce = (TaskId::reduce(0), pairs(&[("sea", "1"), ("ahab", "1"), ("bad", "1")]));
     for (task, input) in [map, reduce] {
         let (ending, files) = attempt(task, &input, &[0], false);
-        assert!(matches!(&ending, Ending::Failed(failure) if failure.record == Some(1)), "{ending:?}");
+        assert!(
+            matches!(&ending, AttemptOutcome::Failed(failure) if failure.record == Some(1)),
+            "{ending:?}"
+        );
         assert!(files.is_empty());
     }
 }

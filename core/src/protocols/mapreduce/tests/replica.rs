@@ -12,7 +12,7 @@ fn shared() -> Config {
 
 impl Harness<Coordinator> {
     /// Returns the requests to the replicated store that the last input caused.
-    fn kept(&self) -> Vec<Keep> {
+    fn kept(&self) -> Vec<KvRequest> {
         let asked = self.outputs().into_iter().filter_map(|output| match output {
             Output::Keep(keep) => Some(keep),
             _ => None,
@@ -20,18 +20,18 @@ impl Harness<Coordinator> {
         asked.collect()
     }
 
-    fn answered(&mut self, kept: Kept) {
+    fn answered(&mut self, kept: KvReply) {
         self.feed(Input::Call { request: Request::Kept(kept), key: 0 });
     }
 
     /// Lets the coordinator take over from this state; `None` means that the store is empty.
     fn takes_over(&mut self, state: Option<Rc<str>>) {
         self.ring(Timer::TakeOver);
-        assert!(matches!(self.kept()[..], [Keep::Get { .. }]));
-        self.answered(Kept::Value(state.clone()));
-        let [Keep::Change { expected, .. }] = &self.kept()[..] else { panic!("it changes the state") };
+        assert!(matches!(self.kept()[..], [KvRequest::Get { .. }]));
+        self.answered(KvReply::Value(state.clone()));
+        let [KvRequest::Change { expected, .. }] = &self.kept()[..] else { panic!("it changes the state") };
         assert_eq!(*expected, state);
-        self.answered(Kept::Done);
+        self.answered(KvReply::Done);
         assert!(self.noted(Note::TookOver));
     }
 }
@@ -40,10 +40,10 @@ impl Harness<Coordinator> {
     /// Confirms the job's number, and returns the text under which the job is then stored. The store has not confirmed that
     /// text yet.
     fn claims(&mut self) -> Rc<str> {
-        assert!(matches!(self.kept()[..], [Keep::Change { .. }]), "the number is claimed");
-        self.answered(Kept::Done);
+        assert!(matches!(self.kept()[..], [KvRequest::Change { .. }]), "the number is claimed");
+        self.answered(KvReply::Done);
         assert!(self.outputs().contains(&Output::Accepted { job: JobId(1) }));
-        let [Keep::Put { value, .. }] = &self.kept()[..] else { panic!("it says what is computed") };
+        let [KvRequest::Put { value, .. }] = &self.kept()[..] else { panic!("it says what is computed") };
         value.clone()
     }
 }
@@ -61,8 +61,8 @@ fn at_work() -> Harness<Coordinator> {
     harness.submit(&super::job(Program::WordCount, 1));
     harness.claims();
     served(&mut harness, &mut store);
-    harness.answered(Kept::Done);
-    harness.answered(Kept::Done);
+    harness.answered(KvReply::Done);
+    harness.answered(KvReply::Done);
     harness
 }
 
@@ -106,8 +106,8 @@ fn a_job_that_is_submitted_before_anybody_is_in_charge_waits() {
         if !is_taking_over {
             harness.ring(Timer::TakeOver);
         }
-        harness.answered(Kept::Value(None));
-        harness.answered(Kept::Done);
+        harness.answered(KvReply::Value(None));
+        harness.answered(KvReply::Done);
         harness.claims();
         assert!(!harness.node.view().is_claiming);
     }
@@ -127,11 +127,11 @@ fn whoever_took_charge_while_another_was_asking_keeps_it() {
         if says_so {
             harness.hear(OTHER, Message::Alive { epoch: 1 });
         }
-        harness.answered(Kept::Value(Some(Shared { epoch: 1, ..Shared::default() }.text())));
+        harness.answered(KvReply::Value(Some(Shared { epoch: 1, ..Shared::default() }.text())));
         assert!(harness.kept().is_empty() && harness.node.view().seat == CoordinatorRole::Standby);
         harness.ring(Timer::TakeOver);
-        harness.answered(Kept::Value(Some(Shared { epoch: 1, ..Shared::default() }.text())));
-        assert!(matches!(harness.kept()[..], [Keep::Change { .. }]), "it has not been heard since");
+        harness.answered(KvReply::Value(Some(Shared { epoch: 1, ..Shared::default() }.text())));
+        assert!(matches!(harness.kept()[..], [KvRequest::Change { .. }]), "it has not been heard since");
     }
 }
 
@@ -144,14 +144,14 @@ fn a_job_that_counts_under_too_many_names_to_be_kept_fails() {
     for number in 0..Job::MAX_RECIPE / 100 {
         counters.add(&format!("{number:0>100}"), 1);
     }
-    let ending = Ending::Completed(counters.into());
+    let ending = AttemptOutcome::Completed(counters.into());
     harness.hear(worker(1), Message::Report { call, job, task, attempt: 1, ending });
-    let [Keep::Change { value, .. }] = &harness.kept()[..] else { panic!("the job fails") };
+    let [KvRequest::Change { value, .. }] = &harness.kept()[..] else { panic!("the job fails") };
     assert!(
         value.contains(r#""failure":{"task":{"phase":"map","number":0}"#)
             && (value.len() as u64) < Job::MAX_RECIPE
     );
-    harness.answered(Kept::Done);
+    harness.answered(KvReply::Done);
     assert!(harness.outputs().contains(&Output::JobFailed { job: JobId(1) }));
     assert_eq!(harness.node.view().seat, CoordinatorRole::InCharge);
 }
@@ -162,7 +162,7 @@ fn a_job_ends_once_however_much_of_it_was_on_its_way() {
     // Two tasks fail for the last time before the store has recorded either failure.
     let mut ended = 0;
     let failure = Failure::new(FailureKind::Thrown, "no");
-    let ending = Ending::Failed(failure.into());
+    let ending = AttemptOutcome::Failed(failure.into());
     for round in 1..=u64::from(config().max_failures) {
         let given = [1, 2].map(|number| (number, harness.given(number, round).unwrap()));
         for (number, (task, attempt)) in given {
@@ -172,7 +172,7 @@ fn a_job_ends_once_however_much_of_it_was_on_its_way() {
         }
     }
     for _ in 0..2 {
-        harness.answered(Kept::Done);
+        harness.answered(KvReply::Done);
         ended +=
             harness.outputs().iter().filter(|&output| *output == Output::JobFailed { job: JobId(1) }).count();
     }
@@ -200,7 +200,7 @@ fn a_completed_task_counts_and_is_acknowledged_only_when_that_is_kept() {
     assert!(harness.is_silent() && harness.kept().len() == 1);
     harness.hear(worker(1), report.clone());
     assert!(harness.is_silent() && harness.kept().is_empty(), "it is on its way");
-    harness.answered(Kept::Done);
+    harness.answered(KvReply::Done);
     assert_eq!(harness.node.view().job.unwrap().maps_completed, 1);
     assert_eq!(harness.said(), [Message::Reported { call }]);
     harness.hear(worker(1), report);
@@ -214,7 +214,7 @@ fn no_second_job_is_taken_while_the_first_one_has_no_number_yet() {
     harness.submit(&super::job(Program::InvertedIndex, 1));
     assert!(harness.noted(Note::JobRunning) && harness.kept().is_empty());
     assert_eq!(harness.outputs(), [Output::Refused(Refused::Running { job: JobId(1) })]);
-    harness.answered(Kept::Done);
+    harness.answered(KvReply::Done);
     assert!(harness.outputs().contains(&Output::Accepted { job: JobId(1) }));
     assert_eq!(harness.node.view().jobs, 1);
 }
@@ -239,11 +239,11 @@ fn a_refused_change_or_a_later_epoch_deposes() {
         if deposed_by_message {
             harness.hear(OTHER, Message::Alive { epoch: 2 });
         } else {
-            harness.answered(Kept::NotEqual);
+            harness.answered(KvReply::NotEqual);
         }
         assert!(harness.noted(Note::Deposed));
         if deposed_by_message {
-            harness.answered(Kept::NotEqual);
+            harness.answered(KvReply::NotEqual);
         }
         assert!(harness.outputs().contains(&Output::Refused(Refused::NotInCharge)), "its job is nobody's");
         let view = harness.node.view();
@@ -264,18 +264,18 @@ fn attempts_of_another_epoch_have_other_numbers() {
     let recipe = harness.claims();
     assert!(!recipe.contains("Ishmael"), "the texts are in the shared file system");
     served(&mut harness, &mut store);
-    let [Keep::Change { value: state, .. }] = &harness.kept()[..] else { panic!("the job is loaded") };
+    let [KvRequest::Change { value: state, .. }] = &harness.kept()[..] else { panic!("the job is loaded") };
     let state = state.clone();
-    harness.answered(Kept::Done);
-    harness.answered(Kept::Done);
+    harness.answered(KvReply::Done);
+    harness.answered(KvReply::Done);
     assert_eq!(harness.given(1, 1), Some((TaskId::map(0), 1)));
 
     let mut other = Harness::<Coordinator>::new(&Config { id: OTHER, ..shared() });
     other.hear(COORDINATOR, Message::Alive { epoch: 1 });
     other.ring(Timer::TakeOver);
-    other.answered(Kept::Value(Some(state)));
-    other.answered(Kept::Value(Some(recipe)));
-    other.answered(Kept::Done);
+    other.answered(KvReply::Value(Some(state)));
+    other.answered(KvReply::Value(Some(recipe)));
+    other.answered(KvReply::Done);
     let view = other.node.view();
     assert_eq!((view.epoch, view.job.map(|job| (job.id, job.stage))), (2, Some((JobId(1), Stage::Map))));
     assert_eq!(other.given(2, 1), Some((TaskId::map(0), 100_001)));
@@ -290,10 +290,10 @@ fn a_job_that_died_while_it_was_loaded_is_told_dead_by_whoever_is_in_charge_unti
     harness.hear(OTHER, Message::Alive { epoch: 1 });
     harness.ring(Timer::TakeOver);
     let begun = Shared { epoch: 1, jobs: 1, died: None, job: Some(SharedJob::new(JobId(1), Time(5))) };
-    harness.answered(Kept::Value(Some(begun.text())));
-    let [Keep::Change { value, .. }] = &harness.kept()[..] else { panic!("it takes over") };
+    harness.answered(KvReply::Value(Some(begun.text())));
+    let [KvRequest::Change { value, .. }] = &harness.kept()[..] else { panic!("it takes over") };
     let value = value.clone();
-    harness.answered(Kept::Done);
+    harness.answered(KvReply::Done);
     assert!(harness.noted(Note::JobDied));
     assert_eq!(harness.node.view().died, Some(JobId(1)));
 
@@ -304,10 +304,10 @@ fn a_job_that_died_while_it_was_loaded_is_told_dead_by_whoever_is_in_charge_unti
     assert!(!next.noted(Note::JobDied), "that has been said");
     assert_eq!(next.node.view().died, Some(JobId(1)));
     next.submit(&super::job(Program::WordCount, 1));
-    next.answered(Kept::Done);
+    next.answered(KvReply::Done);
     assert_eq!(next.node.view().died, None);
     assert!(
-        matches!(&next.kept()[..], [Keep::Put { .. }, Keep::Delete { key }] if **key == *"mapreduce/job-1")
+        matches!(&next.kept()[..], [KvRequest::Put { .. }, KvRequest::Delete { key }] if **key == *"mapreduce/job-1")
     );
 }
 
@@ -320,8 +320,8 @@ fn whoever_can_keep_nothing_no_longer_says_that_it_is_in_charge() {
         harness.ring(Timer::Alive);
         assert_eq!(harness.said().contains(&Message::Alive { epoch: 1 }), says_so, "after {seconds} s");
     }
-    harness.answered(Kept::Done);
-    harness.answered(Kept::Done);
+    harness.answered(KvReply::Done);
+    harness.answered(KvReply::Done);
     harness.ring(Timer::Alive);
     assert!(harness.said().contains(&Message::Alive { epoch: 1 }));
 }
@@ -338,7 +338,7 @@ fn the_stores_silence_counts_from_its_last_answer_whatever_is_asked_meanwhile() 
     harness.at += Span::secs(3);
     served(&mut harness, &mut Harness::new(&config()));
     assert!(!says_so(&mut harness), "the second request is new, but the first is not");
-    harness.answered(Kept::Done);
+    harness.answered(KvReply::Done);
     assert!(says_so(&mut harness));
     harness.at += Span::secs(3);
     assert!(!says_so(&mut harness));
@@ -353,9 +353,9 @@ fn a_stored_job_that_a_client_has_overwritten_dies_with_its_coordinator() {
         let mut harness = Harness::<Coordinator>::new(&shared());
         harness.hear(OTHER, Message::Alive { epoch: 1 });
         harness.ring(Timer::TakeOver);
-        harness.answered(Kept::Value(Some(state.text())));
-        harness.answered(Kept::Value(Some(description.into())));
-        harness.answered(Kept::Done);
+        harness.answered(KvReply::Value(Some(state.text())));
+        harness.answered(KvReply::Value(Some(description.into())));
+        harness.answered(KvReply::Done);
         assert_eq!(harness.node.view().died, Some(JobId(1)));
     }
 }

@@ -15,11 +15,13 @@ use crate::protocols::mapreduce::compute::{Compute, Computed};
 use crate::protocols::mapreduce::config::{Config, Disks, Timer};
 use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::job::{File, FileName, Phase, Recipe};
-use crate::protocols::mapreduce::message::{Assignment, Call, Ending, FileOutcome, FileRequest, Move};
+use crate::protocols::mapreduce::message::{
+    Assignment, AttemptOutcome, Call, FileOutcome, FileRequest, Move,
+};
 use crate::protocols::mapreduce::note::Note;
 use crate::protocols::mapreduce::rules::Rule;
 use crate::protocols::mapreduce::script::Failure;
-use crate::protocols::mapreduce::view::Doing;
+use crate::protocols::mapreduce::view::Activity;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -152,7 +154,7 @@ impl Worker {
                 self.write_chunk(file, chunk.saturating_add(1), out);
             }
             (Stage::Renaming(counters), FileRequest::Rename { .. }, FileOutcome::Done) => {
-                let ending = Ending::Completed(Rc::clone(counters));
+                let ending = AttemptOutcome::Completed(Rc::clone(counters));
                 self.report(ending, out);
             }
             // A map's input or one of this attempt's own files is missing.
@@ -231,7 +233,7 @@ impl Worker {
         let output = match outcome {
             Ok(output) => output.clone(),
             Err(failure) => {
-                let ending = Ending::Failed(failure.clone());
+                let ending = AttemptOutcome::Failed(failure.clone());
                 return self.report(ending, out);
             }
         };
@@ -258,7 +260,7 @@ impl Worker {
         writing.complete += 1;
         if writing.complete as usize == writing.output.files.len() {
             if writing.in_place {
-                let ending = Ending::Completed(Rc::clone(&writing.output.counters));
+                let ending = AttemptOutcome::Completed(Rc::clone(&writing.output.counters));
                 self.report(ending, out);
             } else {
                 self.rename(out);
@@ -280,7 +282,7 @@ impl Worker {
         });
         let moves = moves.collect();
         let counters = Rc::clone(&writing.output.counters);
-        let ending = Ending::Completed(Rc::clone(&counters));
+        let ending = AttemptOutcome::Completed(Rc::clone(&counters));
         self.set_stage(Stage::Renaming(counters));
         self.send_write_request(FileRequest::Rename { moves }, out);
         if !self.config.rules.has(Rule::ReportAfterRename) {
@@ -288,7 +290,7 @@ impl Worker {
         }
     }
 
-    pub(super) fn report(&mut self, ending: Ending, out: &mut impl Outbox<Worker>) {
+    pub(super) fn report(&mut self, ending: AttemptOutcome, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
         let &Assignment { job, task, attempt, .. } = assignment;
         self.set_stage(Stage::Reporting);
@@ -312,7 +314,7 @@ impl Worker {
         let Some(source) = assignment.sources.get(map as usize).copied().flatten() else { return };
         out.note(Note::SourceSilent);
         self.calls.forget();
-        self.report(Ending::Unread { map, attempt: source.attempt }, out);
+        self.report(AttemptOutcome::Unread { map, attempt: source.attempt }, out);
     }
 
     /// Abandons the attempt without a report, because a file that it needs is gone. The worker asks for a new task later.
@@ -391,26 +393,26 @@ impl State {
     }
 
     /// Returns the current activity, for the worker's view.
-    pub(super) fn doing(&self) -> Doing {
+    pub(super) fn doing(&self) -> Activity {
         match self {
-            State::Asking => Doing::Asking,
-            State::Waiting => Doing::Waiting,
-            State::Resting => Doing::Resting,
-            State::Gone => Doing::Gone,
+            State::Asking => Activity::Asking,
+            State::Waiting => Activity::Waiting,
+            State::Resting => Activity::Resting,
+            State::Gone => Activity::Gone,
             State::Attempting(Attempt { stage, .. }) => match stage {
                 Stage::Reading(reading) => {
-                    Doing::Reading { got: reading.received_chunks, of: reading.known_chunks }
+                    Activity::Reading { got: reading.received_chunks, of: reading.known_chunks }
                 }
                 Stage::Working { bytes, outcome } => {
                     let records = outcome.as_ref().map_or(0, |output| output.records);
-                    Doing::Working { bytes: *bytes, records }
+                    Activity::Working { bytes: *bytes, records }
                 }
                 Stage::Writing(writing) => {
                     let of = u32::try_from(writing.output.files.len()).unwrap_or(u32::MAX);
-                    Doing::Writing { complete: writing.complete, of }
+                    Activity::Writing { complete: writing.complete, of }
                 }
-                Stage::Renaming(_) => Doing::Renaming,
-                Stage::Reporting => Doing::Reporting,
+                Stage::Renaming(_) => Activity::Renaming,
+                Stage::Reporting => Activity::Reporting,
             },
         }
     }

@@ -4,7 +4,7 @@ use super::Worker;
 use super::attempt::Stage;
 use crate::protocols::mapreduce::calls::Question;
 use crate::protocols::mapreduce::job::{File, FileName, Phase};
-use crate::protocols::mapreduce::message::{Call, Ending, FileRequest};
+use crate::protocols::mapreduce::message::{AttemptOutcome, Call, FileRequest};
 use alloc::vec::Vec;
 
 /// How far an attempt has come.
@@ -48,8 +48,9 @@ impl Worker {
                 progress.bytes_to_write = writing.output.files.iter().map(|file| file.len).sum();
             }
             Stage::Reporting => {
-                let is_unread =
-                    |question| matches!(question, &Question::Report { ending: Ending::Unread { .. }, .. });
+                let is_unread = |question| {
+                    matches!(question, &Question::Report { ending: AttemptOutcome::Unread { .. }, .. })
+                };
                 progress.has_given_up = calls.open().any(is_unread);
             }
             Stage::Working { .. } | Stage::Renaming(_) => {}

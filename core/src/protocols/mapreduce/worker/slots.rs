@@ -10,7 +10,7 @@ use crate::node::{Files, Input, NodeId, Outbox};
 use crate::protocols::mapreduce::calls::Calls;
 use crate::protocols::mapreduce::locality::Replicas;
 use crate::protocols::mapreduce::message::JobStatus;
-use crate::protocols::mapreduce::{Assignment, Doing, FileRequest, Message, Rule, Timer};
+use crate::protocols::mapreduce::{Activity, Assignment, FileRequest, Message, Rule, Timer};
 use alloc::rc::Rc;
 
 /// The slot for reduce tasks, and what the coordinator has sent.
@@ -75,7 +75,7 @@ impl Worker {
         }
     }
 
-    pub(super) fn reduce_beside_map(&self) -> Option<Rc<(Assignment, Doing)>> {
+    pub(super) fn reduce_beside_map(&self) -> Option<Rc<(Assignment, Activity)>> {
         let reduce = &self.paper.as_ref().filter(|_| self.state.attempt().is_some())?.state;
         Some(Rc::new((reduce.attempt()?.assignment.clone(), reduce.doing())))
     }

@@ -11,7 +11,7 @@ use splitbrain::node::{Files, Node, NodeId};
 use splitbrain::protocols::mapreduce::Message::{File as FileMessage, FileReply};
 use splitbrain::protocols::mapreduce::worker::Progress;
 use splitbrain::protocols::mapreduce::{
-    self, CoordinatorRole, Disks, Doing, Engine, File, FileName, FileOutcome, FileRequest, JobId, JobView,
+    self, Activity, CoordinatorRole, Disks, Engine, File, FileName, FileOutcome, FileRequest, JobId, JobView,
     Phase, Program, Rules, StoreView, StoredFile, TaskId, TaskState,
 };
 use splitbrain::sim::{Armed, Gate, World};
@@ -51,7 +51,7 @@ struct Clock {
 pub(super) struct Running {
     pub(super) task: TaskId,
     pub(super) attempt: u32,
-    pub(super) doing: Doing,
+    pub(super) doing: Activity,
     pub(super) progress: Progress,
     /// The timer of its computing time.
     pub(super) work: Option<Armed>,
@@ -117,7 +117,8 @@ impl Snapshot {
             .filter_map(|(worker, phase)| Some((worker, running(world, worker, phase, &view)?)))
             .collect();
         let has_renamed = |running: &Running| {
-            running.task.phase == Phase::Map && matches!(running.doing, Doing::Renaming | Doing::Reporting)
+            running.task.phase == Phase::Map
+                && matches!(running.doing, Activity::Renaming | Activity::Reporting)
         };
         let unreported = running.iter().filter(|(_, running)| has_renamed(running));
         let unreported = unreported.map(|(worker, running)| (running.task.number, *worker)).collect();

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use splitbrain::cluster::attempts::End;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::locality::Locality;
-use splitbrain::protocols::mapreduce::{Doing, File, Phase, Rule, Task, TaskId, TaskState};
+use splitbrain::protocols::mapreduce::{Activity, File, Phase, Rule, Task, TaskId, TaskState};
 use splitbrain_web::job::stage;
 use splitbrain_web::moment::Micros;
 use std::collections::BTreeMap;
@@ -293,8 +293,8 @@ impl Tasks {
             self.task(*task).and_then(|task| task.output.as_ref()).map_or(0, |output| output.bytes);
         let Some(attempt) = self.attempt(*task, running.attempt) else { return };
         let (done, total) = match running.doing {
-            Doing::Reading { .. } => (progress.bytes_read, input_bytes.max(progress.bytes_read)),
-            Doing::Writing { .. } => {
+            Activity::Reading { .. } => (progress.bytes_read, input_bytes.max(progress.bytes_read)),
+            Activity::Writing { .. } => {
                 let in_place = if job.rules().has(Rule::AtomicRename) { 0 } else { written_in_place };
                 let written = attempt.temporary.as_ref().map_or(in_place, |files| files.bytes);
                 (written.min(progress.bytes_to_write), progress.bytes_to_write)
@@ -314,7 +314,7 @@ impl Tasks {
             files.abandoned = false;
         }
         attempt.transfers.extend(running.transfers.iter().filter_map(|&(flight, file)| {
-            let is_writing = matches!(running.doing, Doing::Writing { .. });
+            let is_writing = matches!(running.doing, Activity::Writing { .. });
             let part = match file {
                 File::Split(_) | File::Output(_) if task.phase == Phase::Map => 0,
                 File::Intermediate { map, .. } if task.phase == Phase::Reduce => map,
@@ -348,7 +348,7 @@ impl Tasks {
         let mut read_by_running: BTreeMap<TaskId, u64> = BTreeMap::new();
         for running in job.running.iter().filter(|running| !running.progress.has_given_up) {
             let read = match running.doing {
-                Doing::Reading { .. } => running.progress.bytes_read,
+                Activity::Reading { .. } => running.progress.bytes_read,
                 _ => self.input_bytes(job, running.task),
             };
             let most = read_by_running.entry(running.task).or_default();

@@ -25,7 +25,7 @@ use crate::protocols::mapreduce::job::{Job, JobError, JobId, TaskId};
 use crate::protocols::mapreduce::message::Message;
 use crate::protocols::mapreduce::note::Note;
 use crate::protocols::mapreduce::replicated_state::{
-    Event, Keep, Kept, Proposal, STATE, Shared, SharedJob, job_key,
+    Event, KvReply, KvRequest, Proposal, STATE, Shared, SharedJob, job_key,
 };
 use crate::protocols::mapreduce::rules::Rule;
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
@@ -179,7 +179,7 @@ impl Coordinator {
     }
 
     fn store_job(&mut self, at: Time, number: u32, job: &Job, out: &mut impl Outbox<Coordinator>) {
-        let put = Keep::Put { key: job_key(JobId(number)), value: job_json(job).into() };
+        let put = KvRequest::Put { key: job_key(JobId(number)), value: job_json(job).into() };
         self.ask_store(at, put, StoreRequest::WriteJob, out);
     }
 
@@ -207,13 +207,22 @@ impl Coordinator {
             (value, shared) = replica.shared.after_events(at, &events, reduces, &self.config);
         }
         // `Change` is a compare-and-set. It fails if another coordinator has written the state since this one last saw it.
-        let change =
-            Keep::Change { key: STATE.into(), expected: replica.stored_value.clone(), value: value.clone() };
+        let change = KvRequest::Change {
+            key: STATE.into(),
+            expected: replica.stored_value.clone(),
+            value: value.clone(),
+        };
         self.ask_store(at, change, StoreRequest::Change { value, shared, events }, out);
     }
 
     /// Sends the request `keep` to the replicated store, and remembers in `asked` what its answer will mean.
-    fn ask_store(&mut self, at: Time, keep: Keep, asked: StoreRequest, out: &mut impl Outbox<Coordinator>) {
+    fn ask_store(
+        &mut self,
+        at: Time,
+        keep: KvRequest,
+        asked: StoreRequest,
+        out: &mut impl Outbox<Coordinator>,
+    ) {
         out.output(Output::Keep(keep));
         self.replica.silent_since.get_or_insert(at);
         self.replica.open_requests.push_back(asked);
@@ -232,7 +241,7 @@ impl Coordinator {
                     self.store_job(at, number, job, out);
                 }
                 if let Some(before) = number.checked_sub(1).filter(|&before| before > 0) {
-                    let delete = Keep::Delete { key: job_key(JobId(before)) };
+                    let delete = KvRequest::Delete { key: job_key(JobId(before)) };
                     self.ask_store(at, delete, StoreRequest::WriteJob, out);
                 }
             }
@@ -257,22 +266,29 @@ impl Coordinator {
 
     /// Handles the replicated store's answer to the oldest open request: continues a take-over, or applies the events that were recorded.
     /// If the store refused a change, this coordinator goes on standby.
-    pub(super) fn handle_store_answer(&mut self, at: Time, kept: &Kept, out: &mut impl Outbox<Coordinator>) {
+    pub(super) fn handle_store_answer(
+        &mut self,
+        at: Time,
+        kept: &KvReply,
+        out: &mut impl Outbox<Coordinator>,
+    ) {
         let Some(asked) = self.replica.open_requests.pop_front() else { return };
         self.replica.silent_since = (!self.replica.open_requests.is_empty()).then_some(at);
         match (asked, kept) {
             // A take-over has three steps: read the state, read the job, and write the state with the next epoch.
-            (StoreRequest::ReadState, Kept::Value(value)) => self.handle_state_read(at, value.as_ref(), out),
-            (StoreRequest::ReadJob, Kept::Value(value)) => {
+            (StoreRequest::ReadState, KvReply::Value(value)) => {
+                self.handle_state_read(at, value.as_ref(), out)
+            }
+            (StoreRequest::ReadJob, KvReply::Value(value)) => {
                 let read = value.as_ref().and_then(|text| json::read(text).ok());
                 self.replica.stored_job = read.filter(|job: &Job| job.check_sizes().is_ok());
                 self.claim_next_epoch(at, out);
             }
-            (StoreRequest::TakeOver { value, shared }, Kept::Done) => {
+            (StoreRequest::TakeOver { value, shared }, KvReply::Done) => {
                 self.finish_take_over(at, value, shared, out)
             }
             // The events are recorded, so they count now.
-            (StoreRequest::Change { value, shared, events }, Kept::Done)
+            (StoreRequest::Change { value, shared, events }, KvReply::Done)
                 if self.replica.role == CoordinatorRole::InCharge =>
             {
                 (self.replica.stored_value, self.replica.shared) = (Some(value), shared);
@@ -317,7 +333,7 @@ impl Coordinator {
         if self.replica.role == CoordinatorRole::Standby {
             self.replica.role = CoordinatorRole::TakingOver;
             self.replica.has_heard_alive = false;
-            self.ask_store(at, Keep::Get { key: STATE.into() }, StoreRequest::ReadState, out);
+            self.ask_store(at, KvRequest::Get { key: STATE.into() }, StoreRequest::ReadState, out);
         }
     }
 
@@ -338,7 +354,7 @@ impl Coordinator {
             // A job can be continued only if its inputs are `loaded` into the shared file system.
             Some(job) if job.loaded => {
                 let key = job_key(job.id);
-                self.ask_store(at, Keep::Get { key }, StoreRequest::ReadJob, out);
+                self.ask_store(at, KvRequest::Get { key }, StoreRequest::ReadJob, out);
             }
             _ => self.claim_next_epoch(at, out),
         }
@@ -361,7 +377,7 @@ impl Coordinator {
         }
         let value = shared.text();
         let (key, expected) = (STATE.into(), replica.stored_value.clone());
-        let change = Keep::Change { key, expected, value: value.clone() };
+        let change = KvRequest::Change { key, expected, value: value.clone() };
         self.ask_store(at, change, StoreRequest::TakeOver { value, shared }, out);
     }
 

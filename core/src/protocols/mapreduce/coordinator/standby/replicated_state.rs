@@ -18,9 +18,11 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
+pub use crate::compat::protocols::mapreduce_replicated_state::*;
+
 /// A request of a coordinator to the replicated store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub enum Keep {
+pub enum KvRequest {
     /// Read the value of a key.
     Get {
         /// The key.
@@ -51,7 +53,7 @@ pub enum Keep {
 
 /// An answer of the replicated store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Kept {
+pub enum KvReply {
     /// The value of the key, or `None` if the key does not exist.
     Value(Option<Rc<str>>),
     /// The change was made.

@@ -110,7 +110,7 @@ fn a_file_is_read_again_each_time_that_its_map_has_run_again_even_on_the_same_wo
         assert_eq!(worker.requested(), [(W2, of_map(0), 0)]);
     }
     worker.fetches(W2, "new", 1);
-    assert_eq!(worker.doing(), Doing::Working { bytes: pairs(&[("new", "1")]).len() as u64, records: 1 });
+    assert_eq!(worker.doing(), Activity::Working { bytes: pairs(&[("new", "1")]).len() as u64, records: 1 });
     assert_eq!(worker.output(), "new 1\n");
 }
 
@@ -131,7 +131,7 @@ fn a_missing_file_is_reported_only_if_the_coordinator_does_not_notice_in_time() 
         assert_eq!(worker.reported(), None);
         worker.ring(Timer::ReduceRetry);
     }
-    assert_eq!(worker.reported(), Some(Ending::Unread { map: 0, attempt: 1 }));
+    assert_eq!(worker.reported(), Some(AttemptOutcome::Unread { map: 0, attempt: 1 }));
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn a_report_of_unread_output_names_the_attempt_of_the_latest_status() {
     worker.fetches(W1, "sea", 1);
     worker.is_told_of_maps(4, &[on(W1), Some(Source { worker: W3, attempt: 2 })]);
     (0..=config().patience).for_each(|_| worker.ring(Timer::ReduceRetry));
-    assert_eq!(worker.reported(), Some(Ending::Unread { map: 1, attempt: 2 }));
+    assert_eq!(worker.reported(), Some(AttemptOutcome::Unread { map: 1, attempt: 2 }));
 }
 
 #[test]

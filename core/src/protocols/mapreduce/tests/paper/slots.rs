@@ -10,7 +10,7 @@ fn with_both_slots_reading() -> Harness<Worker> {
     worker
 }
 
-fn doing_in(worker: &Harness<Worker>, phase: Phase) -> Option<Doing> {
+fn doing_in(worker: &Harness<Worker>, phase: Phase) -> Option<Activity> {
     worker.node.view().attempt_in(phase).map(|(_, doing)| doing)
 }
 
@@ -81,11 +81,11 @@ fn a_map_and_a_reduce_task_run_side_by_side_and_each_slot_asks_for_its_next() {
     let (mut worker, mut store) = (with_both_slots_reading(), Harness::new(&config()));
     worker.reads(W3, &pairs(&[("sea", "1")]), 1);
     assert!(worker.timer(Timer::ReduceWork).is_some() && worker.timer(Timer::Work).is_none());
-    assert_eq!(doing_in(&worker, Phase::Map), Some(Doing::Reading { got: 0, of: 1 }));
+    assert_eq!(doing_in(&worker, Phase::Map), Some(Activity::Reading { got: 0, of: 1 }));
     worker.reads(W2, "whale", 1);
 
     for (timer, phase) in [(Timer::Work, Phase::Map), (Timer::ReduceWork, Phase::Reduce)] {
-        assert!(matches!(doing_in(&worker, phase), Some(Doing::Working { .. })));
+        assert!(matches!(doing_in(&worker, phase), Some(Activity::Working { .. })));
         worker.ring(timer);
         served(&mut worker, &mut store);
         let [Message::Report { call, task, .. }] = worker.said()[..] else { panic!("it reports") };
@@ -103,7 +103,7 @@ fn a_reduce_task_that_is_given_up_leaves_the_map_beside_it_alone() {
     worker.is_pinged(JobStatus { job: JobId(2), ..status(0, &[None]) });
     assert_eq!(doing_in(&worker, Phase::Reduce), None);
     worker.reads(W2, "whale", 1);
-    assert_eq!(doing_in(&worker, Phase::Map), Some(Doing::Working { bytes: 5, records: 1 }));
+    assert_eq!(doing_in(&worker, Phase::Map), Some(Activity::Working { bytes: 5, records: 1 }));
 }
 
 #[test]

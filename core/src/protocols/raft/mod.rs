@@ -100,23 +100,20 @@
 //! assert!(matches!(server.view().role, Role::Leader { .. }));
 //! ```
 
-pub mod members;
-pub mod log;
-pub mod message;
-pub mod host;
 pub mod node;
 mod election;
 mod replication;
 mod commitment;
-mod writes;
+pub mod message;
+pub mod log;
+mod membership_change;
+pub mod members;
 pub mod snapshot;
-mod read;
-mod prevote;
-mod transfer;
-mod change;
+pub mod host;
+pub mod view;
 pub mod rules;
 pub mod note;
-pub mod view;
+mod dissertation;
 mod guest_call;
 
 pub use crate::compat::protocols::raft::*;

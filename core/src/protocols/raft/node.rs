@@ -1,17 +1,16 @@
 //! The Raft server: its state (Figure 2), and the dispatch of each input to the rule that answers it. The rules
 //! themselves are in the neighbouring modules, such as `election` and `replication`.
 
+use super::dissertation::{Leadership, Writes};
 use super::host::{Config, File, HardState, Output, Request, Timer};
 use super::log::{Command, Index, Term};
 use super::members::Members;
 use super::message::{Appended, Message};
 use super::note::Note;
-use super::read::Leadership;
 use super::replication::Entries;
 use super::rules::Rule;
 use super::snapshot::{Chunk, Incoming, Snapshot};
 use super::view::{Progress, Receiving, Role, View, Vote};
-use super::writes::Writes;
 use crate::base::bytes::Bytes;
 use crate::base::time::Time;
 use crate::node::{FileOp, Files, Input, Node, NodeId, Outbox};

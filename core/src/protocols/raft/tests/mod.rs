@@ -11,11 +11,11 @@ mod commitment;
 mod persistence;
 #[cfg(splitbrain_unstable)]
 mod writes;
+mod membership_changes;
 mod snapshots;
 mod pre_votes;
 mod reads;
 mod transfers;
-mod changes;
 mod notes;
 mod switches;
 mod storm;

@@ -7,44 +7,44 @@
 //! With `parallel_write`, a leader sends entries while it writes them. A follower's answer then says nothing about the leader's
 //! disk, so the leader has a `match_index` for itself, which rises when its write is done (dissertation §10.2.1).
 
-use super::host::Config;
-use super::log::{Command, Index};
-use super::message::{Appended, Message};
-use super::node::Raft;
-use super::view::Role;
-#[cfg(splitbrain_unstable)]
-use super::{Note, Rule, Timer};
 #[cfg(splitbrain_unstable)]
 use crate::base::time::Span;
 use crate::node::{NodeId, Outbox};
+use crate::protocols::raft::host::Config;
+use crate::protocols::raft::log::{Command, Index};
+use crate::protocols::raft::message::{Appended, Message};
+use crate::protocols::raft::node::Raft;
+use crate::protocols::raft::view::Role;
+#[cfg(splitbrain_unstable)]
+use crate::protocols::raft::{Note, Rule, Timer};
 use alloc::collections::VecDeque;
 
 /// The writes that a server waits for. It stays empty while both settings are off.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Writes<C: Command> {
+pub(in crate::protocols::raft) struct Writes<C: Command> {
     /// The last log index in each write that is under way, oldest first.
     under_way: VecDeque<Index>,
     /// True if the log has changed since the latest write began.
-    pub(super) has_batch: bool,
+    pub(in crate::protocols::raft) has_batch: bool,
     /// On a follower: the acknowledgement that waits for the write of that batch, and its addressee.
     answer: Option<(NodeId, Message<C>)>,
 }
 
 impl<C: Command> Writes<C> {
-    pub(super) fn new() -> Writes<C> {
+    pub(in crate::protocols::raft) fn new() -> Writes<C> {
         Writes { under_way: VecDeque::new(), has_batch: false, answer: None }
     }
 
     /// Records that the whole log, which ends at `last_index`, is durable. An older write may have held a longer log, whose end was
     /// removed since. Its timer must not count for new entries at those indexes.
-    pub(super) fn all_durable(&mut self, last_index: Index) {
+    pub(in crate::protocols::raft) fn all_durable(&mut self, last_index: Index) {
         self.under_way.iter_mut().for_each(|index| *index = last_index);
     }
 }
 
 impl Config {
     /// Returns the setting `batching`, which is off without the switch.
-    pub(super) fn batches(&self) -> bool {
+    pub(in crate::protocols::raft) fn batches(&self) -> bool {
         #[cfg(splitbrain_unstable)]
         if self.batching {
             return true;
@@ -64,7 +64,7 @@ impl Config {
 
 impl<C: Command> Raft<C> {
     /// Saves the log now or, with batching, when the write that is under way is done.
-    pub(super) fn persist_in_batch(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn persist_in_batch(&mut self, out: &mut impl Outbox<Self>) {
         if self.config.batches() && !self.writes.under_way.is_empty() {
             self.writes.has_batch = true;
         } else {
@@ -73,13 +73,13 @@ impl<C: Command> Raft<C> {
     }
 
     /// Returns true if this server needs to know when its writes are done.
-    pub(super) fn follows_writes(&self) -> bool {
+    pub(in crate::protocols::raft) fn follows_writes(&self) -> bool {
         self.config.batches() || self.config.writes_in_parallel() && self.leads().is_some()
     }
 
     /// Records that the whole state has been given to the disk, and asks to be told when it is durable. From now on the host holds
     /// back the acknowledgement of the batch.
-    pub(super) fn write_begun(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn write_begun(&mut self, out: &mut impl Outbox<Self>) {
         self.writes.under_way.push_back(self.hard.log.last_index());
         self.writes.has_batch = false;
         #[cfg(splitbrain_unstable)]
@@ -94,7 +94,7 @@ impl<C: Command> Raft<C> {
 
     /// Handles the end of the oldest write: a leader counts its own copy, and the next batch is saved and sent.
     #[cfg(splitbrain_unstable)]
-    pub(super) fn write_done(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn write_done(&mut self, out: &mut impl Outbox<Self>) {
         let Some(index) = self.writes.under_way.pop_front() else { return out.note(Note::TimerOutOfPlace) };
         if let Role::Leader { progress } = &self.role
             && let Some(own) = progress.iter().position(|&(server, _)| server == self.config.id)
@@ -113,7 +113,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Returns true if this server, when it leads, is in its own `progress` list and counts itself only through that.
-    pub(super) fn has_own_match_index(&self) -> bool {
+    pub(in crate::protocols::raft) fn has_own_match_index(&self) -> bool {
         #[cfg(splitbrain_unstable)]
         if self.config.parallel_write && self.keeps(Rule::OwnEntryDurable) {
             return true;
@@ -122,7 +122,11 @@ impl<C: Command> Raft<C> {
     }
 
     /// Lets a leader's own `match_index` catch up if no write will raise it, as after an election.
-    pub(super) fn confirm_own_log(&mut self, match_index: Index, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn confirm_own_log(
+        &mut self,
+        match_index: Index,
+        out: &mut impl Outbox<Self>,
+    ) {
         if match_index < self.hard.log.last_index()
             && self.writes.under_way.is_empty()
             && !self.writes.has_batch
@@ -132,7 +136,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Returns the index of the last entry that a leader may send. Unless it writes in parallel, the write must come first.
-    pub(super) fn last_to_send(&self) -> Index {
+    pub(in crate::protocols::raft) fn last_to_send(&self) -> Index {
         if self.writes.has_batch && !self.config.writes_in_parallel() {
             self.writes.under_way.back().copied().unwrap_or(0)
         } else {
@@ -141,7 +145,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Sends the waiting entries to a follower that has acknowledged all others, so that it need not wait for the leader's disk.
-    pub(super) fn send_if_idle(&mut self, position: usize, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn send_if_idle(&mut self, position: usize, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &self.role else { return };
         let known = progress[position].1;
         if known.match_index + 1 == known.next_index && known.next_index <= self.last_to_send() {
@@ -150,7 +154,12 @@ impl<C: Command> Raft<C> {
     }
 
     /// Sends a follower's answer to AppendEntries. While a batch waits for its write, the acknowledgements wait too, and merge into one.
-    pub(super) fn send_answer(&mut self, leader: NodeId, answer: Message<C>, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn send_answer(
+        &mut self,
+        leader: NodeId,
+        answer: Message<C>,
+        out: &mut impl Outbox<Self>,
+    ) {
         let waits = self.writes.has_batch;
         #[cfg(splitbrain_unstable)]
         let waits = waits && self.keeps(Rule::BatchAnswerDurable);

@@ -5,19 +5,19 @@
 //! this. It costs one more round of messages and changes no server's term or vote. The other servers agree only if they
 //! hear no leader themselves.
 
-use super::log::{Command, Index, Term};
-use super::message::Message;
-use super::node::Raft;
-use super::note::Note;
-use super::rules::Rule;
-use super::view::Vote;
 use crate::node::{NodeId, Outbox};
+use crate::protocols::raft::log::{Command, Index, Term};
+use crate::protocols::raft::message::Message;
+use crate::protocols::raft::node::Raft;
+use crate::protocols::raft::note::Note;
+use crate::protocols::raft::rules::Rule;
+use crate::protocols::raft::view::Vote;
 use alloc::rc::Rc;
 
 impl<C: Command> Raft<C> {
     /// Starts a pre-vote because the election timer ran out: asks every other server whether it would vote for this
     /// one.
-    pub(super) fn canvass(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn canvass(&mut self, out: &mut impl Outbox<Self>) {
         self.leader = None;
         self.canvassed = Some(Rc::new(self.votes_asked()));
         self.reset_election_timer(out);
@@ -31,7 +31,7 @@ impl<C: Command> Raft<C> {
     /// Answers a pre-vote request: would this server vote for `candidate` in the term after `term`? The answer changes
     /// no state, so it does not bind this server later.
     /// `last` is the term and the index of the candidate's last entry.
-    pub(super) fn pre_vote_requested(
+    pub(in crate::protocols::raft) fn pre_vote_requested(
         &self,
         candidate: NodeId,
         term: Term,
@@ -57,7 +57,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Handles the reply to a pre-vote request that was sent in the term `asked_in`. Starts the election once a majority agrees.
-    pub(super) fn pre_vote_answered(
+    pub(in crate::protocols::raft) fn pre_vote_answered(
         &mut self,
         voter: NodeId,
         asked_in: Term,

@@ -12,21 +12,21 @@
 //! entry of its own term (§5.4.2). With the setting `no_op` it appends one as soon as it is elected. Otherwise reads wait
 //! for the first command, or the host sends the first read through the log as a command ([`Raft::can_read`]).
 
-use super::host::{Output, Timer};
-use super::log::{Command, Index};
-use super::members::Members;
-use super::node::Raft;
-use super::note::Note;
-use super::rules::Rule;
-use super::view::Role;
 use crate::base::time::{Span, Time};
 use crate::node::{NodeId, Outbox};
+use crate::protocols::raft::host::{Output, Timer};
+use crate::protocols::raft::log::{Command, Index};
+use crate::protocols::raft::members::Members;
+use crate::protocols::raft::node::Raft;
+use crate::protocols::raft::note::Note;
+use crate::protocols::raft::rules::Rule;
+use crate::protocols::raft::view::Role;
 use alloc::vec::Vec;
 
 /// The leader's evidence that it still leads: answered rounds, waiting reads, the lease and a running transfer. It is
 /// reset at the beginning and at the end of each leadership.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Leadership {
+pub(in crate::protocols::raft) struct Leadership {
     /// When this leadership began.
     since: Time,
     /// The last round that each follower has answered, and when the answer came.
@@ -39,16 +39,16 @@ pub(super) struct Leadership {
     /// The earliest round that a read waits for. It spares each new read a look at all the others.
     awaited: Option<u64>,
     /// The end of the lease, on this server's clock.
-    pub(super) lease: Option<Time>,
+    pub(in crate::protocols::raft) lease: Option<Time>,
     /// The latest round at the time of the last quorum check.
     checked: u64,
     /// The change of members that begins as soon as the new servers hold the log.
-    pub(super) change: Option<Members>,
+    pub(in crate::protocols::raft) change: Option<Members>,
     /// The server that this leader is handing leadership to.
-    pub(super) transfer: Option<NodeId>,
+    pub(in crate::protocols::raft) transfer: Option<NodeId>,
     /// True if this leader has told another server to take over. That message may arrive late, so the other server may
     /// win an election at any time from then on.
-    pub(super) handed_over: bool,
+    pub(in crate::protocols::raft) handed_over: bool,
 }
 
 /// A read that waits until a majority has answered this round and the leader has committed an entry of its own term.
@@ -72,7 +72,7 @@ impl<C: Command> Raft<C> {
 
     /// Handles the host's request to read its state machine. A leader queues the read until a heartbeat round or its lease confirms it;
     /// other servers answer `NotLeader`. `read` is the host's number for the request, which the answer repeats.
-    pub(super) fn read(&mut self, read: u64, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn read(&mut self, read: u64, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = self.role else {
             out.note(Note::ReadWithoutLeading);
             return out.output(Output::NotLeader { leader: self.leader });
@@ -103,7 +103,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Advances the number of the heartbeat round and, with leases, records when the round began. The caller sends the heartbeats.
-    pub(super) fn begin_round(&mut self) {
+    pub(in crate::protocols::raft) fn begin_round(&mut self) {
         self.round = self.round.saturating_add(1);
         // `lease_drift`, the bound on clock drift, is set only if leases are on.
         if self.config.lease_drift.is_some() {
@@ -116,7 +116,12 @@ impl<C: Command> Raft<C> {
 
     /// Records that a follower has answered a message of this round in the current term, so it had adopted no higher term by then. If that
     /// completes a majority, renews the lease and answers the reads that waited for the round.
-    pub(super) fn heard_from_follower(&mut self, follower: NodeId, round: u64, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn heard_from_follower(
+        &mut self,
+        follower: NodeId,
+        round: u64,
+        out: &mut impl Outbox<Self>,
+    ) {
         let answered = &mut self.leadership.answered;
         match answered.iter_mut().find(|(peer, ..)| *peer == follower) {
             Some((_, last, _)) if *last >= round => return,
@@ -173,7 +178,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Returns true if this leader's lease guarantees that no other server can be elected now.
-    pub(super) fn holds_lease(&self) -> bool {
+    pub(in crate::protocols::raft) fn holds_lease(&self) -> bool {
         let Leadership { lease, transfer, handed_over, .. } = &self.leadership;
         // Servers vote in a transfer's election in spite of the lease, so the lease guarantees nothing once a transfer has begun.
         let given_up = (transfer.is_some() || *handed_over) && self.keeps(Rule::LeaseEndsAtTransfer);
@@ -192,7 +197,7 @@ impl<C: Command> Raft<C> {
 
     /// Tells the host which waiting reads it may answer now. This server has applied all entries that it knows to be
     /// committed. They include every entry that was committed when these reads arrived.
-    pub(super) fn serve_reads(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn serve_reads(&mut self, out: &mut impl Outbox<Self>) {
         if self.leadership.awaited.is_none_or(|round| round > self.leadership.confirmed) || !self.can_read() {
             return;
         }
@@ -206,7 +211,7 @@ impl<C: Command> Raft<C> {
 
     /// Gives up everything that depends on leadership when this server stops leading: waiting reads, the lease, a
     /// transfer and their timers.
-    pub(super) fn lose_standing(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn lose_standing(&mut self, out: &mut impl Outbox<Self>) {
         for &Read { read, .. } in &self.leadership.reads {
             out.output(Output::ReadLost { read });
         }
@@ -222,7 +227,7 @@ impl<C: Command> Raft<C> {
     /// Returns true if this server has reason to believe that there is a leader. A follower or candidate believes it
     /// for the shortest election timeout after it heard a leader, by its own clock. A leader believes it of itself; if
     /// leases are on, only while its lease lasts.
-    pub(super) fn hears_a_leader(&self) -> bool {
+    pub(in crate::protocols::raft) fn hears_a_leader(&self) -> bool {
         match self.role {
             Role::Leader { .. } => self.config.lease_drift.is_none() || self.holds_lease(),
             _ => self.heard_at.is_some_and(|heard| self.now.since(heard) < self.config.election_timeout.0),
@@ -231,7 +236,7 @@ impl<C: Command> Raft<C> {
 
     /// Returns true if this server must not support an election of `candidate` now. Either a leader's lease, possibly its own, depends on
     /// that (dissertation §6.4.1), or the candidate may not be a member and there is a working leader (`is_guarded`).
-    pub(super) fn owes_a_leader(&self, candidate: NodeId) -> bool {
+    pub(in crate::protocols::raft) fn owes_a_leader(&self, candidate: NodeId) -> bool {
         let lends = self.config.lease_drift.is_some() && self.keeps(Rule::LeaseRefusesVotes);
         lends && self.hears_a_leader() || self.is_guarded(candidate)
     }
@@ -259,7 +264,7 @@ impl<C: Command> Raft<C> {
 
     /// Checks that a majority has answered this leader since the last check, one election timeout ago. If not, the
     /// leader steps down, so that its clients look for another leader (dissertation §6.2).
-    pub(super) fn look_for_quorum(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn look_for_quorum(&mut self, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = self.role else {
             return out.note(Note::TimerOutOfPlace);
         };
@@ -274,7 +279,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// With `check_quorum` on, sets the timer after which the leader checks that a majority still answers it.
-    pub(super) fn set_quorum_timer(&self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn set_quorum_timer(&self, out: &mut impl Outbox<Self>) {
         if self.config.check_quorum {
             let (_, longest) = self.config.election_timeout;
             out.set_timer(Timer::Quorum, (longest, longest));
@@ -282,7 +287,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Resets the evidence of leadership at the start of a term. Answers to rounds of earlier terms do not count.
-    pub(super) fn begin_standing(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn begin_standing(&mut self, out: &mut impl Outbox<Self>) {
         let (since, round) = (self.now, self.round);
         self.leadership = Leadership { since, confirmed: round, checked: round, ..Leadership::default() };
         self.set_quorum_timer(out);

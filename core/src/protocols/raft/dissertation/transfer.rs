@@ -6,19 +6,19 @@
 //!
 //! A parameter `position` is the index of a follower in the leader's `progress` list.
 
-use super::host::{Output, Timer};
-use super::log::{Command, Term};
-use super::message::Message;
-use super::node::Raft;
-use super::note::Note;
-use super::rules::Rule;
-use super::view::Role;
 use crate::node::{NodeId, Outbox};
+use crate::protocols::raft::host::{Output, Timer};
+use crate::protocols::raft::log::{Command, Term};
+use crate::protocols::raft::message::Message;
+use crate::protocols::raft::node::Raft;
+use crate::protocols::raft::note::Note;
+use crate::protocols::raft::rules::Rule;
+use crate::protocols::raft::view::Role;
 
 impl<C: Command> Raft<C> {
     /// Begins to hand leadership to the server `to`, at the host's request: sends it the missing entries, and limits the time for this. A
     /// server that does not lead answers `NotLeader`.
-    pub(super) fn transfer(&mut self, to: NodeId, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn transfer(&mut self, to: NodeId, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &self.role else {
             out.note(Note::TransferWithoutLeading);
             return out.output(Output::NotLeader { leader: self.leader });
@@ -39,7 +39,11 @@ impl<C: Command> Raft<C> {
 
     /// Tells the chosen server to start an election once it holds the leader's whole log. Before that it could lose the
     /// election, because its log must be at least as up to date as those of its voters (§5.4.1).
-    pub(super) fn hand_over_if_ready(&mut self, position: usize, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn hand_over_if_ready(
+        &mut self,
+        position: usize,
+        out: &mut impl Outbox<Self>,
+    ) {
         let Role::Leader { progress } = &self.role else { return };
         let (follower, known) = progress[position];
         if self.leadership.transfer == Some(follower) && known.match_index == self.hard.log.last_index() {
@@ -50,7 +54,7 @@ impl<C: Command> Raft<C> {
     }
 
     /// Ends a transfer that took too long, so that this leader accepts commands again.
-    pub(super) fn transfer_timed_out(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn transfer_timed_out(&mut self, out: &mut impl Outbox<Self>) {
         match self.leadership.transfer.take() {
             Some(_) => out.note(Note::TransferAbandoned),
             None => out.note(Note::TimerOutOfPlace),
@@ -59,7 +63,12 @@ impl<C: Command> Raft<C> {
 
     /// Handles the leader's TimeoutNow message: starts an election at once, without waiting for the election timer.
     /// `newer` is true if this server has just adopted the message's term and has not saved it yet.
-    pub(super) fn told_to_stand(&mut self, term: Term, newer: bool, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn told_to_stand(
+        &mut self,
+        term: Term,
+        newer: bool,
+        out: &mut impl Outbox<Self>,
+    ) {
         if newer {
             self.persist(out);
         }

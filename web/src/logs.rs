@@ -93,7 +93,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let row = |server: NodeId| {
         let state = durable(world, server);
         let (disk, is_guest) =
-            (state.map_or(&empty_log, |state| &state.log), state.is_some_and(HardState::is_hosted));
+            (state.map_or(&empty_log, |state| &state.log), state.is_some_and(HardState::is_saved_by_guest));
         let (log, commit_index, last_applied) = match world.view(server) {
             Some(View::Server(view)) => (&view.raft.log, view.raft.commit_index, view.last_applied),
             _ => (disk, 0, 0),
@@ -106,7 +106,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             last_index: log.last_index(),
             commit_index,
             last_applied,
-            durable_index: if is_guest { log.last_index() } else { log.agreed(disk) },
+            durable_index: if is_guest { log.last_index() } else { log.last_common_index(disk) },
             entries: log
                 .range(after, upto)
                 .into_iter()
@@ -114,7 +114,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
                 .collect(),
             // `loss.log` is the whole log before its last loss. The entries that the log has now are left out of it.
             lost: losses.of(server).and_then(|loss| {
-                let lost_entries = loss.log.range(log.agreed(&loss.log).max(after), upto);
+                let lost_entries = loss.log.range(log.last_common_index(&loss.log).max(after), upto);
                 (!lost_entries.is_empty()).then(|| Lost {
                     at: loss.moment.at.0,
                     step: loss.moment.step,

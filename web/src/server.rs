@@ -142,8 +142,8 @@ impl Durable {
     /// Converts the state on a disk for the page. A server that has never written has the initial state.
     pub(crate) fn of(state: Option<&HardState<Command>>) -> Durable {
         Durable {
-            // `is_hosted` is true if a user's own Raft saved this state, in a format that only that program can read.
-            known: !state.is_some_and(HardState::is_hosted),
+            // `is_saved_by_guest` is true if a user's own Raft saved this state, in a format that only that program can read.
+            known: !state.is_some_and(HardState::is_saved_by_guest),
             term: state.map_or(0, |state| state.current_term.0),
             voted_for: state.and_then(|state| state.voted_for),
             last_index: state.map_or(0, |state| state.log.last_index()),

@@ -1,6 +1,6 @@
 //! Majorities at one moment: the current members of the Raft cluster, and which servers can reach a majority of them.
 //!
-//! `Members::decide` returns true if the given servers are a majority: during a joint change, of both the old and the new members.
+//! `Members::is_majority` returns true if the given servers are a majority: during a joint change, of both the old and the new members.
 
 use super::member::{Content, File, Member, MemberConfig};
 use super::roster::{Roster, leader, server};
@@ -114,8 +114,8 @@ impl<'a> Quorum<'a> {
             };
             Some(node) != leader
                 && !keeps_leader(node)
-                && members.contain(node)
-                && members.decide(&mut members.all().into_iter().filter(votes))
+                && members.contains(node)
+                && members.is_majority(&mut members.all().into_iter().filter(votes))
         };
         self.roster.servers().find(can_win)
     }
@@ -142,7 +142,7 @@ impl<'a> Quorum<'a> {
             let may_vote_for_it = |&node: &NodeId| {
                 voted(node).map_or_else(|| self.could_get_vote(candidate, node), |to| to == candidate)
             };
-            self.members.decide(&mut all.iter().copied().filter(may_vote_for_it))
+            self.members.is_majority(&mut all.iter().copied().filter(may_vote_for_it))
         };
         (self.is_split(&votes) && !votes.iter().any(|&(_, candidate)| can_win(candidate)))
             .then_some((term, votes))
@@ -159,15 +159,15 @@ impl<'a> Quorum<'a> {
 
     /// Returns true if this server can exchange messages with a majority of the members.
     pub fn reaches(&self, node: NodeId) -> bool {
-        self.members.decide(&mut self.reached(node).into_iter())
+        self.members.is_majority(&mut self.reached(node).into_iter())
     }
 
     /// Returns true if a majority has voted, but no candidate has a majority. Each vote is a pair of voter and candidate.
     pub fn is_split(&self, votes: &[(NodeId, NodeId)]) -> bool {
         let voters_for =
             |candidate| votes.iter().filter(move |(_, voted)| *voted == candidate).map(|&(voter, _)| voter);
-        self.members.decide(&mut votes.iter().map(|&(voter, _)| voter))
-            && !votes.iter().any(|&(_, candidate)| self.members.decide(&mut voters_for(candidate)))
+        self.members.is_majority(&mut votes.iter().map(|&(voter, _)| voter))
+            && !votes.iter().any(|&(_, candidate)| self.members.is_majority(&mut voters_for(candidate)))
     }
 
     /// Returns the server with the best chance to commit: the leader, or else one that reaches a majority, or else the one that

@@ -4,6 +4,24 @@
 pub use crate::addons::workshop::scripted;
 
 pub(crate) mod raft {
+    use crate::node::NodeId;
+    use crate::protocols::raft::{Command, HardState, Index, Log, Members};
+
+    impl Members {
+        renamed_methods! {
+            fn decide(self: &Self, agreeing: &mut dyn Iterator<Item = NodeId>) -> bool = is_majority;
+            fn contain(self: &Self, server: NodeId) -> bool = contains;
+        }
+    }
+
+    impl<C> Log<C> {
+        renamed_methods! { fn agreed(self: &Self, other: &Log<C>) -> Index = last_common_index; }
+    }
+
+    impl<C: Command> HardState<C> {
+        renamed_methods! { fn is_hosted(self: &Self) -> bool = is_saved_by_guest; }
+    }
+
     /// The earlier path of [`addons::go`](crate::addons::go), and of the types that Raft and the key/value service share with it.
     pub mod guest {
         pub use crate::addons::go::{Program, WasmGuest, WasmGuest as Hosted, machines};

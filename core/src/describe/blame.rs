@@ -92,7 +92,7 @@ impl<'a> Wait<'a> {
             last = last.filter(|last| last.after > fault.after).or(Some(fault));
             false
         });
-        last.filter(|_| !quorum.members().decide(&mut reached.into_iter()))
+        last.filter(|_| !quorum.members().is_majority(&mut reached.into_iter()))
     }
 
     fn between(self, one: NodeId, other: NodeId) -> Culprit<'a> {

@@ -62,7 +62,7 @@ impl<'a> ClusterState<'a> {
         let quorum = Quorum::of(world, roster);
         let leader_can_commit = leader.is_some_and(|leader| {
             let up_to_date = |node: &NodeId| term(world, *node) <= term(world, leader);
-            quorum.members().decide(&mut quorum.reached(leader).into_iter().filter(up_to_date))
+            quorum.members().is_majority(&mut quorum.reached(leader).into_iter().filter(up_to_date))
         });
         let electable = if leader_can_commit { None } else { quorum.heir() };
         let members = quorum.members().all();
@@ -265,7 +265,7 @@ impl<'a> ClusterState<'a> {
         }
         let members = self.quorum.members();
         let mut up = self.members.iter().copied().filter(|&node| self.is_up(node));
-        if !members.decide(&mut up) {
+        if !members.is_majority(&mut up) {
             return Some(Remedy::Restart);
         }
         let mut working = self.members.iter().copied().filter(|&node| self.quorum.works(node));
@@ -275,7 +275,7 @@ impl<'a> ClusterState<'a> {
             .iter()
             .any(|&from| self.members.iter().any(|&to| self.world.gate(from, to) != Gate::Open));
         // Healing is advised only if the servers themselves work. `Resume` means to resume paused servers and stalled disks.
-        Some(if members.decide(&mut working) && leader_works && is_any_link_closed {
+        Some(if members.is_majority(&mut working) && leader_works && is_any_link_closed {
             Remedy::Heal
         } else {
             Remedy::Resume
@@ -368,7 +368,7 @@ impl<'a> ClusterState<'a> {
     pub(super) fn survives_leader_crash(&self) -> bool {
         let mut others =
             self.members.iter().copied().filter(|&node| Some(node) != self.leader && self.quorum.works(node));
-        self.quorum.members().decide(&mut others)
+        self.quorum.members().is_majority(&mut others)
     }
 
     pub(super) fn has_clients(&self) -> bool {

@@ -34,7 +34,7 @@ impl Changes {
         }
         self.term = view.current_term;
         let members = view.log.members();
-        let is_open = members.is_some_and(|members| members.next.is_some() || !members.contain(leader))
+        let is_open = members.is_some_and(|members| members.next.is_some() || !members.contains(leader))
             || view.log.members_at(view.commit_index) != members;
         let since = self.unfinished.map_or(now.max(self.recovery_from), |(since, _)| since);
         self.unfinished = is_open.then_some((since, leader));

@@ -127,7 +127,7 @@ impl Recovery {
         if self.members.as_ref() != members {
             self.members = members.cloned();
             // True for a server that is still a member.
-            let contain = |server: NodeId| members.is_none_or(|members| members.contain(server));
+            let contain = |server: NodeId| members.is_none_or(|members| members.contains(server));
             self.together.keep(contain);
             self.liveness.keep(contain);
         }
@@ -148,7 +148,7 @@ impl Recovery {
                 self.liveness.server(world.now(), node, &view.raft);
                 // True for a leader that is still a member. A removed leader is about to step down, so it does not count.
                 let is_member =
-                    |&leader: &NodeId| self.members.as_ref().is_none_or(|members| members.contain(leader));
+                    |&leader: &NodeId| self.members.as_ref().is_none_or(|members| members.contains(leader));
                 let term_and_leader = (view.raft.current_term, view.raft.leader.filter(is_member));
                 // A new term is no violation if the leader has handed over its leadership.
                 let is_transfer = progress::is_timeout_now(world.last_step());

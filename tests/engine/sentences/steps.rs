@@ -243,7 +243,7 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{node} is no longer a member. The change is committed, so it steps down.", |event, gaps| {
         event.at(gaps)
             && leads(event.was().unwrap())
-            && !event.is().unwrap().log.members().unwrap().contain(event.step.node().unwrap())
+            && !event.is().unwrap().log.members().unwrap().contains(event.step.node().unwrap())
     }),
     ("{node} timed out, but it is not a member, so it does not start an election.", |event, gaps| {
         event.is_alarm() && event.at(gaps) && !event.now.all().contains(&event.step.node().unwrap())

@@ -52,7 +52,7 @@ impl Promises {
             Some(&other) => format!("{} had already voted for {}", Server(voter), Server(other)),
             None => format!("{} has not voted", Server(voter)),
         };
-        let outside = (!members.contain(candidate)).then(|| "it is no member".into());
+        let outside = (!members.contains(candidate)).then(|| "it is no member".into());
         outside.into_iter().chain(members.all().into_iter().map(vote)).collect::<Vec<_>>().join(", ")
     }
 

@@ -169,7 +169,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
             Message::RequestPreVote { .. } => true,
             Message::RequestVote { transfer, .. } => {
                 // A log names members only after a change of members. A removed server may then still ask for votes (§6).
-                let may_be_outside = self.turn.after.log.members().is_some() || !members.contain(from);
+                let may_be_outside = self.turn.after.log.members().is_some() || !members.contains(from);
                 (self.leases || may_be_outside) && !transfer
             }
             _ => false,
@@ -378,7 +378,8 @@ impl<C: Command> TurnChecker<'_, '_, C> {
 /// Returns true if the latest list of members in the server's log is committed and does not include the server (§6).
 fn is_removed<C: Command>(server: NodeId, view: &View<C>) -> bool {
     let latest = view.log.members();
-    latest == view.log.members_at(view.commit_index) && latest.is_some_and(|members| !members.contain(server))
+    latest == view.log.members_at(view.commit_index)
+        && latest.is_some_and(|members| !members.contains(server))
 }
 
 /// Returns true if only a leader sends this message.

@@ -136,7 +136,7 @@ impl Recovery {
     /// term cannot tell the others what one follower has learnt from an earlier leader (§5.4.2).
     fn record_servers(&mut self, config: &Config, world: &World<Member>) {
         let quorum = Quorum::of(world, config.roster());
-        let is_member = |node: NodeId| quorum.members().contain(node);
+        let is_member = |node: NodeId| quorum.members().contains(node);
         let known =
             leader(world).and_then(|leader| server(world, leader)).map_or(0, |view| view.raft.commit_index);
         self.liveness.keep(is_member);

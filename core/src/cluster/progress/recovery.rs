@@ -41,7 +41,7 @@ pub(super) fn present(config: &Config, world: &World<Member>) -> Option<Vec<Node
         up.iter().all(|&from| up.iter().all(|&to| from == to || world.gate(from, to) == Gate::Open));
     let has_first_members = roster.servers().all(|server| durable(world, server).log.members().is_none());
     let are_enough = up.len() == roster.servers().count()
-        || has_first_members && quorum.members().decide(&mut up.iter().copied());
+        || has_first_members && quorum.members().is_majority(&mut up.iter().copied());
     (are_connected && are_enough).then_some(up)
 }
 

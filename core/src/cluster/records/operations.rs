@@ -352,7 +352,7 @@ impl Operations {
         let mut news = false;
         let (old_log, new_log) = (&before.raft.log, &after.raft.log);
         if old_log.chain() != new_log.chain() {
-            for index in old_log.agreed(new_log) + 1..=new_log.last_index() {
+            for index in old_log.last_common_index(new_log) + 1..=new_log.last_index() {
                 if let Some(link) = new_log.link(index)
                     && let Some(operation) = self.operation_in(link)
                 {

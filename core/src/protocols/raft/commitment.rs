@@ -4,7 +4,7 @@
 use super::host::Output;
 use super::log::{Command, Content, Index};
 use super::node::Raft;
-use super::replication::Entries;
+use super::replication::AppendEntriesArgs;
 use super::rules::Rule;
 use super::view::Role;
 use crate::node::Outbox;
@@ -22,7 +22,7 @@ impl<C: Command> Raft<C> {
     /// followers cannot rely on that. It counts itself through `progress`, once its write is done.
     pub(super) fn advance_commit(&mut self, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &self.role else { return };
-        let needs_all = self.keeps(Rule::MajorityToCommit);
+        let needs_all = self.obeys(Rule::MajorityToCommit);
         let itself = (!self.has_own_match_index()).then_some(self.config.id);
         // The servers that hold the entry `n`.
         let holders = |n: Index| {
@@ -31,13 +31,17 @@ impl<C: Command> Raft<C> {
         };
         // True if enough servers hold the entry `n` to commit it: a majority, or any one while that rule is off.
         let is_held =
-            |n: Index| self.members.decide(&mut holders(n)) || !needs_all && holders(n).next().is_some();
+            |n: Index| self.members.is_majority(&mut holders(n)) || !needs_all && holders(n).next().is_some();
         // The candidates for N: the last index that each follower, or the leader itself, holds.
-        let held =
-            progress.iter().map(|(_, follower)| follower.match_index).chain(once(self.hard.log.last_index()));
+        let held = progress
+            .iter()
+            .map(|(_, follower)| follower.match_index)
+            .chain(once(self.persistent.log.last_index()));
         let Some(n) = held.filter(|&n| n > self.commit_index && is_held(n)).max() else { return };
-        if self.hard.log.term_at(n) == Some(self.hard.current_term) || !self.keeps(Rule::CurrentTermCommit) {
-            self.commit(n, out);
+        if self.persistent.log.term_at(n) == Some(self.persistent.current_term)
+            || !self.obeys(Rule::CurrentTermCommit)
+        {
+            self.commit_and_apply(n, out);
             self.serve_reads(out);
         }
     }
@@ -46,22 +50,26 @@ impl<C: Command> Raft<C> {
     ///
     /// "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)" (Figure 2). The
     /// follower may hold more entries after that index, but they can differ from those that the leader has committed.
-    pub(super) fn learn_commit(&mut self, request: &Entries<C>, out: &mut impl Outbox<Self>) {
-        let held = self.hard.log.last_index();
+    pub(super) fn advance_follower_commit(
+        &mut self,
+        request: &AppendEntriesArgs<C>,
+        out: &mut impl Outbox<Self>,
+    ) {
+        let held = self.persistent.log.last_index();
         let verified =
-            if self.keeps(Rule::CommitOnlyVerified) { request.last_index().min(held) } else { held };
-        self.commit(request.leader_commit.min(verified), out);
+            if self.obeys(Rule::CommitOnlyVerified) { request.last_index().min(held) } else { held };
+        self.commit_and_apply(request.leader_commit.min(verified), out);
     }
 
     /// Raises `commit_index` to at least `index`, and hands the newly committed entries to the host. "If commitIndex > lastApplied:
     /// increment lastApplied, apply log[lastApplied] to state machine" (Figure 2).
-    pub(super) fn commit(&mut self, index: Index, out: &mut impl Outbox<Self>) {
+    pub(super) fn commit_and_apply(&mut self, index: Index, out: &mut impl Outbox<Self>) {
         self.commit_index = self.commit_index.max(index);
         // With this rule off, the whole log is applied, committed or not.
-        let ready = if self.keeps(Rule::ApplyOnlyCommitted) { self.commit_index } else { Index::MAX };
+        let ready = if self.obeys(Rule::ApplyOnlyCommitted) { self.commit_index } else { Index::MAX };
         while self.last_applied < ready {
             // With a rule switched off, the log may have lost a committed entry. Then there is nothing to apply.
-            let Some(entry) = self.hard.log.entry(self.last_applied + 1) else { return };
+            let Some(entry) = self.persistent.log.entry(self.last_applied + 1) else { return };
             self.last_applied += 1;
             let (index, term) = (self.last_applied, entry.term);
             out.output(match &entry.content {

@@ -19,29 +19,29 @@ impl<C: Command> Raft<C> {
     /// the timer, because that would delay this server's own election.
     pub(super) fn reset_election_timer(&self, out: &mut impl Outbox<Self>) {
         let (shortest, longest) = self.config.election_timeout;
-        let longest = if self.keeps(Rule::RandomElectionTimeout) { longest } else { shortest };
+        let longest = if self.obeys(Rule::RandomElectionTimeout) { longest } else { shortest };
         out.set_timer(Timer::Election, (shortest, longest));
     }
 
     /// Handles the election timer on a follower or candidate: starts an election, or a pre-vote if `pre_vote` is on. A server that is no
     /// member, or that must still support a leader, starts neither.
-    pub(super) fn election_timed_out(&mut self, out: &mut impl Outbox<Self>) {
+    pub(super) fn handle_election_timeout(&mut self, out: &mut impl Outbox<Self>) {
         if let Role::Leader { .. } = self.role {
             return out.note(Note::TimerOutOfPlace);
         }
-        if self.is_outside() {
+        if self.is_non_member() {
             // Clients must not be sent to a leader of the past.
             self.leader = None;
             return out.note(Note::StandsNotOutside);
         }
-        if self.owes_a_leader(self.config.id) {
+        if self.must_ignore_candidate(self.config.id) {
             // This server still hears a leader whose lease depends on it. The timer is normally longer than that, so it
             // ran out early, for example because a user of the simulator fired it by hand.
             out.note(Note::StandsNotYet);
             return self.reset_election_timer(out);
         }
-        match self.hard.current_term.0.checked_add(1) {
-            Some(_) if self.config.pre_vote && !self.is_alone() => self.canvass(out),
+        match self.persistent.current_term.0.checked_add(1) {
+            Some(_) if self.config.pre_vote && !self.is_only_member() => self.start_pre_vote(out),
             // `false`: this election is no leadership transfer.
             Some(next) => self.become_candidate(Term(next), false, out),
             None => {
@@ -54,91 +54,95 @@ impl<C: Command> Raft<C> {
     /// Becomes a candidate in `term` and asks the other servers for their votes. `transfer` is true if the leader told
     /// this server to do so.
     pub(super) fn become_candidate(&mut self, term: Term, transfer: bool, out: &mut impl Outbox<Self>) {
-        self.hard.current_term = term;
-        self.hard.voted_for = Some(self.config.id);
+        self.persistent.current_term = term;
+        self.persistent.voted_for = Some(self.config.id);
         self.leader = None;
-        self.canvassed = None;
-        self.role = Role::Candidate { votes: Rc::new(self.votes_asked()) };
+        self.pre_votes = None;
+        self.role = Role::Candidate { votes: Rc::new(self.initial_votes()) };
         self.persist(out);
-        if self.keeps(Rule::StandAgain) {
+        if self.obeys(Rule::StandAgain) {
             self.reset_election_timer(out);
         }
-        self.ask_for_votes(transfer, out);
+        self.broadcast_request_vote(transfer, out);
         self.count_votes(out);
     }
 
     /// Returns the list of votes at the start of an election. The candidate's own vote counts at once: the requests
     /// leave only when that vote is durable, so every answer proves that it is.
-    pub(super) fn votes_asked(&self) -> Vec<(NodeId, Vote)> {
-        let own = if self.is_alone() { Vote::Asked } else { Vote::Granted };
+    pub(super) fn initial_votes(&self) -> Vec<(NodeId, Vote)> {
+        let own = if self.is_only_member() { Vote::Asked } else { Vote::Granted };
         let vote = |peer| (peer, if peer == self.config.id { own } else { Vote::Asked });
         self.members.all().into_iter().map(vote).collect()
     }
 
     /// Sends RequestVote to all other members. `transfer` is true if the leader told this server to start the election.
-    fn ask_for_votes(&self, transfer: bool, out: &mut impl Outbox<Self>) {
-        let term = self.hard.current_term;
-        let (last_log_index, last_log_term) = (self.hard.log.last_index(), self.hard.log.last_term());
-        for peer in self.others() {
+    fn broadcast_request_vote(&self, transfer: bool, out: &mut impl Outbox<Self>) {
+        let term = self.persistent.current_term;
+        let (last_log_index, last_log_term) =
+            (self.persistent.log.last_index(), self.persistent.log.last_term());
+        for peer in self.other_members() {
             out.send(peer, Message::RequestVote { term, last_log_index, last_log_term, transfer });
         }
-        if self.is_alone() {
+        if self.is_only_member() {
             out.send(self.config.id, Message::VoteReply { term, granted: true });
         }
     }
 
     /// Handles a RequestVote request (Figure 2): grants or refuses the vote, saves what changed, and replies. `last` is the term and the
-    /// index of the candidate's last entry. `newer` is true if this server has just adopted the candidate's term and has not saved it yet.
-    pub(super) fn vote_requested(
+    /// index of the candidate's last entry. `term_changed` is true if this server has just adopted the candidate's term and has not saved it yet.
+    pub(super) fn handle_request_vote(
         &mut self,
         candidate: NodeId,
         term: Term,
         last: (Term, Index),
-        newer: bool,
+        term_changed: bool,
         out: &mut impl Outbox<Self>,
     ) {
-        let refusal = self.reason_against(candidate, term, last);
+        let refusal = self.reason_to_refuse_vote(candidate, term, last);
         match refusal {
             Some(why) => out.note(why),
             None => self.reset_election_timer(out),
         }
-        let voted = refusal.is_none() && self.hard.voted_for != Some(candidate);
+        let voted = refusal.is_none() && self.persistent.voted_for != Some(candidate);
         if voted {
-            self.hard.voted_for = Some(candidate);
+            self.persistent.voted_for = Some(candidate);
         }
-        if newer || voted {
+        if term_changed || voted {
             self.persist(out);
         }
-        out.send(candidate, Message::VoteReply { term: self.hard.current_term, granted: refusal.is_none() });
+        out.send(
+            candidate,
+            Message::VoteReply { term: self.persistent.current_term, granted: refusal.is_none() },
+        );
     }
 
     /// Returns why a vote is refused; none if it is granted. `last` is the term and the index of the candidate's last entry.
-    fn reason_against(&self, candidate: NodeId, term: Term, last: (Term, Index)) -> Option<Note> {
-        if term < self.hard.current_term && self.keeps(Rule::StaleRequestsRefused) {
+    fn reason_to_refuse_vote(&self, candidate: NodeId, term: Term, last: (Term, Index)) -> Option<Note> {
+        if term < self.persistent.current_term && self.obeys(Rule::StaleRequestsRefused) {
             return Some(Note::VoteRefusedStaleTerm);
         }
-        let free = self.hard.voted_for.is_none_or(|voted_for| voted_for == candidate);
-        if !free && self.keeps(Rule::OneVoteATerm) {
+        let free = self.persistent.voted_for.is_none_or(|voted_for| voted_for == candidate);
+        if !free && self.obeys(Rule::OneVoteATerm) {
             return Some(Note::VoteRefusedAlreadyVoted);
         }
         // "The log with the later term is more up-to-date. If the logs end with the same term, then whichever log is
         // longer" (§5.4.1). Comparing (term, index) pairs does exactly this.
-        let up_to_date = last >= (self.hard.log.last_term(), self.hard.log.last_index());
-        if !up_to_date && self.keeps(Rule::ElectionRestriction) {
+        let up_to_date = last >= (self.persistent.log.last_term(), self.persistent.log.last_index());
+        if !up_to_date && self.obeys(Rule::ElectionRestriction) {
             return Some(Note::VoteRefusedLogBehind);
         }
         None
     }
 
     /// Handles a reply to RequestVote: records the vote and checks for a majority. A reply of another term is ignored.
-    pub(super) fn vote_answered(
+    pub(super) fn handle_vote_reply(
         &mut self,
         voter: NodeId,
         term: Term,
         granted: bool,
         out: &mut impl Outbox<Self>,
     ) {
-        if term != self.hard.current_term && self.keeps(Rule::StaleRepliesIgnored) {
+        if term != self.persistent.current_term && self.obeys(Rule::StaleRepliesIgnored) {
             return out.note(Note::VoteReplyOfOtherTerm);
         }
         let Role::Candidate { votes } = &mut self.role else {
@@ -164,8 +168,8 @@ impl<C: Command> Raft<C> {
         let Role::Candidate { votes } = &self.role else { return };
         let mut granted = votes.iter().filter(|&&(_, vote)| vote == Vote::Granted).map(|&(peer, _)| peer);
         // `decide` is true for a majority; during joint consensus, of both the old and the new voters. With the rule off, one vote wins.
-        if self.members.decide(&mut granted.clone())
-            || granted.next().is_some() && !self.keeps(Rule::MajorityToWin)
+        if self.members.is_majority(&mut granted.clone())
+            || granted.next().is_some() && !self.obeys(Rule::MajorityToWin)
         {
             self.become_leader(out);
         }
@@ -176,25 +180,28 @@ impl<C: Command> Raft<C> {
     /// "When a leader first comes to power, it initializes all nextIndex values to the index just after the last one in
     /// its log" (§5.3). It then sends a heartbeat to every server at once, to prevent new elections (§5.2).
     pub(super) fn become_leader(&mut self, out: &mut impl Outbox<Self>) {
-        let next_index = self.hard.log.last_index() + 1;
+        let next_index = self.persistent.log.last_index() + 1;
         let progress = Progress { next_index, match_index: 0, sending: Sending::Replicating };
-        let mut progress = Rc::new(self.followers().into_iter().map(|peer| (peer, progress)).collect());
+        let mut progress =
+            Rc::new(self.replication_targets().into_iter().map(|peer| (peer, progress)).collect());
         // With this rule off, the leader reuses what it knew of its followers when it last led.
-        if let Some(past) = self.past_progress.take().filter(|_| !self.keeps(Rule::ProgressResetAtElection)) {
-            progress = within(next_index, past);
+        if let Some(past) =
+            self.previous_progress.take().filter(|_| !self.obeys(Rule::ProgressResetAtElection))
+        {
+            progress = reuse_progress(next_index, past);
         }
         self.role = Role::Leader { progress };
         // The vote requests left only after the log was written.
         self.writes.all_durable(next_index - 1);
         // Resets the state for reads, leases and quorum checks, which must not carry over from an earlier term.
-        self.begin_standing(out);
+        self.reset_leader_state(out);
         self.leader = Some(self.config.id);
         // A pre-vote for the next term may still be running. The new leader does not need it any more.
-        self.canvassed = None;
+        self.pre_votes = None;
         out.cancel_timer(Timer::Election);
         #[cfg(splitbrain_unstable)]
         self.append_no_op(out);
-        self.heartbeat_due(out);
+        self.send_heartbeats(out);
     }
 
     /// Appends a no-op entry if the setting is on; the first heartbeat carries it. A leader counts replicas only for entries of its own
@@ -202,7 +209,9 @@ impl<C: Command> Raft<C> {
     #[cfg(splitbrain_unstable)]
     fn append_no_op(&mut self, out: &mut impl Outbox<Self>) {
         if self.config.no_op {
-            self.hard.log.push(super::Entry { term: self.hard.current_term, content: super::Content::NoOp });
+            self.persistent
+                .log
+                .push(super::Entry { term: self.persistent.current_term, content: super::Content::NoOp });
             self.persist_entries(out);
         }
     }
@@ -210,7 +219,7 @@ impl<C: Command> Raft<C> {
 
 /// Returns the progress of the followers from an earlier term as if it were still valid. No `next_index` exceeds `next`, the index after
 /// the end of the log. Used only while the rule `progress-reset-at-election` is off.
-fn within(next: Index, mut past: Rc<Vec<(NodeId, Progress)>>) -> Rc<Vec<(NodeId, Progress)>> {
+fn reuse_progress(next: Index, mut past: Rc<Vec<(NodeId, Progress)>>) -> Rc<Vec<(NodeId, Progress)>> {
     for (_, progress) in Rc::make_mut(&mut past) {
         let next_index = progress.next_index.min(next);
         *progress = Progress { next_index, sending: Sending::Replicating, ..*progress };

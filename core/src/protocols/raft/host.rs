@@ -275,7 +275,7 @@ pub(crate) const SAVED_BY_GUEST: u64 = u64::MAX;
 impl<C: Command> HardState<C> {
     /// Returns true if a user's program saved this state. Only the program can read what it saved, so the other fields are what it
     /// had in memory then.
-    pub fn is_hosted(&self) -> bool {
+    pub fn is_saved_by_guest(&self) -> bool {
         self.snapshot.as_ref().is_some_and(|snapshot| snapshot.chain == SAVED_BY_GUEST)
     }
 }
@@ -290,7 +290,8 @@ impl<C: Command> Default for HardState<C> {
 impl<C: Command> node::Content for HardState<C> {
     /// A real log is appended to, so only new entries and a new snapshot count.
     fn written_bytes(&self, before: Option<&Self>) -> u64 {
-        let (kept, base) = before.map_or((0, 0), |old| (self.log.agreed(&old.log), old.log.base_index()));
+        let (kept, base) =
+            before.map_or((0, 0), |old| (self.log.last_common_index(&old.log), old.log.base_index()));
         let snapshot = self.snapshot.as_ref().filter(|snapshot| snapshot.index != base);
         HEADER_BYTES + self.log.bytes_after(kept) + snapshot.map_or(0, |snapshot| snapshot.data.len())
     }

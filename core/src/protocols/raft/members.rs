@@ -37,7 +37,7 @@ impl Members {
     }
 
     /// Returns true if `agreeing`, without duplicates, is a majority. A joint change needs a majority of both the old and the new voters.
-    pub fn decide(&self, agreeing: &mut dyn Iterator<Item = NodeId>) -> bool {
+    pub fn is_majority(&self, agreeing: &mut dyn Iterator<Item = NodeId>) -> bool {
         let next = self.next.as_deref().unwrap_or(&self.voters);
         let (mut old, mut new) = (0, 0);
         for server in agreeing {
@@ -48,7 +48,7 @@ impl Members {
     }
 
     /// Returns true if the server votes, now or after the change.
-    pub fn contain(&self, server: NodeId) -> bool {
+    pub fn contains(&self, server: NodeId) -> bool {
         votes(&self.voters, server) || self.next.as_ref().is_some_and(|next| votes(next, server))
     }
 
@@ -95,18 +95,22 @@ mod tests {
             [(1, 1, true), (2, 1, false), (3, 2, true), (4, 2, false), (5, 3, true)]
         {
             let members = Members::new(S[..voters].iter().copied());
-            assert_eq!(members.decide(&mut S[..agreeing].iter().copied()), enough, "{agreeing} of {voters}");
+            assert_eq!(
+                members.is_majority(&mut S[..agreeing].iter().copied()),
+                enough,
+                "{agreeing} of {voters}"
+            );
         }
-        assert!(!Members::new([]).decide(&mut S.into_iter()), "strangers do not count");
+        assert!(!Members::new([]).is_majority(&mut S.into_iter()), "strangers do not count");
     }
 
     #[test]
     fn during_a_joint_change_both_majorities_are_needed() {
         let joint = Members::new([S[2], S[0], S[1]]).joint([S[4], S[3], S[2]]);
-        let decide = |servers: &[usize]| joint.decide(&mut servers.iter().map(|&server| S[server]));
+        let decide = |servers: &[usize]| joint.is_majority(&mut servers.iter().map(|&server| S[server]));
         assert!(!decide(&[0, 1]) && !decide(&[0, 1, 2]) && !decide(&[2, 3, 4]));
         assert!(decide(&[0, 2, 3]) && decide(&[1, 2, 4]) && decide(&[0, 1, 3, 4]));
         assert_eq!(joint.all(), S[..5]);
-        assert!(joint.contain(S[4]) && !joint.contain(S[5]));
+        assert!(joint.contains(S[4]) && !joint.contains(S[5]));
     }
 }

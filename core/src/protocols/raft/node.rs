@@ -1,15 +1,15 @@
 //! The Raft server: its state (Figure 2), and the dispatch of each input to the rule that answers it. The rules
 //! themselves are in the neighbouring modules, such as `election` and `replication`.
 
-use super::dissertation::{Leadership, Writes};
+use super::dissertation::{LeaderState, Writes};
 use super::host::{Config, File, HardState, Output, Request, Timer};
 use super::log::{Command, Index, Term};
 use super::members::Members;
 use super::message::{Appended, Message};
 use super::note::Note;
-use super::replication::Entries;
+use super::replication::AppendEntriesArgs;
 use super::rules::Rule;
-use super::snapshot::{Chunk, Incoming, Snapshot};
+use super::snapshot::{IncomingSnapshot, InstallSnapshotArgs, Snapshot};
 use super::view::{Progress, Receiving, Role, View, Vote};
 use crate::base::bytes::Bytes;
 use crate::base::time::Time;
@@ -24,11 +24,11 @@ use core::iter::once;
 pub struct Raft<C: Command> {
     pub(super) config: Config,
     /// The members that the cluster began with.
-    first: Rc<Members>,
+    initial_members: Rc<Members>,
     /// The members now: those of the latest entry about them in the log, or else the first.
     pub(super) members: Rc<Members>,
     /// The persistent state, as it will be on the disk once all writes under way are done.
-    pub(super) hard: HardState<C>,
+    pub(super) persistent: HardState<C>,
     pub(super) writes: Writes<C>,
     pub(super) role: Role,
     /// The server that this server believes to be the leader of the current term.
@@ -38,20 +38,20 @@ pub struct Raft<C: Command> {
     /// An index that the host's state machine has certainly reached: that of the last snapshot that the host has taken.
     pub(super) host_applied: Index,
     /// The snapshot that arrives from the leader in chunks.
-    pub(super) incoming: Option<Incoming>,
+    pub(super) incoming_snapshot: Option<IncomingSnapshot>,
     /// On a leader: the snapshots that it is sending, each with its follower.
-    pub(super) outgoing: Vec<(NodeId, Rc<Snapshot>)>,
+    pub(super) outgoing_snapshots: Vec<(NodeId, Rc<Snapshot>)>,
     /// On a leader: the number of its latest heartbeat round.
     pub(super) round: u64,
     /// On a leader: its evidence that it still leads.
-    pub(super) leadership: Leadership,
+    pub(super) leader_state: LeaderState,
     /// The progress of the followers when this server last led. Used only while the rule `progress-reset-at-election`
     /// is off.
-    pub(super) past_progress: Option<Rc<Vec<(NodeId, Progress)>>>,
+    pub(super) previous_progress: Option<Rc<Vec<(NodeId, Progress)>>>,
     /// During a pre-vote: the servers that were asked, and their answers.
-    pub(super) canvassed: Option<Rc<Vec<(NodeId, Vote)>>>,
+    pub(super) pre_votes: Option<Rc<Vec<(NodeId, Vote)>>>,
     /// The time at which this server last heard a leader, on its own clock. Only pre-votes and leases use it.
-    pub(super) heard_at: Option<Time>,
+    pub(super) leader_heard_at: Option<Time>,
     /// This server's clock at the current input. Only pre-votes and leases use it.
     pub(super) now: Time,
 }
@@ -70,10 +70,10 @@ impl<C: Command> Node for Raft<C> {
     /// Creates a follower from the saved state. The entries that its snapshot replaces count as committed and applied. The server has to
     /// learn again which later entries are committed.
     fn boot(config: &Config, durable: &Files<Self>) -> Self {
-        let mut hard = durable.get(&File::State).cloned().unwrap_or_default();
-        hard.snapshot = snapshot_of(&hard, durable.get(&File::Snapshot));
-        let base = hard.log.base_index();
-        let first = Rc::new(Members::new(config.peers.iter().copied()));
+        let mut persistent = durable.get(&File::State).cloned().unwrap_or_default();
+        persistent.snapshot = restore_snapshot(&persistent, durable.get(&File::Snapshot));
+        let base = persistent.log.base_index();
+        let initial_members = Rc::new(Members::new(config.peers.iter().copied()));
         let (role, commit_index) = (Role::Follower, base);
         #[cfg(splitbrain_unstable)]
         let (role, commit_index) = (
@@ -81,23 +81,23 @@ impl<C: Command> Node for Raft<C> {
             commit_index.max(config.boots_with_commit),
         );
         Raft {
-            members: hard.log.members().unwrap_or(&first).clone(),
-            first,
+            members: persistent.log.members().unwrap_or(&initial_members).clone(),
+            initial_members,
             config: config.clone(),
-            hard,
+            persistent,
             writes: Writes::new(),
             role,
             leader: None,
             commit_index,
             last_applied: base,
             host_applied: base,
-            incoming: None,
-            outgoing: Vec::new(),
+            incoming_snapshot: None,
+            outgoing_snapshots: Vec::new(),
             round: 0,
-            leadership: Leadership::default(),
-            past_progress: None,
-            canvassed: None,
-            heard_at: None,
+            leader_state: LeaderState::default(),
+            previous_progress: None,
+            pre_votes: None,
+            leader_heard_at: None,
             now: Time::ZERO,
         }
     }
@@ -106,29 +106,29 @@ impl<C: Command> Node for Raft<C> {
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         self.now = at;
         // With this rule off, the server makes a common mistake: every input restarts its election timer.
-        if !matches!(self.role, Role::Leader { .. }) && !self.keeps(Rule::ResetTimerOnlyWhen) {
+        if !matches!(self.role, Role::Leader { .. }) && !self.obeys(Rule::ResetTimerOnlyWhen) {
             self.reset_election_timer(out);
         }
         match input {
-            Input::Start => self.start(out),
-            Input::Message { from, body } => self.receive(from, body, out),
-            Input::Timer(Timer::Election) => self.election_timed_out(out),
-            Input::Timer(Timer::Heartbeat) => self.heartbeat_due(out),
+            Input::Start => self.handle_start(out),
+            Input::Message { from, body } => self.handle_message(from, body, out),
+            Input::Timer(Timer::Election) => self.handle_election_timeout(out),
+            Input::Timer(Timer::Heartbeat) => self.send_heartbeats(out),
             // The leader checks that a majority still answers it, and steps down if not.
-            Input::Timer(Timer::Quorum) => self.look_for_quorum(out),
-            Input::Timer(Timer::Transfer) => self.transfer_timed_out(out),
+            Input::Timer(Timer::Quorum) => self.check_quorum(out),
+            Input::Timer(Timer::Transfer) => self.handle_transfer_timeout(out),
             // Only a guest sets this timer.
             Input::Timer(Timer::Wake) => {}
             #[cfg(splitbrain_unstable)]
-            Input::Timer(Timer::Saved) => self.write_done(out),
+            Input::Timer(Timer::Saved) => self.handle_write_done(out),
             Input::Call { request, .. } => match request {
                 Request::Propose(command) => self.propose(command, out),
                 Request::Snapshot { index, data } => self.take_snapshot(index, data, out),
                 // The host asks whether it may still install a snapshot that it was handed earlier.
-                Request::CondInstall { term, index } => self.may_install(term, index, out),
-                Request::Read { read } => self.read(read, out),
-                Request::Transfer { to } => self.transfer(to, out),
-                Request::Change { voters, joint } => self.change(&voters, joint, out),
+                Request::CondInstall { term, index } => self.cond_install_snapshot(term, index, out),
+                Request::Read { read } => self.handle_read(read, out),
+                Request::Transfer { to } => self.transfer_leadership(to, out),
+                Request::Change { voters, joint } => self.change_membership(&voters, joint, out),
             },
             Input::Configure(config) => self.configure(config, out),
         }
@@ -155,22 +155,24 @@ impl<C: Command> Node for Raft<C> {
     /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> View<C> {
         // Sums up a partly received snapshot for the view: its index and the number of bytes so far.
-        let receiving =
-            |incoming: &Incoming| Receiving { index: incoming.index, bytes: incoming.data.len() as u64 };
+        let receiving = |incoming: &IncomingSnapshot| Receiving {
+            index: incoming.index,
+            bytes: incoming.data.len() as u64,
+        };
         View {
             role: self.role.clone(),
-            current_term: self.hard.current_term,
-            voted_for: self.hard.voted_for,
-            log: self.hard.log.clone(),
-            snapshot: self.hard.snapshot.clone(),
-            receiving: self.incoming.as_ref().map(receiving),
+            current_term: self.persistent.current_term,
+            voted_for: self.persistent.voted_for,
+            log: self.persistent.log.clone(),
+            snapshot: self.persistent.snapshot.clone(),
+            receiving: self.incoming_snapshot.as_ref().map(receiving),
             commit_index: self.commit_index,
             last_applied: self.last_applied,
             leader: self.leader,
             // The answers in a running pre-vote.
-            canvassed: self.canvassed.clone(),
-            transfer: self.leadership.transfer,
-            lease: self.leadership.lease,
+            canvassed: self.pre_votes.clone(),
+            transfer: self.leader_state.transfer,
+            lease: self.leader_state.lease,
             // Only a guest's view lists the delivered commands.
             delivered: None,
         }
@@ -180,7 +182,7 @@ impl<C: Command> Node for Raft<C> {
 /// Returns the snapshot that belongs to a saved log; none if it has none. Normally both are in one file, `hard`. While the rule
 /// `snapshot-with-state` is off, the snapshot is written separately, to `apart`. A crash between the two writes then leaves the log with an
 /// older snapshot or with none, and the server cannot detect this from the bytes.
-fn snapshot_of<C: Command>(hard: &HardState<C>, apart: Option<&HardState<C>>) -> Option<Rc<Snapshot>> {
+fn restore_snapshot<C: Command>(hard: &HardState<C>, apart: Option<&HardState<C>>) -> Option<Rc<Snapshot>> {
     let (index, term, chain) = (hard.log.base_index(), hard.log.base_term(), hard.log.base_chain());
     let fits = hard.snapshot.as_ref().is_some_and(|snapshot| snapshot.index == index);
     if fits || index == 0 {
@@ -199,7 +201,7 @@ pub(super) const HEADER_BYTES: u64 = 8 + 3 + 24;
 impl<C: Command> Raft<C> {
     /// Returns the current term if this server is its leader.
     pub fn leads(&self) -> Option<Term> {
-        matches!(self.role, Role::Leader { .. }).then_some(self.hard.current_term)
+        matches!(self.role, Role::Leader { .. }).then_some(self.persistent.current_term)
     }
 
     /// Returns the server that this server believes to be the leader of the current term.
@@ -209,49 +211,49 @@ impl<C: Command> Raft<C> {
 
     /// Returns the snapshot from which the host must restore its state machine after a boot.
     pub fn snapshot(&self) -> Option<&Snapshot> {
-        self.hard.snapshot.as_deref()
+        self.persistent.snapshot.as_deref()
     }
 
     /// Returns the encoded size of the persistent state without the snapshot, in bytes. It grows with the log. A host
     /// that finds it too large takes a snapshot ([`Request::Snapshot`]). This call is cheap.
     pub fn state_size(&self) -> u64 {
-        HEADER_BYTES + self.hard.log.bytes()
+        HEADER_BYTES + self.persistent.log.bytes()
     }
 
     /// Returns the part of [`Raft::state_size`] that a snapshot of the applied entries would save, in bytes.
     pub fn applied_size(&self) -> u64 {
-        self.hard.log.bytes_upto(self.last_applied)
+        self.persistent.log.bytes_upto(self.last_applied)
     }
 }
 
 impl<C: Command> Raft<C> {
     /// Handles the first input after a boot: starts the election timer and, with leases, assumes that a leader was just heard. While the
     /// rule `snapshot-with-state` is off, it also saves the snapshot in its own file.
-    fn start(&mut self, out: &mut impl Outbox<Self>) {
+    fn handle_start(&mut self, out: &mut impl Outbox<Self>) {
         // Only a run that starts from given logs has a leader or committed entries at this point.
         match self.role {
             Role::Leader { .. } => self.become_leader(out),
             _ => self.reset_election_timer(out),
         }
         if self.commit_index > self.last_applied {
-            self.commit(self.commit_index, out);
+            self.commit_and_apply(self.commit_index, out);
         }
         if self.config.lease_drift.is_some() {
             // This server may have heard a leader just before it crashed. That leader's lease still depends on this
             // server.
-            self.heard_at = Some(self.now);
+            self.leader_heard_at = Some(self.now);
         }
-        if !self.keeps(Rule::SnapshotWithState) {
-            self.persist_snapshot_apart(out);
+        if !self.obeys(Rule::SnapshotWithState) {
+            self.persist_snapshot_separately(out);
         }
     }
 
     /// Handles a message from another server: adopts a later term (§5.1), then calls the handler for that kind of message.
-    fn receive(&mut self, from: NodeId, body: Message<C>, out: &mut impl Outbox<Self>) {
-        // `owes_a_leader` is true if this server has recently heard a leader, and either that leader's lease depends on this server or the
+    fn handle_message(&mut self, from: NodeId, body: Message<C>, out: &mut impl Outbox<Self>) {
+        // `must_ignore_candidate` is true if this server has recently heard a leader, and either that leader's lease depends on this server or the
         // candidate may not be a member. An election that the leader asked for (`transfer`) is exempt.
         if let Message::RequestVote { transfer: false, .. } = body
-            && self.owes_a_leader(from)
+            && self.must_ignore_candidate(from)
         {
             // The request's term is ignored too. Otherwise it would depose a leader that may be serving reads
             // (dissertation §4.2.3).
@@ -259,24 +261,25 @@ impl<C: Command> Raft<C> {
         }
         // With this rule off, a server that is behind never learns the newer term from a refusal, and its own consent does not count.
         if let Message::PreVoteReply { term, .. } = body
-            && term != self.hard.current_term
-            && !self.keeps(Rule::PreVoteAcrossTerms)
+            && term != self.persistent.current_term
+            && !self.obeys(Rule::PreVoteAcrossTerms)
         {
             return out.note(Note::PreVoteReplyOfOtherTerm);
         }
         // A pre-vote request must not change this server's term.
         let asks = matches!(body, Message::RequestPreVote { .. });
-        let newer = !asks && body.term() > self.hard.current_term;
-        if newer {
+        let term_changed = !asks && body.term() > self.persistent.current_term;
+        if term_changed {
             self.adopt_term(body.term(), out);
         }
         match body {
             Message::RequestVote { term, last_log_index, last_log_term, .. } => {
-                self.vote_requested(from, term, (last_log_term, last_log_index), newer, out);
+                self.handle_request_vote(from, term, (last_log_term, last_log_index), term_changed, out);
             }
             Message::AppendEntries { term, prev_log_index, prev_log_term, entries, leader_commit, round } => {
-                let request = Entries { prev_log_index, prev_log_term, entries, leader_commit, round };
-                self.entries_received(from, term, &request, newer, out);
+                let request =
+                    AppendEntriesArgs { prev_log_index, prev_log_term, entries, leader_commit, round };
+                self.handle_append_entries(from, term, &request, term_changed, out);
             }
             Message::InstallSnapshot {
                 term,
@@ -289,7 +292,7 @@ impl<C: Command> Raft<C> {
                 done,
                 round,
             } => {
-                let chunk = Chunk {
+                let chunk = InstallSnapshotArgs {
                     members,
                     last_included_index,
                     last_included_term,
@@ -299,13 +302,13 @@ impl<C: Command> Raft<C> {
                     done,
                     round,
                 };
-                self.snapshot_received(from, term, chunk, newer, out);
+                self.handle_install_snapshot(from, term, chunk, term_changed, out);
             }
             Message::RequestPreVote { term, last_log_index, last_log_term } => {
-                self.pre_vote_requested(from, term, (last_log_term, last_log_index), out);
+                self.handle_request_pre_vote(from, term, (last_log_term, last_log_index), out);
             }
             // The leader hands over leadership, and tells this server to start an election at once.
-            Message::TimeoutNow { term } => self.told_to_stand(term, newer, out),
+            Message::TimeoutNow { term } => self.handle_timeout_now(term, term_changed, out),
             // A guest is never in a cluster with servers of ours.
             Message::Guest(_) => {}
             // A reply from a later term tells this server only that the term exists. The term is saved now, so that it
@@ -314,19 +317,19 @@ impl<C: Command> Raft<C> {
             | Message::AppendReply { .. }
             | Message::SnapshotReply { .. }
             | Message::PreVoteReply { .. }
-                if newer =>
+                if term_changed =>
             {
                 self.persist(out);
             }
             Message::PreVoteReply { asked_in, granted, .. } => {
-                self.pre_vote_answered(from, asked_in, granted, out);
+                self.handle_pre_vote_reply(from, asked_in, granted, out);
             }
-            Message::VoteReply { term, granted } => self.vote_answered(from, term, granted, out),
+            Message::VoteReply { term, granted } => self.handle_vote_reply(from, term, granted, out),
             Message::AppendReply { term, prev_log_index, outcome, round } => {
-                self.append_answered(from, term, prev_log_index, outcome, round, out);
+                self.handle_append_reply(from, term, prev_log_index, outcome, round, out);
             }
             Message::SnapshotReply { term, last_included_index, offset, outcome, round } => {
-                self.snapshot_answered(from, term, (last_included_index, offset), outcome, round, out);
+                self.handle_snapshot_reply(from, term, (last_included_index, offset), outcome, round, out);
             }
         }
     }
@@ -334,13 +337,13 @@ impl<C: Command> Raft<C> {
     /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (§5.1). The
     /// caller saves the new term, in one write with the other changes that the message causes.
     fn adopt_term(&mut self, term: Term, out: &mut impl Outbox<Self>) {
-        self.hard.current_term = term;
-        if self.keeps(Rule::NewTermNewVote) {
-            self.hard.voted_for = None;
+        self.persistent.current_term = term;
+        if self.obeys(Rule::NewTermNewVote) {
+            self.persistent.voted_for = None;
         }
         self.leader = None;
-        self.canvassed = None;
-        if self.keeps(Rule::StepDownOnHigherTerm) {
+        self.pre_votes = None;
+        if self.obeys(Rule::StepDownOnHigherTerm) {
             self.become_follower(out);
         }
     }
@@ -349,17 +352,17 @@ impl<C: Command> Raft<C> {
     /// timer continues, because a new term alone is no reason to wait longer.
     pub(super) fn become_follower(&mut self, out: &mut impl Outbox<Self>) {
         // With this rule off, a server that gives up an election, a pre-vote or its leadership acts as if a new term had begun.
-        if !self.keeps(Rule::VoteOutlivesStepDown)
-            && (self.canvassed.is_some() || self.role != Role::Follower)
+        if !self.obeys(Rule::VoteOutlivesStepDown)
+            && (self.pre_votes.is_some() || self.role != Role::Follower)
         {
-            self.hard.voted_for = None;
+            self.persistent.voted_for = None;
         }
-        self.canvassed = None;
+        self.pre_votes = None;
         if let Role::Leader { progress } = core::mem::replace(&mut self.role, Role::Follower) {
-            self.past_progress = Some(progress);
-            self.outgoing.clear();
+            self.previous_progress = Some(progress);
+            self.outgoing_snapshots.clear();
             // Fails the waiting reads, and drops the lease and any transfer or requested change of members.
-            self.lose_standing(out);
+            self.clear_leader_state(out);
             out.cancel_timer(Timer::Heartbeat);
             self.reset_election_timer(out);
         }
@@ -368,25 +371,25 @@ impl<C: Command> Raft<C> {
     /// Saves the persistent state. Every message sent after this waits until the state is durable.
     pub(super) fn persist(&mut self, out: &mut impl Outbox<Self>) {
         // Each rule that is switched off leaves its part out of the write, so that a crash loses that part.
-        let mut saved = self.hard.clone();
-        if !self.keeps(Rule::VotePersisted) {
+        let mut saved = self.persistent.clone();
+        if !self.obeys(Rule::VotePersisted) {
             saved.voted_for = None;
         }
-        if !self.keeps(Rule::TermPersisted) {
+        if !self.obeys(Rule::TermPersisted) {
             saved.current_term = Term(0);
         }
-        if !self.keeps(Rule::SnapshotWithState) {
+        if !self.obeys(Rule::SnapshotWithState) {
             saved.snapshot = None;
         }
         out.write(vec![FileOp::Put(File::State, saved)]);
-        if self.follows_writes() {
-            self.write_begun(out);
+        if self.tracks_writes() {
+            self.track_write(out);
         }
     }
 
     /// Saves the snapshot in a separate write after the log's. Used only while the rule `snapshot-with-state` is off.
-    pub(super) fn persist_snapshot_apart(&self, out: &mut impl Outbox<Self>) {
-        if let Some(snapshot) = &self.hard.snapshot {
+    pub(super) fn persist_snapshot_separately(&self, out: &mut impl Outbox<Self>) {
+        if let Some(snapshot) = &self.persistent.snapshot {
             let alone = HardState { snapshot: Some(snapshot.clone()), ..HardState::default() };
             out.write(vec![FileOp::Put(File::Snapshot, alone)]);
         }
@@ -416,47 +419,47 @@ impl<C: Command> Raft<C> {
         let had_own_match_index = self.has_own_match_index();
         self.config.rules = config.rules;
         if self.has_own_match_index() != had_own_match_index {
-            self.follow_members();
+            self.rebuild_progress();
         }
-        if !self.keeps(Rule::SnapshotWithState) {
-            self.persist_snapshot_apart(out);
+        if !self.obeys(Rule::SnapshotWithState) {
+            self.persist_snapshot_separately(out);
         }
     }
 
     /// Returns true if this rule of the protocol is switched on. Users can switch rules off to see what breaks.
-    pub(super) fn keeps(&self, rule: Rule) -> bool {
+    pub(super) fn obeys(&self, rule: Rule) -> bool {
         self.config.rules.has(rule)
     }
 
     /// The servers to which this server sends the log if it leads, and this server itself if it has a `match_index` of its own.
-    pub(super) fn followers(&self) -> Vec<NodeId> {
-        if self.has_own_match_index() { self.members.all() } else { self.others() }
+    pub(super) fn replication_targets(&self) -> Vec<NodeId> {
+        if self.has_own_match_index() { self.members.all() } else { self.other_members() }
     }
 
     /// Returns all members of the cluster except this server.
-    pub(super) fn others(&self) -> Vec<NodeId> {
+    pub(super) fn other_members(&self) -> Vec<NodeId> {
         let mut others = self.members.all();
         others.retain(|&server| server != self.config.id);
         others
     }
 
     /// Updates `members` from the log, after entries were added or removed. A leader also updates the list of servers that get its log.
-    pub(super) fn learn_members(&mut self) {
-        let latest = self.hard.log.members().unwrap_or(&self.first);
+    pub(super) fn update_members(&mut self) {
+        let latest = self.persistent.log.members().unwrap_or(&self.initial_members);
         if !Rc::ptr_eq(latest, &self.members) {
             self.members = latest.clone();
-            self.follow_members();
+            self.rebuild_progress();
         }
     }
 
     /// Returns true if this server together with `others`, which has no duplicates, is a majority of the cluster's members.
-    pub(super) fn agree(&self, others: impl Iterator<Item = NodeId>) -> bool {
-        self.members.decide(&mut once(self.config.id).chain(others))
+    pub(super) fn is_majority_with(&self, others: impl Iterator<Item = NodeId>) -> bool {
+        self.members.is_majority(&mut once(self.config.id).chain(others))
     }
 
     /// Returns true if this server is the only one in the cluster. Then no other server's answer can prove that its
     /// writes are done, so it sends a message to itself, which waits for the writes.
-    pub(super) fn is_alone(&self) -> bool {
+    pub(super) fn is_only_member(&self) -> bool {
         self.members.next.is_none() && matches!(*self.members.voters, [only] if only == self.config.id)
     }
 }

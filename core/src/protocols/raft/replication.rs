@@ -32,12 +32,12 @@ impl<C: Command> Raft<C> {
             return out.output(Output::NotLeader { leader: self.leader });
         };
         // During a transfer the log must not grow, so that the chosen server can catch up (dissertation §3.10).
-        if self.leadership.transfer.is_some() {
+        if self.leader_state.transfer.is_some() {
             out.note(Note::ProposalWhileHandingOver);
             return out.output(Output::NotLeader { leader: None });
         }
-        let term = self.hard.current_term;
-        let index = self.hard.log.push(Entry::of(term, command));
+        let term = self.persistent.current_term;
+        let index = self.persistent.log.push(Entry::of(term, command));
         out.output(Output::Accepted { index, term });
         self.replicate(out);
     }
@@ -58,7 +58,7 @@ impl<C: Command> Raft<C> {
 
     /// Saves the log after entries were added to it.
     pub(super) fn persist_entries(&mut self, out: &mut impl Outbox<Self>) {
-        if self.keeps(Rule::EntriesPersisted) {
+        if self.obeys(Rule::EntriesPersisted) {
             self.persist_in_batch(out);
         }
     }
@@ -66,39 +66,39 @@ impl<C: Command> Raft<C> {
     /// Sends a heartbeat to every follower, so that an idle leader keeps its leadership (§5.2). The heartbeat also repeats what may have
     /// been lost (§5.3): an unanswered probe, or the entries from `next_index` on. A change of the cluster's members that is under way also
     /// takes its next step here.
-    pub(super) fn heartbeat_due(&mut self, out: &mut impl Outbox<Self>) {
+    pub(super) fn send_heartbeats(&mut self, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = &self.role else {
             return out.note(Note::TimerOutOfPlace);
         };
-        self.go_on_with_change(out);
-        self.turn_to_all(out);
+        self.advance_membership_change(out);
+        self.broadcast_append(out);
         out.set_timer(Timer::Heartbeat, (self.config.heartbeat, self.config.heartbeat));
         // If a change of members is committed, this stops sending to the removed servers, and a removed leader steps down.
-        self.end_change(out);
+        self.finish_membership_change(out);
     }
 
     /// Starts a new round: sends each follower its next entries, or an empty heartbeat. An answer proves that the
     /// follower knew no newer leader when the round was sent.
-    pub(super) fn turn_to_all(&mut self, out: &mut impl Outbox<Self>) {
+    pub(super) fn broadcast_append(&mut self, out: &mut impl Outbox<Self>) {
         self.begin_round();
         let Role::Leader { progress } = &self.role else { return };
         for position in 0..progress.len() {
-            if self.keeps(Rule::Retry) {
-                self.send_entries(position, out);
+            if self.obeys(Rule::Retry) {
+                self.send_append_entries(position, out);
             } else {
-                self.send_sign_of_life(position, out);
+                self.send_empty_heartbeat(position, out);
             }
         }
     }
 
     /// Sends an empty heartbeat that repeats no lost entry or probe. Used only while the rule `retry` is off.
-    fn send_sign_of_life(&self, position: usize, out: &mut impl Outbox<Self>) {
+    fn send_empty_heartbeat(&self, position: usize, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &self.role else { return };
-        let (follower, log) = (progress[position].0, &self.hard.log);
+        let (follower, log) = (progress[position].0, &self.persistent.log);
         out.send(
             follower,
             Message::AppendEntries {
-                term: self.hard.current_term,
+                term: self.persistent.current_term,
                 // The base is the last entry that a snapshot has replaced, or index 0. The prefix up to it has no entries.
                 prev_log_index: log.base_index(),
                 prev_log_term: log.base_term(),
@@ -114,18 +114,18 @@ impl<C: Command> Raft<C> {
         if let Role::Leader { progress } = &self.role
             && progress[position].1.sending == Sending::Replicating
         {
-            self.send_entries(position, out);
+            self.send_append_entries(position, out);
         }
     }
 
     /// Sends one follower its next entries. If the log no longer has them, sends the snapshot instead.
-    fn send_entries(&mut self, position: usize, out: &mut impl Outbox<Self>) {
+    fn send_append_entries(&mut self, position: usize, out: &mut impl Outbox<Self>) {
         let last = self.last_to_send();
         let Role::Leader { progress } = &mut self.role else { return };
         let (follower, Progress { next_index, match_index, sending }) = progress[position];
-        let (term, log) = (self.hard.current_term, &self.hard.log);
+        let (term, log) = (self.persistent.current_term, &self.persistent.log);
         if follower == self.config.id {
-            if self.follows_writes() {
+            if self.tracks_writes() {
                 return self.confirm_own_log(match_index, out);
             }
             return acknowledge_self(follower, term, match_index, log.last_index(), out);
@@ -157,7 +157,7 @@ impl<C: Command> Raft<C> {
 
     /// Handles a reply to AppendEntries: advances the follower's progress, or steps back after a refusal.
     /// `prev_log_index` and `round`, the number of the heartbeat round, are repeated from the request.
-    pub(super) fn append_answered(
+    pub(super) fn handle_append_reply(
         &mut self,
         follower: NodeId,
         term: Term,
@@ -166,7 +166,7 @@ impl<C: Command> Raft<C> {
         round: u64,
         out: &mut impl Outbox<Self>,
     ) {
-        if term != self.hard.current_term && self.keeps(Rule::StaleRepliesIgnored) {
+        if term != self.persistent.current_term && self.obeys(Rule::StaleRepliesIgnored) {
             return out.note(Note::AppendReplyOfOtherTerm);
         }
         let Role::Leader { progress } = &self.role else {
@@ -176,27 +176,27 @@ impl<C: Command> Raft<C> {
             return out.note(Note::AppendReplyFromStranger);
         };
         match outcome {
-            Appended::Match(index) if self.keeps(Rule::MatchFromRequest) => {
-                self.matched(position, index, out)
+            Appended::Match(index) if self.obeys(Rule::MatchFromRequest) => {
+                self.advance_match_index(position, index, out)
             }
             // With this rule off, the leader wrongly assumes that the follower holds its whole current log.
-            Appended::Match(_) => self.matched(position, self.hard.log.last_index(), out),
+            Appended::Match(_) => self.advance_match_index(position, self.persistent.log.last_index(), out),
             Appended::TooShort { .. } | Appended::Conflict { .. } => {
-                self.refused(position, prev_log_index, &outcome, out);
+                self.back_up_next_index(position, prev_log_index, &outcome, out);
             }
             // A follower answers `Stale` only to a request of an earlier term, even if this server leads again by now.
             Appended::Stale => return out.note(Note::AppendReplyOfOtherTerm),
         }
         // A refusal too shows that the follower accepts this leader, so it counts for reads, leases and the quorum check.
-        self.heard_from_follower(follower, round, out);
+        self.record_round_reply(follower, round, out);
     }
 
     /// Records that a follower's log matches up to `index`, ends its probing or snapshot transfer if that is finished, and commits what a
     /// majority now holds. "If successful: update nextIndex and matchIndex for follower" (Figure 2). The new `match_index` is the one in
     /// the reply, even if the leader has sent more entries since. It never decreases.
-    pub(super) fn matched(&mut self, position: usize, index: Index, out: &mut impl Outbox<Self>) {
+    pub(super) fn advance_match_index(&mut self, position: usize, index: Index, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &mut self.role else { return };
-        let last_index = self.hard.log.last_index();
+        let last_index = self.persistent.log.last_index();
         if index > last_index {
             return out.note(Note::MatchBeyondLog);
         }
@@ -211,8 +211,8 @@ impl<C: Command> Raft<C> {
             // that case another snapshot follows.
             Sending::Installing { .. } => {
                 let follower = progress[position].0;
-                let sent = self.outgoing.iter().find(|&&(to, _)| to == follower);
-                index >= sent.map_or(0, |(_, sent)| sent.index).min(self.hard.log.base_index())
+                let sent = self.outgoing_snapshots.iter().find(|&&(to, _)| to == follower);
+                index >= sent.map_or(0, |(_, sent)| sent.index).min(self.persistent.log.base_index())
             }
         };
         if index <= match_index && !found {
@@ -224,22 +224,28 @@ impl<C: Command> Raft<C> {
         Rc::make_mut(progress)[position].1 = Progress { next_index, match_index, sending };
         if found {
             let follower = progress[position].0;
-            self.outgoing.retain(|&(to, _)| to != follower);
+            self.outgoing_snapshots.retain(|&(to, _)| to != follower);
             if next_index <= last_index {
-                self.send_entries(position, out);
+                self.send_append_entries(position, out);
             }
         } else if self.writes.has_batch {
             self.send_if_idle(position, out);
         }
         self.advance_commit(out);
         // If leadership is being handed to this follower and it now has the whole log, tell it to start its election.
-        self.hand_over_if_ready(position, out);
+        self.send_timeout_now_if_ready(position, out);
     }
 
     /// Handles a follower's refusal of the request whose `prev_log_index` was `prev`: lowers `next_index` and sends a probe. "If
     /// AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Figure 2). Here the leader steps back by terms,
     /// not by single entries. While it probes, only the answer to the last probe counts: refusals of earlier requests say nothing new.
-    fn refused(&mut self, position: usize, prev: Index, outcome: &Appended, out: &mut impl Outbox<Self>) {
+    fn back_up_next_index(
+        &mut self,
+        position: usize,
+        prev: Index,
+        outcome: &Appended,
+        out: &mut impl Outbox<Self>,
+    ) {
         let Role::Leader { progress } = &mut self.role else { return };
         let Progress { next_index, match_index, sending } = progress[position].1;
         // True if the refusal answers a request that the leader has not given up yet.
@@ -252,7 +258,7 @@ impl<C: Command> Raft<C> {
             return out.note(Note::RefusalSettled);
         }
         let guess = if self.config.rules.has(Rule::FastBackup) {
-            backed_up(&self.hard.log, prev, outcome)
+            fast_backup_index(&self.persistent.log, prev, outcome)
         } else {
             prev
         };
@@ -260,7 +266,7 @@ impl<C: Command> Raft<C> {
         // back by at least one entry, even if the reply is wrong.
         let next_index = guess.clamp(match_index + 1, prev);
         Rc::make_mut(progress)[position].1 = Progress { next_index, match_index, sending: Sending::Probing };
-        self.send_entries(position, out);
+        self.send_append_entries(position, out);
     }
 }
 
@@ -282,7 +288,7 @@ fn acknowledge_self<C: Command>(
 /// Returns the next index to try after a follower has refused the request whose `prev_log_index` was `prev` (§5.3). If the follower's log
 /// is too short, try just after its end. If the leader's `log` has the conflicting term too, try just after its last entry of that term.
 /// Otherwise try the follower's first entry of that term.
-fn backed_up<C: Command>(log: &Log<C>, prev: Index, outcome: &Appended) -> Index {
+fn fast_backup_index<C: Command>(log: &Log<C>, prev: Index, outcome: &Appended) -> Index {
     match *outcome {
         Appended::TooShort { last_index } => last_index.saturating_add(1),
         Appended::Conflict { term, first_index } => {
@@ -293,7 +299,7 @@ fn backed_up<C: Command>(log: &Log<C>, prev: Index, outcome: &Appended) -> Index
 }
 
 /// The content of an AppendEntries request, without the leader's term.
-pub(super) struct Entries<C: Command> {
+pub(super) struct AppendEntriesArgs<C: Command> {
     pub(super) prev_log_index: Index,
     pub(super) prev_log_term: Term,
     pub(super) entries: Log<C>,
@@ -301,7 +307,7 @@ pub(super) struct Entries<C: Command> {
     pub(super) round: u64,
 }
 
-impl<C: Command> Entries<C> {
+impl<C: Command> AppendEntriesArgs<C> {
     /// Returns true if the request carries no entries.
     fn is_heartbeat(&self) -> bool {
         self.entries.last_index() <= self.prev_log_index
@@ -315,69 +321,70 @@ impl<C: Command> Entries<C> {
 
 /// The follower's side of log replication.
 impl<C: Command> Raft<C> {
-    /// Handles an AppendEntries request (Figure 2). `newer` is true if this server has just adopted the leader's term
+    /// Handles an AppendEntries request (Figure 2). `term_changed` is true if this server has just adopted the leader's term
     /// and has not saved it yet.
-    pub(super) fn entries_received(
+    pub(super) fn handle_append_entries(
         &mut self,
         leader: NodeId,
         term: Term,
-        request: &Entries<C>,
-        newer: bool,
+        request: &AppendEntriesArgs<C>,
+        term_changed: bool,
         out: &mut impl Outbox<Self>,
     ) {
-        if term < self.hard.current_term && self.keeps(Rule::StaleRequestsRefused) {
+        if term < self.persistent.current_term && self.obeys(Rule::StaleRequestsRefused) {
             out.note(Note::EntriesRefusedStaleTerm);
-            return self.answer(leader, request, Appended::Stale, out);
+            return self.reply_to_append(leader, request, Appended::Stale, out);
         }
         // In a correct run no leader gets here: it takes two leaders in one term, or a leader that did not step down for a later term.
         if let Role::Leader { .. } = self.role {
-            if newer {
+            if term_changed {
                 self.persist(out);
             }
             return out.note(Note::EntriesFromSecondLeader);
         }
-        self.heard_from_leader(leader, out);
-        if let Some((outcome, why)) = self.inconsistency(request) {
+        self.accept_leader(leader, out);
+        if let Some((outcome, why)) = self.check_consistency(request) {
             out.note(why);
-            if newer {
+            if term_changed {
                 self.persist(out);
             }
-            return self.answer(leader, request, outcome, out);
+            return self.reply_to_append(leader, request, outcome, out);
         }
-        let appended = self.append(request);
+        let appended = self.append_new_entries(request);
         if !appended && request.prev_log_index < request.last_index() {
             out.note(Note::EntriesAlreadyHeld);
         }
-        if newer {
+        if term_changed {
             self.persist(out);
         } else if appended {
             self.persist_entries(out);
         }
-        self.answer(leader, request, Appended::Match(request.last_index()), out);
-        self.learn_commit(request, out);
+        self.reply_to_append(leader, request, Appended::Match(request.last_index()), out);
+        self.advance_follower_commit(request, out);
     }
 
     /// Accepts the sender as the leader of this term. A candidate has then lost the election and becomes a follower
     /// (§5.2).
-    pub(super) fn heard_from_leader(&mut self, leader: NodeId, out: &mut impl Outbox<Self>) {
+    pub(super) fn accept_leader(&mut self, leader: NodeId, out: &mut impl Outbox<Self>) {
         self.become_follower(out);
         self.leader = Some(leader);
-        self.heard_at = Some(self.now);
+        self.leader_heard_at = Some(self.now);
         self.reset_election_timer(out);
     }
 
-    fn answer(
+    fn reply_to_append(
         &mut self,
         leader: NodeId,
-        request: &Entries<C>,
+        request: &AppendEntriesArgs<C>,
         outcome: Appended,
         out: &mut impl Outbox<Self>,
     ) {
-        let (term, prev_log_index, round) = (self.hard.current_term, request.prev_log_index, request.round);
-        let outcome = if self.keeps(Rule::BatchesMoveOn) {
+        let (term, prev_log_index, round) =
+            (self.persistent.current_term, request.prev_log_index, request.round);
+        let outcome = if self.obeys(Rule::BatchesMoveOn) {
             outcome
         } else {
-            self.without_progress(prev_log_index, outcome)
+            self.hide_progress(prev_log_index, outcome)
         };
         self.send_answer(leader, Message::AppendReply { term, prev_log_index, outcome, round }, out);
     }
@@ -385,12 +392,12 @@ impl<C: Command> Raft<C> {
     /// Returns the answer of a follower that does not say how far the logs agree while its own ends in an entry of an earlier leader. It
     /// sends the leader back to what is committed, and confirms none of the entries that it held already. Only a message that reaches the
     /// conflicting entry ends this. Used only while the rule `batches-move-on` is off.
-    fn without_progress(&self, prev_log_index: Index, outcome: Appended) -> Appended {
-        let log = &self.hard.log;
+    fn hide_progress(&self, prev_log_index: Index, outcome: Appended) -> Appended {
+        let log = &self.persistent.log;
         match outcome {
             Appended::Conflict { .. } => Appended::TooShort { last_index: self.commit_index },
             Appended::Match(index)
-                if index < log.last_index() && log.last_term() < self.hard.current_term =>
+                if index < log.last_index() && log.last_term() < self.persistent.current_term =>
             {
                 Appended::Match(prev_log_index)
             }
@@ -400,13 +407,13 @@ impl<C: Command> Raft<C> {
 
     /// "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (Figure 2). Returns
     /// the refusal and its reason, or none if the logs agree.
-    fn inconsistency(&self, request: &Entries<C>) -> Option<(Appended, Note)> {
-        let log = &self.hard.log;
+    fn check_consistency(&self, request: &AppendEntriesArgs<C>) -> Option<(Appended, Note)> {
+        let log = &self.persistent.log;
         match log.term_at(request.prev_log_index) {
-            _ if !self.keeps(Rule::LogConsistencyCheck) => None,
+            _ if !self.obeys(Rule::LogConsistencyCheck) => None,
             // Entries that a snapshot has replaced are committed, so all servers have equal ones (§5.4.3).
             _ if request.prev_log_index < log.base_index() => None,
-            _ if request.is_heartbeat() && !self.keeps(Rule::HeartbeatsChecked) => None,
+            _ if request.is_heartbeat() && !self.obeys(Rule::HeartbeatsChecked) => None,
             None => Some((Appended::TooShort { last_index: log.last_index() }, Note::EntriesRefusedTooShort)),
             Some(term) if term != request.prev_log_term => {
                 let first_index = log.last_before_term(term, request.prev_log_index) + 1;
@@ -418,9 +425,9 @@ impl<C: Command> Raft<C> {
 
     /// Adds the request's entries to the follower's log, and returns true if the log changed. "If an existing entry conflicts with a new
     /// one, delete the existing entry and all that follow it. Append any new entries not already in the log" (Figure 2).
-    fn append(&mut self, request: &Entries<C>) -> bool {
-        let only_on_conflict = self.keeps(Rule::TruncateOnlyOnConflict);
-        let (log, new) = (&mut self.hard.log, &request.entries);
+    fn append_new_entries(&mut self, request: &AppendEntriesArgs<C>) -> bool {
+        let only_on_conflict = self.obeys(Rule::TruncateOnlyOnConflict);
+        let (log, new) = (&mut self.persistent.log, &request.entries);
         let prev = request.prev_log_index.max(log.base_index());
         // `chain` is a hash of all entries, so this pair changes whenever the log does.
         let before = (log.last_index(), log.chain());
@@ -440,8 +447,8 @@ impl<C: Command> Raft<C> {
             log.extend(new);
         }
         // The added or removed entries may have changed the cluster's members.
-        self.learn_members();
-        let log = &self.hard.log;
+        self.update_members();
+        let log = &self.persistent.log;
         before != (log.last_index(), log.chain())
     }
 }

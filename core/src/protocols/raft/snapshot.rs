@@ -40,7 +40,7 @@ pub struct Snapshot {
 
 /// A snapshot that is arriving in chunks. It is not saved: after a crash of the follower the leader starts again.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Incoming {
+pub(super) struct IncomingSnapshot {
     from: NodeId,
     pub(super) index: Index,
     chain: u64,
@@ -52,31 +52,31 @@ impl<C: Command> Raft<C> {
     /// Handles a snapshot that the host has taken after `index`. The server ignores it if it goes beyond the applied
     /// entries, or if the current snapshot is at least as recent.
     pub(super) fn take_snapshot(&mut self, index: Index, data: Bytes, out: &mut impl Outbox<Self>) {
-        let log = &self.hard.log;
+        let log = &self.persistent.log;
         // The log's base is the last entry that the current snapshot replaces.
         if index <= log.base_index() {
             return out.note(Note::SnapshotOutdated);
         }
         // With this rule off, the server wrongly drops its whole log, although the snapshot ends at `index`.
-        let upto = if self.keeps(Rule::SnapshotOnlyApplied) { index } else { log.last_index() };
+        let upto = if self.obeys(Rule::SnapshotOnlyApplied) { index } else { log.last_index() };
         let (Some(term), Some(chain)) = (log.term_at(upto), log.chain_at(upto)) else {
             return out.note(Note::SnapshotOfUnapplied);
         };
-        if upto > self.last_applied && self.keeps(Rule::SnapshotOnlyApplied) {
+        if upto > self.last_applied && self.obeys(Rule::SnapshotOnlyApplied) {
             return out.note(Note::SnapshotOfUnapplied);
         }
         let members = log.members_at(upto).cloned();
-        // `may_install` uses this to refuse snapshots that the host's state has passed.
+        // `cond_install_snapshot` uses this to refuse snapshots that the host's state has passed.
         self.host_applied = index;
-        self.hard.log.compact(upto);
+        self.persistent.log.compact(upto);
         self.replace_snapshot(Snapshot { index: upto, term, chain, members, data }, out);
     }
 
     /// Sends the host `Output::CondInstall`, which says whether it may still install a snapshot that waits in its queue. The 2020 and 2021
     /// editions of MIT's course have this call (`CondInstallSnapshot`). This server hands out snapshots in order, so the answer is yes,
     /// unless the host has since taken a snapshot at that index or a later one.
-    pub(super) fn may_install(&self, term: Term, index: Index, out: &mut impl Outbox<Self>) {
-        let log = &self.hard.log;
+    pub(super) fn cond_install_snapshot(&self, term: Term, index: Index, out: &mut impl Outbox<Self>) {
+        let log = &self.persistent.log;
         // True if the snapshot is this server's current one, which ends at the log's base, or an older one.
         let handed_out = index < log.base_index() || (index, term) == (log.base_index(), log.base_term());
         out.output(Output::CondInstall { index, install: handed_out && index > self.host_applied });
@@ -86,12 +86,12 @@ impl<C: Command> Raft<C> {
     fn replace_snapshot(&mut self, snapshot: Snapshot, out: &mut impl Outbox<Self>) {
         self.commit_index = self.commit_index.max(snapshot.index);
         self.last_applied = self.last_applied.max(snapshot.index);
-        self.hard.snapshot = Some(Rc::new(snapshot));
-        if self.keeps(Rule::SnapshotWithState) {
+        self.persistent.snapshot = Some(Rc::new(snapshot));
+        if self.obeys(Rule::SnapshotWithState) {
             self.persist_in_batch(out);
         } else {
             self.persist(out);
-            self.persist_snapshot_apart(out);
+            self.persist_snapshot_separately(out);
         }
     }
 }
@@ -101,17 +101,19 @@ impl<C: Command> Raft<C> {
     /// Sends the next chunk of a snapshot to a follower that needs entries that the log no longer has. A transfer
     /// continues with the snapshot with which it began, even if this server has taken a newer one since.
     pub(super) fn send_snapshot(&mut self, position: usize, out: &mut impl Outbox<Self>) {
-        let (Role::Leader { progress }, Some(latest)) = (&mut self.role, &self.hard.snapshot) else { return };
+        let (Role::Leader { progress }, Some(latest)) = (&mut self.role, &self.persistent.snapshot) else {
+            return;
+        };
         let (follower, Progress { sending, .. }) = progress[position];
-        // `outgoing` has the snapshot that each follower is being sent. If no byte has arrived yet, the latest snapshot replaces it.
-        let begun = self.outgoing.iter().position(|&(to, _)| to == follower);
+        // `outgoing_snapshots` has the snapshot that each follower is being sent. If no byte has arrived yet, the latest snapshot replaces it.
+        let begun = self.outgoing_snapshots.iter().position(|&(to, _)| to == follower);
         let (snapshot, offset) = match (sending, begun) {
             (Sending::Installing { offset }, Some(begun)) if offset > 0 => {
-                (self.outgoing[begun].1.clone(), offset)
+                (self.outgoing_snapshots[begun].1.clone(), offset)
             }
             _ => {
-                begun.map(|begun| self.outgoing.swap_remove(begun));
-                self.outgoing.push((follower, latest.clone()));
+                begun.map(|begun| self.outgoing_snapshots.swap_remove(begun));
+                self.outgoing_snapshots.push((follower, latest.clone()));
                 (latest.clone(), 0)
             }
         };
@@ -125,7 +127,7 @@ impl<C: Command> Raft<C> {
         out.send(
             follower,
             Message::InstallSnapshot {
-                term: self.hard.current_term,
+                term: self.persistent.current_term,
                 last_included_index: snapshot.index,
                 last_included_term: snapshot.term,
                 last_included_chain: snapshot.chain,
@@ -140,7 +142,7 @@ impl<C: Command> Raft<C> {
 
     /// Handles a reply to InstallSnapshot: records that the follower has installed the snapshot, or continues with the next chunk.
     /// `last_included_index`, the byte `offset` and `round`, the number of the heartbeat round, are repeated from the request.
-    pub(super) fn snapshot_answered(
+    pub(super) fn handle_snapshot_reply(
         &mut self,
         follower: NodeId,
         term: Term,
@@ -149,7 +151,7 @@ impl<C: Command> Raft<C> {
         round: u64,
         out: &mut impl Outbox<Self>,
     ) {
-        if term != self.hard.current_term && self.keeps(Rule::StaleRepliesIgnored) {
+        if term != self.persistent.current_term && self.obeys(Rule::StaleRepliesIgnored) {
             return out.note(Note::SnapshotReplyOfOtherTerm);
         }
         let Role::Leader { progress } = &mut self.role else {
@@ -160,10 +162,10 @@ impl<C: Command> Raft<C> {
         };
         match outcome {
             // The follower holds the leader's log up to this index, even if the leader has sent more since (§7).
-            Received::Installed => self.matched(position, last_included_index, out),
+            Received::Installed => self.advance_match_index(position, last_included_index, out),
             // The follower has the first `held` bytes. The reply counts only if it is about the snapshot and the chunk that were sent last.
             Received::Upto(held) => {
-                let sent = self.outgoing.iter().find(|&&(to, _)| to == follower);
+                let sent = self.outgoing_snapshots.iter().find(|&&(to, _)| to == follower);
                 let known = sent
                     .is_some_and(|(_, sent)| sent.index == last_included_index && held <= sent.data.len());
                 let asked = progress[position].1.sending == Sending::Installing { offset };
@@ -180,12 +182,12 @@ impl<C: Command> Raft<C> {
             Received::Stale => return out.note(Note::SnapshotReplyOfOtherTerm),
         }
         // The reply shows that the follower accepts this leader, so it counts for reads, leases and the quorum check.
-        self.heard_from_follower(follower, round, out);
+        self.record_round_reply(follower, round, out);
     }
 }
 
 /// The content of an InstallSnapshot request, without the leader's term.
-pub(super) struct Chunk {
+pub(super) struct InstallSnapshotArgs {
     pub(super) last_included_index: Index,
     pub(super) last_included_term: Term,
     pub(super) last_included_chain: u64,
@@ -198,55 +200,56 @@ pub(super) struct Chunk {
 
 /// The follower's side of receiving a snapshot.
 impl<C: Command> Raft<C> {
-    /// Handles an InstallSnapshot request (Figure 13). `newer` is true if this server has just adopted the leader's
+    /// Handles an InstallSnapshot request (Figure 13). `term_changed` is true if this server has just adopted the leader's
     /// term and has not saved it yet.
-    pub(super) fn snapshot_received(
+    pub(super) fn handle_install_snapshot(
         &mut self,
         leader: NodeId,
         term: Term,
-        chunk: Chunk,
-        newer: bool,
+        chunk: InstallSnapshotArgs,
+        term_changed: bool,
         out: &mut impl Outbox<Self>,
     ) {
-        if term < self.hard.current_term && self.keeps(Rule::StaleRequestsRefused) {
+        if term < self.persistent.current_term && self.obeys(Rule::StaleRequestsRefused) {
             out.note(Note::SnapshotRefusedStaleTerm);
-            return self.answer_chunk(leader, &chunk, Received::Stale, out);
+            return self.reply_to_snapshot(leader, &chunk, Received::Stale, out);
         }
-        if newer {
+        if term_changed {
             self.persist(out);
         }
         // In a correct run no leader gets here: it takes two leaders in one term, or a leader that did not step down for a later term.
         if let Role::Leader { .. } = self.role {
             return out.note(Note::EntriesFromSecondLeader);
         }
-        self.heard_from_leader(leader, out);
+        self.accept_leader(leader, out);
         // An index above `MAX_INDEX` could overflow when entries are added after it.
         if chunk.last_included_index > MAX_INDEX {
             return out.note(Note::SnapshotBeyondCounting);
         }
         // The follower knows already that these entries are committed, so the snapshot is old or arrived twice.
-        if chunk.last_included_index <= self.commit_index && self.keeps(Rule::SnapshotMonotone) {
+        if chunk.last_included_index <= self.commit_index && self.obeys(Rule::SnapshotMonotone) {
             out.note(Note::SnapshotAlreadyHeld);
-            return self.answer_chunk(leader, &chunk, Received::Installed, out);
+            return self.reply_to_snapshot(leader, &chunk, Received::Installed, out);
         }
-        let held = self.put_chunk(leader, &chunk, out);
+        let held = self.write_chunk(leader, &chunk, out);
         if !(held && chunk.done) {
-            let held = self.incoming.as_ref().map_or(0, |incoming| incoming.data.len() as u64);
-            return self.answer_chunk(leader, &chunk, Received::Upto(held), out);
+            let held = self.incoming_snapshot.as_ref().map_or(0, |incoming| incoming.data.len() as u64);
+            return self.reply_to_snapshot(leader, &chunk, Received::Upto(held), out);
         }
-        let data = self.incoming.take().map_or_else(Bytes::default, |incoming| Bytes::new(&incoming.data));
+        let data =
+            self.incoming_snapshot.take().map_or_else(Bytes::default, |incoming| Bytes::new(&incoming.data));
         let (index, term, chain) =
             (chunk.last_included_index, chunk.last_included_term, chunk.last_included_chain);
         let members = chunk.members.clone();
-        self.install(Snapshot { index, term, chain, members, data: data.clone() }, out);
-        self.answer_chunk(leader, &chunk, Received::Installed, out);
+        self.install_snapshot(Snapshot { index, term, chain, members, data: data.clone() }, out);
+        self.reply_to_snapshot(leader, &chunk, Received::Installed, out);
         out.output(Output::Snapshot { index, term, data });
     }
 
-    fn answer_chunk(
+    fn reply_to_snapshot(
         &mut self,
         leader: NodeId,
-        chunk: &Chunk,
+        chunk: &InstallSnapshotArgs,
         outcome: Received,
         out: &mut impl Outbox<Self>,
     ) {
@@ -257,7 +260,7 @@ impl<C: Command> Raft<C> {
         out.send(
             leader,
             Message::SnapshotReply {
-                term: self.hard.current_term,
+                term: self.persistent.current_term,
                 last_included_index: chunk.last_included_index,
                 offset: chunk.offset,
                 outcome,
@@ -268,13 +271,18 @@ impl<C: Command> Raft<C> {
 
     /// Adds a chunk from the leader `from` to the snapshot that is arriving, or begins a new snapshot (Figure 13). Returns true if the
     /// chunk was added. If it does not start where the received bytes end, it is dropped, and the reply tells the leader where to continue.
-    fn put_chunk(&mut self, from: NodeId, chunk: &Chunk, out: &mut impl Outbox<Self>) -> bool {
+    fn write_chunk(
+        &mut self,
+        from: NodeId,
+        chunk: &InstallSnapshotArgs,
+        out: &mut impl Outbox<Self>,
+    ) -> bool {
         let (index, chain) = (chunk.last_included_index, chunk.last_included_chain);
         // True if the chunks received so far belong to the same snapshot from the same leader.
-        let same = |known: &Incoming| (known.from, known.index, known.chain) == (from, index, chain);
-        let incoming = match &mut self.incoming {
+        let same = |known: &IncomingSnapshot| (known.from, known.index, known.chain) == (from, index, chain);
+        let incoming = match &mut self.incoming_snapshot {
             Some(known) if same(known) => known,
-            other => other.insert(Incoming { from, index, chain, data: Rc::default() }),
+            other => other.insert(IncomingSnapshot { from, index, chain, data: Rc::default() }),
         };
         if chunk.offset != incoming.data.len() as u64 && self.config.rules.has(Rule::ChunkAtItsOffset) {
             out.note(Note::ChunkOutOfPlace);
@@ -287,9 +295,9 @@ impl<C: Command> Raft<C> {
     /// Makes a fully received snapshot this follower's own, and saves it. If the log holds the snapshot's last entry, the entries after it
     /// stay; otherwise the whole log is discarded (Figure 13). They must stay because the follower may have acknowledged them, and the
     /// leader may have counted them towards a majority.
-    fn install(&mut self, snapshot: Snapshot, out: &mut impl Outbox<Self>) {
-        let members = self.members_after(&snapshot);
-        let log = &mut self.hard.log;
+    fn install_snapshot(&mut self, snapshot: Snapshot, out: &mut impl Outbox<Self>) {
+        let members = self.members_after_snapshot(&snapshot);
+        let log = &mut self.persistent.log;
         let held = log.term_at(snapshot.index) == Some(snapshot.term);
         if held && self.config.rules.has(Rule::KeepTailAfterSnapshot) {
             log.compact(snapshot.index);
@@ -297,18 +305,18 @@ impl<C: Command> Raft<C> {
             *log = Log::starting_after(snapshot.index, snapshot.term, snapshot.chain).with_members(members);
         }
         // The cluster's members come from the log, which has just changed.
-        self.learn_members();
+        self.update_members();
         (self.commit_index, self.last_applied) = (snapshot.index, snapshot.index);
         self.replace_snapshot(snapshot, out);
     }
 
     /// Returns the members with which a log begins anew after this snapshot; none for those that the cluster began with.
-    fn members_after(&self, snapshot: &Snapshot) -> Option<Rc<Members>> {
-        let log = &self.hard.log;
+    fn members_after_snapshot(&self, snapshot: &Snapshot) -> Option<Rc<Members>> {
+        let log = &self.persistent.log;
         // With this rule off, a change that was never committed outlives the entry that made it.
-        if !self.keeps(Rule::MembersAfterSnapshot) && log.members() != log.members_at(self.commit_index) {
+        if !self.obeys(Rule::MembersAfterSnapshot) && log.members() != log.members_at(self.commit_index) {
             return log.members().cloned();
         }
-        snapshot.members.clone().filter(|_| self.keeps(Rule::MembersInSnapshot))
+        snapshot.members.clone().filter(|_| self.obeys(Rule::MembersInSnapshot))
     }
 }

@@ -61,7 +61,7 @@ impl Part for Server {
     /// that program can read it.
     fn written(write: &FileOp<File, HardState<Command>>, names: Names<'_>) -> String {
         let FileOp::Put(_, state) = write else { return "its state".into() };
-        if state.is_hosted() {
+        if state.is_saved_by_guest() {
             return "what its program saves".into();
         }
         let vote =

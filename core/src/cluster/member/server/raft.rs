@@ -499,7 +499,7 @@ fn describe_step_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<S
 /// Returns the last index up to which the logs before and after a step are equal. Entries in a snapshot count as equal.
 fn last_common_index(before: &ServerView, after: &ServerView) -> u64 {
     let (old, new) = (&before.raft.log, &after.raft.log);
-    old.agreed(new).max(old.base_index()).max(new.base_index())
+    old.last_common_index(new).max(old.base_index()).max(new.base_index())
 }
 
 /// Lists the fields of Figure 2 that changed, each like `currentTerm 1 → 2`.

@@ -5,5 +5,5 @@ mod prevote;
 mod transfer;
 mod writes;
 
-pub(super) use read::Leadership;
+pub(super) use read::LeaderState;
 pub(super) use writes::Writes;

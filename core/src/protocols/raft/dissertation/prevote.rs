@@ -17,13 +17,14 @@ use alloc::rc::Rc;
 impl<C: Command> Raft<C> {
     /// Starts a pre-vote because the election timer ran out: asks every other server whether it would vote for this
     /// one.
-    pub(in crate::protocols::raft) fn canvass(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn start_pre_vote(&mut self, out: &mut impl Outbox<Self>) {
         self.leader = None;
-        self.canvassed = Some(Rc::new(self.votes_asked()));
+        self.pre_votes = Some(Rc::new(self.initial_votes()));
         self.reset_election_timer(out);
-        let term = self.hard.current_term;
-        let (last_log_index, last_log_term) = (self.hard.log.last_index(), self.hard.log.last_term());
-        for peer in self.others() {
+        let term = self.persistent.current_term;
+        let (last_log_index, last_log_term) =
+            (self.persistent.log.last_index(), self.persistent.log.last_term());
+        for peer in self.other_members() {
             out.send(peer, Message::RequestPreVote { term, last_log_index, last_log_term });
         }
     }
@@ -31,20 +32,20 @@ impl<C: Command> Raft<C> {
     /// Answers a pre-vote request: would this server vote for `candidate` in the term after `term`? The answer changes
     /// no state, so it does not bind this server later.
     /// `last` is the term and the index of the candidate's last entry.
-    pub(in crate::protocols::raft) fn pre_vote_requested(
+    pub(in crate::protocols::raft) fn handle_request_pre_vote(
         &self,
         candidate: NodeId,
         term: Term,
         last: (Term, Index),
         out: &mut impl Outbox<Self>,
     ) {
-        // A follower `hears_a_leader` for the shortest election timeout after a leader's message. A leader hears itself; with leases,
+        // A follower `heard_leader_recently` for the shortest election timeout after a leader's message. A leader hears itself; with leases,
         // only while its lease lasts.
-        let refusal = if term < self.hard.current_term {
+        let refusal = if term < self.persistent.current_term {
             Some(Note::PreVoteRefusedStaleTerm)
-        } else if self.hears_a_leader() && self.keeps(Rule::PreVoteNeedsSilence) {
+        } else if self.heard_leader_recently() && self.obeys(Rule::PreVoteNeedsSilence) {
             Some(Note::PreVoteRefusedLeaderHeard)
-        } else if last < (self.hard.log.last_term(), self.hard.log.last_index()) {
+        } else if last < (self.persistent.log.last_term(), self.persistent.log.last_index()) {
             Some(Note::PreVoteRefusedLogBehind)
         } else {
             None
@@ -53,18 +54,21 @@ impl<C: Command> Raft<C> {
             out.note(why);
         }
         let granted = refusal.is_none();
-        out.send(candidate, Message::PreVoteReply { term: self.hard.current_term, asked_in: term, granted });
+        out.send(
+            candidate,
+            Message::PreVoteReply { term: self.persistent.current_term, asked_in: term, granted },
+        );
     }
 
     /// Handles the reply to a pre-vote request that was sent in the term `asked_in`. Starts the election once a majority agrees.
-    pub(in crate::protocols::raft) fn pre_vote_answered(
+    pub(in crate::protocols::raft) fn handle_pre_vote_reply(
         &mut self,
         voter: NodeId,
         asked_in: Term,
         granted: bool,
         out: &mut impl Outbox<Self>,
     ) {
-        let Some(votes) = self.canvassed.as_mut().filter(|_| asked_in == self.hard.current_term) else {
+        let Some(votes) = self.pre_votes.as_mut().filter(|_| asked_in == self.persistent.current_term) else {
             return out.note(Note::PreVoteReplyOutlived);
         };
         let Some(index) = votes.iter().position(|&(peer, _)| peer == voter) else {
@@ -77,8 +81,8 @@ impl<C: Command> Raft<C> {
         Rc::make_mut(votes)[index].1 = if granted { Vote::Granted } else { Vote::Refused };
         let mut granted = votes.iter().filter(|&&(_, vote)| vote == Vote::Granted).map(|&(peer, _)| peer);
         // `decide` is true for a majority. The `false` below says that the election is no leadership transfer.
-        if self.members.decide(&mut granted)
-            && let Some(next) = self.hard.current_term.0.checked_add(1)
+        if self.members.is_majority(&mut granted)
+            && let Some(next) = self.persistent.current_term.0.checked_add(1)
         {
             self.become_candidate(Term(next), false, out);
         }

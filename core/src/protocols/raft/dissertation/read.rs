@@ -26,7 +26,7 @@ use alloc::vec::Vec;
 /// The leader's evidence that it still leads: answered rounds, waiting reads, the lease and a running transfer. It is
 /// reset at the beginning and at the end of each leadership.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::protocols::raft) struct Leadership {
+pub(in crate::protocols::raft) struct LeaderState {
     /// When this leadership began.
     since: Time,
     /// The last round that each follower has answered, and when the answer came.
@@ -48,7 +48,7 @@ pub(in crate::protocols::raft) struct Leadership {
     pub(in crate::protocols::raft) transfer: Option<NodeId>,
     /// True if this leader has told another server to take over. That message may arrive late, so the other server may
     /// win an election at any time from then on.
-    pub(in crate::protocols::raft) handed_over: bool,
+    pub(in crate::protocols::raft) sent_timeout_now: bool,
 }
 
 /// A read that waits until a majority has answered this round and the leader has committed an entry of its own term.
@@ -59,47 +59,47 @@ struct Read {
 }
 
 /// The number of unanswered rounds whose send times are kept. An older round would give a lease that has already ended.
-const ROUNDS: usize = 64;
+const MAX_UNANSWERED_ROUNDS: usize = 64;
 
 impl<C: Command> Raft<C> {
     /// Returns true if this server leads and has committed an entry of its own term, so that it knows every committed
     /// entry. A leader that has not done so makes reads wait for its next command.
     pub fn can_read(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
-            && (self.hard.log.term_at(self.commit_index) == Some(self.hard.current_term)
-                || !self.keeps(Rule::ReadAfterOwnCommit))
+            && (self.persistent.log.term_at(self.commit_index) == Some(self.persistent.current_term)
+                || !self.obeys(Rule::ReadAfterOwnCommit))
     }
 
     /// Handles the host's request to read its state machine. A leader queues the read until a heartbeat round or its lease confirms it;
     /// other servers answer `NotLeader`. `read` is the host's number for the request, which the answer repeats.
-    pub(in crate::protocols::raft) fn read(&mut self, read: u64, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn handle_read(&mut self, read: u64, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = self.role else {
             out.note(Note::ReadWithoutLeading);
             return out.output(Output::NotLeader { leader: self.leader });
         };
-        let confirmed = self.leadership.confirmed;
+        let confirmed = self.leader_state.confirmed;
         // The round that a majority must answer before this read is served. Under a lease, the round that is already confirmed will do.
-        let round = match self.leadership.reads.iter().any(|read| read.round > confirmed) {
-            _ if self.holds_lease() || !self.keeps(Rule::ReadsConfirmed) => confirmed,
+        let round = match self.leader_state.reads.iter().any(|read| read.round > confirmed) {
+            _ if self.holds_lease() || !self.obeys(Rule::ReadsConfirmed) => confirmed,
             // An earlier round is still unanswered. It began before this read arrived, so its answers do not prove
             // enough. The read waits for the next round.
-            true if self.keeps(Rule::ReadNeedsOwnRound) => self.round.saturating_add(1),
+            true if self.obeys(Rule::ReadNeedsOwnRound) => self.round.saturating_add(1),
             // With this rule off, the read joins the oldest one that waits.
             true => self
-                .leadership
+                .leader_state
                 .reads
                 .iter()
                 .map(|read| read.round)
                 .find(|&round| round > confirmed)
                 .unwrap_or(self.round),
             false => {
-                self.turn_to_all(out);
+                self.broadcast_append(out);
                 self.round
             }
         };
-        self.leadership.reads.push(Read { read, round });
-        self.leadership.awaited = Some(self.leadership.awaited.map_or(round, |other| other.min(round)));
-        self.round_answered(out);
+        self.leader_state.reads.push(Read { read, round });
+        self.leader_state.awaited = Some(self.leader_state.awaited.map_or(round, |other| other.min(round)));
+        self.advance_confirmed_round(out);
     }
 
     /// Advances the number of the heartbeat round and, with leases, records when the round began. The caller sends the heartbeats.
@@ -107,57 +107,57 @@ impl<C: Command> Raft<C> {
         self.round = self.round.saturating_add(1);
         // `lease_drift`, the bound on clock drift, is set only if leases are on.
         if self.config.lease_drift.is_some() {
-            if self.leadership.sent.len() == ROUNDS {
-                self.leadership.sent.remove(0);
+            if self.leader_state.sent.len() == MAX_UNANSWERED_ROUNDS {
+                self.leader_state.sent.remove(0);
             }
-            self.leadership.sent.push((self.round, self.now));
+            self.leader_state.sent.push((self.round, self.now));
         }
     }
 
     /// Records that a follower has answered a message of this round in the current term, so it had adopted no higher term by then. If that
     /// completes a majority, renews the lease and answers the reads that waited for the round.
-    pub(in crate::protocols::raft) fn heard_from_follower(
+    pub(in crate::protocols::raft) fn record_round_reply(
         &mut self,
         follower: NodeId,
         round: u64,
         out: &mut impl Outbox<Self>,
     ) {
-        let answered = &mut self.leadership.answered;
+        let answered = &mut self.leader_state.answered;
         match answered.iter_mut().find(|(peer, ..)| *peer == follower) {
             Some((_, last, _)) if *last >= round => return,
             Some((_, last, at)) => (*last, *at) = (round, self.now),
             None => answered.push((follower, round, self.now)),
         }
         // Only leases (on if `lease_drift` is set) and waiting reads need to know which round a majority has answered.
-        if self.config.lease_drift.is_some() || !self.leadership.reads.is_empty() {
-            self.round_answered(out);
+        if self.config.lease_drift.is_some() || !self.leader_state.reads.is_empty() {
+            self.advance_confirmed_round(out);
         }
     }
 
     /// Finds the latest round that a majority has answered, this server included. Then renews the lease and answers the reads that waited
     /// for that round. Sends a new round if reads wait for one and no round is under way.
-    fn round_answered(&mut self, out: &mut impl Outbox<Self>) {
-        let answered = &self.leadership.answered;
+    fn advance_confirmed_round(&mut self, out: &mut impl Outbox<Self>) {
+        let answered = &self.leader_state.answered;
         // Returns the followers that have answered this round or a later one.
         let heard =
             |round: u64| answered.iter().filter(move |(_, last, _)| *last >= round).map(|&(peer, ..)| peer);
         let rounds = answered.iter().map(|&(_, round, _)| round);
-        // `agree` is true if these followers and this server are a majority. A server that is alone confirms its latest round itself.
+        // `is_majority_with` is true if these followers and this server are a majority. A server that is alone confirms its latest round itself.
         let last = rounds
-            .chain(self.is_alone().then_some(self.round))
-            .filter(|&round| self.agree(heard(round)))
+            .chain(self.is_only_member().then_some(self.round))
+            .filter(|&round| self.is_majority_with(heard(round)))
             .max();
-        let leadership = &mut self.leadership;
-        if let Some(last) = last.filter(|&last| last > leadership.confirmed) {
-            leadership.confirmed = last;
-            let sent_at = leadership.sent.iter().rev().find(|(round, _)| *round <= last).map(|&(_, at)| at);
-            leadership.sent.retain(|&(round, _)| round > last);
+        let state = &mut self.leader_state;
+        if let Some(last) = last.filter(|&last| last > state.confirmed) {
+            state.confirmed = last;
+            let sent_at = state.sent.iter().rev().find(|(round, _)| *round <= last).map(|&(_, at)| at);
+            state.sent.retain(|&(round, _)| round > last);
             self.renew_lease(sent_at);
         }
         self.serve_reads(out);
-        let confirmed = self.leadership.confirmed;
-        if self.round <= confirmed && self.leadership.reads.iter().any(|read| read.round > self.round) {
-            self.turn_to_all(out);
+        let confirmed = self.leader_state.confirmed;
+        if self.round <= confirmed && self.leader_state.reads.iter().any(|read| read.round > self.round) {
+            self.broadcast_append(out);
         }
     }
 
@@ -169,19 +169,19 @@ impl<C: Command> Raft<C> {
     /// clock. It heard the leader after the round was sent, so a lease that starts at the send time ends early enough.
     fn renew_lease(&mut self, sent_at: Option<Time>) {
         let (Some(drift), Some(sent_at)) = (self.config.lease_drift, sent_at) else { return };
-        let from = if self.keeps(Rule::LeaseFromSendTime) { sent_at } else { self.now };
+        let from = if self.obeys(Rule::LeaseFromSendTime) { sent_at } else { self.now };
         // The shortest election timeout, in microseconds. `drift` is in parts per million.
         let shortest = u128::from(self.config.election_timeout.0.0);
         let safe = shortest * 1_000_000 / (1_000_000 + u128::from(drift));
         let until = from + Span(u64::try_from(safe).unwrap_or(u64::MAX));
-        self.leadership.lease = Some(self.leadership.lease.map_or(until, |lease| lease.max(until)));
+        self.leader_state.lease = Some(self.leader_state.lease.map_or(until, |lease| lease.max(until)));
     }
 
     /// Returns true if this leader's lease guarantees that no other server can be elected now.
     pub(in crate::protocols::raft) fn holds_lease(&self) -> bool {
-        let Leadership { lease, transfer, handed_over, .. } = &self.leadership;
+        let LeaderState { lease, transfer, sent_timeout_now, .. } = &self.leader_state;
         // Servers vote in a transfer's election in spite of the lease, so the lease guarantees nothing once a transfer has begun.
-        let given_up = (transfer.is_some() || *handed_over) && self.keeps(Rule::LeaseEndsAtTransfer);
+        let given_up = (transfer.is_some() || *sent_timeout_now) && self.obeys(Rule::LeaseEndsAtTransfer);
         self.config.lease_drift.is_some()
             && !given_up
             && lease.is_some_and(|until| self.lease_checked_at() < until)
@@ -191,86 +191,90 @@ impl<C: Command> Raft<C> {
     /// from its election. What it finds at one look must then stay true until the next.
     fn lease_checked_at(&self) -> Time {
         let Some(every) = self.config.lease_look.filter(|every| every.0 > 0) else { return self.now };
-        let last_look = Time(self.now.0 - self.now.since(self.leadership.since).0 % every.0);
-        if self.keeps(Rule::LeaseLastsToNextLook) { last_look + every } else { last_look }
+        let last_look = Time(self.now.0 - self.now.since(self.leader_state.since).0 % every.0);
+        if self.obeys(Rule::LeaseLastsToNextLook) { last_look + every } else { last_look }
     }
 
     /// Tells the host which waiting reads it may answer now. This server has applied all entries that it knows to be
     /// committed. They include every entry that was committed when these reads arrived.
     pub(in crate::protocols::raft) fn serve_reads(&mut self, out: &mut impl Outbox<Self>) {
-        if self.leadership.awaited.is_none_or(|round| round > self.leadership.confirmed) || !self.can_read() {
+        if self.leader_state.awaited.is_none_or(|round| round > self.leader_state.confirmed)
+            || !self.can_read()
+        {
             return;
         }
-        let (confirmed, index) = (self.leadership.confirmed, self.last_applied);
-        for &Read { read, .. } in self.leadership.reads.iter().filter(|read| read.round <= confirmed) {
+        let (confirmed, index) = (self.leader_state.confirmed, self.last_applied);
+        for &Read { read, .. } in self.leader_state.reads.iter().filter(|read| read.round <= confirmed) {
             out.output(Output::Read { read, index });
         }
-        self.leadership.reads.retain(|read| read.round > confirmed);
-        self.leadership.awaited = self.leadership.reads.iter().map(|read| read.round).min();
+        self.leader_state.reads.retain(|read| read.round > confirmed);
+        self.leader_state.awaited = self.leader_state.reads.iter().map(|read| read.round).min();
     }
 
     /// Gives up everything that depends on leadership when this server stops leading: waiting reads, the lease, a
     /// transfer and their timers.
-    pub(in crate::protocols::raft) fn lose_standing(&mut self, out: &mut impl Outbox<Self>) {
-        for &Read { read, .. } in &self.leadership.reads {
+    pub(in crate::protocols::raft) fn clear_leader_state(&mut self, out: &mut impl Outbox<Self>) {
+        for &Read { read, .. } in &self.leader_state.reads {
             out.output(Output::ReadLost { read });
         }
         if self.config.check_quorum {
             out.cancel_timer(Timer::Quorum);
         }
-        if self.leadership.transfer.is_some() {
+        if self.leader_state.transfer.is_some() {
             out.cancel_timer(Timer::Transfer);
         }
-        self.leadership = Leadership::default();
+        self.leader_state = LeaderState::default();
     }
 
     /// Returns true if this server has reason to believe that there is a leader. A follower or candidate believes it
     /// for the shortest election timeout after it heard a leader, by its own clock. A leader believes it of itself; if
     /// leases are on, only while its lease lasts.
-    pub(in crate::protocols::raft) fn hears_a_leader(&self) -> bool {
+    pub(in crate::protocols::raft) fn heard_leader_recently(&self) -> bool {
         match self.role {
             Role::Leader { .. } => self.config.lease_drift.is_none() || self.holds_lease(),
-            _ => self.heard_at.is_some_and(|heard| self.now.since(heard) < self.config.election_timeout.0),
+            _ => self
+                .leader_heard_at
+                .is_some_and(|heard| self.now.since(heard) < self.config.election_timeout.0),
         }
     }
 
     /// Returns true if this server must not support an election of `candidate` now. Either a leader's lease, possibly its own, depends on
-    /// that (dissertation §6.4.1), or the candidate may not be a member and there is a working leader (`is_guarded`).
-    pub(in crate::protocols::raft) fn owes_a_leader(&self, candidate: NodeId) -> bool {
-        let lends = self.config.lease_drift.is_some() && self.keeps(Rule::LeaseRefusesVotes);
-        lends && self.hears_a_leader() || self.is_guarded(candidate)
+    /// that (dissertation §6.4.1), or the candidate may not be a member and there is a working leader (`ignores_possible_non_member`).
+    pub(in crate::protocols::raft) fn must_ignore_candidate(&self, candidate: NodeId) -> bool {
+        let lends = self.config.lease_drift.is_some() && self.obeys(Rule::LeaseRefusesVotes);
+        lends && self.heard_leader_recently() || self.ignores_possible_non_member(candidate)
     }
 
     /// Returns true if this server must ignore a candidate that may not be a member, because a leader was active recently. A removed server
     /// may not know of its removal, and a new one may not know that its change was never committed. Both keep starting elections, which
     /// must not depose a leader that a majority hears (§6).
-    fn is_guarded(&self, candidate: NodeId) -> bool {
+    fn ignores_possible_non_member(&self, candidate: NodeId) -> bool {
         // True if `at` is less than the shortest election timeout ago.
         let recently = |at: Time| self.now.since(at) < self.config.election_timeout.0;
         // True if the cluster has a working leader: this server has recently heard one, or leads and is heard by a majority.
         let is_led = || match self.role {
             // The followers have not had time to answer a new leader.
-            Role::Leader { .. } if recently(self.leadership.since) => true,
+            Role::Leader { .. } if recently(self.leader_state.since) => true,
             Role::Leader { .. } => {
-                let answered = self.leadership.answered.iter().filter(|&&(.., at)| recently(at));
-                self.agree(answered.map(|&(peer, ..)| peer))
+                let answered = self.leader_state.answered.iter().filter(|&&(.., at)| recently(at));
+                self.is_majority_with(answered.map(|&(peer, ..)| peer))
             }
-            _ => self.heard_at.is_some_and(recently),
+            _ => self.leader_heard_at.is_some_and(recently),
         };
         // While the members have never changed, every one of them is known to all.
-        let is_certain = self.hard.log.members().is_none() && self.members.contain(candidate);
-        !is_certain && self.keeps(Rule::RemovedDisturbNobody) && is_led()
+        let is_certain = self.persistent.log.members().is_none() && self.members.contains(candidate);
+        !is_certain && self.obeys(Rule::RemovedDisturbNobody) && is_led()
     }
 
     /// Checks that a majority has answered this leader since the last check, one election timeout ago. If not, the
     /// leader steps down, so that its clients look for another leader (dissertation §6.2).
-    pub(in crate::protocols::raft) fn look_for_quorum(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn check_quorum(&mut self, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = self.role else {
             return out.note(Note::TimerOutOfPlace);
         };
-        let checked = core::mem::replace(&mut self.leadership.checked, self.round);
-        let answered = self.leadership.answered.iter().filter(|(_, round, _)| *round > checked);
-        if self.agree(answered.map(|&(peer, ..)| peer)) {
+        let checked = core::mem::replace(&mut self.leader_state.checked, self.round);
+        let answered = self.leader_state.answered.iter().filter(|(_, round, _)| *round > checked);
+        if self.is_majority_with(answered.map(|&(peer, ..)| peer)) {
             return self.set_quorum_timer(out);
         }
         out.note(Note::NoQuorum);
@@ -287,9 +291,9 @@ impl<C: Command> Raft<C> {
     }
 
     /// Resets the evidence of leadership at the start of a term. Answers to rounds of earlier terms do not count.
-    pub(in crate::protocols::raft) fn begin_standing(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn reset_leader_state(&mut self, out: &mut impl Outbox<Self>) {
         let (since, round) = (self.now, self.round);
-        self.leadership = Leadership { since, confirmed: round, checked: round, ..Leadership::default() };
+        self.leader_state = LeaderState { since, confirmed: round, checked: round, ..LeaderState::default() };
         self.set_quorum_timer(out);
     }
 

@@ -73,20 +73,20 @@ impl<C: Command> Raft<C> {
     }
 
     /// Returns true if this server needs to know when its writes are done.
-    pub(in crate::protocols::raft) fn follows_writes(&self) -> bool {
+    pub(in crate::protocols::raft) fn tracks_writes(&self) -> bool {
         self.config.batches() || self.config.writes_in_parallel() && self.leads().is_some()
     }
 
     /// Records that the whole state has been given to the disk, and asks to be told when it is durable. From now on the host holds
     /// back the acknowledgement of the batch.
-    pub(in crate::protocols::raft) fn write_begun(&mut self, out: &mut impl Outbox<Self>) {
-        self.writes.under_way.push_back(self.hard.log.last_index());
+    pub(in crate::protocols::raft) fn track_write(&mut self, out: &mut impl Outbox<Self>) {
+        self.writes.under_way.push_back(self.persistent.log.last_index());
         self.writes.has_batch = false;
         #[cfg(splitbrain_unstable)]
         out.set_timer(Timer::Saved, (Span::ZERO, Span::ZERO));
         // A later leader may have replaced the entries before they were ever written.
         if let Some((leader, answer)) = self.writes.answer.take()
-            && answer.term() == self.hard.current_term
+            && answer.term() == self.persistent.current_term
         {
             out.send(leader, answer);
         }
@@ -94,12 +94,12 @@ impl<C: Command> Raft<C> {
 
     /// Handles the end of the oldest write: a leader counts its own copy, and the next batch is saved and sent.
     #[cfg(splitbrain_unstable)]
-    pub(in crate::protocols::raft) fn write_done(&mut self, out: &mut impl Outbox<Self>) {
+    pub(in crate::protocols::raft) fn handle_write_done(&mut self, out: &mut impl Outbox<Self>) {
         let Some(index) = self.writes.under_way.pop_front() else { return out.note(Note::TimerOutOfPlace) };
         if let Role::Leader { progress } = &self.role
             && let Some(own) = progress.iter().position(|&(server, _)| server == self.config.id)
         {
-            self.matched(own, index, out);
+            self.advance_match_index(own, index, out);
         }
         if self.writes.has_batch && self.writes.under_way.is_empty() {
             self.persist(out);
@@ -115,10 +115,10 @@ impl<C: Command> Raft<C> {
     /// Returns true if this server, when it leads, is in its own `progress` list and counts itself only through that.
     pub(in crate::protocols::raft) fn has_own_match_index(&self) -> bool {
         #[cfg(splitbrain_unstable)]
-        if self.config.parallel_write && self.keeps(Rule::OwnEntryDurable) {
+        if self.config.parallel_write && self.obeys(Rule::OwnEntryDurable) {
             return true;
         }
-        self.is_alone()
+        self.is_only_member()
     }
 
     /// Lets a leader's own `match_index` catch up if no write will raise it, as after an election.
@@ -127,11 +127,11 @@ impl<C: Command> Raft<C> {
         match_index: Index,
         out: &mut impl Outbox<Self>,
     ) {
-        if match_index < self.hard.log.last_index()
+        if match_index < self.persistent.log.last_index()
             && self.writes.under_way.is_empty()
             && !self.writes.has_batch
         {
-            self.write_begun(out);
+            self.track_write(out);
         }
     }
 
@@ -140,7 +140,7 @@ impl<C: Command> Raft<C> {
         if self.writes.has_batch && !self.config.writes_in_parallel() {
             self.writes.under_way.back().copied().unwrap_or(0)
         } else {
-            self.hard.log.last_index()
+            self.persistent.log.last_index()
         }
     }
 
@@ -162,7 +162,7 @@ impl<C: Command> Raft<C> {
     ) {
         let waits = self.writes.has_batch;
         #[cfg(splitbrain_unstable)]
-        let waits = waits && self.keeps(Rule::BatchAnswerDurable);
+        let waits = waits && self.obeys(Rule::BatchAnswerDurable);
         let (true, &Message::AppendReply { outcome: Appended::Match(index), round, .. }) = (waits, &answer)
         else {
             return out.send(leader, answer);

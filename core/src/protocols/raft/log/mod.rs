@@ -312,7 +312,7 @@ impl<C> Log<C> {
     /// Returns the last index up to which this log and `other` have the same entries. If two logs have the same entry at an index, all
     /// entries before it are the same too (the Log Matching property). Entries that a snapshot has replaced are committed, so they count
     /// as the same.
-    pub fn agreed(&self, other: &Log<C>) -> Index {
+    pub fn last_common_index(&self, other: &Log<C>) -> Index {
         let (shorter, base) =
             (self.last_index().min(other.last_index()), self.base_index().max(other.base_index()));
         // Nearly always one log continues the other. The search below would visit old entries, which have left the processor's cache.
@@ -359,11 +359,11 @@ impl<C: Command> Log<C> {
     /// Appends an entry and returns its index.
     pub fn push(&mut self, entry: Entry<C>) -> Index {
         let chain = chain_hash(self.chain(), &entry);
-        self.link_on(entry, chain)
+        self.push_with_chain(entry, chain)
     }
 
     /// Appends an entry and returns its index. `chain` is the hash of all entries up to and including the new one.
-    fn link_on(&mut self, entry: Entry<C>, chain: u64) -> Index {
+    fn push_with_chain(&mut self, entry: Entry<C>, chain: u64) -> Index {
         let index = self.last_index() + 1;
         let before = self.last.take();
         let bytes = before.as_ref().map_or(self.base.bytes, |link| link.bytes);
@@ -375,7 +375,7 @@ impl<C: Command> Log<C> {
             Content::NoOp => (0, unchanged()),
         };
         let bytes = bytes.saturating_add(TERM_BYTES).saturating_add(size);
-        let jump = before.as_ref().and_then(|before| far_ancestor(before, self.root));
+        let jump = before.as_ref().and_then(|before| jump_target(before, self.root));
         self.last = Some(Rc::new(Link { index, entry, chain, bytes, members, before, jump }));
         index
     }
@@ -416,7 +416,7 @@ impl<C: Command> Log<C> {
         }
         let mut left = Log::starting_after(upto, term, self.base.chain).with_members(members);
         for link in self.range(upto, self.last_index()) {
-            left.link_on(link.entry.clone(), link.chain);
+            left.push_with_chain(link.entry.clone(), link.chain);
         }
         *self = left;
     }
@@ -424,7 +424,7 @@ impl<C: Command> Log<C> {
 
 /// Returns the target of the `jump` pointer for a new link after `before`. If the last two jumps are equally long, the new one covers both.
 /// Otherwise it goes only to `before` itself. None stands for `root`, the index before the first link.
-fn far_ancestor<C>(before: &Rc<Link<C>>, root: Index) -> Option<Rc<Link<C>>> {
+fn jump_target<C>(before: &Rc<Link<C>>, root: Index) -> Option<Rc<Link<C>>> {
     let over = before.jump.as_ref();
     let over_twice = over.and_then(|over| over.jump.as_ref());
     // Returns the log index that a jump pointer leads to.

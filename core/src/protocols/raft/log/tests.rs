@@ -44,11 +44,19 @@ fn logs_with_one_different_term_or_command_differ_from_there_on() {
     let mut c = a.prefix(3);
     c.push(Entry::of(Term(3), 99));
     assert_ne!(a.chain_at(4), c.chain_at(4));
-    assert_eq!((a.agreed(&b), a.agreed(&c), c.agreed(&a), a.agreed(&a.prefix(1))), (2, 3, 3, 1));
+    assert_eq!(
+        (
+            a.last_common_index(&b),
+            a.last_common_index(&c),
+            c.last_common_index(&a),
+            a.last_common_index(&a.prefix(1))
+        ),
+        (2, 3, 3, 1)
+    );
     // What a snapshot has replaced counts as the same.
     let mut d = a.clone();
     d.compact(3);
-    assert_eq!((d.agreed(&a), a.agreed(&d), d.agreed(&b)), (4, 4, 3));
+    assert_eq!((d.last_common_index(&a), a.last_common_index(&d), d.last_common_index(&b)), (4, 4, 3));
 }
 
 #[test]

@@ -147,7 +147,7 @@ fn who_takes_part_cannot_be_changed_from_outside_but_times_and_rules_can() {
     assert_eq!((s1.raft.config.id, s1.raft.config.peers.len()), (S1, 3));
     s1.times_out();
     assert_eq!(s1.set(Timer::Election), Some((Span::millis(1), Span::millis(2))));
-    assert!(!s1.raft.keeps(Rule::FastBackup));
+    assert!(!s1.raft.obeys(Rule::FastBackup));
 }
 
 /// The simulator draws the fate of messages for each kind separately, so each sort needs its own class.

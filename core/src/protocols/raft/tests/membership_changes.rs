@@ -103,8 +103,8 @@ fn a_server_that_never_became_a_member_deposes_no_leader() {
         cluster.settle();
     }
     assert!(cluster.at(S4).stands());
-    let term = cluster.at(S2).raft.hard.current_term;
-    assert_eq!(cluster.at(S3).raft.hard.current_term, term, "S3 hears S2 and stays with it");
+    let term = cluster.at(S2).raft.persistent.current_term;
+    assert_eq!(cluster.at(S3).raft.persistent.current_term, term, "S3 hears S2 and stays with it");
 }
 
 #[test]

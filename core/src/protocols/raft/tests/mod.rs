@@ -116,7 +116,7 @@ impl Server {
                 Effect::Send { body, .. }
                     if self.raft.config.rules == Rules::ALL && self.raft.writes.has_batch =>
                 {
-                    let (saved, hard) = (&self.disk[&File::State], &self.raft.hard);
+                    let (saved, hard) = (&self.disk[&File::State], &self.raft.persistent);
                     assert_eq!(
                         (saved.current_term, saved.voted_for),
                         (hard.current_term, hard.voted_for),
@@ -132,7 +132,7 @@ impl Server {
                 Effect::Send { .. } if self.raft.config.rules == Rules::ALL => {
                     assert_eq!(
                         self.disk[&File::State],
-                        self.raft.hard,
+                        self.raft.persistent,
                         "said before it was saved: {effect:?}"
                     );
                 }
@@ -177,7 +177,7 @@ impl Server {
 
     /// Lets a leader commit an entry of its own term, before which it changes no members.
     pub(super) fn commits_one(&mut self) -> &mut Server {
-        let (term, last) = (self.term(), self.raft.hard.log.last_index());
+        let (term, last) = (self.term(), self.raft.persistent.log.last_index());
         self.is_given(7).hears(S2, matched(term, last, last + 1)).hears(S3, matched(term, last, last + 1))
     }
 
@@ -202,21 +202,21 @@ impl Server {
 /// The effects of the last input, and the present state.
 impl Server {
     pub(super) fn term(&self) -> u64 {
-        self.raft.hard.current_term.0
+        self.raft.persistent.current_term.0
     }
 
     pub(super) fn voted_for(&self) -> Option<NodeId> {
-        self.raft.hard.voted_for
+        self.raft.persistent.voted_for
     }
 
     pub(super) fn log_terms(&self) -> Vec<u64> {
-        let log = &self.raft.hard.log;
+        let log = &self.raft.persistent.log;
         log.range(0, log.last_index()).iter().map(|link| link.entry.term.0).collect()
     }
 
     /// Returns the last index that the server's snapshot replaces.
     pub(super) fn base(&self) -> Index {
-        self.raft.hard.log.base_index()
+        self.raft.persistent.log.base_index()
     }
 
     pub(super) fn snapshot(&self) -> Option<(Index, &str)> {

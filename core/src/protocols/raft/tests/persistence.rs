@@ -86,5 +86,5 @@ fn what_is_committed_or_applied_is_not_remembered_across_a_crash() {
 fn a_server_without_a_file_starts_in_term_zero_with_an_empty_log() {
     let config = follower(S1, 3, saved(0, &[])).raft.config;
     let s1 = Raft::<u64>::boot(&config, &Files::<Raft<u64>>::new());
-    assert_eq!(s1.hard, saved(0, &[]));
+    assert_eq!(s1.persistent, saved(0, &[]));
 }

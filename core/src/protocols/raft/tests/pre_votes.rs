@@ -34,9 +34,9 @@ fn it_stands_only_if_a_majority_would_vote_for_it() {
 fn whoever_hears_a_leader_or_holds_more_would_not_vote_and_nothing_of_it_changes() {
     let mut s1 = careful(&[1, 3]);
     let answer = |s1: &mut Server, request: Message<u64>| {
-        let before = s1.raft.hard.clone();
+        let before = s1.raft.persistent.clone();
         s1.hears(S3, request);
-        assert_eq!((&s1.raft.hard, s1.wrote(), s1.set(Timer::Election)), (&before, 0, None));
+        assert_eq!((&s1.raft.persistent, s1.wrote(), s1.set(Timer::Election)), (&before, 0, None));
         s1.sent()
     };
     assert_eq!(answer(&mut s1, request_pre_vote(3, 2, 3)), [(S3, pre_vote(3, true))]);
@@ -60,7 +60,7 @@ fn whoever_hears_a_leader_or_holds_more_would_not_vote_and_nothing_of_it_changes
 fn a_later_term_in_the_answer_is_adopted_and_a_leader_that_is_heard_ends_the_question() {
     let mut s1 = careful(&[1]);
     s1.times_out().hears(S2, Message::PreVoteReply { term: Term(8), asked_in: Term(3), granted: false });
-    assert_eq!((s1.term(), s1.wrote(), s1.raft.canvassed.is_none()), (8, 1, true));
+    assert_eq!((s1.term(), s1.wrote(), s1.raft.pre_votes.is_none()), (8, 1, true));
     s1.times_out().hears(S3, append(8, &[1], 1, 0)).hears(S2, pre_vote(8, true));
     assert_eq!((s1.noted(), s1.follows()), ([Note::PreVoteReplyOutlived].into(), true));
 }
@@ -69,7 +69,7 @@ fn a_later_term_in_the_answer_is_adopted_and_a_leader_that_is_heard_ends_the_que
 fn a_candidate_that_is_elected_while_it_asks_about_the_next_term_asks_no_more() {
     let mut s1 = careful(&[1]);
     s1.times_out().hears(S2, pre_vote(3, true)).times_out();
-    assert!(s1.stands() && s1.term() == 4 && s1.raft.canvassed.is_some());
+    assert!(s1.stands() && s1.term() == 4 && s1.raft.pre_votes.is_some());
     s1.hears(S3, vote(4, true));
     assert!(s1.leads());
     s1.hears(S2, pre_vote(4, true));

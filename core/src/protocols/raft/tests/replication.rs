@@ -10,13 +10,13 @@ fn a_leader_appends_a_command_in_its_own_term_and_sends_it_to_everybody_at_once(
     let mut s1 = leader(S1, 3, saved(3, &[1, 2]));
     s1.is_given(77);
     assert_eq!(s1.handed_out(), [Output::Accepted { index: 3, term: Term(4) }]);
-    assert_eq!(s1.raft.hard.log.entry(3), Some(&Entry::of(Term(4), 77)));
+    assert_eq!(s1.raft.persistent.log.entry(3), Some(&Entry::of(Term(4), 77)));
     for (_, body) in s1.sent() {
         let Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } = body else {
             panic!()
         };
         assert_eq!((term, prev_log_index, prev_log_term), (Term(4), 2, Term(2)));
-        assert_eq!(entries, s1.raft.hard.log);
+        assert_eq!(entries, s1.raft.persistent.log);
     }
     assert_eq!(s1.sent().len(), 2);
 }
@@ -44,7 +44,7 @@ fn entries_stream_without_waiting_for_answers() {
 fn a_leader_never_changes_its_own_log_whatever_it_hears() {
     let mut s1 = leader(S1, 3, saved(3, &[1, 2]));
     s1.is_given(7);
-    let before = s1.raft.hard.log.clone();
+    let before = s1.raft.persistent.log.clone();
     let heard = [
         append(4, &[1], 1, 1),
         append(3, &[1, 3], 1, 2),
@@ -56,7 +56,7 @@ fn a_leader_never_changes_its_own_log_whatever_it_hears() {
     ];
     for message in heard {
         s1.hears(S2, message);
-        assert!(s1.leads() && s1.raft.hard.log == before);
+        assert!(s1.leads() && s1.raft.persistent.log == before);
     }
 }
 

@@ -41,7 +41,7 @@ fn sn1_a_snapshot_replaces_what_it_covers_and_leaves_index_and_term_of_the_last_
     let mut s1 = applied(&[1, 2, 2, 3], 3);
     s1.takes_a_snapshot(2, "two");
     assert_eq!((s1.snapshot(), s1.base(), s1.log_terms()), (Some((2, "two")), 2, [2, 3].into()));
-    assert_eq!((s1.raft.hard.log.base_term(), s1.wrote()), (Term(2), 1));
+    assert_eq!((s1.raft.persistent.log.base_term(), s1.wrote()), (Term(2), 1));
     assert_eq!(s1.raft.view().snapshot.as_deref(), s1.raft.snapshot());
 }
 
@@ -164,7 +164,7 @@ fn sn3_a_snapshot_takes_the_place_of_a_log_that_does_not_reach_it() {
     );
     assert_eq!(s1.sent(), [(S2, received(3, 4, 0, Received::Installed))]);
     assert_eq!(s1.handed_out(), [handed(4, 3, "four")]);
-    assert_eq!(s1.on_disk(), &s1.raft.hard, "log and snapshot in one");
+    assert_eq!(s1.on_disk(), &s1.raft.persistent, "log and snapshot in one");
     s1.hears(S2, append(3, &[1, 2, 3, 3, 3], 4, 5));
     assert_eq!(s1.applied(), [5], "what follows is delivered after it");
 }

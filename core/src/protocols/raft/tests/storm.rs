@@ -53,7 +53,7 @@ impl Observer {
             }
             assert!(view.last_applied <= view.commit_index && view.commit_index <= view.log.last_index());
             for other in &servers.servers {
-                let other = &other.raft.hard.log;
+                let other = &other.raft.persistent.log;
                 let both = other.last_index().min(view.log.last_index());
                 let terms = (other.term_at(both), view.log.term_at(both));
                 if terms.0 == terms.1 && terms.0.is_some() {
@@ -160,7 +160,7 @@ fn in_any_weather_there_is_one_leader_a_term_and_nobody_applies_anything_else() 
         observer.look(&servers);
         let view = servers.at(leader).raft.view();
         for server in &servers.servers {
-            assert_eq!(server.raft.hard.log.chain(), view.log.chain());
+            assert_eq!(server.raft.persistent.log.chain(), view.log.chain());
             assert_eq!(server.committed(), view.log.last_index());
         }
     }

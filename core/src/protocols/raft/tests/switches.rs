@@ -232,7 +232,7 @@ fn goes_wrong(without: Rule, rules: Rules) -> bool {
         Rule::MembersAfterSnapshot => {
             let mut s1 = leads(&[]);
             s1.commits_one().is_asked(change(&[S1, S2])).heartbeat_is_due();
-            !s1.hears(S3, install(5, &[4, 5, 5], 0, "a state", true)).raft.members.contain(S3)
+            !s1.hears(S3, install(5, &[4, 5, 5], 0, "a state", true)).raft.members.contains(S3)
         }
         Rule::BatchesMoveOn => {
             follows(&[1, 1, 2]).hears(S2, append(3, &[1, 1], 1, 0)).sent() == [(S2, matched(3, 1, 1))]

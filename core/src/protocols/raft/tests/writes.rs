@@ -65,11 +65,11 @@ fn the_write_of_a_removed_entry_does_not_count_for_a_new_one_at_its_index() {
 #[test]
 fn a_write_has_the_size_of_what_is_new() {
     let mut s1 = busy_follower();
-    let old = s1.raft.hard.clone();
+    let old = s1.raft.persistent.clone();
     let header = old.written_bytes(Some(&old));
     assert_eq!(old.written_bytes(None), header + 3 * 16);
     assert_eq!(saved(4, &[3, 4]).written_bytes(Some(&old)), header + 16);
-    let compacted = &s1.takes_a_snapshot(2, "a state").raft.hard;
+    let compacted = &s1.takes_a_snapshot(2, "a state").raft.persistent;
     assert_eq!(compacted.written_bytes(Some(&old)), header + 7);
     assert_eq!(compacted.written_bytes(Some(compacted)), header);
 }

@@ -38,7 +38,7 @@ pub mod message;
 pub mod snapshot;
 pub mod guest;
 mod rsm;
-mod backlog;
+mod waiting;
 pub mod server;
 pub mod clerk;
 pub mod lock;

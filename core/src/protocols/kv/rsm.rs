@@ -4,25 +4,22 @@
 //! committed. Only then, and only if the log kept it at its place, the client gets the result. Raft's messages, writes and
 //! timers become effects of the server. Raft's outputs do not leave the server, because they are used here at once.
 
-use super::backlog::{Accepted, Backlog};
 use super::guest::AnyRaft;
 use super::message::{Message, Outcome};
 use super::note::Note;
 use super::rules::{Rule, Rules};
 use super::server::{Config, Host, Server};
-use super::session::{Command, Session};
+use super::session::Command;
 use super::snapshot;
 use super::state_machine::{Executed, StateMachine};
 use super::store::{Op, Reply, Service};
-use super::text::Text;
-use super::view::{ServerView, Waiter};
+use super::view::ServerView;
+use super::waiting::{WaitingRequest, WaitingTable};
 use crate::base::bytes::Bytes;
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, NodeId, Outbox, Through};
 use crate::protocols::raft::log::{Index, Term};
 use crate::protocols::raft::{self, Raft};
-use alloc::rc::Rc;
-use alloc::vec::Vec;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rsm {
@@ -43,13 +40,11 @@ impl Rsm {
             service: config.service,
             host: config.host,
             max_raft_state: config.max_raft_state,
-            readers: Rc::default(),
-            next_read: 0,
             machine: snapshot.and_then(|snapshot| snapshot::decode(&snapshot.data)).unwrap_or_default(),
             last_applied: if is_service { raft.snapshot().map_or(0, |snapshot| snapshot.index) } else { 0 },
-            waiting: Rc::default(),
-            stream_reads: Backlog::default(),
-            stream_entries: Backlog::default(),
+            waiting_entries: WaitingTable::default(),
+            waiting_reads: WaitingTable::default(),
+            next_read: 0,
             proposing: None,
         };
         Rsm { raft, executor }
@@ -83,7 +78,7 @@ impl Rsm {
             store: executor.machine.store.clone(),
             sessions: executor.machine.sessions.clone(),
             last_applied: executor.last_applied,
-            waiting: executor.waiting.clone(),
+            waiting: executor.waiting_entries.waiters(),
             rules: executor.rules,
         }
     }
@@ -98,8 +93,7 @@ impl Rsm {
             let input = Input::Call { request, key: 0 };
             raft.handle(at, input, &mut Through(|effect| executor.handle_raft_effect(effect, out)));
         }
-        let has_waiters = !executor.waiting.is_empty() || !executor.stream_entries.is_empty();
-        if has_waiters && executor.rules.has(Rule::AnswerOnlyOwnOperation) {
+        if !executor.waiting_entries.is_empty() && executor.rules.has(Rule::AnswerOnlyOwnOperation) {
             executor.redirect_waiters_of_lost_terms(raft.leads(), raft.leader(), out);
         }
     }
@@ -125,13 +119,7 @@ impl Rsm {
 
     /// Returns true if this server has accepted this command already and still owes its client the answer, so that a retry needs no work.
     pub(super) fn is_awaited(&self, command: &Command) -> bool {
-        let asked = (command.session, command.number);
-        let Executor { readers, waiting, stream_reads, stream_entries, .. } = &self.executor;
-        if command.session.stream() > 0 {
-            return stream_reads.contains(command) || stream_entries.contains(command);
-        }
-        readers.iter().any(|reader| (reader.session, reader.number) == asked)
-            || waiting.iter().any(|waiter| (waiter.session, waiter.number) == asked)
+        self.executor.waiting_entries.contains(command) || self.executor.waiting_reads.contains(command)
     }
 }
 
@@ -143,29 +131,15 @@ struct Executor {
     service: Service,
     host: Host,
     max_raft_state: Option<u64>,
-    /// The reads that wait until Raft allows them, at most one for each session.
-    readers: Rc<Vec<Reader>>,
-    next_read: u64,
     machine: StateMachine,
     last_applied: Index,
-    /// The clients that wait for a command, sorted by log index. There is at most one for each session, so copying the
-    /// list is cheap.
-    waiting: Rc<Vec<Waiter>>,
-    /// Like `readers`, for the streams of concurrent loads.
-    stream_reads: Backlog,
-    /// Like `waiting`, for those streams.
-    stream_entries: Backlog,
+    /// The requests that wait until their log entries are applied.
+    waiting_entries: WaitingTable,
+    /// The reads without log entries that wait until Raft confirms them.
+    waiting_reads: WaitingTable,
+    next_read: u64,
     /// The command that Raft is handling now; none between two inputs. Raft's outputs do not repeat it.
     proposing: Option<Command>,
-}
-
-/// A client that waits for a read that is not in the log.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Reader {
-    read: u64,
-    session: Session,
-    number: u64,
-    key: Text,
 }
 
 impl Executor {
@@ -204,44 +178,23 @@ impl Executor {
 
     /// Records a client's read under a new number, and returns the request that asks Raft to confirm it. The read waits until Raft does.
     fn begin_read(&mut self, command: &Command) -> raft::Request<Command> {
-        let Command { session, number, ref op } = *command;
         let read = self.next_read;
         self.next_read = self.next_read.wrapping_add(1);
-        if session.stream() > 0 {
-            self.stream_reads.push(Accepted { position: read, term: Term(0), command: command.clone() });
-        } else {
-            let readers = Rc::make_mut(&mut self.readers);
-            readers.retain(|reader| reader.session != session);
-            readers.push(Reader { read, session, number, key: op.key().clone() });
-        }
+        self.waiting_reads.insert(WaitingRequest { position: read, term: Term(0), command: command.clone() });
         raft::Request::Read { read }
     }
 
     /// Handles Raft's decision on the read numbered `read`: answers it from the store if `is_confirmed` is
     /// true, or else redirects the client.
     fn finish_read(&mut self, read: u64, is_confirmed: bool, out: &mut impl Outbox<Server>) {
-        let Some(Reader { session, number, key, .. }) = self.take_reader(read) else { return };
+        let Some(WaitingRequest { command, .. }) = self.waiting_reads.take(read) else { return };
         let outcome = match is_confirmed {
-            true => Outcome::Done(self.machine.store.read(&key)),
+            true => Outcome::Done(self.machine.store.read(command.op.key())),
             // Without this rule the client gets no answer, and must wait for its timeout.
             false if self.rules.has(Rule::ReleaseWaiters) => Outcome::NotLeader { leader: None },
             false => return,
         };
-        out.send(session.client, Message::Reply { session, number, outcome });
-    }
-
-    fn take_reader(&mut self, read: u64) -> Option<Reader> {
-        if let Some(position) = self.readers.iter().position(|reader| reader.read == read) {
-            return Some(Rc::make_mut(&mut self.readers).remove(position));
-        }
-        let Command { session, number, op } = self.stream_reads.take(read)?.command;
-        Some(Reader { read, session, number, key: op.key().clone() })
-    }
-
-    fn take_waiter(&mut self, index: Index) -> Option<Waiter> {
-        let of_stream = self.stream_entries.take(index).map(Accepted::waiter);
-        let position = self.waiting.binary_search_by_key(&index, |waiter| waiter.index).ok();
-        position.map(|position| Rc::make_mut(&mut self.waiting).remove(position)).or(of_stream)
+        answer(&command, outcome, out);
     }
 
     /// Returns a snapshot request for the state after the last applied command, if Raft's state is near its size limit; otherwise none. The
@@ -266,14 +219,8 @@ impl Executor {
             None => out.note(Note::SnapshotUnreadable),
         }
         self.last_applied = index;
-        while let Some(covered) = self.stream_entries.take_first_if(|first| first.position <= index) {
-            redirect(&covered.waiter(), Note::TurnedAwayBySnapshot, None, self.rules, out);
-        }
-        let covered = self.waiting.partition_point(|waiter| waiter.index <= index);
-        if covered > 0 {
-            for waiter in Rc::make_mut(&mut self.waiting).drain(..covered) {
-                redirect(&waiter, Note::TurnedAwayBySnapshot, None, self.rules, out);
-            }
+        while let Some(covered) = self.waiting_entries.take_stale(|request| request.position <= index) {
+            self.redirect(&covered, Note::TurnedAwayBySnapshot, None, out);
         }
     }
 
@@ -289,33 +236,25 @@ impl Executor {
             };
             return answer(&command, Outcome::Done(reply), out);
         }
-        let Command { session, number, .. } = command;
-        if session.stream() > 0 {
-            return self.stream_entries.push(Accepted { position: index, term, command });
-        }
-        let waiting = Rc::make_mut(&mut self.waiting);
-        // The client sends a new command only after the answer to the one before, so older waiters of its session can
-        // go.
-        waiting.retain(|waiter| waiter.session != session && waiter.index != index);
-        let position = waiting.partition_point(|waiter| waiter.index < index);
-        waiting.insert(position, Waiter { index, term, session, number });
+        self.waiting_entries.insert(WaitingRequest { position: index, term, command });
     }
 
     /// Marks the entry at `index`, which holds no command, as applied. A client that waits for this index is redirected.
     fn skip_entry(&mut self, index: Index, out: &mut impl Outbox<Server>) {
         self.last_applied = index;
-        if let Some(waiter) = self.take_waiter(index) {
-            redirect(&waiter, Note::TurnedAwayAtIndex, None, self.rules, out);
+        if let Some(waiter) = self.waiting_entries.take(index) {
+            self.redirect(&waiter, Note::TurnedAwayAtIndex, None, out);
         }
     }
 
     /// Executes a committed command and answers the client that waits for this index.
     fn apply(&mut self, index: Index, term: Term, command: &Command, out: &mut impl Outbox<Server>) {
         self.last_applied = index;
-        let waiter = self.take_waiter(index);
+        let waiter = self.waiting_entries.take(index);
         // True if the client waits for exactly this command, and not for one that it has replaced in the log.
-        let is_own = |waiter: &Waiter| {
-            (waiter.term, waiter.session, waiter.number) == (term, command.session, command.number)
+        let is_own = |waiter: &WaitingRequest| {
+            let Command { session, number, .. } = waiter.command;
+            waiter.term == term && session == command.session && number == command.number
         };
         let awaited = waiter.as_ref().is_some_and(is_own);
         let reply = match self.machine.apply(command, awaited, self.service, self.rules) {
@@ -332,9 +271,9 @@ impl Executor {
         };
         let Some(waiter) = waiter else { return };
         if !awaited && self.rules.has(Rule::AnswerOnlyOwnOperation) {
-            redirect(&waiter, Note::TurnedAwayAtIndex, None, self.rules, out);
+            self.redirect(&waiter, Note::TurnedAwayAtIndex, None, out);
         } else if let Some(reply) = reply {
-            reply_to(&waiter, Outcome::Done(reply), out);
+            answer(&waiter.command, Outcome::Done(reply), out);
         }
     }
 
@@ -348,31 +287,24 @@ impl Executor {
         leader: Option<NodeId>,
         out: &mut impl Outbox<Server>,
     ) {
-        while let Some(lost) = self.stream_entries.take_first_if(|first| Some(first.term) != led_term) {
-            redirect(&lost.waiter(), Note::TurnedAwayFromTerm, leader, self.rules, out);
+        while let Some(lost) = self.waiting_entries.take_stale(|request| Some(request.term) != led_term) {
+            self.redirect(&lost, Note::TurnedAwayFromTerm, leader, out);
         }
-        // True if the client's command was accepted in a term that this server does not lead now.
-        let lost = |waiter: &Waiter| Some(waiter.term) != led_term;
-        if !self.waiting.iter().any(lost) {
-            return;
-        }
-        for waiter in self.waiting.iter().copied().filter(lost) {
-            redirect(&waiter, Note::TurnedAwayFromTerm, leader, self.rules, out);
-        }
-        Rc::make_mut(&mut self.waiting).retain(|waiter| !lost(waiter));
     }
-}
 
-fn reply_to(waiter: &Waiter, outcome: Outcome, out: &mut impl Outbox<Server>) {
-    let Waiter { session, number, .. } = *waiter;
-    out.send(session.client, Message::Reply { session, number, outcome });
-}
-
-/// Tells a waiting client to ask another server, `leader` if known, and notes the reason. Does nothing if `release-waiters` is off.
-fn redirect(waiter: &Waiter, why: Note, leader: Option<NodeId>, rules: Rules, out: &mut impl Outbox<Server>) {
-    if rules.has(Rule::ReleaseWaiters) {
-        out.note(why);
-        reply_to(waiter, Outcome::NotLeader { leader }, out);
+    /// Tells a waiting client to ask another server, `leader` if known, and notes the reason. Does nothing if
+    /// the rule `release-waiters` is off.
+    fn redirect(
+        &self,
+        request: &WaitingRequest,
+        why: Note,
+        leader: Option<NodeId>,
+        out: &mut impl Outbox<Server>,
+    ) {
+        if self.rules.has(Rule::ReleaseWaiters) {
+            out.note(why);
+            answer(&request.command, Outcome::NotLeader { leader }, out);
+        }
     }
 }
 

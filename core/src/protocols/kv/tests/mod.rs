@@ -10,7 +10,6 @@ mod snapshots;
 mod switches;
 mod reads;
 mod versions;
-mod waiters;
 #[cfg(splitbrain_unstable)]
 mod streams;
 #[cfg(splitbrain_unstable)]

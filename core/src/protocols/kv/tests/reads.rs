@@ -1,5 +1,5 @@
 //! Tests of reads that do not go through the log (ReadIndex and leases). The first read of a leader's term still goes
-//! through the log. They run for streams too: see `streams`.
+//! through the log.
 
 use super::harness::*;
 use crate::base::time::Span;
@@ -9,7 +9,7 @@ use crate::protocols::kv::{Message, Note, Op, Reply, Rule, Rules, Server};
 use crate::protocols::raft;
 use alloc::vec::Vec;
 
-fn leader(reads: Reads) -> Harness<Server> {
+pub(super) fn leader(reads: Reads) -> Harness<Server> {
     let mut server = Harness::server(Rules::ALL);
     let mut config = Config { reads, ..server.config.clone() };
     config.raft.lease_drift = (reads == Reads::Lease).then_some(0);
@@ -23,11 +23,11 @@ fn leader(reads: Reads) -> Harness<Server> {
 }
 
 /// Lets S2 answer the last request that it was sent. This confirms that S1 was the leader at that time.
-fn confirms(server: &mut Harness<Server>) -> Vec<(NodeId, Message)> {
+pub(super) fn confirms(server: &mut Harness<Server>) -> Vec<(NodeId, Message)> {
     confirms_round(server, last_round(server))
 }
 
-fn last_round(server: &Harness<Server>) -> u64 {
+pub(super) fn last_round(server: &Harness<Server>) -> u64 {
     let round = server.done.iter().rev().find_map(|effect| match effect {
         Effect::Send { body: Message::Raft(raft::Message::AppendEntries { round, .. }), .. } => Some(*round),
         _ => None,
@@ -35,7 +35,7 @@ fn last_round(server: &Harness<Server>) -> u64 {
     round.expect("something was sent")
 }
 
-fn confirms_round(server: &mut Harness<Server>, round: u64) -> Vec<(NodeId, Message)> {
+pub(super) fn confirms_round(server: &mut Harness<Server>, round: u64) -> Vec<(NodeId, Message)> {
     let raft = server.node.view().raft;
     let outcome = raft::Appended::Match(raft.log.last_index());
     let reply = raft::Message::AppendReply { term: raft.current_term, prev_log_index: 0, outcome, round };

@@ -1,7 +1,8 @@
-//! Tests of the server, with its rules on and off. They run for streams too: see `streams`.
+//! Tests of the server, with its rules on and off.
 
 use super::harness::*;
 use crate::node::{Effect, Input, Node};
+use crate::protocols::kv::view::Waiter;
 use crate::protocols::kv::{Command, Message, Note, Op, Reply, Rule, Rules, Session};
 use crate::protocols::raft::{Content, Entry, Log, Members, Term};
 
@@ -128,6 +129,16 @@ fn kv4_the_table_holds_one_answer_for_each_session() {
         leader.replicates();
     }
     assert_eq!((leader.node.view().sessions.len(), leader.node.view().last_applied), (2, 40));
+}
+
+#[test]
+fn kv4_a_client_that_asks_for_more_no_longer_waits_for_less() {
+    let mut leader = Harness::leader(Rules::ALL);
+    leader.is_asked(C1, 1, put("x", "1"));
+    leader.is_asked(C1, 2, put("x", "2"));
+    let waiter = Waiter { index: 2, term: Term(1), session: session(C1), number: 2 };
+    assert_eq!(*leader.node.view().waiting, [waiter]);
+    assert_eq!(said(&leader.replicates()), [done(C1, 2, Reply::Done)]);
 }
 
 #[test]

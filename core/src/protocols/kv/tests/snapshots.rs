@@ -1,5 +1,4 @@
-//! Tests of the service's snapshots, with the rules about them on and off. They run for streams too: see
-//! `streams`.
+//! Tests of the service's snapshots, with the rules about them on and off.
 
 use super::harness::*;
 use crate::node::{Input, Node};

@@ -1,10 +1,11 @@
 //! Tests of a client with a concurrent load: its streams, their one timer, and crashes.
 
-use super::harness::*;
+use super::{STREAM_1, STREAM_2};
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, Input, Node, NodeId};
 use crate::protocols::kv::clerk::{Clerk, ConcurrentLoad, Config, Output, Request, Timer};
 use crate::protocols::kv::message::Outcome;
+use crate::protocols::kv::tests::harness::*;
 use crate::protocols::kv::{ClerkView, Message, Note, Op, Reply, Rules, Session};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
@@ -73,21 +74,25 @@ fn timer(effects: &[Effect<Clerk>]) -> Option<Span> {
 #[test]
 fn each_stream_has_a_session_of_its_own_and_all_share_the_clients_numbers() {
     let mut clerk = loaded(puts(2));
-    assert_eq!(asked(&clerk.done), [(S1, C1, 1), (S1, C2, 2)]);
+    assert_eq!(asked(&clerk.done), [(S1, STREAM_1, 1), (S1, STREAM_2, 2)]);
     let own = clerk.node.view().session;
     assert_eq!(asked(&clerk.puts("x", "1")), [(S1, own, 3)]);
     assert_eq!(returned(&clerk.hears(S1, own, 3, DONE)), [(own, 3)]);
-    assert_eq!(asked(&clerk.hears(S1, C1, 1, DONE)), [(S1, C1, 4)]);
+    assert_eq!(asked(&clerk.hears(S1, STREAM_1, 1, DONE)), [(S1, STREAM_1, 4)]);
     assert_eq!(clerk.node.view().open_requests(), 2);
 }
 
 #[test]
 fn an_answer_ends_the_operation_of_its_own_stream_once() {
     let mut clerk = loaded(puts(2));
-    assert_eq!(clerk.hears(S1, C1, 2, DONE), [Effect::Note(Note::ReplyOutlived)], "another stream's number");
-    let effects = clerk.hears(S3, C2, 2, DONE);
-    assert_eq!((returned(&effects), asked(&effects)), ([(C2, 2)].into(), [(S3, C2, 3)].into()));
-    assert_eq!(clerk.hears(S3, C2, 2, DONE), [Effect::Note(Note::ReplyOutlived)]);
+    assert_eq!(
+        clerk.hears(S1, STREAM_1, 2, DONE),
+        [Effect::Note(Note::ReplyOutlived)],
+        "another stream's number"
+    );
+    let effects = clerk.hears(S3, STREAM_2, 2, DONE);
+    assert_eq!((returned(&effects), asked(&effects)), ([(STREAM_2, 2)].into(), [(S3, STREAM_2, 3)].into()));
+    assert_eq!(clerk.hears(S3, STREAM_2, 2, DONE), [Effect::Note(Note::ReplyOutlived)]);
 }
 
 #[test]
@@ -95,7 +100,8 @@ fn the_one_timer_lets_each_stream_retry_in_its_turn_under_its_own_number() {
     let mut clerk = loaded(puts(2));
     let mut delay = timer(&clerk.done);
     let began = clerk.now;
-    for (to, session, number) in [(S2, C1, 1), (S2, C2, 2), (S3, C1, 1), (S3, C2, 2)] {
+    for (to, session, number) in [(S2, STREAM_1, 1), (S2, STREAM_2, 2), (S3, STREAM_1, 1), (S3, STREAM_2, 2)]
+    {
         // The harness adds a millisecond before each input.
         clerk.now += delay.expect("a request is open") - Span::millis(1);
         let effects = clerk.timer_runs_out();
@@ -108,19 +114,22 @@ fn the_one_timer_lets_each_stream_retry_in_its_turn_under_its_own_number() {
 #[test]
 fn a_stream_that_has_asked_every_server_pauses_and_then_goes_on() {
     let mut clerk = loaded(puts(1));
-    assert_eq!(asked(&clerk.hears(S1, C1, 1, Outcome::NotLeader { leader: Some(S3) })), [(S3, C1, 1)]);
+    assert_eq!(
+        asked(&clerk.hears(S1, STREAM_1, 1, Outcome::NotLeader { leader: Some(S3) })),
+        [(S3, STREAM_1, 1)]
+    );
     clerk.timer_runs_out();
-    let effects = clerk.hears(S1, C1, 1, Outcome::NotLeader { leader: None });
+    let effects = clerk.hears(S1, STREAM_1, 1, Outcome::NotLeader { leader: None });
     assert_eq!((asked(&effects), timer(&effects)), ([].into(), Some(clerk.config.pause)));
-    assert_eq!(asked(&clerk.timer_runs_out()), [(S2, C1, 1)]);
+    assert_eq!(asked(&clerk.timer_runs_out()), [(S2, STREAM_1, 1)]);
 }
 
 #[test]
 fn a_late_answer_does_not_cost_a_stream_its_timeout() {
     let mut clerk = loaded(puts(1));
-    clerk.hears(S1, C1, 1, DONE);
-    assert_eq!(clerk.hears(S1, C1, 1, DONE), [Effect::Note(Note::ReplyOutlived)]);
-    assert_eq!(asked(&clerk.timer_runs_out()), [(S2, C1, 2)]);
+    clerk.hears(S1, STREAM_1, 1, DONE);
+    assert_eq!(clerk.hears(S1, STREAM_1, 1, DONE), [Effect::Note(Note::ReplyOutlived)]);
+    assert_eq!(asked(&clerk.timer_runs_out()), [(S2, STREAM_1, 2)]);
 }
 
 #[test]
@@ -130,7 +139,7 @@ fn the_timers_of_the_streams_leave_the_clients_own_retry_alone() {
     let is_own_timer = |effect: &Effect<Clerk>| {
         matches!(effect, Effect::SetTimer { which: Timer::Retry, .. } | Effect::CancelTimer(Timer::Retry))
     };
-    assert!(!clerk.hears(S1, C1, 1, DONE).iter().any(is_own_timer));
+    assert!(!clerk.hears(S1, STREAM_1, 1, DONE).iter().any(is_own_timer));
 }
 
 #[test]
@@ -138,10 +147,10 @@ fn a_crash_ends_the_load_and_no_answer_from_before_it_counts_afterwards() {
     let mut clerk = loaded(puts(2));
     clerk.crashes_and_restarts();
     assert!(!clerk.node.view().is_loaded());
-    assert_eq!(clerk.hears(S1, C1, 1, DONE), [Effect::Note(Note::ReplyOfOtherLife)]);
+    assert_eq!(clerk.hears(S1, STREAM_1, 1, DONE), [Effect::Note(Note::ReplyOfOtherLife)]);
 
-    assert_eq!(asked(&clerk.begins(puts(1))), [(S1, Session { incarnation: 2, ..C1 }, 1)]);
-    for (session, number) in [(C1, 1), (C2, 2)] {
+    assert_eq!(asked(&clerk.begins(puts(1))), [(S1, Session { incarnation: 2, ..STREAM_1 }, 1)]);
+    for (session, number) in [(STREAM_1, 1), (STREAM_2, 2)] {
         assert_eq!(clerk.hears(S1, session, number, DONE), [Effect::Note(Note::ReplyOfOtherLife)]);
     }
 }
@@ -150,9 +159,9 @@ fn a_crash_ends_the_load_and_no_answer_from_before_it_counts_afterwards() {
 fn after_the_end_of_a_load_its_open_operations_go_on_until_they_return() {
     let mut clerk = loaded(puts(1));
     clerk.is_told(Request::Quiet);
-    assert_eq!(asked(&clerk.timer_runs_out()), [(S2, C1, 1)]);
-    let effects = clerk.hears(S2, C1, 1, DONE);
-    assert_eq!((returned(&effects), asked(&effects)), ([(C1, 1)].into(), [].into()));
+    assert_eq!(asked(&clerk.timer_runs_out()), [(S2, STREAM_1, 1)]);
+    let effects = clerk.hears(S2, STREAM_1, 1, DONE);
+    assert_eq!((returned(&effects), asked(&effects)), ([(STREAM_1, 1)].into(), [].into()));
     assert!(effects.contains(&Effect::CancelTimer(Timer::Concurrent)));
     assert_eq!((clerk.node.view().is_loaded(), clerk.node.view().open_requests()), (false, 0));
 }
@@ -169,9 +178,9 @@ fn a_stream_whose_load_ends_before_it_has_begun_never_begins() {
 fn a_load_can_shrink_and_grow_and_a_stream_that_returns_keeps_its_session() {
     let mut clerk = loaded(puts(2));
     assert_eq!(clerk.begins(puts(1)), []);
-    assert_eq!(asked(&clerk.hears(S1, C2, 2, DONE)), []);
-    assert_eq!(asked(&clerk.hears(S1, C1, 1, DONE)), [(S1, C1, 3)]);
-    assert_eq!(asked(&clerk.begins(puts(2))), [(S1, C2, 4)]);
+    assert_eq!(asked(&clerk.hears(S1, STREAM_2, 2, DONE)), []);
+    assert_eq!(asked(&clerk.hears(S1, STREAM_1, 1, DONE)), [(S1, STREAM_1, 3)]);
+    assert_eq!(asked(&clerk.begins(puts(2))), [(S1, STREAM_2, 4)]);
 }
 
 #[test]
@@ -179,9 +188,9 @@ fn a_stream_that_is_answered_in_no_time_lets_the_clock_advance() {
     let mut clerk = loaded(puts(1));
     // The harness adds a millisecond before each input.
     clerk.now = Time(clerk.now.0 - Span::millis(1).0);
-    let effects = clerk.hears(S1, C1, 1, DONE);
+    let effects = clerk.hears(S1, STREAM_1, 1, DONE);
     assert_eq!((asked(&effects), timer(&effects)), ([].into(), Some(Span(1))));
-    assert_eq!(asked(&clerk.timer_runs_out()), [(S1, C1, 2)]);
+    assert_eq!(asked(&clerk.timer_runs_out()), [(S1, STREAM_1, 2)]);
 }
 
 #[test]
@@ -189,17 +198,17 @@ fn a_stream_begins_at_the_clients_leader_and_follows_a_new_configuration() {
     let mut clerk = Harness::clerk(Rules::ALL);
     clerk.puts("x", "1");
     clerk.is_answered(S3, 1, DONE);
-    assert_eq!(asked(&clerk.begins(puts(1))), [(S3, C1, 2)]);
+    assert_eq!(asked(&clerk.begins(puts(1))), [(S3, STREAM_1, 2)]);
     clerk.happens(Input::Configure(Config { servers: [S2, S3].into(), ..clerk.config.clone() }));
-    assert_eq!(asked(&clerk.timer_runs_out()), [(S2, C1, 2)]);
+    assert_eq!(asked(&clerk.timer_runs_out()), [(S2, STREAM_1, 2)]);
 }
 
 #[test]
 fn a_load_mixes_gets_and_puts_of_different_values_as_asked_over_as_many_keys_as_streams() {
     let mut clerk = loaded(ConcurrentLoad { writes: 250, ..puts(3) });
-    clerk.hears(S1, C1, 1, DONE);
+    clerk.hears(S1, STREAM_1, 1, DONE);
     for number in 4..200 {
-        clerk.hears(S1, C1, number, DONE);
+        clerk.hears(S1, STREAM_1, number, DONE);
     }
     let ops = outputs(&clerk.done).into_iter().filter_map(|output| match output {
         Output::Called { op, .. } => Some(op),
@@ -219,11 +228,11 @@ fn a_load_mixes_gets_and_puts_of_different_values_as_asked_over_as_many_keys_as_
 fn a_checker_sees_the_stream_that_a_step_has_changed() {
     let mut clerk = loaded(puts(2));
     let before = clerk.node.view();
-    clerk.hears(S1, C1, 1, Outcome::Done(Reply::TooLong));
+    clerk.hears(S1, STREAM_1, 1, Outcome::Done(Reply::TooLong));
     let after = clerk.node.view();
     let (old, new) = ClerkView::of_changed_session(&before, &after);
-    assert_eq!((old.session, old.pending.as_ref().map(|pending| pending.number)), (C1, Some(1)));
+    assert_eq!((old.session, old.pending.as_ref().map(|pending| pending.number)), (STREAM_1, Some(1)));
     assert_eq!(new.history.last().map(|last| (last.number, &last.reply)), Some((1, &Reply::TooLong)));
-    clerk.hears(S1, C1, 1, DONE);
+    clerk.hears(S1, STREAM_1, 1, DONE);
     assert_eq!(clerk.node.view(), after, "a late answer changes no stream");
 }

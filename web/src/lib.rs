@@ -1,10 +1,12 @@
-//! The WebAssembly binding. It exports the class [`Playground`], with which JavaScript steps through a simulated run, causes
-//! faults and reads the state.
+//! The WebAssembly binding. It exports the class [`Playground`], with which JavaScript steps through a
+//! simulated run, causes faults and reads the state.
 //!
-//! [`playground`] has the exported class, which converts arguments and results. [`run`] does the work with Rust's own types,
-//! so that it can be tested without a browser. [`frame`] and the modules after it define the data that the page shows. This
-//! crate contains no rules of the protocols. The only state that it adds to the core is the names of branches, the progress
-//! of a seek, and a request to drop the next reply.
+//! [`playground`] has the exported class, which converts arguments and results. [`run`] does the work with
+//! Rust's own types, so that it can be tested without a browser. [`frame`] is what the page draws of a moment.
+//! [`raft`], [`kv`] and [`mapreduce`] define the data that the page shows of each system.
+//!
+//! This crate contains no rules of the protocols. The only state that it adds to the core is the names of
+//! branches, the progress of a seek, and a request to drop the next reply.
 
 #[cfg(not(splitbrain_unstable))]
 compile_error!(
@@ -12,43 +14,17 @@ compile_error!(
 );
 
 pub mod playground;
-pub mod run;
-pub mod moment;
-pub mod frame;
-pub mod node;
-pub mod server;
-pub mod client;
-pub mod operations;
-pub mod latency;
-pub mod history;
-pub mod machines;
-pub mod reply_drop;
-pub mod flight;
-pub mod job;
-pub mod shards;
-pub mod logs;
-pub mod steps;
-pub mod checks;
-pub mod achievements;
-pub mod marks;
-pub mod rules;
-pub mod files;
 mod input;
-pub mod convert;
-mod lenient;
-mod deferred;
-mod engine;
-mod engine_pairs;
-mod guest;
-pub mod protocol;
-pub mod jobs;
-pub mod error;
-pub mod clock;
-mod memory;
-mod trap;
+pub mod run;
+pub mod frame;
+pub mod raft;
+pub mod kv;
+pub mod mapreduce;
+pub mod javascript;
+pub mod addons;
 
-pub use engine::{engine, run_with_console, set_interpreter};
-pub use guest::set_guest;
+pub use addons::guest::set_guest;
+pub use mapreduce::interpreter::{engine, run_with_console, set_interpreter};
 pub use playground::{Playground, fresh_seed};
 
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -4,14 +4,15 @@
 //! No argument can make the engine trap or damage the instance. Arguments of any type are accepted and checked here. A wrong
 //! one causes an `Error`, and the playground stays as it was.
 
-use crate::clock::Deadline;
-use crate::convert::{budget, give, take, take_if_any, text, time, whole, whole_if_any};
-use crate::error::Code;
+use crate::frame;
+use crate::javascript::clock::Deadline;
+use crate::javascript::convert::{budget, give, take, take_if_any, text, time, whole, whole_if_any};
+use crate::javascript::error::Code;
+use crate::javascript::names_and_times;
+use crate::kv::{history, latency, operations, state_machines};
+use crate::raft::logs;
 use crate::run::Run;
-use crate::{
-    achievements, checks, frame, history, latency, lenient, logs, machines, marks, moment, operations, rules,
-    steps,
-};
+use crate::run::{achievements, checks, marks, moment, rules, steps};
 use serde::Deserialize;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::topology::Topology;
@@ -68,7 +69,7 @@ impl Playground {
     ) -> Result<Playground, JsError> {
         // A config names only servers, and their numbers are the same in every cluster.
         let servers = Config { servers: 101, clients: 0, workers: 0, ..Config::default() }.roster();
-        let config = lenient::take("a config", config, servers)?;
+        let config = names_and_times::take("a config", config, servers)?;
         Ok(Playground { run: Run::open(config)? })
     }
 
@@ -161,7 +162,7 @@ impl Playground {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "WithNames<Action>")] action: &JsValue,
     ) -> Answer {
-        let act = lenient::take("an action", action, self.roster())?;
+        let act = names_and_times::take("an action", action, self.roster())?;
         Ok(give(&self.run.act(act)?)?)
     }
 
@@ -172,7 +173,7 @@ impl Playground {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "WithNames<ReplyDrop> | null")] how: &JsValue,
     ) -> Result<(), JsError> {
-        let how = lenient::take("a way to drop a reply", how, self.roster())?;
+        let how = names_and_times::take("a way to drop a reply", how, self.roster())?;
         Ok(self.run.drop_next_reply(how)?)
     }
 
@@ -248,7 +249,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "WithNames<FurtherOperations>")] further: &JsValue,
     ) -> Answer {
         let count = whole("a number of operations", count)?;
-        let further = lenient::take("a choice of operations", further, self.roster())?;
+        let further = names_and_times::take("a choice of operations", further, self.roster())?;
         Ok(give(&operations::operations_with(&self.run, count, further))?)
     }
 
@@ -273,7 +274,7 @@ impl Playground {
         &self,
         #[wasm_bindgen(unchecked_param_type = "MachineQuery")] query: &JsValue,
     ) -> Answer {
-        Ok(give(&machines::machines(&self.run, &take("a choice of keys", query)?))?)
+        Ok(give(&state_machines::machines(&self.run, &take("a choice of keys", query)?))?)
     }
 
     /// Returns how many answers clients received over time, and how long they had waited, up to the present moment.

@@ -1,10 +1,10 @@
 //! The first difference between two branches of a run.
 
+use crate::addons::go::guest::guests;
 use crate::give;
-use crate::guest::guests;
-use crate::run::read;
+use crate::saved_run::read;
 use splitbrain::cluster::difference::difference as first_difference;
-use splitbrain_web::error::Code;
+use splitbrain_web::javascript::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 

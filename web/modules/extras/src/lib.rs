@@ -1,33 +1,23 @@
-//! The extras: a second WebAssembly module, which the page loads only when it is needed. It has MIT's tests, the stories, the
-//! searches, the history checker, the events of the diagram and the data flow of a job, and it runs what users bring: their protocols, and guests, which are their own
-//! Raft programs.
+//! The extras: a second WebAssembly module, which the page loads only when it is needed. It has the data flow
+//! of a job, MIT's tests, the searches, the stories and the events of the diagram. [`addons`] has the rest,
+//! which runs or reads what users bring.
 //!
 //! A test, a story or a search produces a saved run, which the page opens like any other.
 //!
-//! The page can call every function and class that is exported here, with no code in between. Structs of this crate derive their
-//! TypeScript types. Types are written as text only for structs of the core and for objects that have no struct.
+//! The page can call every function and class that is exported here, with no code in between. Structs of this
+//! crate derive their TypeScript types. Types are written as text only for structs of the core and for objects
+//! that have no struct.
 
-pub mod write_story;
-pub mod mit;
-pub mod guest;
-pub mod protocol;
-pub mod trial;
-pub mod judgement;
-pub mod inside;
-pub mod search;
-pub mod history;
-mod counter;
-pub mod own_model;
-pub mod logs;
-pub mod logs_play;
-mod record;
-mod run;
-pub mod difference;
 pub mod job;
-pub mod questions;
+pub mod mit;
+pub mod search;
+pub mod difference;
+pub mod write_story;
+mod saved_run;
+pub mod addons;
 
 use splitbrain_player::give;
-use splitbrain_web::error::Code;
+use splitbrain_web::javascript::error::Code;
 use wasm_bindgen::JsError;
 
 /// Converts a JavaScript number to a seed. Fails unless it is a whole number from 0 to 2^53 - 1.

@@ -1,10 +1,10 @@
 //! The tests of MIT's course on distributed systems: the list of all tests, and running one of them.
 
-use crate::guest::named_guest;
+use crate::addons::go::guest::named_guest;
 use crate::{give, seed_of};
 use serde::Serialize;
 use splitbrain_mit::{self as mit, Figures, Options, Outcome, Report, Verdict};
-use splitbrain_web::error::Code;
+use splitbrain_web::javascript::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -83,7 +83,11 @@ pub fn tests() -> Result<JsValue, JsError> {
 /// None that a caller could cause.
 #[wasm_bindgen(js_name = serviceTests, unchecked_return_type = "LabTest[]")]
 pub fn service_tests() -> Result<JsValue, JsError> {
-    list(crate::guest::service_form().into_iter().flat_map(mit::own_service::ServiceVariant::tests))
+    list(
+        crate::addons::go::guest::service_form()
+            .into_iter()
+            .flat_map(mit::own_service::ServiceVariant::tests),
+    )
 }
 
 fn list(tests: impl Iterator<Item = &'static mit::Test>) -> Result<JsValue, JsError> {

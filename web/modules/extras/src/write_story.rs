@@ -4,8 +4,8 @@ use splitbrain::cluster::Act;
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::scenario::write_showing;
 use splitbrain_player::story::parse_script;
-use splitbrain_web::convert::take;
-use splitbrain_web::error::Code;
+use splitbrain_web::javascript::convert::take;
+use splitbrain_web::javascript::error::Code;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -11,10 +11,10 @@ use splitbrain::scenario::{
 };
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{RunPosition, SavedPosition, SavedRun};
+use splitbrain_web::addons::protocol::runtime;
 use splitbrain_web::engine;
-use splitbrain_web::error::{Code, with_field};
-use splitbrain_web::files::read_saved_run;
-use splitbrain_web::protocol::runtime;
+use splitbrain_web::javascript::error::{Code, with_field};
+use splitbrain_web::javascript::files::read_saved_run;
 use std::cell::RefCell;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;

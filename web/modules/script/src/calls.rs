@@ -14,9 +14,9 @@ use splitbrain::protocols::mapreduce::user_program::{Details, Module};
 
 use crate::console::Console;
 use crate::failure::{failure, of_limit, shown, with_advice};
-use crate::ledger::Ledger;
 use crate::limits::{Limits, WEIGHT_OF_A_TEXT};
 use crate::meter::{Limit, Meter};
+use crate::output::Ledger;
 use crate::program::{Functions, Program, ProgramResult};
 use crate::sandbox::engine;
 use crate::shortcuts::Shortcuts;

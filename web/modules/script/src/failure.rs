@@ -2,12 +2,12 @@
 
 use splitbrain::protocols::mapreduce::script::{Failure, FailureKind};
 
-use crate::absent;
-use crate::ledger::Ledger;
 use crate::limits::{
     Limits, MAX_COUNTER_NAME_BYTES, MAX_COUNTERS, MAX_MESSAGE_BYTES, SPARE_STEPS, WEIGHT_OF_A_TEXT,
 };
 use crate::meter::Limit;
+use crate::output::Ledger;
+use crate::unsupported;
 
 /// The file name of the program in the engine. It appears in every stack trace.
 pub(crate) const PROGRAM: &str = "program";
@@ -82,11 +82,11 @@ pub(crate) fn of_thrown(code: &str, ledger: &Ledger, text: &str, stack: &str) ->
     // `Wrong` is a wrong use of a function, and `Thrown` any other exception. `absent` adds why a name such as `Date` is missing here.
     let (kind, message) = match our_message {
         Some(message) => (FailureKind::Wrong, message.to_string()),
-        None => (FailureKind::Thrown, absent::explain(text).unwrap_or_else(|| text.to_string())),
+        None => (FailureKind::Thrown, unsupported::explain(text).unwrap_or_else(|| text.to_string())),
     };
     let line = position.and_then(|(line, _)| code.lines().nth(line as usize - 1)).unwrap_or_default();
     let message = match text.starts_with("SyntaxError: ") {
-        true => absent::explain_syntax(text, line).unwrap_or(message),
+        true => unsupported::explain_syntax(text, line).unwrap_or(message),
         false => message,
     };
     let message = shortened(&message, MAX_MESSAGE_BYTES);

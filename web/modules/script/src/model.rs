@@ -7,9 +7,9 @@ use rquickjs::{Context, Ctx, Function, Object, Persistent, Value};
 use splitbrain::protocols::mapreduce::script::{Call, Failure, FailureKind};
 
 use crate::failure::{failure, of_limit, of_thrown};
-use crate::ledger::Ledger;
 use crate::limits::Limits;
 use crate::meter::{Limit, Meter};
+use crate::output::Ledger;
 use crate::sandbox::{engine, prepare_globals, program, script};
 
 const DRIVER: &str = include_str!("model.js");

@@ -11,10 +11,10 @@ use splitbrain::protocols::mapreduce::{Module, keys};
 
 use crate::direct::array_of;
 use crate::failure::{failure, of_limit, of_thrown, shown};
-use crate::ledger::Ledger;
 use crate::limits::STEPS_A_CALL;
 use crate::meter::Limit;
 use crate::module;
+use crate::output::Ledger;
 use crate::sandbox::{Helpers, called, complain, prepare_globals, program, script, stop};
 use crate::shortcuts::Shortcuts;
 

@@ -7,15 +7,15 @@ use rquickjs::context::{EvalOptions, intrinsic};
 use rquickjs::function::Opt;
 use rquickjs::{Context, Ctx, Error, Exception, Function, Object, Result, Runtime, Value};
 
-use crate::absent::RANDOM;
 use crate::direct::OwnScript;
 use crate::failure::PROGRAM;
-use crate::ledger::Ledger;
 use crate::limits::{STACK, STEPS_A_CALL};
 use crate::math;
 use crate::memory::Counted;
 use crate::meter::Meter;
+use crate::output::Ledger;
 use crate::trace::note;
+use crate::unsupported::RANDOM;
 
 static SANDBOX: OwnScript = OwnScript::new(include_str!("sandbox.js"));
 static FUEL: OwnScript = OwnScript::new(include_str!("fuel.js"));

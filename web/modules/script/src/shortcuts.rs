@@ -14,9 +14,9 @@ use rquickjs::qjs::{self, JSContext, JSValue};
 use rquickjs::{Ctx, Function, Result};
 
 use crate::direct::owned;
-use crate::ledger::Ledger;
 use crate::limits::STEPS_A_CALL;
 use crate::meter::Limit;
+use crate::output::Ledger;
 use crate::program::looks_like_json;
 use crate::sandbox::regexp_prototype;
 

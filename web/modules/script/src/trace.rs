@@ -14,9 +14,9 @@ use rquickjs::function::FuncArg;
 use rquickjs::{Ctx, Function, Object, Result, Value, qjs};
 
 use crate::direct::OwnScript;
-use crate::ledger::Ledger;
 use crate::limits::{STACK, STACK_TO_NOTE, STEPS_AN_ERROR};
 use crate::meter::Limit;
+use crate::output::Ledger;
 
 static TRACE: OwnScript = OwnScript::new(include_str!("trace.js"));
 

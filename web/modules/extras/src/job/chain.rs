@@ -4,8 +4,8 @@ use super::snapshot::Snapshot;
 use serde::Serialize;
 use splitbrain::protocols::mapreduce::JobView;
 use splitbrain::protocols::mapreduce::script::Call;
-use splitbrain_web::job::Counter;
-use splitbrain_web::moment::Micros;
+use splitbrain_web::mapreduce::job::Counter;
+use splitbrain_web::run::moment::Micros;
 use tsify::Tsify;
 
 /// A program with several steps or rounds, as far as it has run.

@@ -15,8 +15,8 @@ use splitbrain::protocols::mapreduce::{
 };
 use splitbrain::sim::{Status, World};
 use splitbrain_web::Playground;
-use splitbrain_web::job::{phase, stage, verdict};
-use splitbrain_web::moment::Micros;
+use splitbrain_web::mapreduce::job::{phase, stage, verdict};
+use splitbrain_web::run::moment::Micros;
 use tsify::Tsify;
 
 /// The latest job and the nodes that run it, at one moment.

@@ -23,9 +23,9 @@ use crate::give;
 use flow::{FlowSender, SplitSizes};
 use lineage::{LineageProgress, LineageSearch};
 use snapshot::{DownDisks, Snapshot};
-use splitbrain_web::clock::Deadline;
-use splitbrain_web::convert::{budget, take, text, whole};
-use splitbrain_web::job::JobInput;
+use splitbrain_web::javascript::clock::Deadline;
+use splitbrain_web::javascript::convert::{budget, take, text, whole};
+use splitbrain_web::mapreduce::job::JobInput;
 use splitbrain_web::{Playground, engine};
 use table::Tables;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -165,6 +165,6 @@ pub fn preview_job(
 #[wasm_bindgen(js_name = findJobProblem, unchecked_return_type = "JobProblem | null")]
 pub fn find_job_problem(#[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
     let job = take::<JobInput>("a job", job)?.job();
-    splitbrain_web::jobs::check_size(&job)?;
+    splitbrain_web::mapreduce::job_methods::check_size(&job)?;
     give(&problems::first_of(&job, &engine()))
 }

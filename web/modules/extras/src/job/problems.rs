@@ -10,7 +10,7 @@ use splitbrain::protocols::mapreduce::script::{Call, Failure, FailureKind};
 use splitbrain::protocols::mapreduce::{
     Counters, Engine, Input, Job, Phase, Records, Rules, TaskId, inspect, keys,
 };
-use splitbrain_web::job::Counter;
+use splitbrain_web::mapreduce::job::Counter;
 use std::collections::BTreeMap;
 use tsify::Tsify;
 

@@ -6,8 +6,8 @@ use splitbrain::cluster::attempts::End;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::locality::Locality;
 use splitbrain::protocols::mapreduce::{Activity, File, Phase, Rule, Task, TaskId, TaskState};
-use splitbrain_web::job::stage;
-use splitbrain_web::moment::Micros;
+use splitbrain_web::mapreduce::job::stage;
+use splitbrain_web::run::moment::Micros;
 use std::collections::BTreeMap;
 use tsify::Tsify;
 

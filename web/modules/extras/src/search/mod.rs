@@ -14,7 +14,7 @@ pub mod shrink;
 
 use js_sys::Date;
 use serde::Serialize;
-use splitbrain_web::error::Code;
+use splitbrain_web::javascript::error::Code;
 use wasm_bindgen::JsError;
 
 trait Search {

@@ -8,7 +8,7 @@ use splitbrain::search::odds;
 use splitbrain::search::random::{Costs, Options, StartState};
 use splitbrain::search::searchable::Searchable as _;
 use splitbrain_web::Playground;
-use splitbrain_web::error::Code;
+use splitbrain_web::javascript::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};

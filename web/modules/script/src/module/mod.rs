@@ -7,7 +7,7 @@ use splitbrain::protocols::mapreduce::{Module, keys};
 
 use crate::direct::{OwnScript, add_date};
 use crate::failure::shortened;
-use crate::ledger::Ledger;
+use crate::output::Ledger;
 use crate::program::{add_pair, looks_like_json, quoted};
 use crate::sandbox::{called, complain, program, script};
 

@@ -18,8 +18,8 @@ use super::read::read;
 use super::register::{self, Finding};
 use super::write::{MAX_TEXT_BYTES, Writer};
 use crate::failure::shortened;
-use crate::ledger::Ledger;
 use crate::limits::STEPS_A_CALL;
+use crate::output::Ledger;
 use crate::sandbox::{complain, stop};
 
 /// The most messages, answers, timers and notes of one step.

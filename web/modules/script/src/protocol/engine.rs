@@ -20,9 +20,9 @@ use super::ticks::{ADDED_STEPS, uncounted};
 use super::write::{MAX_TEXT_BYTES, Refusal, Writer};
 use crate::direct::OwnScript;
 use crate::failure::{PROGRAM, shortened};
-use crate::ledger::Ledger;
 use crate::limits::Limits;
 use crate::meter::{Limit, Meter};
+use crate::output::Ledger;
 use crate::sandbox::{Helpers, engine, prepare_globals, script};
 
 static API: OwnScript = OwnScript::new(include_str!("api.js"));

@@ -2,11 +2,11 @@
 
 use splitbrain::addons::workshop::scripted::ProtocolError;
 
-use crate::absent;
 use crate::failure::{position, shortened};
-use crate::ledger::Ledger;
 use crate::limits::MAX_MESSAGE_BYTES;
 use crate::meter::Limit;
+use crate::output::Ledger;
+use crate::unsupported;
 
 /// Returns the error of a protocol that exceeded a limit in this line, if the line is known. It is portable if it happens on every
 /// machine, which is not so for memory and stack.
@@ -76,7 +76,7 @@ fn explain(text: &str) -> Option<&'static str> {
         "fetch" | "XMLHttpRequest" | "WebSocket" => "nodes reach only each other, with send(…)",
         "localStorage" | "sessionStorage" | "indexedDB" => "disk({…}) keeps what must survive a crash",
         // Other names of browsers and Node.js get general advice, because the texts of `reason` are about MapReduce.
-        _ => absent::reason(name)
+        _ => unsupported::reason(name)
             .map(|_| "a protocol is one text, and has only the language and its own words")?,
     })
 }

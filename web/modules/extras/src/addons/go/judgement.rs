@@ -1,0 +1,109 @@
+//! One run of a user's program with its class and its cause, as the command and the page show it.
+
+use crate::addons::go::guest::{named_guest, take_limit};
+use crate::addons::go::trial::{BrokenRule, Ran, run_under_faults};
+use crate::mit::{script_of, test_named};
+use crate::{give, seed_of};
+use serde::Serialize;
+use splitbrain::check::Violation;
+use splitbrain_mit::{self as mit, Candidate, Class, Figures, Finding, Verdict};
+use splitbrain_web::javascript::error::Code;
+use tsify::Tsify;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
+
+/// What a run says about a user's program.
+#[derive(Serialize, Tsify)]
+struct Judgement {
+    /// A skipped run has reached a limit of the simulator. "unlucky" does not occur, because such a run is repeated.
+    #[tsify(type = r#""passed" | "failed" | "unlucky" | "skipped""#)]
+    verdict: &'static str,
+    /// Null if the run passed.
+    finding: Option<RunFinding>,
+    /// Under faults only `took` is measured.
+    figures: Figures,
+    servers: u16,
+    /// The saved run, which opens at the failure unless the finding has a trace.
+    script: String,
+}
+
+/// Why a run did not pass.
+#[derive(Serialize, Tsify)]
+struct RunFinding {
+    /// The course's test would fail too, or it misses this bug, or the simulator cannot decide.
+    #[tsify(type = r#""course" | "missed" | "limit""#)]
+    class: Class,
+    /// A short phrase that stays the same in later releases, such as `election safety` or `too many RPCs`.
+    cause: String,
+    why: String,
+    /// The virtual time in microseconds.
+    at: u64,
+    /// The property that a checker found violated; null for any other cause.
+    rule: Option<BrokenRule>,
+    /// Set if only a run with the course's conditions has failed, which cannot be saved: what the servers printed in it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    trace: Option<Vec<String>>,
+}
+
+impl RunFinding {
+    fn of(Finding { class, cause, why, .. }: Finding, at: u64, violation: Option<&Violation>) -> RunFinding {
+        let rule =
+            violation.filter(|_| class != Class::Limit).map(|violation| BrokenRule::of(violation.property));
+        RunFinding { class, cause, why, at, rule, trace: None }
+    }
+
+    fn verdict(&self) -> &'static str {
+        if self.class == Class::Limit { "skipped" } else { "failed" }
+    }
+}
+
+impl Judgement {
+    fn of(mit::Judgement { outcome, finding, is_saved, .. }: mit::Judgement) -> Result<Judgement, JsError> {
+        let (script, servers) = (script_of(&outcome)?, outcome.script.config.servers);
+        let (verdict, finding) = match (&outcome.report.verdict, finding) {
+            (Verdict::Failed(failure) | Verdict::Unlucky(failure), Some(finding)) => {
+                let finding = RunFinding::of(finding, failure.at.0, failure.violation.as_ref());
+                (
+                    finding.verdict(),
+                    Some(RunFinding { trace: (!is_saved).then_some(outcome.trace), ..finding }),
+                )
+            }
+            _ => ("passed", None),
+        };
+        Ok(Judgement { verdict, finding, figures: outcome.report.figures, servers, script })
+    }
+}
+
+/// Runs the test called `name` on the program that was passed to `setGuestProgram`, with this seed and with the conditions that the course
+/// had in `year`. A test that fails runs again as the course has it, to find its class. `program` is the program's name for messages.
+///
+/// # Errors
+/// If no program was set, if the test does not exist, or if the seed is not a whole number from 0 to 2^53 - 1.
+#[wasm_bindgen(js_name = judgeTest, unchecked_return_type = "Judgement")]
+pub fn judge_test(name: &str, seed: f64, program: String, year: u32) -> Result<JsValue, JsError> {
+    let (program, year) = (named_guest(program)?, u16::try_from(year).unwrap_or(u16::MAX));
+    let judgement = test_named(name)?.judge(seed_of(seed)?, year, &Candidate::new(&program, &take_limit));
+    give(&Judgement::of(judgement.map_err(|why| Code::InvalidArgument.error(why))?)?)
+}
+
+/// Like `trial`, but returns the class and the cause of a failure. The course has no such test, so the class is never `course`.
+///
+/// # Errors
+/// If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.
+#[wasm_bindgen(js_name = judgeUnderFaults, unchecked_return_type = "Judgement")]
+pub fn judge_under_faults(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsError> {
+    let judgement = match run_under_faults(seed_of(seed)?, program, seconds)? {
+        Ran::Drill(judgement) => Judgement::of(judgement)?,
+        Ran::Faults { violation, took, servers, script } => {
+            let limit = take_limit();
+            let finding = violation.as_ref().map(|violation| {
+                let finding = limit.unwrap_or_else(|| Finding::under_faults(violation));
+                RunFinding::of(finding, violation.moment.at.0, Some(violation))
+            });
+            let verdict = finding.as_ref().map_or("passed", RunFinding::verdict);
+            Judgement { verdict, finding, figures: Figures { took, ..Figures::default() }, servers, script }
+        }
+    };
+    give(&judgement)
+}

@@ -1,0 +1,132 @@
+//! Holds the runtime of protocols that users write, and converts what only such a run has for the page. This crate cannot reach an
+//! interpreter for them. The extras module can: it includes this crate, and sets the runtime here.
+
+use crate::run::moment::Micros;
+use serde::{Serialize, Serializer};
+use splitbrain::addons::workshop::breaches;
+use splitbrain::addons::workshop::scripted::{self, Runtime};
+use splitbrain::cluster::protocol::handler_line;
+use splitbrain::cluster::{Member, Watch};
+use splitbrain::node::NodeId;
+use splitbrain::sim::World;
+use std::cell::RefCell;
+use tsify::Tsify;
+
+thread_local! {
+    static RUNTIME: RefCell<Runtime> = RefCell::default();
+}
+
+/// Sets the runtime, which gives a run the interpreter of users' protocols, for the runs that are opened from now on.
+pub fn set_runtime(runtime: Runtime) {
+    RUNTIME.set(runtime);
+}
+
+/// Returns the runtime that was set last; before that, one without an interpreter.
+#[must_use]
+pub fn runtime() -> Runtime {
+    RUNTIME.with_borrow(Runtime::clone)
+}
+
+/// What a frame says of a user's protocol.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub struct ProtocolFrame {
+    /// The line of the handler that the last step called; null if it called none.
+    pub line: Option<u32>,
+    /// The first error with which a node has crashed so far, or else why a property could not be decided.
+    pub failure: Option<ProtocolMistake>,
+    /// The names of the fields that a node keeps on its disk. The other fields of `Shown` are in its memory.
+    pub on_disk: Vec<String>,
+    /// The number of messages that nodes have sent to other nodes so far.
+    pub messages: u64,
+    /// The time within which half of the answered requests were answered; null if none was.
+    pub median: Option<Micros>,
+    /// What the protocol states with `assume(…)`.
+    pub assumptions: Vec<WatchedAssumption>,
+    /// For each node of the protocol, by how many microseconds its clock is ahead of true time, or behind it if negative.
+    pub clocks: Vec<i64>,
+}
+
+/// An assumption of a protocol, and whether the run has kept it so far.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct WatchedAssumption {
+    /// Its stable name, such as `links` or `own-1`.
+    pub id: String,
+    /// What it says, for people.
+    pub title: String,
+    /// The line of its `assume`.
+    pub line: u32,
+    /// Its first breach up to this moment; null if there is none.
+    pub breach: Option<Breach>,
+}
+
+/// An event that contradicts an assumption.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct Breach {
+    /// The stable name of the assumption.
+    pub id: String,
+    /// The number of the step.
+    pub step: u64,
+    /// The time of the step.
+    pub at: Micros,
+    /// The node that it concerns most.
+    pub node: Option<NodeId>,
+    /// What happened, as a clause without a full stop.
+    pub why: String,
+}
+
+impl From<&breaches::Breach> for Breach {
+    fn from(breaches::Breach { id, moment, node, why, .. }: &breaches::Breach) -> Breach {
+        Breach { id: id.to_string(), step: moment.step, at: moment.at.0, node: *node, why: why.clone() }
+    }
+}
+
+/// Serializes a value that only a run of a protocol has. The first module has no such runs, so it is built without this code.
+pub(crate) fn only_with_protocols<T: Serialize, S: Serializer>(
+    value: &T,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    if scripted::is_used() { value.serialize(serializer) } else { serializer.serialize_unit() }
+}
+
+/// An error in a user's protocol.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct ProtocolMistake {
+    /// The line, from 1; null if no line is to blame.
+    pub line: Option<u32>,
+    /// What is wrong and how to correct it.
+    pub message: String,
+}
+
+impl From<scripted::ProtocolError> for ProtocolMistake {
+    fn from(scripted::ProtocolError { line, message, .. }: scripted::ProtocolError) -> ProtocolMistake {
+        ProtocolMistake { line, message }
+    }
+}
+
+/// Returns what the page shows of a user's protocol at this moment; none if the nodes run none. `watch.claims()` is the checker that
+/// follows such a protocol.
+pub(crate) fn frame(world: &World<Member>, watch: &Watch) -> Option<ProtocolFrame> {
+    let claims = watch.claims()?;
+    let on_disk = claims.program().outline().fields.iter().filter(|field| field.is_on_disk);
+    // `asked` has every request that the run's client has made, with its answer if one has come.
+    let answers = claims.client().asked.iter().filter_map(|(_, asked)| asked.answer.as_ref());
+    let mut waits: Vec<Micros> = answers.map(|answer| answer.waited.0).collect();
+    waits.sort_unstable();
+    let assumptions = claims.program().assumptions().list().iter().map(|assumption| WatchedAssumption {
+        id: assumption.id.to_string(),
+        title: assumption.title.clone(),
+        line: assumption.line,
+        breach: watch.breaches().of(assumption.id).map(Breach::from),
+    });
+    let failure = claims.failure().or_else(|| claims.undecided().next().map(|(_, why)| why));
+    Some(ProtocolFrame {
+        assumptions: assumptions.collect(),
+        clocks: (0..claims.program().nodes()).map(|node| world.clock_offset(NodeId(node))).collect(),
+        messages: claims.messages(),
+        median: waits.get(waits.len() / 2).copied(),
+        line: handler_line(claims.program(), world.last_step()),
+        failure: failure.cloned().map(ProtocolMistake::from),
+        on_disk: on_disk.map(|field| field.name.clone()).collect(),
+    })
+}

@@ -1,0 +1,9 @@
+//! The boundary to JavaScript: values, errors and files that cross it, and the host's clock, memory and console.
+
+pub mod convert;
+pub(crate) mod names_and_times;
+pub mod error;
+pub mod files;
+pub mod clock;
+mod memory;
+mod trap;

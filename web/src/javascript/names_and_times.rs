@@ -1,0 +1,66 @@
+//! Reads configs, actions and queries as a caller writes them: with names for nodes, and with fractions in times. The core gets whole
+//! numbers, so a saved run is the same either way.
+
+use crate::javascript::convert::{plain, rounded, typed};
+use crate::javascript::error::{CallError, Code};
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+use splitbrain::cluster::Roster;
+use splitbrain::node::NodeId;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+/** A node's number, or its name: `S1`, `C1`, `coordinator`, `store`, `W1`. */
+export type NodeRef = NodeId | string;
+
+/** An argument in which each node may be given by its name. */
+export type WithNames<T> = {
+    [K in keyof T]: K extends "node" | "client" | "from" | "to" | "vote" ? T[K] | string
+        : K extends "voters" ? NodeRef[]
+        : K extends "groups" ? NodeRef[][]
+        : WithNames<T[K]>;
+};
+"#;
+
+const NODE_FIELDS: &str = "node client from to vote voters groups";
+const TIME_FIELDS: &str = "by every delay hurry latency diskLatency heartbeat electionTimeout leaseLook taskTimeout backupAfter roundTrips";
+
+/// Like [`crate::javascript::convert::take`], but accepts the names of the nodes of `roster`, and rounds times.
+pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue, roster: Roster) -> Result<T, CallError> {
+    let mut value = plain(what, value)?;
+    normalize("", &mut value, roster)?;
+    typed(what, value)
+}
+
+/// Returns the node with this name. The error lists the names.
+pub(crate) fn node(name: &str, roster: Roster) -> Result<NodeId, CallError> {
+    roster.named(name).ok_or_else(|| {
+        let mut message = format!("no node is called `{name}`: use");
+        for node in 0..roster.len() {
+            message += if node == 0 { " " } else { ", " };
+            message += &roster.name(NodeId(node));
+        }
+        Code::InvalidArgument.because(message)
+    })
+}
+
+fn normalize(field: &str, value: &mut Value, roster: Roster) -> Result<(), CallError> {
+    let is_among = |fields: &str| fields.split(' ').any(|one| one == field);
+    match value {
+        // In a job, the user chooses the names of files and parameters.
+        Value::Object(fields) if field != "job" => {
+            fields.iter_mut().try_for_each(|(field, value)| normalize(field, value, roster))?;
+        }
+        Value::Array(items) => items.iter_mut().try_for_each(|item| normalize(field, item, roster))?,
+        Value::String(name) if is_among(NODE_FIELDS) => *value = node(name, roster)?.0.into(),
+        Value::Number(time) if is_among(TIME_FIELDS) => {
+            if let Some(time) = time.as_f64().and_then(rounded) {
+                *value = time.into();
+            }
+        }
+        _ => {}
+    }
+    Ok(())
+}

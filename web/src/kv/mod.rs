@@ -1,0 +1,9 @@
+//! The key/value service as the page shows it: the clients, their operations and the servers' stores.
+
+pub mod client;
+pub mod operations;
+pub mod state_machines;
+pub mod history;
+pub mod latency;
+pub mod reply_drop;
+pub mod shards;

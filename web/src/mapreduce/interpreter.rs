@@ -1,0 +1,132 @@
+//! The interpreter of user code. It is another WebAssembly module, which the page loads only if there is user code. The page
+//! passes it to this module as a function from a request to an answer, both in JSON.
+
+use crate::javascript::error::Code;
+use crate::mapreduce::pairs::take_pairs;
+use js_sys::Function;
+use serde::de::{DeserializeOwned, IgnoredAny};
+use serde::{Deserialize, Serialize};
+use splitbrain::base::json;
+use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Interpreter, Printed};
+use splitbrain::protocols::mapreduce::user_program::{self, Details, Module};
+use splitbrain::protocols::mapreduce::{Bytes, Engine, Program};
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsError, JsValue, throw_val};
+
+thread_local! {
+    /// The function that the page has passed.
+    static INTERPRETER: RefCell<Option<Function>> = const { RefCell::new(None) };
+}
+
+/// Creates the engine through which a run calls users' MapReduce programs. It uses the page's interpreter, and has its own cache of
+/// answers.
+#[must_use]
+pub fn engine() -> Engine {
+    Engine::new(Rc::new(JsInterpreter))
+}
+
+/// Sets the interpreter for user code in all runs: a function that takes a request as JSON and returns the answer as JSON.
+#[wasm_bindgen(js_name = setInterpreter)]
+pub fn set_interpreter(
+    #[wasm_bindgen(unchecked_param_type = "(request: string) => string")] run: JsValue,
+) -> Result<(), JsError> {
+    let run: Function =
+        run.dyn_into().map_err(|_| Code::InvalidArgument.error("an interpreter must be a function"))?;
+    INTERPRETER.set(Some(run));
+    Ok(())
+}
+
+/// Forwards each call to the JavaScript function that [`set_interpreter`] set last.
+struct JsInterpreter;
+
+/// The types of this and of `Response` are generic, so that the first WebAssembly module has no code for modules.
+#[derive(Serialize)]
+struct Request<'a, M> {
+    code: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    module: Option<M>,
+    call: &'a Call<'a>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    console: bool,
+}
+
+/// `D` and `P` are its details and its printed lines, or `IgnoredAny`.
+#[derive(Deserialize)]
+struct Response<D, P> {
+    ok: Option<Answer>,
+    failed: Option<Failure>,
+    details: Option<D>,
+    printed: Option<P>,
+}
+
+impl Interpreter for JsInterpreter {
+    fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
+        ask::<IgnoredAny, IgnoredAny>(&Request { code, module: None::<()>, call, console: false }).0
+    }
+
+    fn run_module(&self, module: &Module, call: &Call<'_>) -> Result<(Answer, Details), Failure> {
+        if !user_program::IS_BUILT {
+            return Err(unavailable("a module needs the `Playground` of splitbrain/extras"));
+        }
+        let request = Request { code: &module.code.text(), module: Some(module), call, console: false };
+        let (answer, details, _) = ask::<Details, Printed>(&request);
+        Ok((answer?, details))
+    }
+}
+
+/// Makes one call of a user's program, past the cache of any run. Also returns its details, and what it printed even if it failed.
+pub fn run_with_console(program: &Program, call: &Call<'_>) -> (Result<Answer, Failure>, Details, Printed) {
+    let code = &program.code().map(Bytes::text).unwrap_or_default();
+    ask(&Request { code, module: program.module(), call, console: true })
+}
+
+fn ask<D: DeserializeOwned + Default, P: DeserializeOwned + Default>(
+    request: &impl Serialize,
+) -> (Result<Answer, Failure>, D, P) {
+    let read = exchange(request).and_then(|response| {
+        let (pairs, rest) = take_pairs(&response).unzip();
+        let response =
+            json::read(&rest.unwrap_or(response)).map_err(|error| unavailable(&error.to_string()))?;
+        Ok((response, pairs))
+    });
+    match read {
+        Ok((Response::<D, P> { ok, failed, details, printed }, pairs)) => {
+            let answer = ok.map(|answer| Answer { pairs: pairs.unwrap_or(answer.pairs), ..answer });
+            let answer = answer.ok_or_else(|| failed.unwrap_or_else(|| unavailable("it did not answer")));
+            (answer, details.unwrap_or_default(), printed.unwrap_or_default())
+        }
+        Err(failure) => (Err(failure), D::default(), P::default()),
+    }
+}
+
+/// Sends a request to the page's interpreter as JSON, and returns its response. Fails as `Unavailable` if no interpreter is set or it gives
+/// no text. A trap of the interpreter is thrown on to JavaScript.
+fn exchange(request: &impl Serialize) -> Result<String, Failure> {
+    let request = serde_json::to_string(request).map_err(|error| unavailable(&error.to_string()))?;
+    let run = INTERPRETER
+        .with_borrow(Option::clone)
+        .ok_or_else(|| unavailable("pass `run` of splitbrain/script to `setInterpreter` first"))?;
+    let response = match run.call1(&JsValue::NULL, &JsValue::from_str(&request)) {
+        Err(error) if is_trap(&error) => throw_val(error),
+        response => response.ok().and_then(|response| response.as_string()),
+    };
+    response.ok_or_else(|| unavailable("it did not answer"))
+}
+
+/// Returns true if the interpreter's module has trapped or has used up the host's stack, which Firefox reports as an
+/// `InternalError`. The module's memory and stack pointer are then in an undefined state, so its later answers cannot be
+/// trusted. The error is therefore handled like a trap of this module: it is thrown without releasing what is borrowed here,
+/// and the caller discards both modules.
+fn is_trap(error: &JsValue) -> bool {
+    let error: Option<&js_sys::Error> = error.dyn_ref();
+    error.is_some_and(|error| {
+        ["RuntimeError", "RangeError", "InternalError"].iter().any(|name| error.name() == *name)
+    })
+}
+
+/// Returns the failure for an interpreter that is missing or does not answer properly.
+fn unavailable(why: &str) -> Failure {
+    Failure::new(FailureKind::Unavailable, format!("the interpreter cannot be used: {why}"))
+}

@@ -1,0 +1,340 @@
+//! MapReduce as the page shows it: a submitted job, its tasks, the workers and the output.
+
+use crate::run::moment::Micros;
+use serde::{Deserialize, Serialize};
+use splitbrain::cluster::member::Member;
+use splitbrain::cluster::roster::{coordinator, in_charge};
+use splitbrain::cluster::{Roster, Watch};
+use splitbrain::node::NodeId;
+use splitbrain::protocols::mapreduce::script::FailureKind;
+use splitbrain::protocols::mapreduce::{
+    self, Activity, File, Hash, Input, JobView, Phase, Program, Records, Spec, Stage, TaskState, WorkerView,
+};
+use splitbrain::sim::World;
+use splitbrain::sim::timeline::Subject as _;
+use std::num::NonZeroU32;
+use tsify::Tsify;
+
+/// A job as the page submits it.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Tsify)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct JobInput {
+    /// The program. A `module` has the whole programming model, and needs `splitbrain/extras`. A `script` has that of release 1.0.
+    #[tsify(
+        type = "\"word-count\" | \"inverted-index\" | \"sort\" | \"url-frequency\" | \"reverse-links\" | \"map-timing\" | \"reduce-timing\" | \"job-count\" | \"early-exit\" | \"crash\" | { grep: { pattern: string } } | { script: { code: string } } | { module: { code: string; files?: Record<string, string>; params?: Record<string, string> } }"
+    )]
+    pub app: Program,
+    /// The number of reduce tasks, and so of output files: 1 to 1,000.
+    pub reduce_tasks: u32,
+    /// The records that the map function gets: whole inputs, which is the default, or single lines.
+    #[serde(default)]
+    #[tsify(optional, type = "\"whole\" | \"lines\"")]
+    pub records: Records,
+    /// True if a map task combines its pairs before it writes them, provided that the program can.
+    #[serde(default)]
+    #[tsify(optional)]
+    pub combine: bool,
+    /// True if a record is left out after the program has failed on it twice. If false, repeated failures make the job fail.
+    #[serde(default)]
+    #[tsify(optional)]
+    pub skip_bad_records: bool,
+    /// The inputs. Each input is one map task.
+    pub inputs: Vec<Text>,
+}
+
+/// An input of a job.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Tsify)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct Text {
+    /// The input's name, which is also given to the map function.
+    pub name: String,
+    /// Its text.
+    pub text: String,
+    /// True if this text is bundled with the page. A saved run then contains only its hash.
+    #[serde(default)]
+    #[tsify(optional)]
+    pub bundled: bool,
+    /// The number of the text's first line in the file `name`, if the text is a part of that file. The default is 1.
+    #[serde(default)]
+    #[tsify(optional, type = "number")]
+    pub first_line: Option<NonZeroU32>,
+}
+
+/// A job that is running or has ended.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub struct Job {
+    /// Its number.
+    pub id: u32,
+    /// The program's name.
+    pub app: &'static str,
+    /// The source code, if the user wrote the program.
+    pub code: Option<String>,
+    /// The stage that the job has reached. A chain of jobs is done only after its last one.
+    #[tsify(type = "\"loading\" | \"map\" | \"reduce\" | \"done\" | \"failed\"")]
+    pub phase: Stage,
+    /// The number of inputs that are in the shared file system.
+    pub loaded: u32,
+    /// The map tasks, by number.
+    pub maps: Vec<Task>,
+    /// The reduce tasks, by number.
+    pub reduces: Vec<Task>,
+    /// The time at which the job was submitted.
+    pub submitted_at: Micros,
+    /// The time at which the job ended.
+    pub done_at: Option<Micros>,
+    /// The number of times that a task became idle again because of a timeout.
+    pub reissued: u32,
+    /// The number of backup attempts that were started.
+    pub backups: u32,
+    /// The number of completed maps that ran again because their output was lost.
+    pub lost: u32,
+    /// The reason why the job failed, if it did.
+    pub failure: Option<Failure>,
+    /// The counters of the completed tasks.
+    pub counters: Vec<Counter>,
+    /// True if the output equals that of a sequential run; null until that is known.
+    pub equal: Option<bool>,
+    /// True if the run may differ on another machine: a program has reached a limit that depends on the machine, or was not
+    /// run because there is no interpreter.
+    pub unportable: bool,
+}
+
+/// The reason why a job failed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct Failure {
+    /// A sentence that says what was wrong.
+    pub message: String,
+    /// The task that failed.
+    pub task: String,
+    /// The kind of failure.
+    #[tsify(
+        type = "\"program\" | \"thrown\" | \"wrong\" | \"fuel\" | \"output\" | \"nondeterministic\" | \"memory\" | \"stack\" | \"unavailable\""
+    )]
+    pub kind: FailureKind,
+    /// The line of the user's program, from 1.
+    pub line: Option<u32>,
+    /// The column, from 1.
+    pub column: Option<u32>,
+}
+
+/// A named counter.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct Counter {
+    /// The name.
+    pub name: String,
+    /// The count.
+    pub value: u64,
+}
+
+/// A task.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct Task {
+    /// Its state.
+    #[tsify(type = "\"idle\" | \"running\" | \"done\"")]
+    pub state: &'static str,
+    /// The worker that works on the task or has completed it.
+    pub worker: Option<NodeId>,
+    /// The worker that makes a backup attempt.
+    pub backup: Option<NodeId>,
+    /// The number of the last attempt.
+    pub attempt: u32,
+    /// The number of times that the program failed in this task.
+    pub failures: u32,
+    /// The name of its input (for a map) or of its output file (for a reduce).
+    pub input: String,
+}
+
+/// The state of a worker.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct Worker {
+    /// The attempt that it is making, if any.
+    pub task: Option<Assignment>,
+    /// Its present activity in a few words.
+    pub doing: String,
+    /// The number of attempts that it has finished since it booted.
+    pub done: u32,
+    /// The computing speed in percent of the usual speed.
+    pub speed: u32,
+}
+
+/// An attempt at a task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub struct Assignment {
+    /// The task's phase.
+    #[tsify(type = "\"map\" | \"reduce\"")]
+    pub phase: Phase,
+    /// The task's number, from 0.
+    pub number: u32,
+    /// The number of the attempt.
+    pub attempt: u32,
+    /// The time at which the worker received it.
+    pub started_at: Micros,
+    /// The step that the attempt has reached. The reading of a reduce task is the shuffle.
+    #[tsify(type = "\"reading\" | \"computing\" | \"writing\" | \"renaming\" | \"reporting\"")]
+    pub stage: &'static str,
+}
+
+impl JobInput {
+    /// Returns the job as the core takes it.
+    #[must_use]
+    pub fn job(&self) -> mapreduce::Job {
+        let split = |input: &Text| {
+            Input::split(&input.name, input.first_line.unwrap_or(NonZeroU32::MIN), &input.text)
+        };
+        let inputs = self.inputs.iter().map(split).collect();
+        let JobInput { app, reduce_tasks, records, combine, skip_bad_records, .. } = self;
+        mapreduce::Job::from(Spec {
+            app: app.clone(),
+            records: *records,
+            combine: *combine,
+            skip_bad_records: *skip_bad_records,
+            reduce_tasks: *reduce_tasks,
+            inputs,
+        })
+    }
+
+    /// Returns the hashes of this job's inputs that are bundled with the page. A saved run needs only the hash of such a text.
+    pub(crate) fn bundled(&self) -> impl Iterator<Item = Hash> {
+        let bundled = self.inputs.iter().filter(|input| input.bundled);
+        bundled.map(|input| mapreduce::Bytes::from(input.text.as_str()).hash())
+    }
+}
+
+/// Returns the job that is running, or the last job that ran; none if the coordinator has no job or is down.
+pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
+    let view = latest_job(world, watch.roster())?;
+    // Returns the name of the input of the map task with this number.
+    let input = |map: u32| view.job.input(map).map_or_else(String::new, |input| input.file().to_owned());
+    let spec = view.job.spec();
+    Some(Job {
+        id: view.id.0,
+        app: spec.app.name(),
+        code: spec.app.code().map(|code| code.text().into_owned()),
+        phase: phase(view),
+        loaded: view.loaded,
+        maps: view.maps.iter().map(|(&number, state)| task(*state, input(number))).collect(),
+        reduces: view
+            .reduces
+            .iter()
+            .map(|(&number, state)| task(*state, File::Output(number).to_string()))
+            .collect(),
+        submitted_at: view.submitted_at.0,
+        done_at: view.done_at.filter(|_| !view.stage.is_between_steps()).map(|at| at.0),
+        reissued: view.reissued,
+        backups: view.backups,
+        lost: view.lost,
+        failure: view.failure.as_deref().map(|failed| Failure {
+            message: failed.failure.message.clone(),
+            task: failed.task.to_string(),
+            kind: failed.failure.kind,
+            line: failed.failure.line,
+            column: failed.failure.column,
+        }),
+        counters: view
+            .counters
+            .iter()
+            .map(|(name, value)| Counter { name: name.to_owned(), value })
+            .collect(),
+        equal: verdict(view, watch),
+        unportable: !watch.is_portable(),
+    })
+}
+
+/// Returns a job's stage. Between two steps of a chain, the reduce phase lasts until the next job begins.
+#[must_use]
+pub fn phase(view: &JobView) -> Stage {
+    if view.stage.is_between_steps() { Stage::Reduce } else { view.stage }
+}
+
+/// Returns whether the output equals that of a sequential run; none until the job's whole chain is done.
+#[must_use]
+pub fn verdict(view: &JobView, watch: &Watch) -> Option<bool> {
+    watch.output_is_equal(view.id).filter(|_| !view.stage.is_between_steps())
+}
+
+pub(crate) fn worker(view: &WorkerView) -> Worker {
+    Worker {
+        task: view.attempt.as_ref().map(|attempt| Assignment {
+            phase: attempt.task.phase,
+            number: attempt.task.number,
+            attempt: attempt.attempt,
+            started_at: view.since.0,
+            stage: stage(view.doing),
+        }),
+        doing: describe_activity(view.doing),
+        done: view.done,
+        speed: view.speed,
+    }
+}
+
+/// Returns the latest job of the coordinator in charge; none if it has no job, if it is down, or if the cluster has no MapReduce.
+pub(crate) fn latest_job(world: &World<Member>, roster: Roster) -> Option<&JobView> {
+    coordinator(world, in_charge(world, roster)?)?.job.as_ref()
+}
+
+/// Converts a task for the page. `input` is the name of a map's input, or of a reduce's output file.
+fn task(task: mapreduce::Task, input: String) -> Task {
+    let (state, worker, backup) = match task.state {
+        TaskState::Idle => ("idle", None, None),
+        TaskState::InProgress { run, backup } => {
+            ("running", Some(run.worker), backup.map(|backup| backup.worker))
+        }
+        TaskState::Completed { worker, .. } => ("done", Some(worker), None),
+    };
+    Task { state, worker, backup, attempt: task.attempts, failures: task.failures, input }
+}
+
+/// Names the step that a worker's attempt has reached; `idle` if it makes none.
+#[must_use]
+pub fn stage(doing: Activity) -> &'static str {
+    match doing {
+        Activity::Asking | Activity::Waiting | Activity::Resting | Activity::Gone => "idle",
+        Activity::Reading { .. } => "reading",
+        Activity::Working { .. } => "computing",
+        Activity::Writing { .. } => "writing",
+        Activity::Renaming => "renaming",
+        Activity::Reporting => "reporting",
+    }
+}
+
+/// Describes a worker's activity in a few words.
+fn describe_activity(doing: Activity) -> String {
+    match doing {
+        Activity::Asking => "asks for a task".to_owned(),
+        Activity::Waiting => "waits for a task".to_owned(),
+        Activity::Resting => "idle: there is no job".to_owned(),
+        Activity::Gone => "has stopped asking".to_owned(),
+        Activity::Reading { got, of } => format!("reads, {got} of {of} pieces"),
+        Activity::Working { bytes, records: 1 } => format!("computes, {bytes} bytes and 1 record"),
+        Activity::Working { bytes, records } => format!("computes, {bytes} bytes and {records} records"),
+        Activity::Writing { complete, of } => format!("writes, {complete} of {of} files"),
+        Activity::Renaming => "renames its files".to_owned(),
+        Activity::Reporting => "reports".to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn a_submitted_job_keeps_its_options_and_the_line_numbers_of_its_splits() {
+        let submitted = json!({
+            "app": "sort",
+            "reduceTasks": 3,
+            "records": "lines",
+            "combine": true,
+            "skipBadRecords": true,
+            "inputs": [{ "name": "book", "text": "a\nb\n" }, { "name": "book", "text": "c\n", "firstLine": 3 }],
+        });
+        let job = serde_json::from_value::<JobInput>(submitted).unwrap().job();
+        let spec = job.spec();
+        assert_eq!((&spec.app, spec.reduce_tasks, spec.records), (&Program::Sort, 3, Records::Lines));
+        assert!(spec.combine && spec.skip_bad_records);
+        let starts: Vec<_> = spec.inputs.iter().map(|input| (input.file(), input.first_line())).collect();
+        assert_eq!(starts, [("book", 1), ("book", 3)]);
+    }
+}

@@ -1,0 +1,6 @@
+//! MapReduce for the page: the state of a job, the methods that submit and inspect one, and users' programs.
+
+pub mod job;
+pub mod job_methods;
+pub(crate) mod interpreter;
+mod pairs;

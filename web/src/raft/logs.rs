@@ -1,0 +1,155 @@
+//! A section of every server's log. The entries of all servers are aligned by index.
+
+use crate::raft::server::{cut, durable};
+use crate::run::Run;
+use crate::run::moment::Micros;
+use serde::Serialize;
+use splitbrain::cluster::member::View;
+use splitbrain::cluster::member::client::op;
+use splitbrain::cluster::member::phrases::Names;
+use splitbrain::cluster::member::server::members::short;
+use splitbrain::cluster::service::replicas::ApplyResult;
+use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::{Command, Op};
+use splitbrain::protocols::raft::{Content, HardState, Link, Log};
+use tsify::Tsify;
+
+/// The largest number of entries of a log that are shown at once.
+const MAX_ENTRIES: u64 = 1_000;
+
+/// The section of one server's log. If the server is down, this is the log on its disk.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub struct LogRow {
+    /// The server.
+    pub server: NodeId,
+    /// The index of the first entry that the log contains, or of the next entry if the log is empty. Earlier entries were
+    /// replaced by a snapshot.
+    pub first: u64,
+    /// The index of its last entry.
+    pub last_index: u64,
+    /// The highest index that the server knows to be committed.
+    pub commit_index: u64,
+    /// The highest index that the server has applied.
+    pub last_applied: u64,
+    /// The highest index up to which the server's disk has the same log.
+    pub durable_index: u64,
+    /// The entries in this section.
+    pub entries: Vec<Entry>,
+    /// The entries that the log lost last; none if it has lost nothing, or has all of them again.
+    pub lost: Option<Lost>,
+}
+
+/// Entries that a server's log no longer has.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct Lost {
+    /// The time at which the log lost them.
+    pub at: Micros,
+    /// The step in which it lost them.
+    pub step: u64,
+    /// The leader that replaced them with its own entries; none if the server crashed before they were on its disk.
+    pub leader: Option<NodeId>,
+    /// The lost entries of this section.
+    pub entries: Vec<Entry>,
+}
+
+/// A log entry.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct Entry {
+    /// Its index.
+    pub index: u64,
+    /// Its term.
+    pub term: u64,
+    /// The command as users type it, for example `put x 1`.
+    pub text: String,
+    /// The client that sent the command.
+    pub client: Option<NodeId>,
+    /// The number of the command in its client's session.
+    pub number: Option<u64>,
+    /// The incarnation of that client, from 1.
+    pub life: Option<u64>,
+    /// The key of the command, cut like the keys of a store.
+    pub key: Option<String>,
+    /// What applying the command did on this server; null if the server has not applied it.
+    #[tsify(type = "\"executed\" | \"skipped\" | \"refused\" | null")]
+    pub outcome: Option<ApplyResult>,
+}
+
+/// Returns up to `count` entries of each server's log, starting with index `from`. `count` is limited to `MAX_ENTRIES`.
+pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
+    let (world, roster) = (run.timeline().world(), run.timeline().subject().roster());
+    // The section has the entries whose index is above `after` and at most `upto`.
+    let after = from.saturating_sub(1);
+    let upto = after.saturating_add(count.min(MAX_ENTRIES));
+    let losses = run.timeline().subject().losses();
+    let replicas = run.timeline().subject().replicas();
+    let empty_log = Log::new();
+    // Without that setting, a no-op is an entry of given logs, which has only a term.
+    let no_op = if run.timeline().config().no_op { "no-op" } else { "" };
+    let name = |node| roster.name(node);
+    let names = Names(&name);
+    // Builds one server's row: from its memory if it is up, otherwise from its disk. A guest is a user's own Raft program. Only it can read
+    // what it has saved, so its whole log is shown as durable.
+    let row = |server: NodeId| {
+        let state = durable(world, server);
+        let (disk, is_guest) =
+            (state.map_or(&empty_log, |state| &state.log), state.is_some_and(HardState::is_saved_by_guest));
+        let (log, commit_index, last_applied) = match world.view(server) {
+            Some(View::Server(view)) => (&view.raft.log, view.raft.commit_index, view.last_applied),
+            _ => (disk, 0, 0),
+        };
+        let outcome =
+            |link: &Link<Command>| (link.index <= last_applied).then(|| replicas.result(server, link.index));
+        LogRow {
+            server,
+            first: log.base_index() + 1,
+            last_index: log.last_index(),
+            commit_index,
+            last_applied,
+            durable_index: if is_guest { log.last_index() } else { log.last_common_index(disk) },
+            entries: log
+                .range(after, upto)
+                .into_iter()
+                .map(|link| entry(link, outcome(link), names, no_op))
+                .collect(),
+            // `loss.log` is the whole log before its last loss. The entries that the log has now are left out of it.
+            lost: losses.of(server).and_then(|loss| {
+                let lost_entries = loss.log.range(log.last_common_index(&loss.log).max(after), upto);
+                (!lost_entries.is_empty()).then(|| Lost {
+                    at: loss.moment.at.0,
+                    step: loss.moment.step,
+                    leader: loss.leader,
+                    entries: lost_entries.into_iter().map(|link| entry(link, None, names, no_op)).collect(),
+                })
+            }),
+        }
+    };
+    roster.servers().map(row).collect()
+}
+
+/// Converts a log entry for the page. `link` is the entry with its index, and `names` names the servers in a change of the members.
+fn entry(link: &Link<Command>, outcome: Option<ApplyResult>, names: Names<'_>, no_op: &str) -> Entry {
+    let command = link.entry.command();
+    Entry {
+        index: link.index,
+        term: link.entry.term.0,
+        text: match &link.entry.content {
+            // A struct of a user's program, which has no key. Its first fields are often long ids, so more of it is kept.
+            Content::Command(Command { op: Op::Put { key, value }, .. })
+                if key.is_empty() && value.as_str().starts_with('{') =>
+            {
+                cut(value.as_str())
+            }
+            // `op` and `short` format the entry as text: `put x 1`, or `members S1 S2 S3`.
+            Content::Command(command) => op(&command.op),
+            Content::Members(members) => short(members, names),
+            Content::NoOp => no_op.into(),
+            other => format!("{other:?}"),
+        },
+        client: command.map(|command| command.session.client),
+        number: command.map(|command| command.number),
+        life: command.map(|command| command.session.incarnation),
+        key: command.map(|command| cut(command.op.key().as_str())),
+        outcome,
+    }
+}

@@ -1,0 +1,117 @@
+//! Steps as sentences, and the search for the causes of a step.
+
+use crate::javascript::error::{CallError, Code};
+use crate::run::Run;
+use crate::run::moment::Micros;
+use serde::Serialize;
+use splitbrain::cluster::{Member, Roster};
+use splitbrain::describe::{Topic, blame, describe_step};
+use splitbrain::node::NodeId;
+use splitbrain::sim::Step;
+use tsify::Tsify;
+
+/// The largest number of steps that are returned at once.
+const MAX_STEPS: u64 = 500;
+
+/// The largest number of steps in a chain of causes.
+const CAUSES: usize = 64;
+
+/// A step as the page describes it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct ToldStep {
+    /// The number of the step.
+    pub number: u64,
+    /// The time of the step.
+    pub at: Micros,
+    /// The node, if the step concerns a single node.
+    pub node: Option<NodeId>,
+    /// The sentence that describes the step.
+    pub text: String,
+    /// The topic of the step.
+    #[tsify(
+        type = "\"election\" | \"replication\" | \"client\" | \"mapreduce\" | \"disk\" | \"fault\" | \"quiet\""
+    )]
+    pub kind: Topic,
+    /// The section of the paper that has the relevant rule.
+    pub section: Option<&'static str>,
+    /// The step that caused it.
+    pub cause: Option<u64>,
+    /// The changes in the state of the node, with the names that the papers use.
+    pub changes: Vec<String>,
+    /// The reasons that the node gave for its decisions.
+    pub notes: Vec<String>,
+    /// The fault behind a timeout or a lost message. Only `why` sets it, on the first step that has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub fault: Option<BlamedFault>,
+}
+
+/// A fault that led to a step without being among its causes, such as the crash before an election timeout.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct BlamedFault {
+    /// The number of the fault's own step.
+    pub number: u64,
+    /// The time of the fault.
+    pub at: Micros,
+    /// A sentence that names the fault and its effect.
+    pub text: String,
+}
+
+/// Returns the steps after step `step`, oldest first. If there are more than `limit`, returns only the newest.
+pub(crate) fn since(run: &Run, step: u64, limit: u64) -> Vec<ToldStep> {
+    let roster = run.timeline().subject().roster();
+    let limit = limit.min(MAX_STEPS) as usize;
+    let newest = run.timeline().trace().rev().take_while(|traced| traced.number > step).take(limit);
+    let mut steps: Vec<ToldStep> = newest.map(|step| for_page(step, roster)).collect();
+    steps.reverse();
+    steps
+}
+
+/// Returns a step, then the step that caused it, then the cause of that one, and so on. Stops when `keep_going` returns false,
+/// because old steps are computed again by replay and that takes time.
+pub(crate) fn why(
+    run: &Run,
+    step: u64,
+    mut keep_going: impl FnMut() -> bool,
+) -> Result<Vec<ToldStep>, CallError> {
+    let timeline = run.timeline();
+    let roster = timeline.subject().roster();
+    let mut step = timeline.step_at(step).ok_or_else(|| {
+        Code::InvalidArgument
+            .because(format!("there is no step {step} in this branch: it has 1 to {}", timeline.end().step))
+    })?;
+    let (mut steps, mut is_blamed) = (vec![for_page(&step, roster)], false);
+    while let Some(cause) = step.caused_by().and_then(|cause| timeline.step_at(cause))
+        && steps.len() < CAUSES
+    {
+        if !is_blamed
+            && let Some((fault, text)) = blame(timeline, &step, &cause)
+            && let Some(told) = steps.last_mut()
+        {
+            told.fault = Some(BlamedFault { number: fault.after + 1, at: fault.at.0, text });
+            is_blamed = true;
+        }
+        steps.push(for_page(&cause, roster));
+        step = cause;
+        if !keep_going() {
+            break;
+        }
+    }
+    Ok(steps)
+}
+
+fn for_page(step: &Step<Member>, roster: Roster) -> ToldStep {
+    let description = describe_step(step, roster);
+    ToldStep {
+        number: step.number,
+        at: step.at.0,
+        node: step.node(),
+        text: description.text,
+        kind: description.topic,
+        section: description.section,
+        cause: step.caused_by(),
+        changes: description.changes,
+        notes: description.notes,
+        fault: None,
+    }
+}

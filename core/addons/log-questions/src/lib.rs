@@ -5,17 +5,17 @@
 
 mod drawing;
 mod parse;
-mod moment;
+mod of_run;
 mod invariants;
 mod election;
 mod safety;
-mod history;
+mod reachability;
 mod search;
 mod story;
-mod practice;
+mod exercise;
 
 pub use drawing::Drawing;
 pub use election::{Candidacy, PredictedVote};
-pub use history::Reachability;
 pub use invariants::Contradiction;
+pub use reachability::Reachability;
 pub use safety::{EntryVerdict, Safety};

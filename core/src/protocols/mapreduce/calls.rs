@@ -15,7 +15,7 @@ impl<N: Node<Message = Message, Timer = Timer>> Caller for N {}
 
 /// A request of a coordinator or worker to another node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Question {
+pub(super) enum Rpc {
     /// To the coordinator: give me a task.
     Task,
     /// To the coordinator: this attempt ended in this way.
@@ -31,8 +31,8 @@ pub(super) struct Calls {
     /// Index of the coordinator that is believed to be in charge.
     coordinator: usize,
     last_number: u64,
-    waiting: VecDeque<Question>,
-    open: Tree<u64, Open>,
+    queued: VecDeque<Rpc>,
+    open: Tree<u64, OpenCall>,
     is_timer_set: bool,
     /// True for the requests of a worker's slot for reduce tasks.
     pub(super) for_reduce: bool,
@@ -40,8 +40,8 @@ pub(super) struct Calls {
 
 /// A request that was sent and has no answer yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Open {
-    question: Question,
+struct OpenCall {
+    rpc: Rpc,
     /// How often the retry timer has run out since the request was first sent. The request is repeated from the second time
     /// on: it may have been sent just before the timer ran out the first time.
     timeouts: u32,
@@ -54,25 +54,25 @@ impl Calls {
     }
 
     /// Sends a request now, or later if too many are open.
-    pub(super) fn ask<N: Caller>(&mut self, question: Question, config: &Config, out: &mut impl Outbox<N>) {
-        self.waiting.push_back(question);
+    pub(super) fn send<N: Caller>(&mut self, rpc: Rpc, config: &Config, out: &mut impl Outbox<N>) {
+        self.queued.push_back(rpc);
         self.fill_window(config, out);
     }
 
     /// Returns the open request with the identifier `call`; none if it was answered or dropped, or is from before a crash.
-    pub(super) fn question(&self, call: Call) -> Option<&Question> {
+    pub(super) fn get(&self, call: Call) -> Option<&Rpc> {
         let open = if call.incarnation == self.incarnation { self.open.get(&call.number) } else { None };
-        open.map(|open| &open.question)
+        open.map(|open| &open.rpc)
     }
 
     /// Returns the requests that were sent and have no answer yet.
-    pub(super) fn open(&self) -> impl Iterator<Item = &Question> {
-        self.open.iter().map(|(_, open)| &open.question)
+    pub(super) fn open(&self) -> impl Iterator<Item = &Rpc> {
+        self.open.iter().map(|(_, open)| &open.rpc)
     }
 
     /// Returns the requests that wait for room in the window.
-    pub(super) fn waiting(&self) -> impl Iterator<Item = &Question> {
-        self.waiting.iter()
+    pub(super) fn queued(&self) -> impl Iterator<Item = &Rpc> {
+        self.queued.iter()
     }
 
     /// Removes an answered request, which makes room for the next one.
@@ -82,13 +82,13 @@ impl Calls {
     }
 
     /// Drops all requests, because their answers no longer matter.
-    pub(super) fn forget(&mut self) {
-        self.waiting.clear();
+    pub(super) fn clear(&mut self) {
+        self.queued.clear();
         self.open.clear();
     }
 
     /// Sends later requests to the next coordinator in the list, because the present one may be down or not in charge.
-    pub(super) fn ask_another(&mut self, config: &Config) {
+    pub(super) fn try_next_coordinator(&mut self, config: &Config) {
         self.coordinator = (self.coordinator + 1) % config.coordinators.len().max(1);
     }
 
@@ -102,28 +102,23 @@ impl Calls {
     ) -> Option<FileRequest> {
         self.is_timer_set = false;
         // Every request that is not about a file goes to the coordinator.
-        let is_coordinator_silent = self
-            .open
-            .iter()
-            .any(|(_, open)| open.timeouts > 0 && !matches!(open.question, Question::File(..)));
+        let is_coordinator_silent =
+            self.open.iter().any(|(_, open)| open.timeouts > 0 && !matches!(open.rpc, Rpc::File(..)));
         if is_coordinator_silent {
-            self.ask_another(config);
+            self.try_next_coordinator(config);
         }
         let Calls { incarnation, coordinator, for_reduce, .. } = *self;
         let mut overdue_read = None;
         self.open.each_mut(|&number, open| {
             // A copy of a piece that is still queued would only make the queue longer.
-            let periods = open.question.retry_periods(config);
+            let periods = open.rpc.retry_periods(config);
             if open.timeouts > 0 && open.timeouts.is_multiple_of(periods) {
                 let call = Call { incarnation, number };
-                out.send(
-                    open.question.addressee(config, coordinator),
-                    open.question.message(call, for_reduce),
-                );
+                out.send(open.rpc.recipient(config, coordinator), open.rpc.message(call, for_reduce));
             }
             open.timeouts += 1;
             // `config.store` is the shared file system, whose reads are never given up. `patience` is a number of timeouts.
-            if let Question::File(from, request @ FileRequest::Read { .. }) = &open.question
+            if let Rpc::File(from, request @ FileRequest::Read { .. }) = &open.rpc
                 && *from != config.store
                 && open.timeouts > config.patience.saturating_add(2 * (periods - 1))
             {
@@ -137,12 +132,12 @@ impl Calls {
     /// Sends waiting requests until `config.window` of them are open, and starts the retry timer.
     fn fill_window<N: Caller>(&mut self, config: &Config, out: &mut impl Outbox<N>) {
         while self.open.len() < u64::from(config.window.max(1))
-            && let Some(question) = self.waiting.pop_front()
+            && let Some(rpc) = self.queued.pop_front()
         {
             self.last_number += 1;
             let call = Call { incarnation: self.incarnation, number: self.last_number };
-            out.send(question.addressee(config, self.coordinator), question.message(call, self.for_reduce));
-            self.open.insert(call.number, Open { question, timeouts: 0 });
+            out.send(rpc.recipient(config, self.coordinator), rpc.message(call, self.for_reduce));
+            self.open.insert(call.number, OpenCall { rpc, timeouts: 0 });
         }
         self.start_retry_timer(config, out);
     }
@@ -177,7 +172,7 @@ impl Calls {
     }
 
     /// Turns to a coordinator that has shown that it is in charge, and sends it the request that went to another one.
-    pub(super) fn turn_to<N: Caller>(
+    pub(super) fn switch_coordinator<N: Caller>(
         &mut self,
         coordinator: NodeId,
         config: &Config,
@@ -186,24 +181,22 @@ impl Calls {
         let index = config.coordinators.iter().position(|&one| one == coordinator);
         let Some(index) = index.filter(|&index| index != self.coordinator) else { return };
         self.coordinator = index;
-        for (&number, open) in
-            self.open.iter().filter(|(_, open)| !matches!(open.question, Question::File(..)))
-        {
+        for (&number, open) in self.open.iter().filter(|(_, open)| !matches!(open.rpc, Rpc::File(..))) {
             let call = Call { incarnation: self.incarnation, number };
-            out.send(coordinator, open.question.message(call, self.for_reduce));
+            out.send(coordinator, open.rpc.message(call, self.for_reduce));
         }
     }
 
     /// Drops the requests for which `is_useless` returns true.
     pub(super) fn cancel<N: Caller>(
         &mut self,
-        is_useless: &mut dyn FnMut(&Question) -> bool,
+        is_useless: &mut dyn FnMut(&Rpc) -> bool,
         config: &Config,
         out: &mut impl Outbox<N>,
     ) {
-        self.waiting.retain(|question| !is_useless(question));
+        self.queued.retain(|rpc| !is_useless(rpc));
         for (number, open) in self.open.clone().iter() {
-            if is_useless(&open.question) {
+            if is_useless(&open.rpc) {
                 self.open.remove(number);
             }
         }
@@ -211,12 +204,12 @@ impl Calls {
     }
 }
 
-impl Question {
+impl Rpc {
     /// Returns the number of retry periods after which this request is sent again.
     fn retry_periods(&self, config: &Config) -> u32 {
         match (self, config) {
             #[cfg(splitbrain_unstable)]
-            (Question::File(_, FileRequest::Read { .. } | FileRequest::Append { .. }), _) => {
+            (Rpc::File(_, FileRequest::Read { .. } | FileRequest::Append { .. }), _) => {
                 config.queue_periods + 1
             }
             _ => 1,
@@ -224,10 +217,10 @@ impl Question {
     }
 
     /// Returns the node to which this request goes. `coordinator` is the index of the coordinator that is currently asked.
-    fn addressee(&self, config: &Config, coordinator: usize) -> NodeId {
+    fn recipient(&self, config: &Config, coordinator: usize) -> NodeId {
         match self {
-            Question::Task | Question::Report { .. } => config.coordinator(coordinator),
-            &Question::File(to, _) => to,
+            Rpc::Task | Rpc::Report { .. } => config.coordinator(coordinator),
+            &Rpc::File(to, _) => to,
         }
     }
 
@@ -236,12 +229,12 @@ impl Question {
     fn message(&self, call: Call, for_reduce: bool) -> Message {
         match self {
             #[cfg(splitbrain_unstable)]
-            Question::Task if for_reduce => Message::AskForReduce { call },
-            Question::Task => Message::Ask { call },
-            Question::Report { job, task, attempt, ending } => {
+            Rpc::Task if for_reduce => Message::AskForReduce { call },
+            Rpc::Task => Message::Ask { call },
+            Rpc::Report { job, task, attempt, ending } => {
                 Message::Report { call, job: *job, task: *task, attempt: *attempt, ending: ending.clone() }
             }
-            Question::File(_, request) => Message::File { call, request: request.clone() },
+            Rpc::File(_, request) => Message::File { call, request: request.clone() },
         }
     }
 }

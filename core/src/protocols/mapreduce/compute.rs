@@ -7,7 +7,7 @@ use super::intermediate;
 use super::interpreter_cache::{Engine, Packed};
 use super::job::{Phase, Recipe};
 use super::keys;
-use super::program::{Complaint, Program, Sink};
+use super::program::{Program, RecordError, Sink};
 use super::rules::{Rule, Rules};
 use super::script::{Call, Failure, FailureKind};
 use crate::base::bytes::Bytes;
@@ -37,7 +37,7 @@ pub(super) struct Computed {
     /// Extra computing time, besides what the size of the data costs: at least and at most.
     pub(super) sleep: (Span, Span),
     /// True if every file that was read is valid to its end.
-    pub(super) whole: bool,
+    pub(super) is_intact: bool,
 }
 
 /// Collects the pairs that a map emits. Each pair goes into the file of its reduce task, or first into a group if pairs are to
@@ -134,7 +134,7 @@ impl Compute<'_> {
         self.combine(&mut collector)?;
         let files = collector.files.into_iter().map(|file| Bytes::new(&file)).collect();
         let records = record_indexes.len() as u64;
-        Ok(Computed { files, counters: collector.counters, records, sleep, whole: true })
+        Ok(Computed { files, counters: collector.counters, records, sleep, is_intact: true })
     }
 
     /// Creates the collector of a map's pairs, for `reduces` reduce tasks. For a user's program, `answer` has the pairs that its map
@@ -206,9 +206,9 @@ impl Compute<'_> {
     pub(super) fn reduce(&self, files: &[Vec<u8>]) -> Result<Computed, Failure> {
         // A user can switch this rule off to see what breaks: a key then forms several groups.
         let add = if self.rules.has(Rule::SortByKey) { Groups::add } else { Groups::add_to_last };
-        let (mut gathered, mut pairs, mut whole) = (Groups::default(), 0, true);
+        let (mut gathered, mut pairs, mut is_intact) = (Groups::default(), 0, true);
         for file in files {
-            whole &= intermediate::read(file, &mut |key, value| {
+            is_intact &= intermediate::read(file, &mut |key, value| {
                 add(&mut gathered, key, value);
                 pairs += 1;
             });
@@ -256,7 +256,7 @@ impl Compute<'_> {
             self.recipe.program.write_output(key, text, &mut output);
         }
         let (files, records) = ([Bytes::from(output.as_str())].into(), groups.len() as u64);
-        Ok(Computed { files, counters, records, sleep, whole })
+        Ok(Computed { files, counters, records, sleep, is_intact })
     }
 
     /// Calls the user's program. The call has only the records that are not skipped, and `record_indexes` has
@@ -275,6 +275,6 @@ fn add_ranges(one: (Span, Span), other: (Span, Span)) -> (Span, Span) {
 }
 
 /// Converts a built-in program's error message into a failure at the record with the index `record`.
-fn failure_at(why: Complaint, record: u32) -> Failure {
+fn failure_at(why: RecordError, record: u32) -> Failure {
     Failure { record: Some(record), ..Failure::new(FailureKind::Thrown, why) }
 }

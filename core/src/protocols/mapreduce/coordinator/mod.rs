@@ -11,16 +11,20 @@
 mod task_table;
 mod reports;
 #[cfg(splitbrain_unstable)]
+#[path = "scheduling/long_poll.rs"]
 mod long_poll;
 #[cfg(splitbrain_unstable)]
+#[path = "scheduling/pings.rs"]
 mod pings;
 #[cfg(splitbrain_unstable)]
+#[path = "scheduling/placement.rs"]
 mod placement;
 #[cfg(splitbrain_unstable)]
+#[path = "scheduling/shuffle.rs"]
 mod shuffle;
 pub(super) mod standby;
 
-use super::calls::{Calls, Question};
+use super::calls::{Calls, Rpc};
 use super::chain;
 use super::config::{Config, Output, Refused, Request, Timer};
 use super::job::{File, FileName, Job, JobId, TaskId};
@@ -37,8 +41,8 @@ use alloc::rc::Rc;
 pub use pings::PING_TIMEOUT;
 use reports::ReportId;
 use serde::{Deserialize, Serialize};
-use standby::Replica;
-use task_table::Running;
+use standby::Replication;
+use task_table::TaskTable;
 
 /// A coordinator.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,9 +50,9 @@ pub struct Coordinator {
     config: Config,
     journal: Journal,
     /// The job that is running, or the last job that ran.
-    job: Option<Running>,
+    job: Option<TaskTable>,
     /// What this coordinator knows of the state that it shares with the other coordinators.
-    replica: Replica,
+    replication: Replication,
     /// The last request of each slot and its answer, so that a repeated request gets the same answer.
     answered: Tree<Slot, (Call, Answer)>,
     calls: Calls,
@@ -106,7 +110,7 @@ impl Node for Coordinator {
             config: config.clone(),
             journal: Journal { incarnation, jobs, running: None, died: running.or(died) },
             job: None,
-            replica: Replica::new(config),
+            replication: Replication::new(config),
             answered: Tree::new(),
             calls: Calls::new(incarnation),
             #[cfg(splitbrain_unstable)]
@@ -124,7 +128,7 @@ impl Node for Coordinator {
         if let Input::Message { from, body } = &input
             && self.config.is_paper()
         {
-            self.hear_from(at, *from, body, out);
+            self.record_sign_of_life(at, *from, body, out);
         }
         match input {
             Input::Start => {
@@ -132,13 +136,13 @@ impl Node for Coordinator {
                     out.note(Note::JobDied);
                 }
                 self.save_journal(out);
-                self.start_replica(self.journal.incarnation == 1, out);
+                self.start_replication(self.journal.incarnation == 1, out);
             }
             Input::Call { request: Request::Submit(job), .. } => self.submit(at, job, out),
             // `Kept` is an answer of the replicated key/value store in which replicas keep their state, not of the file system.
-            Input::Call { request: Request::Kept(kept), .. } => self.handle_store_answer(at, &kept, out),
+            Input::Call { request: Request::Kept(kept), .. } => self.handle_kv_reply(at, &kept, out),
             Input::Message { body: Message::Ask { .. } | Message::Report { .. }, .. }
-                if !self.replica.leads() =>
+                if !self.replication.is_in_charge() =>
             {
                 out.note(Note::NotInCharge);
             }
@@ -147,7 +151,9 @@ impl Node for Coordinator {
                     self.handle_task_request(at, Slot { worker: from, for_reduce: false }, call, out)
                 }
                 #[cfg(splitbrain_unstable)]
-                Message::AskForReduce { .. } if !self.replica.leads() => out.note(Note::NotInCharge),
+                Message::AskForReduce { .. } if !self.replication.is_in_charge() => {
+                    out.note(Note::NotInCharge)
+                }
                 #[cfg(splitbrain_unstable)]
                 Message::AskForReduce { call } => {
                     self.handle_task_request(at, Slot { worker: from, for_reduce: true }, call, out)
@@ -187,13 +193,13 @@ impl Node for Coordinator {
     fn view(&self) -> CoordinatorView {
         CoordinatorView {
             incarnation: self.journal.incarnation,
-            seat: self.replica.role,
-            epoch: self.replica.shared.epoch,
+            seat: self.replication.role,
+            epoch: self.replication.state.epoch,
             jobs: self.journal.jobs,
             job: self.job.as_ref().map(|job| job.view.clone()),
             died: self.journal.died,
-            // A submitted job has no number while it waits for a take-over (`held`), or for the replicas to record it.
-            is_claiming: self.replica.held.is_some() || self.replica.unconfirmed_job().is_some(),
+            // A submitted job has no number while it waits for a take-over (`held_job`), or for the replicas to record it.
+            is_claiming: self.replication.held_job.is_some() || self.replication.unconfirmed_job().is_some(),
             #[cfg(splitbrain_unstable)]
             dead: self.pings.dead.clone(),
             #[cfg(splitbrain_unstable)]
@@ -210,10 +216,10 @@ impl Coordinator {
         let running = self
             .job
             .as_ref()
-            .filter(|job| job.view.is_running() || job.next.is_some())
+            .filter(|job| job.view.is_running() || job.next_job.is_some())
             .map(|job| job.view.id);
         // A job that the replicas have not recorded yet counts as running too.
-        if let Some(running) = running.or_else(|| self.replica.unconfirmed_job()) {
+        if let Some(running) = running.or_else(|| self.replication.unconfirmed_job()) {
             out.note(Note::JobRunning);
             out.output(Output::Refused(Refused::Running { job: running }));
             return;
@@ -223,8 +229,8 @@ impl Coordinator {
             out.output(Output::Refused(Refused::Unfit(why)));
             return;
         }
-        match self.replica.leads() {
-            true => self.propose(at, Event::Claimed(job), out),
+        match self.replication.is_in_charge() {
+            true => self.propose(at, Event::Submitted(job), out),
             false => self.hold_job(job, out),
         }
     }
@@ -233,20 +239,20 @@ impl Coordinator {
     fn start_job(&mut self, at: Time, job: Job, out: &mut impl Outbox<Coordinator>) {
         let (id, submitted_at) = self.accepted_job_id_and_time(at);
         // With replicated coordinators the job survives a crash, so the journal must not report it as lost.
-        let running = (self.replica.role == CoordinatorRole::Alone).then_some(id);
+        let running = (self.replication.role == CoordinatorRole::Alone).then_some(id);
         self.journal = Journal { jobs: id.0, running, died: None, ..self.journal };
         self.save_journal(out);
         out.output(Output::Accepted { job: id });
         // Requests that are still open belong to the previous job.
-        self.calls.forget();
+        self.calls.clear();
         let (splits, is_chained) = (job.map_tasks(), chain::first_job(&job.spec().app).is_some());
         // 0 is the number of earlier attempts, so each task's attempts are numbered from 1.
-        let view = &mut self.job.insert(Running::new(id, job, 0, submitted_at)).view;
+        let view = &mut self.job.insert(TaskTable::new(id, job, 0, submitted_at)).view;
         if is_chained {
             (view.loaded, view.stage) = (splits, Stage::Map);
             #[cfg(splitbrain_unstable)]
-            self.calls.ask(
-                Question::File(self.config.store, FileRequest::RemoveIntermediate { job: JobId(id.0 - 1) }),
+            self.calls.send(
+                Rpc::File(self.config.store, FileRequest::RemoveIntermediate { job: JobId(id.0 - 1) }),
                 &self.config,
                 out,
             );
@@ -262,7 +268,7 @@ impl Coordinator {
     fn create_split(&mut self, file: FileName, out: &mut impl Outbox<Coordinator>) {
         // Without `truncate`, a late copy of this request cannot empty a file that is being loaded.
         let request = FileRequest::Create { files: Rc::from([file]), truncate: false };
-        self.calls.ask(Question::File(self.config.store, request), &self.config, out);
+        self.calls.send(Rpc::File(self.config.store, request), &self.config, out);
     }
 
     /// Handles the shared file system's answer to the request `call`: sends the next piece of the input that is being loaded.
@@ -273,7 +279,7 @@ impl Coordinator {
         outcome: &FileOutcome,
         out: &mut impl Outbox<Coordinator>,
     ) {
-        let Some(Question::File(_, request)) = self.calls.question(call).cloned() else {
+        let Some(Rpc::File(_, request)) = self.calls.get(call).cloned() else {
             out.note(Note::AnswerStale);
             return;
         };
@@ -301,7 +307,7 @@ impl Coordinator {
         let text = job.view.job.input(split).and_then(|input| input.text.as_ref());
         if let Some(bytes) = text.and_then(|text| text.piece(chunk, self.config.chunk)) {
             let request = FileRequest::Append { file, chunk, bytes };
-            self.calls.ask(Question::File(self.config.store, request), &self.config, out);
+            self.calls.send(Rpc::File(self.config.store, request), &self.config, out);
             return;
         }
         job.view.loaded += 1;
@@ -315,7 +321,7 @@ impl Coordinator {
     fn apply_event(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
         let running = self.job.as_mut().filter(|job| job.view.is_running());
         match event {
-            Event::Claimed(job) => self.start_job(at, job, out),
+            Event::Submitted(job) => self.start_job(at, job, out),
             Event::Loaded => {
                 if let Some(job) = running {
                     job.view.stage = Stage::Map;
@@ -352,11 +358,11 @@ impl Coordinator {
             _ => {
                 #[cfg(splitbrain_unstable)]
                 self.end_abandoned_attempt(slot, call);
-                self.next_task(at, slot, out)
+                self.assign_task(at, slot, out)
             }
         };
         #[cfg(splitbrain_unstable)]
-        self.record_answer(at, slot, call, &answer);
+        self.record_long_poll(at, slot, call, &answer);
         self.answered.insert(slot, (call, answer.clone()));
         out.send(slot.worker, Message::Answer { call, answer });
     }
@@ -365,15 +371,15 @@ impl Coordinator {
     fn repeat_answer(&self, worker: NodeId, answer: &Answer) -> Answer {
         let Answer::Run(assignment) = answer else { return answer.clone() };
         let job = self.job.as_ref().filter(|job| job.view.id == assignment.job);
-        let waited_for = |job: &Running| job.is_in_progress(assignment.task, worker, assignment.attempt);
+        let waited_for = |job: &TaskTable| job.is_in_progress(assignment.task, worker, assignment.attempt);
         if job.is_some_and(waited_for) { answer.clone() } else { Answer::Wait }
     }
 
     /// Assigns an idle task to a worker, or else a backup attempt. If there is neither, the worker is told to wait.
-    fn next_task(&mut self, at: Time, slot: Slot, out: &mut impl Outbox<Coordinator>) -> Answer {
+    fn assign_task(&mut self, at: Time, slot: Slot, out: &mut impl Outbox<Coordinator>) -> Answer {
         let task = self.choose_task(at, slot);
         let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) else { return Answer::NoJob };
-        let Some(assignment) = task.and_then(|task| job.hand_out(task, slot.worker, at, &self.config)) else {
+        let Some(assignment) = task.and_then(|task| job.assign(task, slot.worker, at, &self.config)) else {
             return Answer::Wait;
         };
         if assignment.backup {
@@ -397,8 +403,8 @@ impl Coordinator {
             #[cfg(splitbrain_unstable)]
             false if self.config.is_paper() => self.choose_map(job, at, slot.worker),
             _ => job
-                .next_idle(self.config.rules)
-                .or_else(|| job.next_backup(slot.worker, None, at, &self.config)),
+                .next_idle_task(self.config.rules)
+                .or_else(|| job.next_backup_task(slot.worker, None, at, &self.config)),
         }
     }
 
@@ -407,14 +413,14 @@ impl Coordinator {
     fn handle_task_timeout(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = &mut self.job else { return };
         // Record that the timer is no longer set, so that `set_task_timer` can set it again.
-        job.disarm();
+        job.disarm_timer();
         if !self.config.rules.has(Rule::ReissueAfterTimeout) {
             return;
         }
         // The timer decides, not the clock: a user can make the timer run out early, and then the oldest attempt loses its
         // task. If the next attempt has also reached its timeout, the timer is armed with a delay of zero.
-        // `expire` ends the oldest attempt, and returns false if that attempt had ended already.
-        if job.expire() {
+        // `time_out_oldest_attempt` ends the oldest attempt, and returns false if that attempt had ended already.
+        if job.time_out_oldest_attempt() {
             out.note(Note::Overdue);
         }
         set_task_timer(job, at, self.config.rules, out);
@@ -431,10 +437,10 @@ impl Coordinator {
 
 /// Sets the timer for the timeout of the oldest attempt. Does nothing if the timer is set already, if no attempt is in progress, or if the
 /// rule `reissue-after-timeout` is off.
-fn set_task_timer(job: &mut Running, at: Time, rules: Rules, out: &mut impl Outbox<Coordinator>) {
+fn set_task_timer(job: &mut TaskTable, at: Time, rules: Rules, out: &mut impl Outbox<Coordinator>) {
     if rules.has(Rule::ReissueAfterTimeout)
-        // `arm` records that the timer is set, and returns the time until the oldest attempt's timeout.
-        && let Some(left) = job.arm(at)
+        // `arm_timer` records that the timer is set, and returns the time until the oldest attempt's timeout.
+        && let Some(left) = job.arm_timer(at)
     {
         out.set_timer(Timer::Overdue, (left, left));
     }

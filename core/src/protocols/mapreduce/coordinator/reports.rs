@@ -2,10 +2,10 @@
 //! or fails the job, and a map runs again if its output was lost.
 
 use super::Coordinator;
-use super::task_table::Running;
+use super::task_table::TaskTable;
 use crate::base::time::Time;
 use crate::node::{NodeId, Outbox};
-use crate::protocols::mapreduce::calls::Question;
+use crate::protocols::mapreduce::calls::Rpc;
 use crate::protocols::mapreduce::config::{Output, Timer};
 use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::job::{JobId, Phase, TaskId};
@@ -39,7 +39,7 @@ impl Coordinator {
     ) -> bool {
         let rules = self.config.rules;
         let ReportId { call, job: id, mut task, attempt } = report_id;
-        if self.replica.is_newer_than_known(id) {
+        if self.replication.is_newer_than_known(id) {
             // Another coordinator has accepted this job. The report must reach that coordinator, so the worker has to send it
             // again.
             out.note(Note::NotInCharge);
@@ -64,14 +64,14 @@ impl Coordinator {
             out.note(Note::ReportUnmatched);
             // Another replica may have handed out this attempt after it took charge. The report is not acknowledged, so the
             // worker sends it again until it reaches that replica.
-            return known_task.is_none() || self.replica.role == CoordinatorRole::Alone;
+            return known_task.is_none() || self.replication.role == CoordinatorRole::Alone;
         }
         match ending {
             AttemptOutcome::Completed(counters) => {
                 if self.needs_no_more_work(task) {
                     // The report is late and need not be recorded. `complete_task` notes it as late.
                     self.complete_task(at, worker, task, attempt, counters, out);
-                } else if !self.replica.is_recording_completion(task) {
+                } else if !self.replication.is_recording_completion(task) {
                     let counters = counters.clone();
                     self.propose(at, Event::Completed { worker, call, task, attempt, counters }, out);
                 }
@@ -92,7 +92,7 @@ impl Coordinator {
 
     /// Returns true if a task needs no more work, because it is completed or the job has ended.
     fn needs_no_more_work(&self, task: TaskId) -> bool {
-        let completed = |job: &Running| job.view.task(task).is_none_or(|task| task.is_completed());
+        let completed = |job: &TaskTable| job.view.task(task).is_none_or(|task| task.is_completed());
         self.job.as_ref().is_none_or(|job| !job.view.is_running() || completed(job))
     }
 
@@ -114,7 +114,7 @@ impl Coordinator {
         // `CountersOnce` its counters are added again.
         if !job.view.is_running() || is_repeat && rules.has(Rule::FirstCompletionWins) {
             if job.view.is_running() && !rules.has(Rule::CountersOnce) {
-                job.count(task, counters, rules);
+                job.add_counters(task, counters, rules);
             }
             out.note(Note::ReportLate);
             return;
@@ -135,16 +135,18 @@ impl Coordinator {
         failure: &Failure,
         out: &mut impl Outbox<Coordinator>,
     ) {
-        // `may_fail` is true if the attempt is in progress, or has timed out while its task is still not completed.
-        let Some(job) =
-            self.job.as_mut().filter(|job| job.view.is_running() && job.may_fail(task, worker, attempt))
+        // `accepts_failure` is true if the attempt is in progress, or has timed out while its task is still not completed.
+        let Some(job) = self
+            .job
+            .as_mut()
+            .filter(|job| job.view.is_running() && job.accepts_failure(task, worker, attempt))
         else {
             out.note(Note::ReportLate);
             return;
         };
         out.note(Note::AttemptFailed);
         // If the job allows it, a record on which the program has failed twice is left out of later attempts (§4.6).
-        let (will_retry, skips_record) = job.fail(task, attempt, failure, &self.config);
+        let (will_retry, skips_record) = job.record_failure(task, attempt, failure, &self.config);
         if skips_record {
             out.note(Note::RecordSkipped);
         }
@@ -169,14 +171,14 @@ impl Coordinator {
     ) {
         let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) else { return };
         // The reduce becomes idle again, unless another attempt at it still runs.
-        job.end_run(task, attempt);
+        job.end_attempt(task, attempt);
         // The other maps of that worker are as hard to read.
         #[cfg(splitbrain_unstable)]
         if self.config.is_paper()
             && let Some(Some(source)) = job.sources().get(map as usize)
             && source.attempt == map_attempt
         {
-            return self.lose_maps_of(at, source.worker, out);
+            return self.rerun_maps_of(at, source.worker, out);
         }
         if self.is_completed_by(map, map_attempt) && self.config.rules.has(Rule::RerunLostMaps) {
             self.propose(at, Event::Lost { map, attempt: map_attempt }, out);
@@ -189,7 +191,7 @@ impl Coordinator {
             && let Some(job) = self.job.as_mut().filter(|job| job.view.is_running())
         {
             out.note(Note::OutputLost);
-            job.lose(map);
+            job.reset_lost_map(map);
         }
     }
 
@@ -210,12 +212,12 @@ impl Coordinator {
         let Some(job) = &mut self.job else { return };
         let id = job.view.id;
         // Replicated coordinators use the end time in the shared state, so that all of them show the same time.
-        let shared_end = self.replica.shared.job.as_ref().and_then(|job| job.over_at);
-        job.end(shared_end.unwrap_or(at), failure, &self.config.engine);
-        if job.disarm() {
+        let shared_end = self.replication.state.job.as_ref().and_then(|job| job.over_at);
+        job.finish(shared_end.unwrap_or(at), failure, &self.config.engine);
+        if job.disarm_timer() {
             out.cancel_timer(Timer::Overdue);
         }
-        if job.next.is_none() {
+        if job.next_job.is_none() {
             let output = if job.view.failure.is_some() {
                 Output::JobFailed { job: id }
             } else {
@@ -231,6 +233,6 @@ impl Coordinator {
     /// Asks the shared file system to remove the temporary files that attempts of the job `id` have left behind.
     pub(super) fn remove_temporary_files(&mut self, id: JobId, out: &mut impl Outbox<Coordinator>) {
         let request = FileRequest::RemoveTemporary { job: id };
-        self.calls.ask(Question::File(self.config.store, request), &self.config, out);
+        self.calls.send(Rpc::File(self.config.store, request), &self.config, out);
     }
 }

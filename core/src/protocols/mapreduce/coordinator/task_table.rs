@@ -22,19 +22,19 @@ use alloc::vec::Vec;
 
 /// A job with all that its coordinator needs to run it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Running {
+pub(super) struct TaskTable {
     pub(super) view: JobView,
     /// The next job of the chain, once this one is done.
-    pub(super) next: Option<Job>,
+    pub(super) next_job: Option<Job>,
     /// The idle tasks, maps first.
     pub(super) idle: Tree<TaskId, ()>,
     pub(super) in_progress: Tree<TaskId, ()>,
     /// The timeout, task and number of each attempt, earliest first. An attempt that has already ended is skipped when its turn comes.
     deadlines: VecDeque<(Time, TaskId, u32)>,
     /// True if the timer for the first timeout is armed.
-    armed: bool,
+    is_timer_armed: bool,
     /// The workers of attempts that have passed their timeout. If such an attempt fails, the failure still counts.
-    overdue: Tree<(TaskId, u32), NodeId>,
+    timed_out: Tree<(TaskId, u32), NodeId>,
     /// The tasks whose counters have been added to the job's.
     counted: Tree<TaskId, ()>,
     /// How often the program failed on each record, by task and index of the record.
@@ -45,10 +45,10 @@ pub(super) struct Running {
     sources: Option<Rc<[Option<Source>]>>,
 }
 
-impl Running {
+impl TaskTable {
     /// Returns a job, submitted at the time `at`, whose tasks are all idle. The first attempt at a task gets the number `attempts` + 1, so
     /// that a coordinator that takes over uses no number twice.
-    pub(super) fn new(id: JobId, job: Job, attempts: u32, at: Time) -> Running {
+    pub(super) fn new(id: JobId, job: Job, attempts: u32, at: Time) -> TaskTable {
         let idle_task = Task { state: TaskState::Idle, attempts, failures: 0 };
         let mut idle = Tree::new();
         let (mut maps, mut reduces) = (Summed::default(), Summed::default());
@@ -78,14 +78,14 @@ impl Running {
             submitted_at: at,
             done_at: None,
         };
-        Running {
+        TaskTable {
             view,
-            next: None,
+            next_job: None,
             idle,
             in_progress: Tree::new(),
             deadlines: VecDeque::new(),
-            armed: false,
-            overdue: Tree::new(),
+            is_timer_armed: false,
+            timed_out: Tree::new(),
             counted: Tree::new(),
             record_failures: Tree::new(),
             skip: Tree::new(),
@@ -116,15 +116,15 @@ impl Running {
 
     /// Returns true if a reported failure of this attempt still counts: the attempt is in progress, or it has timed out without failing and
     /// its task is not completed.
-    pub(super) fn may_fail(&self, id: TaskId, worker: NodeId, attempt: u32) -> bool {
+    pub(super) fn accepts_failure(&self, id: TaskId, worker: NodeId, attempt: u32) -> bool {
         let completed = self.view.task(id).is_none_or(|task| task.is_completed());
-        let overdue = self.overdue.get(&(id, attempt)) == Some(&worker);
+        let overdue = self.timed_out.get(&(id, attempt)) == Some(&worker);
         self.is_in_progress(id, worker, attempt) || overdue && !completed
     }
 
     /// Returns the idle task to hand out next; none if no task is idle, or if the job has not reached that task's stage. A reduce task
     /// reads the output of every map, so it waits until all maps are completed.
-    pub(super) fn next_idle(&self, rules: Rules) -> Option<TaskId> {
+    pub(super) fn next_idle_task(&self, rules: Rules) -> Option<TaskId> {
         // Maps come first in `idle`, so if the first task may not run, no other may.
         let task = *self.idle.iter().next()?.0;
         self.may_run(task, rules).then_some(task)
@@ -141,7 +141,7 @@ impl Running {
 
     /// Returns the task for a backup attempt by this worker (§3.6): the one that another worker has been working on for
     /// longest, if that is long enough and the task has no backup yet. `phase` limits the choice to maps or to reduce tasks.
-    pub(super) fn next_backup(
+    pub(super) fn next_backup_task(
         &self,
         worker: NodeId,
         phase: Option<Phase>,
@@ -166,7 +166,7 @@ impl Running {
 
     /// Starts a new attempt at a task on this worker, records its timeout, and returns the assignment; none if the job has no such task.
     /// If the task is in progress already, the new attempt is its backup.
-    pub(super) fn hand_out(
+    pub(super) fn assign(
         &mut self,
         id: TaskId,
         worker: NodeId,
@@ -215,7 +215,7 @@ impl Running {
 
     /// Removes an attempt from those in progress. Returns true if its task is idle because of that; false if another attempt still runs, or
     /// if this one was not in progress.
-    pub(super) fn end_run(&mut self, id: TaskId, attempt: u32) -> bool {
+    pub(super) fn end_attempt(&mut self, id: TaskId, attempt: u32) -> bool {
         let has_attempt = |task: &Task| task.runs().any(|run| run.attempt == attempt);
         let Some(task) = self.view.task(id).filter(has_attempt) else { return false };
         let other_attempt = task.runs().find(|run| run.attempt != attempt);
@@ -226,35 +226,39 @@ impl Running {
 
     /// Handles the timeout of the oldest attempt, and returns true if that attempt was still in progress. Its task then becomes idle,
     /// unless another attempt runs. Otherwise only drops the timeouts of ended attempts from the front of `deadlines`.
-    pub(super) fn expire(&mut self) -> bool {
+    pub(super) fn time_out_oldest_attempt(&mut self) -> bool {
         let Some((_, id, attempt)) = self.deadlines.pop_front() else { return false };
-        if let Some(run) = self.run(id, attempt) {
-            self.overdue.insert((id, attempt), run.worker);
-            self.view.reissued += u32::from(self.end_run(id, attempt));
+        if let Some(run) = self.running_attempt(id, attempt) {
+            self.timed_out.insert((id, attempt), run.worker);
+            self.view.reissued += u32::from(self.end_attempt(id, attempt));
             return true;
         }
-        while self.deadlines.front().is_some_and(|&(_, id, attempt)| self.run(id, attempt).is_none()) {
+        while self
+            .deadlines
+            .front()
+            .is_some_and(|&(_, id, attempt)| self.running_attempt(id, attempt).is_none())
+        {
             self.deadlines.pop_front();
         }
         false
     }
 
     /// Returns this attempt at the task if it is in progress, on any worker.
-    fn run(&self, id: TaskId, attempt: u32) -> Option<Run> {
+    fn running_attempt(&self, id: TaskId, attempt: u32) -> Option<Run> {
         self.view.task(id)?.runs().find(|run| run.attempt == attempt)
     }
 
     /// Marks the timer as armed and returns the time until the first timeout; none if it was armed already or no attempt
     /// waits. All attempts have equally long timeouts, so the oldest attempt comes first and one timer is enough.
-    pub(super) fn arm(&mut self, at: Time) -> Option<Span> {
-        let &(deadline, ..) = self.deadlines.front().filter(|_| !self.armed)?;
-        self.armed = true;
+    pub(super) fn arm_timer(&mut self, at: Time) -> Option<Span> {
+        let &(deadline, ..) = self.deadlines.front().filter(|_| !self.is_timer_armed)?;
+        self.is_timer_armed = true;
         Some(deadline.since(at))
     }
 
     /// Marks the timer as not armed. Returns true if it was armed.
-    pub(super) fn disarm(&mut self) -> bool {
-        core::mem::take(&mut self.armed)
+    pub(super) fn disarm_timer(&mut self) -> bool {
+        core::mem::take(&mut self.is_timer_armed)
     }
 
     /// Marks a task as completed by this attempt, and adds its counters to the job's. After the last map, the reduce stage begins.
@@ -269,7 +273,7 @@ impl Running {
         let Some(task) = self.view.task(id) else { return };
         let state = TaskState::Completed { worker, attempt };
         self.set_task(id, Task { state, attempts: task.attempts.max(attempt), ..task });
-        self.count(id, counters, rules);
+        self.add_counters(id, counters, rules);
         match id.phase {
             Phase::Map => self.view.maps_completed += 1,
             Phase::Reduce => self.view.reduces_completed += 1,
@@ -281,7 +285,7 @@ impl Running {
     }
 
     /// Adds an attempt's counters to the job's, once for each task (§4.9).
-    pub(super) fn count(&mut self, id: TaskId, counters: &Counters, rules: Rules) {
+    pub(super) fn add_counters(&mut self, id: TaskId, counters: &Counters, rules: Rules) {
         if self.counted.get(&id).is_none() || !rules.has(Rule::CountersOnce) {
             self.counted.insert(id, ());
             Rc::make_mut(&mut self.view.counters).merge(counters);
@@ -289,12 +293,12 @@ impl Running {
     }
 
     /// Marks a task's counters as already added, by a coordinator that was in charge before.
-    pub(super) fn has_counted(&mut self, id: TaskId) {
+    pub(super) fn mark_as_counted(&mut self, id: TaskId) {
         self.counted.insert(id, ());
     }
 
     /// Makes a completed map idle again, because its output is lost. It must run again before any reduce can start.
-    pub(super) fn lose(&mut self, map: u32) {
+    pub(super) fn reset_lost_map(&mut self, map: u32) {
         let id = TaskId::map(map);
         let Some(task) = self.view.task(id).filter(|task| task.is_completed()) else { return };
         self.set_task(id, Task { state: TaskState::Idle, ..task });
@@ -306,15 +310,15 @@ impl Running {
 
     /// Ends an attempt in which the program failed, and counts the failure. Returns `(retries, skips)`. `retries` is true if the task is
     /// tried again, and false if it has failed too often. `skips` is true if the failed record is left out from now on (§4.6).
-    pub(super) fn fail(
+    pub(super) fn record_failure(
         &mut self,
         id: TaskId,
         attempt: u32,
         failure: &Failure,
         config: &Config,
     ) -> (bool, bool) {
-        self.end_run(id, attempt);
-        self.overdue.remove(&(id, attempt));
+        self.end_attempt(id, attempt);
+        self.timed_out.remove(&(id, attempt));
         let Some(task) = self.view.task(id) else { return (true, false) };
         let failures = task.failures.saturating_add(1);
         self.set_task(id, Task { failures, ..task });
@@ -342,17 +346,17 @@ impl Running {
     }
 
     /// Ends the job, and asks its program for the next one. `failure` says why it failed, if it did.
-    pub(super) fn end(&mut self, at: Time, mut failure: Option<JobFailure>, engine: &Engine) {
+    pub(super) fn finish(&mut self, at: Time, mut failure: Option<JobFailure>, engine: &Engine) {
         if failure.is_none() {
-            match chain::next(&self.view.job, self.view.id, &self.view.counters, engine) {
-                Ok(next) => self.next = next,
+            match chain::next_job(&self.view.job, self.view.id, &self.view.counters, engine) {
+                Ok(next) => self.next_job = next,
                 Err(why) => failure = Some(JobFailure { task: TaskId::reduce(0), failure: why }),
             }
         }
         self.view.stage = match failure {
             Some(_) => Stage::Failed,
             #[cfg(splitbrain_unstable)]
-            None if self.next.is_some() => Stage::StepDone,
+            None if self.next_job.is_some() => Stage::StepDone,
             None => Stage::Done,
         };
         self.view.failure = failure.map(Rc::new);

@@ -47,7 +47,7 @@ pub fn split(program: &Program, job: JobId, map: u32) -> FileName {
 }
 
 /// Asks the program what follows the job `id`, which is done. Fails if its `until` fails, or has not held after too many rounds.
-pub(in crate::protocols::mapreduce) fn next(
+pub(in crate::protocols::mapreduce) fn next_job(
     job: &Job,
     id: JobId,
     counters: &Counters,

@@ -29,7 +29,7 @@ pub fn run(job: &Job, engine: &Engine) -> Result<Local, Failure> {
     let mut step = job.clone();
     loop {
         let done = run_step(&step, engine)?;
-        let Some(next) = chain::next(&step, JobId(1), &done.counters, engine)? else { return Ok(done) };
+        let Some(next) = chain::next_job(&step, JobId(1), &done.counters, engine)? else { return Ok(done) };
         let files: Vec<Vec<u8>> = done.outputs.iter().map(|file| file.as_slice().to_vec()).collect();
         step = chain::with_texts(&next, job, &files);
     }

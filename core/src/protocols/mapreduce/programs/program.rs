@@ -107,9 +107,9 @@ pub(crate) trait Sink {
 }
 
 /// The reason why a built-in function cannot process a record.
-pub(crate) type Complaint = &'static str;
+pub(crate) type RecordError = &'static str;
 
-const NOT_TEXT: Complaint = "the record holds bytes that are no UTF-8 text";
+const NOT_TEXT: RecordError = "the record holds bytes that are no UTF-8 text";
 
 impl Program {
     /// All programs without parameters.
@@ -173,7 +173,7 @@ impl Program {
 
     /// Runs a built-in map function on a record, and emits its pairs to `out`; a user's code emits nothing here. Fails if the record has
     /// a replacement character, the sign of invalid UTF-8. It has then emitted and counted nothing.
-    pub(crate) fn map(&self, key: &str, value: &str, out: &mut dyn Sink) -> Result<(), Complaint> {
+    pub(crate) fn map(&self, key: &str, value: &str, out: &mut dyn Sink) -> Result<(), RecordError> {
         if value.contains(char::REPLACEMENT_CHARACTER) {
             return Err(NOT_TEXT);
         }
@@ -190,9 +190,9 @@ impl Program {
             Program::Sort => {
                 value.lines().filter(|line| !line.is_empty()).for_each(|line| out.emit(line, "1"))
             }
-            Program::UrlFrequency => addresses(value).for_each(|address| out.emit(address, "1")),
+            Program::UrlFrequency => urls(value).for_each(|url| out.emit(url, "1")),
             Program::ReverseLinks => {
-                distinct(addresses(value)).into_iter().for_each(|address| out.emit(address, key));
+                distinct(urls(value)).into_iter().for_each(|url| out.emit(url, key));
             }
             Program::Grep { pattern } => {
                 value.lines().filter(|line| line.contains(&**pattern)).for_each(|line| out.emit(line, key));
@@ -218,7 +218,7 @@ impl Program {
 
     /// Runs a built-in reduce function on the values of one key, and returns the text that the output line shows after the key. No built-in
     /// function needs the key itself. A program that adds up its values fails if one is not a number, or if the sum overflows.
-    pub(crate) fn reduce(&self, _: &str, values: &[&str]) -> Result<String, Complaint> {
+    pub(crate) fn reduce(&self, _: &str, values: &[&str]) -> Result<String, RecordError> {
         Ok(match self {
             Program::WordCount | Program::UrlFrequency | Program::Sort => sum(values)?.to_string(),
             Program::InvertedIndex => {
@@ -237,7 +237,7 @@ impl Program {
 
     /// Combines several values of a key into one value before they are sent to a reduce task (§4.3). Returns `None` if the
     /// program has no combiner.
-    pub(crate) fn combine(&self, values: &[&str]) -> Option<Result<String, Complaint>> {
+    pub(crate) fn combine(&self, values: &[&str]) -> Option<Result<String, RecordError>> {
         match self {
             Program::WordCount | Program::UrlFrequency | Program::Sort => {
                 Some(sum(values).map(|sum| sum.to_string()))
@@ -285,11 +285,11 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     let mut rest = text;
     core::iter::from_fn(move || {
         // A mark without a letter before it, as after an emoji, begins no word.
-        rest = &rest[find(rest, true, char::is_alphabetic)..];
+        rest = &rest[find_word_boundary(rest, true, char::is_alphabetic)..];
         let is_in_word =
             |c: char| c.is_alphabetic() || is_combining_mark(c) || matches!(c, '\u{200c}' | '\u{200d}');
         let word;
-        (word, rest) = rest.split_at(find(rest, false, is_in_word));
+        (word, rest) = rest.split_at(find_word_boundary(rest, false, is_in_word));
         (!word.is_empty()).then_some(word)
     })
 }
@@ -297,7 +297,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 /// Returns the offset of the first character that is a letter, or of the first that is none, as `letter` says; the length if there is no
 /// such character. `is_letter` decides outside of ASCII.
 #[inline]
-fn find(text: &str, letter: bool, is_letter: fn(char) -> bool) -> usize {
+fn find_word_boundary(text: &str, letter: bool, is_letter: fn(char) -> bool) -> usize {
     let mut at = 0;
     while let Some(byte) = text.as_bytes().get(at) {
         let (found, length) = match byte.is_ascii() {
@@ -321,19 +321,19 @@ fn distinct<'a>(all: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
 }
 
 /// Returns the URLs in a text. A URL begins with `http://` or `https://` and ends before a space, a quote or a bracket.
-fn addresses(text: &str) -> impl Iterator<Item = &str> {
+fn urls(text: &str) -> impl Iterator<Item = &str> {
     let ends = |c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '<' | '>' | '(' | ')' | '[' | ']');
     text.split(ends).filter(|word| !host(word).is_empty())
 }
 
 /// Returns the host of a URL; an empty text if this is not a URL.
-pub(in crate::protocols::mapreduce) fn host(address: &str) -> &str {
-    let rest = address.strip_prefix("https://").or_else(|| address.strip_prefix("http://"));
+pub(in crate::protocols::mapreduce) fn host(url: &str) -> &str {
+    let rest = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
     rest.and_then(|rest| rest.split('/').next()).unwrap_or_default()
 }
 
 /// Adds up decimal numbers. Fails if a value is not a whole number, or if the sum overflows.
-fn sum(values: &[&str]) -> Result<u64, Complaint> {
+fn sum(values: &[&str]) -> Result<u64, RecordError> {
     values.iter().try_fold(0u64, |sum, value| {
         let value = match value.as_bytes() {
             [digit @ b'0'..=b'9'] => u64::from(digit - b'0'),
@@ -428,7 +428,7 @@ mod tests {
         let text = "see http://a.org/x, \"https://b.org/y\" (http://a.org) http:// ftp://c.org";
         let found = keys(&Program::UrlFrequency, "log", text);
         assert_eq!(found, ["http://a.org/x,", "https://b.org/y", "http://a.org"]);
-        let part = |address| Program::UrlFrequency.partition(address, 1000);
+        let part = |url| Program::UrlFrequency.partition(url, 1000);
         assert_eq!(part("http://a.org/x"), part("https://a.org"));
         assert_ne!(part("http://a.org/x"), part("http://b.org/x"));
         assert_eq!(pairs(&Program::ReverseLinks, "page", "http://a.org http://a.org").len(), 1);

@@ -4,18 +4,14 @@ pub(crate) mod simulator;
 
 mod harness;
 mod calls;
-#[cfg(all(splitbrain_unstable, feature = "modules"))]
-mod chains;
 mod coordinator;
 mod job;
-#[cfg(all(splitbrain_unstable, feature = "modules"))]
-mod key_order;
 mod lost;
 #[cfg(splitbrain_unstable)]
 mod paper;
-mod quick;
+mod fast_paths;
 mod records;
-mod replica;
+mod standby;
 mod store;
 mod take_overs;
 mod worker;
@@ -144,7 +140,7 @@ fn every_note_has_a_story_that_reaches_it() {
     let stories = [
         include_str!("coordinator.rs"),
         include_str!("lost.rs"),
-        include_str!("replica.rs"),
+        include_str!("standby.rs"),
         include_str!("store.rs"),
         include_str!("worker.rs"),
         include_str!("paper/fetching.rs"),

@@ -9,7 +9,7 @@ use crate::base::bytes::{Bytes, text_of};
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
 use crate::node::{NodeId, Outbox, Through};
-use crate::protocols::mapreduce::calls::Question;
+use crate::protocols::mapreduce::calls::Rpc;
 use crate::protocols::mapreduce::chain;
 use crate::protocols::mapreduce::compute::{Compute, Computed};
 use crate::protocols::mapreduce::config::{Config, Disks, Timer};
@@ -112,11 +112,11 @@ impl Worker {
             return;
         }
         // The worker that had a map's output has restarted. The coordinator is about to say so, and until then the request stays open.
-        if self.calls.for_reduce && !is_chunk && self.calls.question(call).and_then(map_read_by).is_some() {
+        if self.calls.for_reduce && !is_chunk && self.calls.get(call).and_then(map_read_by).is_some() {
             return;
         }
         #[cfg(splitbrain_unstable)]
-        if is_read && !is_chunk && self.leave_replica(&request, out) {
+        if is_read && !is_chunk && self.try_next_replica(&request, out) {
             return;
         }
         self.calls.close(call, &self.config, out);
@@ -129,7 +129,7 @@ impl Worker {
                 Stage::Reading(_),
                 FileRequest::Read { file: FileName { file: File::Output(_), .. }, .. },
                 _,
-            ) => self.give_up(out),
+            ) => self.abandon_attempt(out),
             // A map's output is missing on the worker that should have it.
             (Stage::Reading(_), FileRequest::Read { .. }, _) if !assignment.sources.is_empty() => {
                 self.report_unread_output(&request, out);
@@ -139,7 +139,7 @@ impl Worker {
                 if assignment.recipe.program.module().is_some()
                     && self.config.rules.has(Rule::ReduceAfterAllMaps) =>
             {
-                self.give_up(out)
+                self.abandon_attempt(out)
             }
             // A map's output is missing in the store. The reduce goes on as if that file were empty.
             (Stage::Reading(_), FileRequest::Read { .. }, _) if assignment.task.phase == Phase::Reduce => {
@@ -160,7 +160,7 @@ impl Worker {
             // A map's input or one of this attempt's own files is missing.
             (Stage::Reading(_), FileRequest::Read { .. }, _)
             | (Stage::Writing(_), FileRequest::Create { .. } | FileRequest::Append { .. }, _)
-            | (Stage::Renaming(_), FileRequest::Rename { .. }, _) => self.give_up(out),
+            | (Stage::Renaming(_), FileRequest::Rename { .. }, _) => self.abandon_attempt(out),
             // This is the answer to a rename that the worker did not wait for, because the rule `report-after-rename` is off.
             _ => {}
         }
@@ -213,8 +213,8 @@ impl Worker {
             Ok(computed) => (computed.records, computed.sleep),
             Err(_) => (0, (Span::ZERO, Span::ZERO)),
         };
-        // `whole` is false if an input file was not valid to its end, so that only its beginning was used.
-        if outcome.as_ref().is_ok_and(|computed| !computed.whole) {
+        // `is_intact` is false if an input file was not valid to its end, so that only its beginning was used.
+        if outcome.as_ref().is_ok_and(|computed| !computed.is_intact) {
             out.note(Note::IntermediateTorn);
         }
         let within = computing_time(&self.config, reading.bytes, records, sleep);
@@ -224,7 +224,7 @@ impl Worker {
     }
 
     /// Handles the end of the computing time: creates the output files, or reports the program's failure.
-    pub(super) fn work_done(&mut self, out: &mut impl Outbox<Worker>) {
+    pub(super) fn create_output_files(&mut self, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, stage: Stage::Working { outcome, .. }, .. }) =
             &self.state
         else {
@@ -263,14 +263,14 @@ impl Worker {
                 let ending = AttemptOutcome::Completed(Rc::clone(&writing.output.counters));
                 self.report(ending, out);
             } else {
-                self.rename(out);
+                self.rename_output_files(out);
             }
         }
     }
 
     /// Asks to give all output files, which are complete, their final names at one instant (§3.3). With the rule `report-after-rename` off,
     /// also reports the completion without waiting for the answer.
-    fn rename(&mut self, out: &mut impl Outbox<Worker>) {
+    fn rename_output_files(&mut self, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, stage: Stage::Writing(writing), .. }) = &self.state
         else {
             return;
@@ -294,14 +294,14 @@ impl Worker {
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
         let &Assignment { job, task, attempt, .. } = assignment;
         self.set_stage(Stage::Reporting);
-        self.calls.ask(Question::Report { job, task, attempt, ending }, &self.config, out);
+        self.calls.send(Rpc::Report { job, task, attempt, ending }, &self.config, out);
     }
 
     /// Ends the attempt, because the read `request` for a map's output on another worker has failed or timed out (§3.3). Drops all open
     /// requests, and tells the coordinator which output is missing.
     pub(super) fn report_unread_output(&mut self, request: &FileRequest, out: &mut impl Outbox<Worker>) {
         #[cfg(splitbrain_unstable)]
-        if self.leave_replica(request, out) {
+        if self.try_next_replica(request, out) {
             return;
         }
         let State::Attempting(Attempt { assignment, stage: Stage::Reading(_), .. }) = &self.state else {
@@ -313,14 +313,14 @@ impl Worker {
         };
         let Some(source) = assignment.sources.get(map as usize).copied().flatten() else { return };
         out.note(Note::SourceSilent);
-        self.calls.forget();
+        self.calls.clear();
         self.report(AttemptOutcome::Unread { map, attempt: source.attempt }, out);
     }
 
     /// Abandons the attempt without a report, because a file that it needs is gone. The worker asks for a new task later.
-    pub(super) fn give_up(&mut self, out: &mut impl Outbox<Worker>) {
+    pub(super) fn abandon_attempt(&mut self, out: &mut impl Outbox<Worker>) {
         out.note(Note::GivenUp);
-        self.calls.forget();
+        self.calls.clear();
         self.wait(State::Waiting, out);
     }
 
@@ -341,8 +341,8 @@ impl Worker {
         };
         match from {
             Some(from) => {
-                let question = Question::File(from, FileRequest::Read { file, chunk });
-                self.calls.ask(question, &self.config, out);
+                let rpc = Rpc::File(from, FileRequest::Read { file, chunk });
+                self.calls.send(rpc, &self.config, out);
             }
             None if self.calls.for_reduce && self.config.rules.has(Rule::ReduceAfterAllMaps) => {
                 let map = assignment.input_number(file.file);
@@ -365,7 +365,7 @@ impl Worker {
             (Disks::Local, Phase::Map) => self.config.id,
             _ => self.config.store,
         };
-        self.calls.ask(Question::File(to, request), &self.config, out);
+        self.calls.send(Rpc::File(to, request), &self.config, out);
     }
 
     /// Returns the stage of the current attempt, such as reading or writing; none if the worker has no task.

@@ -9,16 +9,19 @@ mod disk;
 mod output;
 mod progress;
 #[cfg(splitbrain_unstable)]
+#[path = "scheduling/slots.rs"]
 mod slots;
 #[cfg(splitbrain_unstable)]
+#[path = "scheduling/replicas.rs"]
 mod replicas;
 #[cfg(splitbrain_unstable)]
+#[path = "scheduling/shuffle.rs"]
 mod shuffle;
 
 pub use disk::{WorkerContent, WorkerFile};
 pub use progress::Progress;
 
-use super::calls::{Calls, Question};
+use super::calls::{Calls, Rpc};
 use super::config::{Config, Nothing, Timer};
 use super::job::{Job, JobId, Phase};
 use super::message::{Answer, Assignment, Message};
@@ -40,7 +43,7 @@ pub struct Worker {
     calls: Calls,
     state: State,
     /// The number of attempts that it has finished since it booted.
-    done: u32,
+    finished_attempts: u32,
     /// Its own disk, from which other workers read map output as they read files from the store.
     disk: Store,
     /// The job whose files are on that disk.
@@ -93,7 +96,7 @@ impl Node for Worker {
             incarnation,
             calls,
             state,
-            done: 0,
+            finished_attempts: 0,
             disk,
             job_on_disk,
             #[cfg(splitbrain_unstable)]
@@ -105,9 +108,9 @@ impl Node for Worker {
     fn handle(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
         #[cfg(splitbrain_unstable)]
         if self.config.long_poll {
-            return self.route(at, input, out);
+            return self.route_to_slot(at, input, out);
         }
-        self.handle_in_slot(at, input, out);
+        self.handle_input(at, input, out);
     }
 
     /// A worker that is busy writing is not dead, so its answer to a ping does not wait for the disk. The answer promises nothing.
@@ -125,7 +128,7 @@ impl Node for Worker {
             doing: state.doing(),
             attempt: attempt.map(|attempt| attempt.assignment.clone()),
             since: attempt.map_or(Time::ZERO, |attempt| attempt.since),
-            done: self.done,
+            done: self.finished_attempts,
             speed: self.config.speed,
             disk: self.disk.view(),
             #[cfg(splitbrain_unstable)]
@@ -141,13 +144,13 @@ impl Node for Worker {
 /// Asking for a task, and handling the answers.
 impl Worker {
     /// Handles an input of the slot that `state` and `calls` belong to. In the lab a worker has no other.
-    fn handle_in_slot(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
+    fn handle_input(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
         match input {
             Input::Start => {
                 self.choose_incarnation(at);
                 let content = WorkerContent::Incarnation(self.incarnation);
                 out.write([FileOp::Put(WorkerFile::Incarnation, content)].into());
-                self.ask_for_a_task(out);
+                self.request_task(out);
             }
             // A request for map output on this worker's disk. `Through` passes the disk's writes and its reply on as this worker's effects.
             Input::Message { from, body: body @ Message::File { .. } } => {
@@ -166,10 +169,10 @@ impl Worker {
             }
             Input::Timer(Timer::Poll) => {
                 if matches!(self.state, State::Waiting | State::Resting) {
-                    self.ask_for_a_task(out);
+                    self.request_task(out);
                 }
             }
-            Input::Timer(Timer::Work) => self.work_done(out),
+            Input::Timer(Timer::Work) => self.create_output_files(out),
             // The other timers are the coordinator's.
             Input::Timer(_) => {}
             Input::Call { request, .. } => match request {},
@@ -205,9 +208,9 @@ impl Worker {
     }
 
     /// Sends the coordinator a request for a task, which is repeated until it is answered.
-    fn ask_for_a_task(&mut self, out: &mut impl Outbox<Worker>) {
+    fn request_task(&mut self, out: &mut impl Outbox<Worker>) {
         self.state = State::Asking;
-        self.calls.ask(Question::Task, &self.config, out);
+        self.calls.send(Rpc::Task, &self.config, out);
     }
 
     /// Handles the answer to one of this worker's open requests. Other messages are ignored with a note.
@@ -218,23 +221,23 @@ impl Worker {
             out.note(Note::NotForMe);
             return;
         };
-        let Some(question) = self.calls.question(call).cloned() else {
+        let Some(rpc) = self.calls.get(call).cloned() else {
             out.note(Note::AnswerStale);
             return;
         };
-        match (question, body) {
-            (Question::Task, Message::Answer { answer, .. }) if is_valid(&answer) => {
+        match (rpc, body) {
+            (Rpc::Task, Message::Answer { answer, .. }) if is_valid(&answer) => {
                 self.calls.close(call, &self.config, out);
-                self.follow_answer(at, answer, out);
+                self.handle_answer(at, answer, out);
             }
-            (Question::Report { .. }, Message::Reported { .. }) => {
+            (Rpc::Report { .. }, Message::Reported { .. }) => {
                 self.calls.close(call, &self.config, out);
                 if let State::Attempting(Attempt { stage: Stage::Reporting, .. }) = self.state {
-                    self.done += 1;
-                    self.ask_for_a_task(out);
+                    self.finished_attempts += 1;
+                    self.request_task(out);
                 }
             }
-            (Question::File(_, request), Message::FileReply { outcome, .. }) => {
+            (Rpc::File(_, request), Message::FileReply { outcome, .. }) => {
                 self.handle_file_reply(call, request, outcome, out);
             }
             _ => out.note(Note::NotForMe),
@@ -242,14 +245,14 @@ impl Worker {
     }
 
     /// Follows the coordinator's answer to a request for a task: begins the attempt, or waits.
-    fn follow_answer(&mut self, at: Time, answer: Answer, out: &mut impl Outbox<Worker>) {
+    fn handle_answer(&mut self, at: Time, answer: Answer, out: &mut impl Outbox<Worker>) {
         match answer {
             Answer::Run(assignment) => self.begin_attempt(at, assignment, out),
             Answer::Wait => self.wait(State::Waiting, out),
             Answer::NoJob => {
                 // This coordinator may not know that another one is in charge, so the next request goes to another
                 // coordinator.
-                self.calls.ask_another(&self.config);
+                self.calls.try_next_coordinator(&self.config);
                 self.wait(State::Resting, out);
                 #[cfg(splitbrain_unstable)]
                 self.forget_job(out);
@@ -275,7 +278,7 @@ impl Worker {
     fn configure(&mut self, config: Config, out: &mut impl Outbox<Worker>) {
         self.config = config;
         if self.state == State::Gone && self.config.rules.has(Rule::AskAgain) {
-            self.ask_for_a_task(out);
+            self.request_task(out);
         }
     }
 }

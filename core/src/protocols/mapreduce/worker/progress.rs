@@ -2,7 +2,7 @@
 
 use super::Worker;
 use super::attempt::Stage;
-use crate::protocols::mapreduce::calls::Question;
+use crate::protocols::mapreduce::calls::Rpc;
 use crate::protocols::mapreduce::job::{File, FileName, Phase};
 use crate::protocols::mapreduce::message::{AttemptOutcome, Call, FileRequest};
 use alloc::vec::Vec;
@@ -42,15 +42,14 @@ impl Worker {
                 progress.bytes_read = reading.bytes;
                 progress.awaited.clone_from(&reading.awaited);
                 progress.requested = calls.open().filter_map(map_read_by).collect();
-                progress.queued = calls.waiting().filter_map(map_read_by).collect();
+                progress.queued = calls.queued().filter_map(map_read_by).collect();
             }
             Stage::Writing(writing) => {
                 progress.bytes_to_write = writing.output.files.iter().map(|file| file.len).sum();
             }
             Stage::Reporting => {
-                let is_unread = |question| {
-                    matches!(question, &Question::Report { ending: AttemptOutcome::Unread { .. }, .. })
-                };
+                let is_unread =
+                    |rpc| matches!(rpc, &Rpc::Report { ending: AttemptOutcome::Unread { .. }, .. });
                 progress.has_given_up = calls.open().any(is_unread);
             }
             Stage::Working { .. } | Stage::Renaming(_) => {}
@@ -60,17 +59,17 @@ impl Worker {
 
     /// Returns the file that this worker's open request `call` reads. The answer to a request does not name its file.
     pub fn file_read_by(&self, call: Call) -> Option<FileName> {
-        match self.calls.question(call).or_else(|| self.slot(Phase::Reduce).1.question(call))? {
-            Question::File(_, FileRequest::Read { file, .. }) => Some(*file),
+        match self.calls.get(call).or_else(|| self.slot(Phase::Reduce).1.get(call))? {
+            Rpc::File(_, FileRequest::Read { file, .. }) => Some(*file),
             _ => None,
         }
     }
 }
 
 /// Returns the map whose output a request reads, if it reads one.
-pub(super) fn map_read_by(question: &Question) -> Option<u32> {
-    match question {
-        Question::File(
+pub(super) fn map_read_by(rpc: &Rpc) -> Option<u32> {
+    match rpc {
+        Rpc::File(
             _,
             FileRequest::Read { file: FileName { file: File::Intermediate { map, .. }, .. }, .. },
         ) => Some(*map),

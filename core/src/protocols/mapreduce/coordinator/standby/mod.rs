@@ -14,7 +14,7 @@
 pub mod replicated_state;
 
 use super::Coordinator;
-use super::task_table::Running;
+use super::task_table::TaskTable;
 use crate::base::json;
 use crate::base::time::{Span, Time};
 use crate::node::{NodeId, Outbox};
@@ -25,7 +25,7 @@ use crate::protocols::mapreduce::job::{Job, JobError, JobId, TaskId};
 use crate::protocols::mapreduce::message::Message;
 use crate::protocols::mapreduce::note::Note;
 use crate::protocols::mapreduce::replicated_state::{
-    Event, KvReply, KvRequest, Proposal, STATE, Shared, SharedJob, job_key,
+    Event, KvReply, KvRequest, Proposal, ReplicatedJob, ReplicatedState, STATE_KEY, job_key,
 };
 use crate::protocols::mapreduce::rules::Rule;
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
@@ -37,56 +37,56 @@ use alloc::vec::Vec;
 
 /// A coordinator's knowledge of the shared state, and its open requests to the replicated store.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Replica {
+pub(super) struct Replication {
     pub(super) role: CoordinatorRole,
-    pub(super) shared: Shared,
+    pub(super) state: ReplicatedState,
     /// The value that the store holds, as far as this coordinator knows. The next compare-and-set expects it.
     stored_value: Option<Rc<str>>,
     /// The job that was read from the store while taking over.
     stored_job: Option<Job>,
     /// The open requests to the store, which answers them in order.
-    open_requests: VecDeque<StoreRequest>,
+    open_requests: VecDeque<OpenRequest>,
     /// Since when the store has not answered an open request.
     silent_since: Option<Time>,
     /// Events that are not yet recorded in the store.
     waiting: Vec<Proposal>,
     /// A job that was submitted while this coordinator was not in charge.
-    pub(super) held: Option<Job>,
+    pub(super) held_job: Option<Job>,
     /// True if another coordinator has said that it is in charge since this one began to take over.
     has_heard_alive: bool,
 }
 
 /// What an open request to the store is for: to read the state, to read the job, to write or delete a job's description, to claim the next
-/// epoch, or to record events. `value` and `shared` are the new state, as text and parsed.
+/// epoch, or to record events. `value` and `state` are the new state, as text and parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum StoreRequest {
+enum OpenRequest {
     ReadState,
     ReadJob,
     WriteJob,
-    TakeOver { value: Rc<str>, shared: Shared },
-    Change { value: Rc<str>, shared: Shared, events: Vec<Proposal> },
+    TakeOver { value: Rc<str>, state: ReplicatedState },
+    Change { value: Rc<str>, state: ReplicatedState, events: Vec<Proposal> },
 }
 
 /// The size of the range of attempt numbers that each epoch has for a task. Separate ranges make attempt numbers unique across
 /// epochs.
 const ATTEMPTS_PER_EPOCH: u32 = 100_000;
 
-impl Replica {
+impl Replication {
     /// Creates the state after a boot: on standby if coordinators are replicated, and otherwise alone.
-    pub(super) fn new(config: &Config) -> Replica {
+    pub(super) fn new(config: &Config) -> Replication {
         let role = if config.replicated { CoordinatorRole::Standby } else { CoordinatorRole::Alone };
-        Replica { role, ..Replica::default() }
+        Replication { role, ..Replication::default() }
     }
 
     /// Returns true if this coordinator hands out tasks.
-    pub(super) fn leads(&self) -> bool {
+    pub(super) fn is_in_charge(&self) -> bool {
         matches!(self.role, CoordinatorRole::Alone | CoordinatorRole::InCharge)
     }
 
     /// Returns true if the job is newer than all jobs in the known state. Another coordinator must have accepted it.
     pub(super) fn is_newer_than_known(&self, job: JobId) -> bool {
-        // Jobs are numbered from 1, and `shared.jobs` counts those that were ever accepted.
-        self.role != CoordinatorRole::Alone && job.0 > self.shared.jobs
+        // Jobs are numbered from 1, and `state.jobs` counts those that were ever accepted.
+        self.role != CoordinatorRole::Alone && job.0 > self.state.jobs
     }
 
     /// Returns true if the completion of the task `id` still waits to be recorded in the store, so that it need not be proposed again.
@@ -97,14 +97,14 @@ impl Replica {
     /// Returns the number that a submitted job will get, while the store has not yet confirmed that job; otherwise none. No other job may
     /// be submitted until then.
     pub(super) fn unconfirmed_job(&self) -> Option<JobId> {
-        let is_claimed = self.unconfirmed_events().any(|event| matches!(event, Event::Claimed(_)));
-        is_claimed.then(|| JobId(self.shared.jobs.saturating_add(1)))
+        let is_submitted = self.unconfirmed_events().any(|event| matches!(event, Event::Submitted(_)));
+        is_submitted.then(|| JobId(self.state.jobs.saturating_add(1)))
     }
 
     /// Returns the events that the store has not confirmed yet.
     fn unconfirmed_events(&self) -> impl Iterator<Item = &Event> {
         let asked = self.open_requests.iter().filter_map(|asked| match asked {
-            StoreRequest::Change { events, .. } => Some(events),
+            OpenRequest::Change { events, .. } => Some(events),
             _ => None,
         });
         asked.flatten().chain(&self.waiting).map(|proposal| &proposal.event)
@@ -134,7 +134,7 @@ fn refuse_job(out: &mut impl Outbox<Coordinator>) {
 
 /// Refuses the submitted job among events that will not be recorded, if there is one.
 fn refuse_submitted_job(events: &[Proposal], out: &mut impl Outbox<Coordinator>) {
-    if events.iter().any(|proposal| matches!(&proposal.event, Event::Claimed(job) if chain::first_job(&job.spec().app).is_none())) {
+    if events.iter().any(|proposal| matches!(&proposal.event, Event::Submitted(job) if chain::first_job(&job.spec().app).is_none())) {
         refuse_job(out);
     }
 }
@@ -143,7 +143,8 @@ fn refuse_submitted_job(events: &[Proposal], out: &mut impl Outbox<Coordinator>)
 impl Coordinator {
     /// Checks that the job without its texts is short enough for the replicated store, if there is one.
     pub(super) fn check_stored_size(&self, job: &Job) -> Result<(), JobError> {
-        let bytes = if self.replica.role == CoordinatorRole::Alone { 0 } else { job_json(job).len() as u64 };
+        let bytes =
+            if self.replication.role == CoordinatorRole::Alone { 0 } else { job_json(job).len() as u64 };
         if bytes > Job::MAX_RECIPE { Err(JobError::Recipe(bytes)) } else { Ok(()) }
     }
 
@@ -154,13 +155,13 @@ impl Coordinator {
         // it.
         let is_applied =
             matches!(event, Event::Completed { .. }) && !self.config.rules.has(Rule::KeptBeforeCounted);
-        match self.replica.role {
+        match self.replication.role {
             CoordinatorRole::Alone => self.apply_event(at, event, out),
             CoordinatorRole::InCharge => {
                 if is_applied {
                     self.apply_event(at, event.clone(), out);
                 }
-                self.replica.waiting.push(Proposal { event, is_applied });
+                self.replication.waiting.push(Proposal { event, is_applied });
                 self.record_waiting_events(at, out);
             }
             CoordinatorRole::Standby | CoordinatorRole::TakingOver => {}
@@ -171,31 +172,31 @@ impl Coordinator {
     /// other job can get that number, because submissions are refused meanwhile.
     pub(super) fn continue_chain(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let done = self.job.as_ref().filter(|job| job.view.stage.is_between_steps());
-        let Some(next) = done.and_then(|job| job.next.clone()) else { return };
-        if self.replica.role == CoordinatorRole::InCharge {
-            self.store_job(at, self.replica.shared.jobs.saturating_add(1), &next, out);
+        let Some(next) = done.and_then(|job| job.next_job.clone()) else { return };
+        if self.replication.role == CoordinatorRole::InCharge {
+            self.store_job(at, self.replication.state.jobs.saturating_add(1), &next, out);
         }
-        self.propose(at, Event::Claimed(next), out);
+        self.propose(at, Event::Submitted(next), out);
     }
 
     fn store_job(&mut self, at: Time, number: u32, job: &Job, out: &mut impl Outbox<Coordinator>) {
         let put = KvRequest::Put { key: job_key(JobId(number)), value: job_json(job).into() };
-        self.ask_store(at, put, StoreRequest::WriteJob, out);
+        self.send_kv_request(at, put, OpenRequest::WriteJob, out);
     }
 
     /// Sends all waiting events to the store in one compare-and-set, unless another one is still open. If the new state would be too long,
     /// the failure of the job is sent instead.
     fn record_waiting_events(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
-        let replica = &mut self.replica;
+        let replication = &mut self.replication;
         let is_changing =
-            replica.open_requests.iter().any(|asked| matches!(asked, StoreRequest::Change { .. }));
-        if is_changing || replica.waiting.is_empty() {
+            replication.open_requests.iter().any(|asked| matches!(asked, OpenRequest::Change { .. }));
+        if is_changing || replication.waiting.is_empty() {
             return;
         }
-        let mut events = core::mem::take(&mut replica.waiting);
+        let mut events = core::mem::take(&mut replication.waiting);
         let reduces = self.job.as_ref().map_or(0, |job| job.view.job.reduce_tasks());
-        // The state that these events would give, as JSON text and parsed. `replica.shared` changes only when the store confirms it.
-        let (mut value, mut shared) = replica.shared.after_events(at, &events, reduces, &self.config);
+        // The state that these events would give, as JSON text and parsed. `replication.state` changes only when the store confirms it.
+        let (mut value, mut state) = replication.state.after_events(at, &events, reduces, &self.config);
         let completed = events.iter().find_map(|proposal| match &proposal.event {
             Event::Completed { task, .. } => Some(*task),
             _ => None,
@@ -204,28 +205,28 @@ impl Coordinator {
             // The state is too long. Let the job fail now, while there is still room to record the failure.
             let event = Event::Failed(JobFailure { task, failure: state_too_long_failure() });
             events = [Proposal { event, is_applied: false }].into();
-            (value, shared) = replica.shared.after_events(at, &events, reduces, &self.config);
+            (value, state) = replication.state.after_events(at, &events, reduces, &self.config);
         }
         // `Change` is a compare-and-set. It fails if another coordinator has written the state since this one last saw it.
         let change = KvRequest::Change {
-            key: STATE.into(),
-            expected: replica.stored_value.clone(),
+            key: STATE_KEY.into(),
+            expected: replication.stored_value.clone(),
             value: value.clone(),
         };
-        self.ask_store(at, change, StoreRequest::Change { value, shared, events }, out);
+        self.send_kv_request(at, change, OpenRequest::Change { value, state, events }, out);
     }
 
     /// Sends the request `keep` to the replicated store, and remembers in `asked` what its answer will mean.
-    fn ask_store(
+    fn send_kv_request(
         &mut self,
         at: Time,
         keep: KvRequest,
-        asked: StoreRequest,
+        asked: OpenRequest,
         out: &mut impl Outbox<Coordinator>,
     ) {
         out.output(Output::Keep(keep));
-        self.replica.silent_since.get_or_insert(at);
-        self.replica.open_requests.push_back(asked);
+        self.replication.silent_since.get_or_insert(at);
+        self.replication.open_requests.push_back(asked);
     }
 
     /// Applies an event that the store has recorded. Also stores the description of a new job, or acknowledges the report of a completed
@@ -235,14 +236,14 @@ impl Coordinator {
         match &event {
             // The job's number is reserved now, so its description can be stored under this number without overwriting that of
             // another job. The description of the previous job is deleted.
-            Event::Claimed(job) => {
-                let number = self.replica.shared.jobs;
+            Event::Submitted(job) => {
+                let number = self.replication.state.jobs;
                 if chain::first_job(&job.spec().app).is_none() {
                     self.store_job(at, number, job, out);
                 }
                 if let Some(before) = number.checked_sub(1).filter(|&before| before > 0) {
                     let delete = KvRequest::Delete { key: job_key(JobId(before)) };
-                    self.ask_store(at, delete, StoreRequest::WriteJob, out);
+                    self.send_kv_request(at, delete, OpenRequest::WriteJob, out);
                 }
             }
             Event::Completed { worker, call, .. } => report_to_acknowledge = Some((*worker, *call)),
@@ -257,41 +258,36 @@ impl Coordinator {
     /// Holds a submitted job while this coordinator is not in charge; refuses it if another job is held already. The job starts if this
     /// coordinator takes charge, and is refused if another one says that it is in charge.
     pub(super) fn hold_job(&mut self, job: Job, out: &mut impl Outbox<Coordinator>) {
-        if self.replica.held.is_some() {
+        if self.replication.held_job.is_some() {
             refuse_job(out);
         } else {
-            self.replica.held = Some(job);
+            self.replication.held_job = Some(job);
         }
     }
 
     /// Handles the replicated store's answer to the oldest open request: continues a take-over, or applies the events that were recorded.
     /// If the store refused a change, this coordinator goes on standby.
-    pub(super) fn handle_store_answer(
-        &mut self,
-        at: Time,
-        kept: &KvReply,
-        out: &mut impl Outbox<Coordinator>,
-    ) {
-        let Some(asked) = self.replica.open_requests.pop_front() else { return };
-        self.replica.silent_since = (!self.replica.open_requests.is_empty()).then_some(at);
+    pub(super) fn handle_kv_reply(&mut self, at: Time, kept: &KvReply, out: &mut impl Outbox<Coordinator>) {
+        let Some(asked) = self.replication.open_requests.pop_front() else { return };
+        self.replication.silent_since = (!self.replication.open_requests.is_empty()).then_some(at);
         match (asked, kept) {
             // A take-over has three steps: read the state, read the job, and write the state with the next epoch.
-            (StoreRequest::ReadState, KvReply::Value(value)) => {
+            (OpenRequest::ReadState, KvReply::Value(value)) => {
                 self.handle_state_read(at, value.as_ref(), out)
             }
-            (StoreRequest::ReadJob, KvReply::Value(value)) => {
+            (OpenRequest::ReadJob, KvReply::Value(value)) => {
                 let read = value.as_ref().and_then(|text| json::read(text).ok());
-                self.replica.stored_job = read.filter(|job: &Job| job.check_sizes().is_ok());
+                self.replication.stored_job = read.filter(|job: &Job| job.check_sizes().is_ok());
                 self.claim_next_epoch(at, out);
             }
-            (StoreRequest::TakeOver { value, shared }, KvReply::Done) => {
-                self.finish_take_over(at, value, shared, out)
+            (OpenRequest::TakeOver { value, state }, KvReply::Done) => {
+                self.finish_take_over(at, value, state, out)
             }
             // The events are recorded, so they count now.
-            (StoreRequest::Change { value, shared, events }, KvReply::Done)
-                if self.replica.role == CoordinatorRole::InCharge =>
+            (OpenRequest::Change { value, state, events }, KvReply::Done)
+                if self.replication.role == CoordinatorRole::InCharge =>
             {
-                (self.replica.stored_value, self.replica.shared) = (Some(value), shared);
+                (self.replication.stored_value, self.replication.state) = (Some(value), state);
                 for Proposal { event, is_applied } in events {
                     if !is_applied {
                         self.apply_recorded_event(at, event, out);
@@ -299,11 +295,11 @@ impl Coordinator {
                 }
                 self.record_waiting_events(at, out);
             }
-            (StoreRequest::WriteJob, _) => {}
+            (OpenRequest::WriteJob, _) => {}
             // The store refused the change, or this coordinator has stepped back since it asked.
-            (StoreRequest::Change { events, .. }, _) => {
+            (OpenRequest::Change { events, .. }, _) => {
                 refuse_submitted_job(&events, out);
-                if self.replica.role == CoordinatorRole::InCharge {
+                if self.replication.role == CoordinatorRole::InCharge {
                     self.stand_by(out);
                 }
             }
@@ -317,8 +313,8 @@ impl Coordinator {
 impl Coordinator {
     /// Sets the timer for taking over, if coordinators are replicated. The first coordinator takes over at once on its
     /// first boot.
-    pub(super) fn start_replica(&mut self, is_first_boot: bool, out: &mut impl Outbox<Coordinator>) {
-        if self.replica.role == CoordinatorRole::Alone {
+    pub(super) fn start_replication(&mut self, is_first_boot: bool, out: &mut impl Outbox<Coordinator>) {
+        if self.replication.role == CoordinatorRole::Alone {
             return;
         }
         let is_first = self.config.coordinators.first() == Some(&self.config.id);
@@ -330,31 +326,31 @@ impl Coordinator {
     /// Begins to take over, because no `Alive` message has arrived for a while: reads the shared state from the store. Does nothing unless
     /// this coordinator is on standby.
     pub(super) fn begin_take_over(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
-        if self.replica.role == CoordinatorRole::Standby {
-            self.replica.role = CoordinatorRole::TakingOver;
-            self.replica.has_heard_alive = false;
-            self.ask_store(at, KvRequest::Get { key: STATE.into() }, StoreRequest::ReadState, out);
+        if self.replication.role == CoordinatorRole::Standby {
+            self.replication.role = CoordinatorRole::TakingOver;
+            self.replication.has_heard_alive = false;
+            self.send_kv_request(at, KvRequest::Get { key: STATE_KEY.into() }, OpenRequest::ReadState, out);
         }
     }
 
     /// Continues a take-over with the state that the store returned: stands by if another coordinator was faster, and
     /// otherwise reads the stored job, if there is one, and claims the next epoch.
     fn handle_state_read(&mut self, at: Time, value: Option<&Rc<str>>, out: &mut impl Outbox<Coordinator>) {
-        let replica = &mut self.replica;
-        let known_epoch = replica.shared.epoch;
-        replica.stored_value = value.cloned();
-        replica.shared = value.map(|text| Shared::read(text)).unwrap_or_default();
-        replica.stored_job = None;
+        let replication = &mut self.replication;
+        let known_epoch = replication.state.epoch;
+        replication.stored_value = value.cloned();
+        replication.state = value.map(|text| ReplicatedState::from_json(text)).unwrap_or_default();
+        replication.stored_job = None;
         // Another coordinator took charge in the meantime. Give it time to send `Alive`.
-        if replica.shared.epoch > known_epoch {
+        if replication.state.epoch > known_epoch {
             self.stand_by(out);
             return;
         }
-        match &replica.shared.job {
+        match &replication.state.job {
             // A job can be continued only if its inputs are `loaded` into the shared file system.
             Some(job) if job.loaded => {
                 let key = job_key(job.id);
-                self.ask_store(at, KvRequest::Get { key }, StoreRequest::ReadJob, out);
+                self.send_kv_request(at, KvRequest::Get { key }, OpenRequest::ReadJob, out);
             }
             _ => self.claim_next_epoch(at, out),
         }
@@ -363,54 +359,54 @@ impl Coordinator {
     /// Tries to write the state with the next epoch, which puts this coordinator in charge. Stands by instead if another
     /// coordinator has sent `Alive` meanwhile.
     fn claim_next_epoch(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
-        let replica = &mut self.replica;
-        if replica.has_heard_alive {
+        let replication = &mut self.replication;
+        if replication.has_heard_alive {
             self.stand_by(out);
             return;
         }
-        let mut shared = replica.shared.clone();
-        shared.epoch = shared.epoch.saturating_add(1);
+        let mut state = replication.state.clone();
+        state.epoch = state.epoch.saturating_add(1);
         // Only the coordinator that accepted the job had the inputs. If they were not fully loaded when it crashed, the job is
         // lost.
-        if let Some(lost) = shared.job.take_if(|_| replica.stored_job.is_none()) {
-            shared.died = Some(lost.id);
+        if let Some(lost) = state.job.take_if(|_| replication.stored_job.is_none()) {
+            state.died = Some(lost.id);
         }
-        let value = shared.text();
-        let (key, expected) = (STATE.into(), replica.stored_value.clone());
+        let value = state.to_json();
+        let (key, expected) = (STATE_KEY.into(), replication.stored_value.clone());
         let change = KvRequest::Change { key, expected, value: value.clone() };
-        self.ask_store(at, change, StoreRequest::TakeOver { value, shared }, out);
+        self.send_kv_request(at, change, OpenRequest::TakeOver { value, state }, out);
     }
 
-    /// Completes a take-over, after the store has accepted the state `shared`, whose text is `value`. Rebuilds the job from that state,
+    /// Completes a take-over, after the store has accepted the state `state`, whose text is `value`. Rebuilds the job from that state,
     /// tells the other coordinators, and submits a job that was held.
     fn finish_take_over(
         &mut self,
         at: Time,
         value: Rc<str>,
-        shared: Shared,
+        state: ReplicatedState,
         out: &mut impl Outbox<Coordinator>,
     ) {
         out.note(Note::TookOver);
         // `died` is the last job that was lost with its coordinator. It has changed if this take-over gave a job up.
-        self.journal.died = shared.died;
-        if shared.died != self.replica.shared.died {
+        self.journal.died = state.died;
+        if state.died != self.replication.state.died {
             out.note(Note::JobDied);
         }
-        self.replica.role = CoordinatorRole::InCharge;
-        self.replica.stored_value = Some(value);
+        self.replication.role = CoordinatorRole::InCharge;
+        self.replication.stored_value = Some(value);
         // These are the remembered answers to workers' requests for tasks, from an earlier time in charge.
         self.answered.clear();
-        let attempt_base = (shared.epoch - 1).saturating_mul(ATTEMPTS_PER_EPOCH);
-        let stored_job = self.replica.stored_job.take().zip(shared.job.as_ref());
+        let attempt_base = (state.epoch - 1).saturating_mul(ATTEMPTS_PER_EPOCH);
+        let stored_job = self.replication.stored_job.take().zip(state.job.as_ref());
         self.job = stored_job.map(|(job, recorded)| restore_job(job, recorded, attempt_base, &self.config));
-        self.journal.jobs = shared.jobs;
-        self.replica.shared = shared;
+        self.journal.jobs = state.jobs;
+        self.replication.state = state;
         self.send_alive(at, out);
         // If the job has ended, the previous coordinator may have crashed before it removed the temporary files.
         if let Some(over) = self.job.as_ref().filter(|job| !job.view.is_running()).map(|job| job.view.id) {
             self.remove_temporary_files(over, out);
         }
-        if let Some(job) = self.replica.held.take() {
+        if let Some(job) = self.replication.held_job.take() {
             self.submit(at, job, out);
         }
     }
@@ -418,20 +414,20 @@ impl Coordinator {
     /// Goes on standby, because another coordinator is in charge or should take over. Drops the job, the unrecorded events and the open
     /// file requests, and sets the timer for taking over.
     pub(super) fn stand_by(&mut self, out: &mut impl Outbox<Coordinator>) {
-        if self.replica.role == CoordinatorRole::InCharge {
+        if self.replication.role == CoordinatorRole::InCharge {
             out.note(Note::Deposed);
             out.cancel_timer(Timer::Alive);
             out.cancel_timer(Timer::Overdue);
         }
-        self.replica.role = CoordinatorRole::Standby;
-        refuse_submitted_job(&core::mem::take(&mut self.replica.waiting), out);
+        self.replication.role = CoordinatorRole::Standby;
+        refuse_submitted_job(&core::mem::take(&mut self.replication.waiting), out);
         self.job = None;
         #[cfg(splitbrain_unstable)]
         {
             self.waiting.clear();
             self.pings = super::pings::Pings::default();
         }
-        self.calls.forget();
+        self.calls.clear();
         out.set_timer(Timer::TakeOver, self.config.alive.1);
     }
 
@@ -440,11 +436,11 @@ impl Coordinator {
     /// It stays silent if the store has not answered for longer than the others wait for `Alive`. Without the store it cannot
     /// record anything, so another coordinator should take over.
     pub(super) fn send_alive(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
-        let Replica { role, silent_since, .. } = self.replica;
+        let Replication { role, silent_since, .. } = self.replication;
         if role != CoordinatorRole::InCharge {
             return;
         }
-        let epoch = self.replica.shared.epoch;
+        let epoch = self.replication.state.epoch;
         let (interval, (_, longest_wait)) = self.config.alive;
         if silent_since.is_none_or(|since| at.since(since) < longest_wait) {
             let others = self.config.coordinators.iter().filter(|&&other| other != self.config.id);
@@ -456,7 +452,7 @@ impl Coordinator {
     /// Handles the `Alive` message of another coordinator: this one steps back or delays its take-over, and refuses a job that it holds. A
     /// message of an earlier epoch is ignored.
     pub(super) fn handle_alive(&mut self, from: NodeId, epoch: u32, out: &mut impl Outbox<Coordinator>) {
-        let (role, known_epoch) = (self.replica.role, self.replica.shared.epoch);
+        let (role, known_epoch) = (self.replication.role, self.replication.state.epoch);
         if role == CoordinatorRole::Alone {
             return out.note(Note::NotForMe);
         }
@@ -467,10 +463,10 @@ impl Coordinator {
         match role {
             CoordinatorRole::Alone | CoordinatorRole::InCharge => self.stand_by(out),
             CoordinatorRole::Standby => out.set_timer(Timer::TakeOver, self.config.alive.1),
-            CoordinatorRole::TakingOver => self.replica.has_heard_alive = true,
+            CoordinatorRole::TakingOver => self.replication.has_heard_alive = true,
         }
-        self.replica.shared.epoch = epoch;
-        if self.replica.held.take().is_some() {
+        self.replication.state.epoch = epoch;
+        if self.replication.held_job.take().is_some() {
             refuse_job(out);
         }
     }
@@ -478,7 +474,7 @@ impl Coordinator {
     /// Returns the number and the submission time for the job that is being accepted. Replicated coordinators take both from the shared
     /// state; a coordinator that works alone uses its next number and `at`.
     pub(super) fn accepted_job_id_and_time(&self, at: Time) -> (JobId, Time) {
-        match &self.replica.shared.job {
+        match &self.replication.state.job {
             Some(kept) => (kept.id, kept.submitted_at),
             None => (JobId(self.journal.jobs.saturating_add(1)), at),
         }
@@ -487,8 +483,8 @@ impl Coordinator {
 
 /// Rebuilds the table of tasks of `job` from the progress that the store has `recorded`. The inputs are
 /// loaded already. New attempts get numbers above `attempt_base`.
-fn restore_job(job: Job, recorded: &SharedJob, attempt_base: u32, config: &Config) -> Running {
-    let mut running = Running::new(recorded.id, job, attempt_base, recorded.submitted_at);
+fn restore_job(job: Job, recorded: &ReplicatedJob, attempt_base: u32, config: &Config) -> TaskTable {
+    let mut running = TaskTable::new(recorded.id, job, attempt_base, recorded.submitted_at);
     running.view.stage = Stage::Map;
     // The tasks get empty counters, because the job's totals are restored below.
     for &(phase, number, worker, attempt) in &recorded.done {
@@ -496,7 +492,7 @@ fn restore_job(job: Job, recorded: &SharedJob, attempt_base: u32, config: &Confi
         running.complete(task, worker, attempt, &Counters::new(), config.rules);
     }
     // `lost` has each map whose output was lost, with the number of losses. Its counters must not be added again when it reruns.
-    recorded.lost.iter().for_each(|&(map, _)| running.has_counted(TaskId::map(map)));
+    recorded.lost.iter().for_each(|&(map, _)| running.mark_as_counted(TaskId::map(map)));
     running.view.loaded = running.view.job.map_tasks();
     running.view.lost = recorded.lost.iter().fold(0, |sum: u32, &(_, times)| sum.saturating_add(times));
     running.view.counters = Rc::new(recorded.counters.clone());
@@ -509,7 +505,7 @@ fn restore_job(job: Job, recorded: &SharedJob, attempt_base: u32, config: &Confi
             failure.message =
                 "the job failed under the previous coordinator: run it again to see the error".into();
         }
-        running.end(at, failed, &config.engine);
+        running.finish(at, failed, &config.engine);
     }
     running
 }

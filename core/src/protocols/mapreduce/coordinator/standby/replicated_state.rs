@@ -64,7 +64,7 @@ pub enum KvReply {
     TooLong,
 }
 
-pub(in crate::protocols::mapreduce) const STATE: &str = "mapreduce/state";
+pub(in crate::protocols::mapreduce) const STATE_KEY: &str = "mapreduce/state";
 
 /// Returns the key under which a job is stored without its texts. The texts are in the shared file system.
 pub(in crate::protocols::mapreduce) fn job_key(id: JobId) -> Rc<str> {
@@ -73,7 +73,7 @@ pub(in crate::protocols::mapreduce) fn job_key(id: JobId) -> Rc<str> {
 
 /// The state that all coordinators share. It is stored as JSON.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::protocols::mapreduce) struct Shared {
+pub(in crate::protocols::mapreduce) struct ReplicatedState {
     /// How often a coordinator has taken charge.
     pub(in crate::protocols::mapreduce) epoch: u32,
     /// How many jobs were ever accepted.
@@ -81,12 +81,12 @@ pub(in crate::protocols::mapreduce) struct Shared {
     /// The last job that was lost with its coordinator, until another job is accepted.
     pub(in crate::protocols::mapreduce) died: Option<JobId>,
     /// The job that is running, or the last job that ran.
-    pub(in crate::protocols::mapreduce) job: Option<SharedJob>,
+    pub(in crate::protocols::mapreduce) job: Option<ReplicatedJob>,
 }
 
 /// The part of a job's state that must survive its coordinator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::protocols::mapreduce) struct SharedJob {
+pub(in crate::protocols::mapreduce) struct ReplicatedJob {
     pub(in crate::protocols::mapreduce) id: JobId,
     /// When the job was accepted, by the clock of the coordinator in charge.
     pub(in crate::protocols::mapreduce) submitted_at: Time,
@@ -106,7 +106,7 @@ pub(in crate::protocols::mapreduce) struct SharedJob {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::protocols::mapreduce) enum Event {
     /// A job was submitted.
-    Claimed(Job),
+    Submitted(Job),
     /// Its inputs are in the shared file system.
     Loaded,
     /// A worker completed a task.
@@ -126,14 +126,14 @@ pub(in crate::protocols::mapreduce) struct Proposal {
     pub(in crate::protocols::mapreduce) is_applied: bool,
 }
 
-impl SharedJob {
+impl ReplicatedJob {
     /// Returns a job without completed tasks.
-    pub(in crate::protocols::mapreduce) fn new(id: JobId, submitted_at: Time) -> SharedJob {
-        SharedJob { id, submitted_at, ..SharedJob::default() }
+    pub(in crate::protocols::mapreduce) fn new(id: JobId, submitted_at: Time) -> ReplicatedJob {
+        ReplicatedJob { id, submitted_at, ..ReplicatedJob::default() }
     }
 }
 
-impl Shared {
+impl ReplicatedState {
     /// Returns the state that these events would give at the time `at`, as JSON for the store and as a value; `self` does not change.
     /// `reduces` is the number of reduce tasks of the running job.
     pub(in crate::protocols::mapreduce) fn after_events(
@@ -142,25 +142,25 @@ impl Shared {
         events: &[Proposal],
         reduces: u32,
         config: &Config,
-    ) -> (Rc<str>, Shared) {
-        let mut shared = self.clone();
-        events.iter().for_each(|proposal| shared.apply(at, &proposal.event, reduces, config));
-        (shared.text(), shared)
+    ) -> (Rc<str>, ReplicatedState) {
+        let mut state = self.clone();
+        events.iter().for_each(|proposal| state.apply(at, &proposal.event, reduces, config));
+        (state.to_json(), state)
     }
 
     /// Applies an event to the state; a job that has ended no longer changes. `reduces` is the number of reduce tasks of the running job,
     /// which ends when that many are completed.
     fn apply(&mut self, at: Time, event: &Event, reduces: u32, config: &Config) {
-        if let Event::Claimed(job) = event {
+        if let Event::Submitted(job) = event {
             self.jobs = self.jobs.saturating_add(1);
             self.died = None;
             let loaded = chain::first_job(&job.spec().app).is_some();
-            self.job = Some(SharedJob { loaded, ..SharedJob::new(JobId(self.jobs), at) });
+            self.job = Some(ReplicatedJob { loaded, ..ReplicatedJob::new(JobId(self.jobs), at) });
             return;
         }
         let Some(job) = self.job.as_mut().filter(|job| job.over_at.is_none()) else { return };
         match event {
-            Event::Claimed(_) => {}
+            Event::Submitted(_) => {}
             Event::Loaded => job.loaded = true,
             Event::Completed { worker, task, attempt, counters, .. } => {
                 // A later completion of a task replaces the earlier one in `done`.
@@ -199,12 +199,12 @@ impl Shared {
     }
 
     /// Returns this state as JSON, the form in which the store holds it.
-    pub(in crate::protocols::mapreduce) fn text(&self) -> Rc<str> {
+    pub(in crate::protocols::mapreduce) fn to_json(&self) -> Rc<str> {
         serde_json::to_string(self).unwrap_or_default().into()
     }
 
     /// Parses the stored text. Any client of the store can overwrite it, so a text that cannot be parsed gives the initial state.
-    pub(in crate::protocols::mapreduce) fn read(text: &str) -> Shared {
+    pub(in crate::protocols::mapreduce) fn from_json(text: &str) -> ReplicatedState {
         json::read(text).unwrap_or_default()
     }
 }
@@ -225,8 +225,8 @@ mod tests {
         };
         let mut counters = Counters::new();
         counters.add("a b\nc", 7);
-        let new = || SharedJob::new(JobId(4), Time(5));
-        let job = SharedJob {
+        let new = || ReplicatedJob::new(JobId(4), Time(5));
+        let job = ReplicatedJob {
             loaded: true,
             done: [(Phase::Map, 3, NodeId(9), 1_001), (Phase::Reduce, 0, NodeId(8), 1)].into(),
             counters,
@@ -237,15 +237,15 @@ mod tests {
         };
         for job in [None, Some(new()), Some(job)] {
             let died = job.is_none().then_some(JobId(4));
-            let shared = Shared { epoch: 2, jobs: 4, died, job };
-            assert_eq!(Shared::read(&shared.text()), shared);
+            let state = ReplicatedState { epoch: 2, jobs: 4, died, job };
+            assert_eq!(ReplicatedState::from_json(&state.to_json()), state);
         }
     }
 
     #[test]
     fn another_text_counts_as_no_state() {
         for text in ["", "whale", "[]", r#"{"epoch":"1"}"#] {
-            assert_eq!(Shared::read(text), Shared::default());
+            assert_eq!(ReplicatedState::from_json(text), ReplicatedState::default());
         }
     }
 }

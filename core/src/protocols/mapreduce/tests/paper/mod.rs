@@ -1,4 +1,5 @@
-//! Tests of scheduling as in the paper (`Config::paper`), and of the long polls that it needs.
+//! Tests of what the paper has and the lab lacks: its scheduling (`Config::paper`) with the long polls that
+//! it needs, chains of jobs, and ordered keys.
 
 mod long_polls;
 mod pings;
@@ -9,6 +10,10 @@ mod slots;
 mod replicas;
 mod fetching;
 mod jobs;
+#[cfg(feature = "modules")]
+mod chains;
+#[cfg(feature = "modules")]
+mod key_order;
 
 use super::*;
 use crate::protocols::mapreduce::locality::Racks;
@@ -18,7 +23,7 @@ const WORKERS: [NodeId; 3] = [W1, W2, W3];
 
 /// Returns the configuration for three workers in one rack. Each of them has every split, so maps are handed
 /// out in order.
-pub(super) fn paper() -> Config {
+fn paper() -> Config {
     paper_in(Racks::new(WORKERS.map(|worker| (worker, 0)).into()))
 }
 
@@ -72,7 +77,7 @@ impl Harness<Coordinator> {
     }
 
     #[track_caller]
-    pub(super) fn completes_reduce_tasks(&mut self, worker: NodeId, count: u32) {
+    fn completes_reduce_tasks(&mut self, worker: NodeId, count: u32) {
         for _ in 0..count {
             let reduce = self.hands_out_reduce(worker);
             self.hears_of(worker, &reduce, completed());

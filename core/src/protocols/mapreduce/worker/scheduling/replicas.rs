@@ -2,14 +2,14 @@
 
 use super::{State, Worker, WorkerContent, WorkerFile};
 use crate::node::{FileOp, Outbox};
-use crate::protocols::mapreduce::calls::Question;
+use crate::protocols::mapreduce::calls::Rpc;
 use crate::protocols::mapreduce::locality::{Locality, Replicas};
 use crate::protocols::mapreduce::{Bytes, File, FileName, FileOutcome, FileRequest, Note};
 use alloc::rc::Rc;
 
 impl Worker {
     /// Stores replicas in place of those of the previous job. A late message about an older job is ignored.
-    pub(super) fn keep_replicas(&mut self, replicas: Rc<Replicas>, out: &mut impl Outbox<Worker>) {
+    pub(super) fn store_replicas(&mut self, replicas: Rc<Replicas>, out: &mut impl Outbox<Worker>) {
         let Some(paper) = self.paper.as_mut().filter(|paper| paper.replicas.job <= replicas.job) else {
             return;
         };
@@ -50,7 +50,7 @@ impl Worker {
     }
 
     /// Continues a failed read at the next replica. Returns false if `request` did not go to a replica.
-    pub(super) fn leave_replica(&mut self, request: &FileRequest, out: &mut impl Outbox<Worker>) -> bool {
+    pub(super) fn try_next_replica(&mut self, request: &FileRequest, out: &mut impl Outbox<Worker>) -> bool {
         let FileRequest::Read { file: file @ FileName { file: File::Split(_), .. }, chunk } = *request else {
             return false;
         };
@@ -63,11 +63,7 @@ impl Worker {
             return false;
         }
         out.note(Note::ReplicaUnread);
-        self.calls.cancel(
-            &mut |question| matches!(question, Question::File(_, open) if open == request),
-            &self.config,
-            out,
-        );
+        self.calls.cancel(&mut |rpc| matches!(rpc, Rpc::File(_, open) if open == request), &self.config, out);
         self.choose_replica();
         self.request_chunk(file, chunk, out);
         true
@@ -75,14 +71,12 @@ impl Worker {
 
     /// Stops waiting for a replica whose worker the coordinator has marked as failed.
     pub(super) fn leave_dead_replica(&mut self, out: &mut impl Outbox<Worker>) {
-        let request = self.calls.open().find_map(|question| match question {
-            Question::File(to, request) if self.paper.as_ref()?.status.dead.contains(to) => {
-                Some(request.clone())
-            }
+        let request = self.calls.open().find_map(|rpc| match rpc {
+            Rpc::File(to, request) if self.paper.as_ref()?.status.dead.contains(to) => Some(request.clone()),
             _ => None,
         });
         if let Some(request) = request {
-            self.leave_replica(&request, out);
+            self.try_next_replica(&request, out);
         }
     }
 }

@@ -19,7 +19,7 @@ pub(super) struct Waiting {
 
 impl Coordinator {
     /// Records whether a slot waits after this answer to its request.
-    pub(super) fn record_answer(&mut self, at: Time, slot: Slot, call: Call, answer: &Answer) {
+    pub(super) fn record_long_poll(&mut self, at: Time, slot: Slot, call: Call, answer: &Answer) {
         if !self.config.long_poll || self.waiting.iter().any(|one| (one.slot, one.call) == (slot, call)) {
             return;
         }
@@ -41,7 +41,7 @@ impl Coordinator {
     }
 
     /// Returns true if a worker waits for a map, and has not missed its next poll.
-    pub(super) fn is_free(&self, at: Time, worker: NodeId) -> bool {
+    pub(super) fn is_waiting_for_map(&self, at: Time, worker: NodeId) -> bool {
         let slot = Slot { worker, for_reduce: false };
         let silence = self.config.poll.1 + self.config.retry.0;
         self.waiting.iter().any(|one| one.slot == slot && at.since(one.since) < silence)

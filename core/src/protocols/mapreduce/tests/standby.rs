@@ -3,7 +3,7 @@
 
 use super::simulator::worker;
 use super::*;
-use crate::protocols::mapreduce::replicated_state::{Shared, SharedJob};
+use crate::protocols::mapreduce::replicated_state::{ReplicatedJob, ReplicatedState};
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
 
 fn shared() -> Config {
@@ -127,10 +127,14 @@ fn whoever_took_charge_while_another_was_asking_keeps_it() {
         if says_so {
             harness.hear(OTHER, Message::Alive { epoch: 1 });
         }
-        harness.answered(KvReply::Value(Some(Shared { epoch: 1, ..Shared::default() }.text())));
+        harness.answered(KvReply::Value(Some(
+            ReplicatedState { epoch: 1, ..ReplicatedState::default() }.to_json(),
+        )));
         assert!(harness.kept().is_empty() && harness.node.view().seat == CoordinatorRole::Standby);
         harness.ring(Timer::TakeOver);
-        harness.answered(KvReply::Value(Some(Shared { epoch: 1, ..Shared::default() }.text())));
+        harness.answered(KvReply::Value(Some(
+            ReplicatedState { epoch: 1, ..ReplicatedState::default() }.to_json(),
+        )));
         assert!(matches!(harness.kept()[..], [KvRequest::Change { .. }]), "it has not been heard since");
     }
 }
@@ -289,8 +293,9 @@ fn a_job_that_died_while_it_was_loaded_is_told_dead_by_whoever_is_in_charge_unti
     let mut harness = Harness::<Coordinator>::new(&shared());
     harness.hear(OTHER, Message::Alive { epoch: 1 });
     harness.ring(Timer::TakeOver);
-    let begun = Shared { epoch: 1, jobs: 1, died: None, job: Some(SharedJob::new(JobId(1), Time(5))) };
-    harness.answered(KvReply::Value(Some(begun.text())));
+    let begun =
+        ReplicatedState { epoch: 1, jobs: 1, died: None, job: Some(ReplicatedJob::new(JobId(1), Time(5))) };
+    harness.answered(KvReply::Value(Some(begun.to_json())));
     let [KvRequest::Change { value, .. }] = &harness.kept()[..] else { panic!("it takes over") };
     let value = value.clone();
     harness.answered(KvReply::Done);
@@ -347,13 +352,13 @@ fn the_stores_silence_counts_from_its_last_answer_whatever_is_asked_meanwhile() 
 #[test]
 fn a_stored_job_that_a_client_has_overwritten_dies_with_its_coordinator() {
     let no_reduce_tasks = serde_json::to_string(&super::job(Program::WordCount, 0)).unwrap();
-    let job = SharedJob { loaded: true, ..SharedJob::new(JobId(1), Time(5)) };
-    let state = Shared { epoch: 1, jobs: 1, died: None, job: Some(job) };
+    let job = ReplicatedJob { loaded: true, ..ReplicatedJob::new(JobId(1), Time(5)) };
+    let state = ReplicatedState { epoch: 1, jobs: 1, died: None, job: Some(job) };
     for description in ["whale", &no_reduce_tasks] {
         let mut harness = Harness::<Coordinator>::new(&shared());
         harness.hear(OTHER, Message::Alive { epoch: 1 });
         harness.ring(Timer::TakeOver);
-        harness.answered(KvReply::Value(Some(state.text())));
+        harness.answered(KvReply::Value(Some(state.to_json())));
         harness.answered(KvReply::Value(Some(description.into())));
         harness.answered(KvReply::Done);
         assert_eq!(harness.node.view().died, Some(JobId(1)));

@@ -34,35 +34,35 @@ impl Paper {
 
 impl Worker {
     /// Handles an input in the slot that it is meant for.
-    pub(super) fn route(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
+    pub(super) fn route_to_slot(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
         self.enter_slot(self.is_for_reduce(&input));
         match input {
-            Input::Timer(Timer::ReduceRetry) => self.handle_in_slot(at, Input::Timer(Timer::Retry), out),
-            Input::Timer(Timer::ReduceWork) => self.work_done(out),
+            Input::Timer(Timer::ReduceRetry) => self.handle_input(at, Input::Timer(Timer::Retry), out),
+            Input::Timer(Timer::ReduceWork) => self.create_output_files(out),
             Input::Message { from, body: Message::Wake { call, .. } } => {
                 // The wake-up call may have overtaken the answer that there is no task.
-                if self.calls.question(call).is_some() {
+                if self.calls.get(call).is_some() {
                     self.calls.close(call, &self.config, out);
                     self.state = State::Waiting;
                 }
-                self.ask_if_idle(from, out);
+                self.request_task_if_idle(from, out);
             }
             Input::Message { from, body: Message::Ping(status) } => {
                 out.send(from, Message::Pong { incarnation: self.incarnation });
                 self.receive_status(status, out);
-                self.ask_if_idle(from, out);
+                self.request_task_if_idle(from, out);
                 self.enter_slot(false);
                 self.leave_dead_replica(out);
             }
             Input::Message { body: Message::MapOutputs(status), .. } => self.receive_status(status, out),
-            Input::Message { body: Message::Replicas(replicas), .. } => self.keep_replicas(replicas, out),
+            Input::Message { body: Message::Replicas(replicas), .. } => self.store_replicas(replicas, out),
             Input::Message {
                 from,
                 body: Message::File { call, request: FileRequest::Read { file, chunk } },
             } if let Some(outcome) = self.read_replica(file, chunk) => {
                 out.send(from, Message::FileReply { call, outcome })
             }
-            input => self.handle_in_slot(at, input, out),
+            input => self.handle_input(at, input, out),
         }
         self.enter_slot(false);
     }
@@ -86,7 +86,7 @@ impl Worker {
         };
         match *body {
             Message::Answer { call, .. } | Message::Reported { call } | Message::FileReply { call, .. } => {
-                self.paper.as_ref().is_some_and(|paper| paper.calls.question(call).is_some())
+                self.paper.as_ref().is_some_and(|paper| paper.calls.get(call).is_some())
             }
             Message::Wake { for_reduce, .. } => for_reduce,
             Message::Ping(_) | Message::MapOutputs(_) => true,
@@ -94,8 +94,8 @@ impl Worker {
         }
     }
 
-    fn ask_if_idle(&mut self, coordinator: NodeId, out: &mut impl Outbox<Worker>) {
-        self.calls.turn_to(coordinator, &self.config, out);
+    fn request_task_if_idle(&mut self, coordinator: NodeId, out: &mut impl Outbox<Worker>) {
+        self.calls.switch_coordinator(coordinator, &self.config, out);
         match self.state {
             State::Asking | State::Attempting(_) => {}
             State::Gone if !self.config.rules.has(Rule::AskAgain) => {}
@@ -103,7 +103,7 @@ impl Worker {
                 if !self.calls.for_reduce {
                     out.cancel_timer(Timer::Poll);
                 }
-                self.ask_for_a_task(out);
+                self.request_task(out);
             }
         }
     }

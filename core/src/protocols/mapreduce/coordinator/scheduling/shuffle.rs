@@ -1,7 +1,7 @@
 //! The early shuffle (§5.3): reduce tasks are handed out after the first map, and the coordinator tells them of each further one (§3.2).
 
 use super::Coordinator;
-use super::task_table::Running;
+use super::task_table::TaskTable;
 use crate::base::time::Time;
 use crate::node::{NodeId, Outbox};
 use crate::protocols::mapreduce::message::JobStatus;
@@ -17,13 +17,13 @@ pub(super) struct Shuffle {
 
 impl Coordinator {
     /// Returns an idle reduce task, or else one to back up.
-    pub(super) fn choose_reduce(&self, job: &Running, at: Time, worker: NodeId) -> Option<TaskId> {
+    pub(super) fn choose_reduce(&self, job: &TaskTable, at: Time, worker: NodeId) -> Option<TaskId> {
         let is_early = self.config.rules.has(Rule::EarlyShuffle) && job.view.maps_completed > 0;
         match job.idle.range(TaskId::reduce(0)..).next() {
             Some((&task, ())) => (is_early || job.view.stage == Stage::Reduce).then_some(task),
             // Waiting for maps does not make a reduce task a straggler, so its time counts from the last map.
             None if at.since(self.shuffle.at) < self.config.backup_after? => None,
-            None => job.next_backup(worker, Some(Phase::Reduce), at, &self.config),
+            None => job.next_backup_task(worker, Some(Phase::Reduce), at, &self.config),
         }
     }
 

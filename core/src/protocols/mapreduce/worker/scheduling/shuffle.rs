@@ -4,7 +4,7 @@ use super::attempt::{Attempt, Stage};
 use super::progress::map_read_by;
 use super::{State, Worker};
 use crate::node::Outbox;
-use crate::protocols::mapreduce::calls::Question;
+use crate::protocols::mapreduce::calls::Rpc;
 use crate::protocols::mapreduce::message::JobStatus;
 use alloc::rc::Rc;
 use core::cmp::Ordering;
@@ -28,10 +28,10 @@ impl Worker {
         let sources = match paper.status.job.cmp(&assignment.job) {
             Ordering::Less => return,
             Ordering::Equal => &paper.status.sources,
-            Ordering::Greater => return self.give_up(out),
+            Ordering::Greater => return self.abandon_attempt(out),
         };
-        let mut has_moved = |question: &Question| {
-            let moved = map_read_by(question)
+        let mut has_moved = |rpc: &Rpc| {
+            let moved = map_read_by(rpc)
                 .filter(|&map| sources.get(map as usize) != assignment.sources.get(map as usize));
             moved.inspect(|&map| reading.await_again(map)).is_some()
         };
@@ -49,7 +49,7 @@ impl Worker {
         paper.status = Rc::default();
         self.enter_slot(true);
         if let State::Attempting(Attempt { stage: Stage::Reading(_), .. }) = self.state {
-            self.give_up(out);
+            self.abandon_attempt(out);
         }
     }
 }

@@ -103,10 +103,12 @@ impl Store {
             FileRequest::Append { file, chunk, bytes } => self.append(file, chunk, bytes, out),
             FileRequest::Read { file, chunk } => self.read(file, chunk, out),
             FileRequest::Rename { moves } => self.rename(&moves, out),
-            FileRequest::RemoveTemporary { job } => self.remove_kind(job, File::FIRST_TEMPORARY, out),
+            FileRequest::RemoveTemporary { job } => {
+                self.remove_files_of_kind(job, File::FIRST_TEMPORARY, out)
+            }
             #[cfg(splitbrain_unstable)]
             FileRequest::RemoveIntermediate { job } => {
-                self.remove_kind(job, File::Intermediate { map: 0, reduce: 0 }, out)
+                self.remove_files_of_kind(job, File::Intermediate { map: 0, reduce: 0 }, out)
             }
         }
     }
@@ -212,7 +214,7 @@ impl Store {
     }
 
     /// Removes all files of a job that are of the same kind as `first`, the lowest name of that kind. A repeated request also succeeds.
-    fn remove_kind(&mut self, job: JobId, first: File, out: &mut impl Outbox<Store>) -> FileOutcome {
+    fn remove_files_of_kind(&mut self, job: JobId, first: File, out: &mut impl Outbox<Store>) -> FileOutcome {
         let all = self.view.files.range(FileName { job, file: first }..);
         let all =
             all.take_while(|(name, _)| name.job == job && discriminant(&name.file) == discriminant(&first));

@@ -1,9 +1,9 @@
 //! Tests of chains of jobs (§3.1): what each step reads, and how a coordinator gets from one step to the
 //! next.
 
-use super::simulator::{Simulator, Weather};
 use super::*;
 use crate::protocols::mapreduce::script::{self, Failure, FailureKind, Interpreter};
+use crate::protocols::mapreduce::tests::simulator::{Simulator, Weather};
 use crate::protocols::mapreduce::user_program::{Details, Position};
 
 /// A program of three steps, whose result depends on every input that a step can have:
@@ -88,7 +88,7 @@ fn chained() -> Config {
 }
 
 fn chained_as_in_the_paper() -> Config {
-    Config { engine: chained().engine, ..paper::paper() }
+    Config { engine: chained().engine, ..paper() }
 }
 
 fn position(program: &Program) -> Position {

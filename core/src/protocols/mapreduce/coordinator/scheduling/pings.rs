@@ -54,7 +54,7 @@ impl Coordinator {
         for worker in racks.workers() {
             if self.pings.health(worker).unanswered >= MAX_UNANSWERED
                 && !self.pings.dead.contains(&worker)
-                && self.resets_workers()
+                && self.may_reset_workers()
             {
                 out.note(Note::WorkerDead);
                 self.pings.dead.push(worker);
@@ -65,7 +65,7 @@ impl Coordinator {
     }
 
     /// Takes a worker's message as a sign of life. If it comes from a new process, the old one has failed.
-    pub(super) fn hear_from(
+    pub(super) fn record_sign_of_life(
         &mut self,
         at: Time,
         worker: NodeId,
@@ -82,7 +82,7 @@ impl Coordinator {
         let health = self.pings.health(worker);
         let has_restarted = (1..incarnation).contains(&health.incarnation);
         *health = Health { incarnation: incarnation.max(health.incarnation), unanswered: 0 };
-        if has_restarted && !self.pings.dead.contains(&worker) && self.resets_workers() {
+        if has_restarted && !self.pings.dead.contains(&worker) && self.may_reset_workers() {
             out.note(Note::WorkerRestarted);
             self.reset_worker(at, worker, out);
         }
@@ -96,12 +96,12 @@ impl Coordinator {
             && let Some(job) = self.job.as_mut().filter(|job| job.view.id == assignment.job)
             && (earlier.incarnation == call.incarnation || self.config.rules.has(Rule::ResetDeadWorkers))
         {
-            job.end_run(assignment.task, assignment.attempt);
+            job.end_attempt(assignment.task, assignment.attempt);
         }
     }
 
     /// Makes all maps that a worker has completed idle again.
-    pub(super) fn lose_maps_of(&mut self, at: Time, worker: NodeId, out: &mut impl Outbox<Coordinator>) {
+    pub(super) fn rerun_maps_of(&mut self, at: Time, worker: NodeId, out: &mut impl Outbox<Coordinator>) {
         let Some(job) = self.job.as_mut().filter(|_| self.config.rules.has(Rule::RerunLostMaps)) else {
             return;
         };
@@ -122,7 +122,7 @@ impl Coordinator {
         out.set_timer(Timer::Ping, (PING_INTERVAL, PING_INTERVAL));
     }
 
-    fn resets_workers(&self) -> bool {
+    fn may_reset_workers(&self) -> bool {
         self.config.rules.has(Rule::ResetDeadWorkers)
             && self.job.as_ref().is_some_and(|job| job.view.is_running())
     }
@@ -133,9 +133,9 @@ impl Coordinator {
             if let Some(run) =
                 job.view.task(task).into_iter().flat_map(Task::runs).find(|run| run.worker == worker)
             {
-                job.end_run(task, run.attempt);
+                job.end_attempt(task, run.attempt);
             }
         }
-        self.lose_maps_of(at, worker, out);
+        self.rerun_maps_of(at, worker, out);
     }
 }

@@ -1,7 +1,7 @@
 //! Locality (§3.4): the coordinator puts replicas of the splits on the workers, and gives each worker the map whose input is nearest.
 
 use super::Coordinator;
-use super::task_table::Running;
+use super::task_table::TaskTable;
 use crate::base::time::Time;
 use crate::node::{NodeId, Outbox};
 use crate::protocols::mapreduce::locality::{Locality, Racks, Replicas};
@@ -27,12 +27,12 @@ impl Coordinator {
 
     /// Returns the idle map whose input is nearest to a worker, or a map to back up if none is idle. A map is left to a free worker that
     /// has its split, because that worker is about to ask.
-    pub(super) fn choose_map(&self, job: &Running, at: Time, worker: NodeId) -> Option<TaskId> {
+    pub(super) fn choose_map(&self, job: &TaskTable, at: Time, worker: NodeId) -> Option<TaskId> {
         let racks = self.config.paper.as_ref().filter(|_| job.view.stage > Stage::Loading)?;
         let mut idle =
             job.idle.iter().map(|(&task, ())| task).take_while(|task| task.phase == Phase::Map).peekable();
         if idle.peek().is_none() {
-            return job.next_backup(worker, Some(Phase::Map), at, &self.config);
+            return job.next_backup_task(worker, Some(Phase::Map), at, &self.config);
         }
         let mut nearest = None;
         for task in idle {
@@ -41,7 +41,7 @@ impl Coordinator {
                 return Some(task);
             }
             if nearest.is_none_or(|(known, _)| locality < known)
-                && !holders.iter().any(|&holder| self.is_free(at, holder))
+                && !holders.iter().any(|&holder| self.is_waiting_for_map(at, holder))
             {
                 nearest = Some((locality, task));
             }
@@ -59,7 +59,7 @@ impl Coordinator {
     }
 
     /// Returns how near a map's input is to a worker, and the living workers that have it.
-    fn locate(&self, job: &Running, racks: &Racks, map: TaskId, worker: NodeId) -> (Locality, Vec<NodeId>) {
+    fn locate(&self, job: &TaskTable, racks: &Racks, map: TaskId, worker: NodeId) -> (Locality, Vec<NodeId>) {
         let mut holders = racks.holders(chain::split(&job.view.job.spec().app, job.view.id, map.number).file);
         holders.retain(|holder| !self.pings.dead.contains(holder));
         let nearest = holders.iter().map(|&holder| racks.locality(worker, holder)).min();

@@ -67,7 +67,7 @@ export function drawChart(canvas: HTMLCanvasElement, chart: Chart, painter: Pain
   const ink = blank(canvas, width, height);
   if (!ink) return;
   ink.textBaseline = "middle";
-  drawAxis(ink, chart);
+  drawTimeRuler(ink, chart);
 
   ink.save();
   clip(ink, 0, width, height - AXIS);
@@ -138,7 +138,8 @@ function drawNames(ink: CanvasRenderingContext2D, chart: Chart, first: number, l
   }
 }
 
-function drawAxis(ink: CanvasRenderingContext2D, chart: Chart): void {
+/** Draws the time axis below the lanes: a line with labelled ticks. */
+function drawTimeRuler(ink: CanvasRenderingContext2D, chart: Chart): void {
   const { from, to, width, height, theme, tick } = chart;
   const y = height - AXIS;
   ink.fillStyle = plain("line", theme);

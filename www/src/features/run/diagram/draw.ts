@@ -24,7 +24,7 @@ export function drawDiagram(ink: Ink, picture: Picture): void {
   ink.font = `11px ${FONT}`;
   picture.backdrop?.(ink, picture);
   drawGaps(ink, picture);
-  drawAxis(ink, picture);
+  drawTimeGrid(ink, picture);
   // `firstAt` is the index of the first event at or after a time. `counts` replaces `events` if there were too many to fetch.
   const eventsInView = events ? events.firstAt(scale.to) - events.firstAt(scale.from) : 0;
   if (picture.counts) drawCounts(ink, picture, picture.counts);
@@ -109,7 +109,7 @@ function drawGaps(ink: Ink, { scale, theme, axis }: Picture): void {
 }
 
 /** Draws the time axis: a grid line across all lanes at each tick, and the ticks' times. */
-function drawAxis(ink: Ink, { scale, theme, axis }: Picture): void {
+function drawTimeGrid(ink: Ink, { scale, theme, axis }: Picture): void {
   const inView = axis?.ticks(scale) ?? evenTicks(scale);
   const [start, end] = [across(scale, -0.5), across(scale, scale.lanes - 0.5)];
   const grid = inView.map(({ at }) => lineAcross(scale, Math.round(along(scale, at)) + 0.5));

@@ -23,7 +23,8 @@ export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void 
   const ink = blank(canvas, picture.width, picture.rows.height);
   if (!ink) return;
   ink.textBaseline = "middle";
-  drawAxis(ink, picture);
+  drawTrack(ink, picture);
+  drawTimeLabels(ink, picture);
   const hasLanes = picture.rows.height >= BARE;
   if (hasLanes) {
     drawNames(ink, picture);
@@ -155,19 +156,23 @@ function drawFuture(ink: Ink, { scale, rows, theme, now, known, hidden }: Pictur
     ink.fillText(hidden, (from + scale.right) / 2, rows.axis / 2 - 1);
 }
 
-/** Draws the axis as the track of a slider. A compressed axis is labelled at its knots unless the lanes name round times, and dotted where it leaves time out. */
-function drawAxis(ink: Ink, picture: Picture): void {
-  const { scale, rows, theme, now } = picture;
-  const here = xOf(scale, now);
-  const isCompressed = scale !== picture.whole;
+/** Draws the time axis as the track of a slider. It is dotted where a compressed axis leaves time out. */
+function drawTrack(ink: Ink, { scale, rows, theme, now, breaks }: Picture): void {
   ink.fillStyle = plain("line", theme);
   ink.fillRect(scale.left, rows.axis - 1.5, scale.right - scale.left, 3);
   ink.fillStyle = plain("accent", theme);
-  ink.fillRect(scale.left, rows.axis - 1.5, here - scale.left, 3);
+  ink.fillRect(scale.left, rows.axis - 1.5, xOf(scale, now) - scale.left, 3);
   ink.fillStyle = plain("card", theme);
-  for (const { from, to } of picture.breaks ?? [])
+  for (const { from, to } of breaks ?? [])
     for (let gap = xOf(scale, from) + 4; gap < xOf(scale, to ?? from) - 4; gap += 6)
       ink.fillRect(gap, rows.axis - 2, 3, 4);
+}
+
+/** Writes times below the track. A compressed axis is labelled at its knots, unless the lanes name round times. */
+function drawTimeLabels(ink: Ink, picture: Picture): void {
+  const { scale, rows, theme, now } = picture;
+  const here = xOf(scale, now);
+  const isCompressed = scale !== picture.whole;
   // On a phone the overview takes the place of the labels.
   if (isWindowed(picture) && rows.height - rows.axis < 20) return;
   ink.fillStyle = plain("soft", theme);

@@ -1,4 +1,5 @@
-// The tools for latency and throughput: concurrent requests, the settings that decide their cost, and the links to the experiments.
+// The tools for latency and throughput: concurrent requests, the settings that decide their cost, and the links to the
+// experiments.
 
 import { bytes } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -14,10 +15,16 @@ import "../run/setup/deployment.js";
 import { beforePaint } from "../../engine/clock.js";
 import { GROUPS } from "../run/setup/settings.js";
 
-/** The values are as large as in the measurements of the dissertation (§10.3). */
+/**
+ * The load of a client without concurrent requests. Its values are as large as in the measurements of the dissertation
+ * (§10.3).
+ */
 const NO_LOAD: Concurrent = { requests: 0, writes: 1000, valueBytes: 1024 };
 
-/** The page's usual threshold holds one such value, so the servers would do little but take snapshots. */
+/**
+ * Returns true if the snapshot threshold is too low for a load. The page's usual one holds one value, so the servers
+ * would do little but take snapshots.
+ */
 const snapshotsTooOften = ({ maxRaftState }: Config): boolean => !!maxRaftState && maxRaftState < 100_000;
 const SNAPSHOT_THRESHOLD = 20_000_000;
 
@@ -30,8 +37,16 @@ const EXPERIMENTS = {
 };
 
 const requestsInWords = (requests: number): string => (requests > 0 ? requests.toLocaleString("en") : "none");
-const mixInWords = (writes: number): string =>
-  writes === 0 ? "gets" : writes === 1000 ? "puts" : `${percent(writes)} puts`;
+
+/** Names a mix of requests by its writes per thousand. */
+function mixInWords(writes: number): string {
+  if (writes === 0) return "gets";
+  if (writes === 1000) return "puts";
+  return `${percent(writes)} puts`;
+}
+
+const drawExperimentLink = ([name, question]: [string, string]) =>
+  html`<li><a href="#experiment/${name}" title="Run this experiment">${question}</a></li>`;
 
 @customElement("sb-performance")
 export class Performance extends Panel {
@@ -84,11 +99,16 @@ export class Performance extends Panel {
   }
 
   override render() {
-    return html`<details @toggle=${this.#onToggle}><summary title="Put the service under load, in one data centre or across regions">Latency and throughput</summary>${this.isOpen ? this.#drawTools() : nothing}</details>`;
+    const tools = this.isOpen ? this.#drawTools() : nothing;
+    return html`<details @toggle=${this.#onToggle}><summary
+      title="Put the service under load, in one data centre or across regions">Latency and throughput</summary>${tools}</details>`;
   }
 
   #drawTools() {
     const { config } = this.view;
+    const { requests, writes } = this.#load;
+    const needsBatching = requests >= 100 && writes > 0 && !config.batching;
+
     return html`<fieldset ?disabled=${this.isSuspended}>
         ${
           config.service === "versions"
@@ -100,27 +120,34 @@ export class Performance extends Panel {
         }
         <p class="fine">These settings restart the run:</p>
         <sb-deployment .connection=${this.connection} .config=${config} .choose=${this.#restart}></sb-deployment>
-        <div class="row">${(["batching", "parallelWrite"] as const).map(
-          (
-            name,
-          ) => html`<label class="switch" title=${GROUPS.Raft[name].title}><input type="checkbox" role="switch" .checked=${live(config[name] ?? false)}
-            @change=${(event: Event) => this.#restart({ [name]: isChecked(event) })} />${GROUPS.Raft[name].label}</label>`,
-        )}</div>
-        ${this.#load.requests >= 100 && this.#load.writes > 0 && !config.batching ? html`<p class="fine hold">Without batching, each put queues for its own disk write.</p>` : nothing}
+        <div class="row">${this.#drawSwitch("batching")}${this.#drawSwitch("parallelWrite")}</div>
+        ${needsBatching ? html`<p class="fine hold">Without batching, each put queues for its own disk write.</p>` : nothing}
       </fieldset>
-      <ul aria-label="Experiments">${Object.entries(EXPERIMENTS).map(([name, text]) => html`<li><a href="#experiment/${name}" title="Run this experiment">${text}</a></li>`)}</ul>
+      <ul aria-label="Experiments">${Object.entries(EXPERIMENTS).map(drawExperimentLink)}</ul>
       <sb-model-limits></sb-model-limits>`;
+  }
+
+  #drawSwitch(name: "batching" | "parallelWrite") {
+    const { title, label } = GROUPS.Raft[name];
+    return html`<label class="switch" title=${title}><input type="checkbox" role="switch" .checked=${live(this.view.config[name] ?? false)}
+      @change=${(event: Event) => this.#restart({ [name]: isChecked(event) })} />${label}</label>`;
   }
 
   /** Draws a setting of the load. A shared run may have a value that is not among the `usual` ones. */
   #drawList(label: string, field: "requests" | "writes", usual: number[], inWords: (value: number) => string) {
-    const [load, { name, status }] = [this.#load, this.#source];
+    const load = this.#load;
     const values = [...new Set([...usual, load[field]])].sort((a, b) => a - b);
-    return html`<label class="row small" title=${status === "down" ? `${name} has crashed` : `${name} sends a new request for each answer`}>${label}
-      <select aria-label=${label} ?disabled=${status === "down" || (field === "writes" && load.requests === 0)}
-        @change=${(event: Event) => this.#setLoad({ ...load, [field]: Number(textOf(event)) })}>${values.map(
-          (value) => html`<option value=${value} .selected=${live(value === load[field])}>${inWords(value)}</option>`,
-        )}</select></label>`;
+    const options = values.map(
+      (value) => html`<option value=${value} .selected=${live(value === load[field])}>${inWords(value)}</option>`,
+    );
+
+    const { name, status } = this.#source;
+    const title = status === "down" ? `${name} has crashed` : `${name} sends a new request for each answer`;
+    const isDisabled = status === "down" || (field === "writes" && load.requests === 0);
+
+    return html`<label class="row small" title=${title}>${label}
+      <select aria-label=${label} ?disabled=${isDisabled}
+        @change=${(event: Event) => this.#setLoad({ ...load, [field]: Number(textOf(event)) })}>${options}</select></label>`;
   }
 
   async #onToggle({ newState }: ToggleEvent) {
@@ -133,10 +160,9 @@ export class Performance extends Panel {
   #setLoad(load: Concurrent) {
     const { name } = this.#source;
     this.#enqueue(async ({ config, frame }) => {
-      const action = keepOpen(
-        frame.nodes.findIndex((node) => node.name === name),
-        load,
-      );
+      const client = frame.nodes.findIndex((node) => node.name === name);
+      const action = keepOpen(client, load);
+
       if (load.requests > 0 && snapshotsTooOften(config)) await this.#open(config);
       await this.connection.act(action);
       this.connection.play();
@@ -147,6 +173,7 @@ export class Performance extends Panel {
   readonly #restart = (change: Partial<Config>) =>
     this.#enqueue(async ({ config, frame }) => {
       await this.#open({ ...config, ...change });
+
       // The clients are numbered after the servers.
       const added = (change.servers ?? config.servers) - config.servers;
       const nodes = frame.nodes.map((node) => ({ ...node, id: node.id + added }));

@@ -7,16 +7,21 @@ import type { Scene } from "../../model/places.js";
 import { inputChange } from "./input/choice.js";
 import { jobStateOf } from "./state.js";
 
-/** `section` is `example/NAME`. Returns the view to show. */
+/** Opens the example that `section` names as `example/NAME`. Returns the view to show. */
 export function openExample(connection: Connection, section: string): Scene {
   const name = section.replace("example/", "");
-  const [example, state] = [exampleNamed(name), jobStateOf(connection)];
-  const { program, input } = state.draft;
-  if (!example) connection.say(`There is no example “${cut(name, 60)}”. The Program menu lists all of them.`, "error");
+  const example = exampleNamed(name);
+  const state = jobStateOf(connection);
+  if (!example) {
+    connection.say(`There is no example “${cut(name, 60)}”. The Program menu lists all of them.`, "error");
+    return "flow";
+  }
+
   // After a reload, the user goes on with their own version.
-  else if (program !== "script" || input !== `exercise/${name}`) {
+  const hasOwnVersion = state.draft.program === "script" && state.draft.input === `exercise/${name}`;
+  if (!hasOwnVersion) {
     state.change(inputChange(example.sample, name));
     state.chooseProgram(name);
   }
-  return example?.group === "challenges" ? "program" : "flow";
+  return example.group === "challenges" ? "program" : "flow";
 }

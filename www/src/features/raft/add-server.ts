@@ -1,11 +1,12 @@
-// Adds a server to a running cluster. The nodes of a run are fixed when it begins, so a run without a spare server is replayed with one.
+// Adds a server to a running cluster. The nodes of a run are fixed when it begins, so a run without a spare server is
+// replayed with one.
 
 import type { Action, Config, Micros, NodeId } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { toggled, whyNoChange } from "../../model/members.js";
 import { nameIn, type View } from "../../model/view.js";
 
-/** The ring has no room for more. */
+/** The ring has no room for more servers than this. */
 const MAX_SERVERS = 9;
 /** The fields of actions that name nodes. */
 const NODE_FIELDS = ["node", "client", "from", "to", "groups"];
@@ -13,6 +14,8 @@ const NODE_FIELDS = ["node", "client", "from", "to", "groups"];
 const ANY_STEP = 2 ** 40;
 
 const serversIn = ({ servers, spares = 0 }: Config) => servers + spares;
+
+/** Returns a running server that is not a member. */
 const spareIn = ({ frame }: View) =>
   frame.nodes.find(
     ({ id, kind, status }) => kind === "server" && status === "up" && !frame.members.voters.includes(id),
@@ -31,24 +34,32 @@ export async function addServer(connection: Connection): Promise<void> {
   if (!before) return;
   const obstacle = whyNoServer(connection, before);
   if (obstacle) return connection.say(obstacle);
+
   const isReplayed = !spareIn(before);
   if (isReplayed) {
     connection.pause();
-    await connection.openScript(withSpare(await connection.script()), connection.programs);
+    const script = await connection.script();
+    await connection.openScript(withSpare(script), connection.programs);
   }
+
   const view = connection.view ?? before;
   const spare = spareIn(view)?.id;
   if (spare === undefined) return;
-  const late = whyNoChange(view);
-  if (!late) await connection.act(...toggled(view.frame, spare));
+
+  // The replay may end in another state, such as one without a leader.
+  const newObstacle = whyNoChange(view);
+  if (!newObstacle) await connection.act(...toggled(view.frame, spare));
   if (!connection.story) connection.play();
-  if (isReplayed)
-    connection.say(
-      `The run was replayed with ${nameIn(view.frame, spare)} as a spare, so its details may differ. ${late ?? ""}`,
-    );
+
+  if (isReplayed) {
+    const name = nameIn(view.frame, spare);
+    connection.say(`The run was replayed with ${name} as a spare, so its details may differ. ${newObstacle ?? ""}`);
+  }
 }
 
-/** Returns a saved run up to its saved moment, with one more spare server. The nodes after the servers move up by one. */
+/**
+ * Returns a saved run up to its saved moment, with one more spare server. The nodes after the servers move up by one.
+ */
 export function withSpare(script: string): string {
   const run = JSON.parse(script) as {
     config: Config;
@@ -56,20 +67,29 @@ export function withSpare(script: string): string {
     saved: { at: Micros; step: number };
   };
   const spare: NodeId = serversIn(run.config);
-  const moved = (id: unknown): unknown =>
-    Array.isArray(id) ? id.map(moved) : typeof id === "number" && id >= spare ? id + 1 : id;
-  const renumbered = (act: Action) =>
-    Object.fromEntries(
-      Object.entries(act).map(([field, value]) => [field, NODE_FIELDS.includes(field) ? moved(value) : value]),
-    );
+
+  // Messages get other numbers, so an action on one would hit another.
+  const kept = run.acts.filter(({ after, act }) => after < run.saved.step && act.do !== "flight");
   return JSON.stringify({
     ...run,
     config: { ...run.config, spares: (run.config.spares ?? 0) + 1 },
-    acts: run.acts
-      // Messages get other numbers, so an action on one would hit another.
-      .filter(({ after, act }) => after < run.saved.step && act.do !== "flight")
-      .map(({ at, act }) => ({ at, after: ANY_STEP, act: renumbered(act) })),
+    acts: kept.map(({ at, act }) => ({ at, after: ANY_STEP, act: renumbered(act, spare) })),
     saved: { at: run.saved.at, step: ANY_STEP },
     fingerprint: undefined,
   });
+}
+
+/** Returns an action that names the same nodes after a new one has taken the number `spare`. */
+function renumbered(action: Action, spare: NodeId) {
+  const fields = Object.entries(action).map(([field, value]) => [
+    field,
+    NODE_FIELDS.includes(field) ? movedUp(value, spare) : value,
+  ]);
+  return Object.fromEntries(fields);
+}
+
+/** Adds one to each node number from `spare` on. `nodes` is one number, or nested lists of them. */
+function movedUp(nodes: unknown, spare: NodeId): unknown {
+  if (Array.isArray(nodes)) return nodes.map((node) => movedUp(node, spare));
+  return typeof nodes === "number" && nodes >= spare ? nodes + 1 : nodes;
 }

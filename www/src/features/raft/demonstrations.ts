@@ -1,7 +1,8 @@
-// The demonstrations of Raft. Each conclusion is read from the run, so it also tells what goes wrong while a rule is off.
+// The demonstrations of Raft. Each conclusion is read from the run, so it also tells what goes wrong while a rule is
+// off.
 
 import { list } from "@splitbrain/shared/format.js";
-import type { Action, Frame, NodeId } from "splitbrain";
+import type { Action, Config, Frame, NodeId } from "splitbrain";
 import { CannotStage } from "../../engine/demonstrations/staging.js";
 import { calm, complete, elect, put } from "../key-value/demonstrations/cluster.js";
 import type { Demonstration, ServiceStaging } from "../key-value/demonstrations/staging.js";
@@ -13,6 +14,7 @@ const sizeOf = ({ scene }: ServiceStaging) => scene.frame.members.voters.length;
 const majorityOf = (staging: ServiceStaging) => Math.floor(sizeOf(staging) / 2) + 1;
 const termOf = (staging: ServiceStaging, id: NodeId) => staging.node(id).server?.term ?? 0;
 const leads = (staging: ServiceStaging, id: NodeId) => staging.node(id).server?.role === "leader";
+const isOff = ({ scene }: ServiceStaging, rule: string) => scene.frame.rulesOff.includes(rule);
 
 export const replication: Demonstration = {
   title: "Replicate a command",
@@ -26,20 +28,28 @@ export const replication: Demonstration = {
 
   *script(staging) {
     const { leader, followers, clients } = yield* calm(staging);
-    const write = yield* staging.send(clients[0], put(staging, "x", String(nextIndex(staging.scene.frame))));
+    const value = String(nextIndex(staging.scene.frame));
+    const write = yield* staging.send(clients[0], put(staging, "x", value));
     yield* staging.stepDone();
+
     const { index } = yield* staging.until(() => write().logged[0], "the command did not reach the leader");
     yield* staging.stepDone();
-    const holders = () => followers.filter((id) => (staging.node(id).server?.lastIndex ?? 0) >= index);
-    yield* staging.until(() => holders().length > 0, "no follower got the entry", "slow", leader);
+
+    const hasEntry = (id: NodeId) => (staging.node(id).server?.lastIndex ?? 0) >= index;
+    yield* staging.until(() => followers.some(hasEntry), "no follower got the entry", "slow", leader);
     yield* staging.stepDone();
+
     yield* staging.until(() => write().committed, "the entry was not committed", "slow", leader);
     yield* staging.stepDone();
+
     yield* staging.until(() => write().returned, "the client got no reply");
     const committed = `${staging.name(leader)} committed “${write().text}” at index ${index}`;
-    return staging.scene.frame.rulesOff.includes("majority-to-commit")
-      ? `${committed} without waiting for a majority, so a crash could have lost it.`
-      : `${committed} once ${majorityOf(staging)} of ${sizeOf(staging)} servers had stored it. Any majority that elects a later leader includes one of them.`;
+    if (isOff(staging, "majority-to-commit"))
+      return `${committed} without waiting for a majority, so a crash could have lost it.`;
+    return (
+      `${committed} once ${majorityOf(staging)} of ${sizeOf(staging)} servers had stored it. ` +
+      "Any majority that elects a later leader includes one of them."
+    );
   },
 };
 
@@ -59,26 +69,39 @@ export const twoLeaders: Demonstration = {
     const value = nextIndex(staging.scene.frame);
     // This write tells the first client who leads. Behind the partition it would search for a long time.
     yield* complete(staging, first, put(staging, "x", String(value)));
+
     const { leader, followers } = yield* calm(staging);
     const majority = followers.slice(-majorityOf(staging));
     const minority = [leader, ...followers.filter((id) => !majority.includes(id))];
-    const others = staging.scene.frame.nodes.map(({ id }) => id).filter((id) => id !== first && !minority.includes(id));
-    yield* staging.act({ do: "partition", groups: [[...minority, first], others] });
+    const cutOff = [...minority, first];
+    const others = staging.scene.frame.nodes.map(({ id }) => id).filter((id) => !cutOff.includes(id));
+    yield* staging.act({ do: "partition", groups: [cutOff, others] });
     yield* staging.stepDone();
-    const [toOld, toNew] = [put(staging, "x", String(value + 1)), put(staging, "x", String(value + 2))];
-    const stuck = yield* staging.send(first, toOld);
+
+    const toOldLeader = put(staging, "x", String(value + 1));
+    const toNewLeader = put(staging, "x", String(value + 2));
+    const stuck = yield* staging.send(first, toOldLeader);
     yield* staging.until(() => stuck().logged[0], "the write did not reach the old leader");
     yield* staging.stepDone();
+
     const successor = yield* elect(staging, majority);
     yield* staging.stepDone();
-    yield* complete(staging, second, toNew);
 
-    const [old, next] = [staging.name(leader), staging.name(successor)];
-    const done = `${next} committed x=${value + 2}`;
+    yield* complete(staging, second, toNewLeader);
+    const oldLeader = staging.name(leader);
+    const done = `${staging.name(successor)} committed x=${value + 2}`;
     if (stuck().committed)
-      return `${old} committed x=${value + 1} without a majority, and ${done} on the other side. The logs conflict, so one committed write will be lost.`;
+      return (
+        `${oldLeader} committed x=${value + 1} without a majority, and ${done} on the other side. ` +
+        "The logs conflict, so one committed write will be lost."
+      );
+
     const state = leads(staging, leader) ? "still thinks it is leader, but" : "has stepped down, and";
-    return `${done}. ${old} ${state} cannot commit x=${value + 1} with ${minority.length} of ${sizeOf(staging)} servers. Heal the network: that entry is overwritten, and ${staging.name(first)} retries.`;
+    return (
+      `${done}. ${oldLeader} ${state} cannot commit x=${value + 1} ` +
+      `with ${minority.length} of ${sizeOf(staging)} servers. ` +
+      `Heal the network: that entry is overwritten, and ${staging.name(first)} retries.`
+    );
   },
 };
 
@@ -93,50 +116,22 @@ export const splitVote: Demonstration = {
   rule: () => "one-vote-a-term",
 
   *script(staging) {
-    const { preVote, latency, diskLatency, electionTimeout } = staging.scene.config;
-    if (preVote) throw new CannotStage("with pre-votes, no election starts while the leader is alive");
+    const { config } = staging.scene;
+    if (config.preVote) throw new CannotStage("with pre-votes, no election starts while the leader is alive");
+
     const { leader, followers } = yield* calm(staging, 0);
-    const term = termOf(staging, leader) + 1;
-    const timeOut = () => staging.act(...followers.map((node): Action => ({ do: "fire", node, timer: "election" })));
-    yield* timeOut();
-    // The timers fire in the next steps.
-    yield { play: 1 };
-    // Under a lease, and after a change of members, a follower starts no election until it has missed the leader for a while.
-    const areLoyal = followers.every((id) => termOf(staging, id) < term);
-    // The leader's vote would decide between two candidates.
-    if (areLoyal || majorityOf(staging) <= 2) yield* staging.act({ do: "crash", node: leader });
-    if (areLoyal) {
-      yield* staging.until(() => staging.scene.frame.flights.length === 0, "messages kept arriving", "fast");
-      const by = 3 * electionTimeout[1];
-      yield* staging.act(...followers.map((node): Action => ({ do: "postpone", node, timer: "election", by })));
-      const missedAt = staging.scene.now + electionTimeout[1];
-      yield* staging.until(() => staging.scene.now > missedAt, "time stood still", "fast");
-      yield* timeOut();
-    }
+    const election: Election = { config, leader, followers, term: termOf(staging, leader) + 1 };
+    const { term } = election;
+    yield* timeOutTogether(staging, election);
     yield* staging.stepDone();
+
     const isAsking = () => staging.scene.frame.flights.some((flight) => flight.term === term);
     yield* staging.until(isAsking, "no candidate asked for votes");
     yield* staging.stepDone();
 
-    /** Waits for one round of votes, and returns the names of all who led meanwhile. */
-    function* count() {
-      const end = staging.scene.now + 2 * (latency[1] + 2 * diskLatency[1]);
-      const winners = new Set<string>();
-      yield* staging.until(
-        () => {
-          for (const id of [leader, ...followers])
-            if (leads(staging, id) && termOf(staging, id) >= term) winners.add(staging.name(id));
-          return staging.scene.now >= end;
-        },
-        "the election did not end",
-        "slow",
-        followers[0],
-      );
-      return [...winners].sort();
-    }
-    const winners = yield* count();
+    const winners = yield* countVotes(staging, election);
     if (winners.length > 1) {
-      const cause = staging.scene.frame.rulesOff.includes("one-vote-a-term")
+      const cause = isOff(staging, "one-vote-a-term")
         ? "servers voted for several candidates, so each got a majority"
         : "an election rule is off";
       return `${list(winners)} each won term ${term}, because ${cause}. They can now write different entries at the same index.`;
@@ -144,15 +139,71 @@ export const splitVote: Demonstration = {
     if (winners.length === 1) return `${winners[0]} won term ${term} before any other candidate could.`;
     yield* staging.stepDone();
 
-    yield* staging.until(() => followers.some((id) => termOf(staging, id) > term), "no candidate timed out");
+    const hasRetried = (id: NodeId) => termOf(staging, id) > term;
+    yield* staging.until(() => followers.some(hasRetried), "no candidate timed out");
     const split = `Nobody got ${majorityOf(staging)} votes in term ${term}`;
-    const isFixed = staging.scene.frame.rulesOff.includes("random-election-timeout");
-    if (isFixed && (yield* count()).length === 0)
-      return `${split}. With equal timeouts the candidates retried together and split the vote again. This can go on forever.`;
+    const areTimeoutsEqual = isOff(staging, "random-election-timeout");
+    if (areTimeoutsEqual) {
+      const laterWinners = yield* countVotes(staging, election);
+      if (laterWinners.length === 0)
+        return `${split}. With equal timeouts the candidates retried together and split the vote again. This can go on forever.`;
+    }
+
     const winner = yield* staging.until(() => staging.scene.frame.leader, "no candidate won", "slow", followers[0]);
-    return `${split}, because each server votes only once. ${isFixed ? "Luck" : "Random timeouts"} broke the tie: ${staging.name(winner)} won term ${termOf(staging, winner)}.`;
+    return (
+      `${split}, because each server votes only once. ${areTimeoutsEqual ? "Luck" : "Random timeouts"} broke the tie: ` +
+      `${staging.name(winner)} won term ${termOf(staging, winner)}.`
+    );
   },
 };
+
+/** An election for `term`, in which all `followers` of the last leader are candidates. */
+interface Election {
+  readonly config: Config;
+  readonly leader: NodeId;
+  readonly followers: readonly NodeId[];
+  readonly term: number;
+}
+
+/** Makes all followers start the election at the same moment. */
+function* timeOutTogether(staging: ServiceStaging, { config, leader, followers, term }: Election) {
+  const timeouts = followers.map((node): Action => ({ do: "fire", node, timer: "election" }));
+  yield* staging.act(...timeouts);
+  // The timers fire in the next steps.
+  yield { play: 1 };
+
+  // Under a lease, and after a change of members, a follower starts no election until it has missed the leader for a
+  // while.
+  const haveIgnoredTimeout = followers.every((id) => termOf(staging, id) < term);
+  // In a small cluster, the leader's vote would decide between two candidates.
+  if (haveIgnoredTimeout || majorityOf(staging) <= 2) yield* staging.act({ do: "crash", node: leader });
+  if (!haveIgnoredTimeout) return;
+
+  // The followers' own timers are held back until all of them have missed the leader for long enough.
+  yield* staging.until(() => staging.scene.frame.flights.length === 0, "messages kept arriving", "fast");
+  const [, longestTimeout] = config.electionTimeout;
+  const by = 3 * longestTimeout;
+  yield* staging.act(...followers.map((node): Action => ({ do: "postpone", node, timer: "election", by })));
+
+  const missedAt = staging.scene.now + longestTimeout;
+  yield* staging.until(() => staging.scene.now > missedAt, "time stood still", "fast");
+  yield* staging.act(...timeouts);
+}
+
+/** Waits for one round of votes, and returns the names of all servers that led meanwhile. */
+function* countVotes(staging: ServiceStaging, { config, leader, followers, term }: Election) {
+  const end = staging.scene.now + 2 * (config.latency[1] + 2 * config.diskLatency[1]);
+  const winners = new Set<string>();
+  const noteWinnersUntilEnd = () => {
+    for (const id of [leader, ...followers]) {
+      if (leads(staging, id) && termOf(staging, id) >= term) winners.add(staging.name(id));
+    }
+    return staging.scene.now >= end;
+  };
+
+  yield* staging.until(noteWinnersUntilEnd, "the election did not end", "slow", followers[0]);
+  return [...winners].sort();
+}
 
 export const handOver: Demonstration = {
   title: "Hand over leadership",
@@ -168,8 +219,10 @@ export const handOver: Demonstration = {
     const term = termOf(staging, leader);
     yield* staging.act({ do: "transfer", node: leader, to: next });
     yield* staging.stepDone();
+
     yield* staging.until(() => termOf(staging, next) > term, "the follower started no election", "slow", next);
     yield* staging.stepDone();
+
     yield* staging.until(() => leads(staging, next), "the follower lost the election", "slow", next);
     return `${staging.name(next)} took over from ${staging.name(leader)} in term ${termOf(staging, next)}, without waiting for an election timeout.`;
   },

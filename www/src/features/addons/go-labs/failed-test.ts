@@ -1,4 +1,5 @@
-// Takes the place of the cluster for a failure that has no saved run: the tasks of a job's workers, and the lines that the test has left.
+// Takes the place of the cluster for a failure that has no saved run: the tasks of a job's workers, and the lines that
+// the test has left.
 
 import type { Attempt } from "@splitbrain/go-host/mapreduce/trace.js";
 import { count, trim } from "@splitbrain/shared/format.js";
@@ -68,27 +69,24 @@ export class FailedTest extends Styled {
 
   override render() {
     const { task, cause, why, attempts = [], output } = this.finding;
-    const workers = [...new Set(attempts.map(({ worker }) => worker))].sort((a, b) =>
-      a.localeCompare(b, "en", { numeric: true }),
-    );
+    const workers = [...new Set(attempts.map(({ worker }) => worker))];
+    workers.sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+
     const words = this.filter.toLowerCase().match(/\S+/g) ?? [];
+    const hasAllWords = (line: string) => words.every((word) => line.toLowerCase().includes(word));
     const all = (output || why).split("\n");
-    const shown = all.filter((line) => words.every((word) => line.toLowerCase().includes(word)));
+    const shown = all.filter(hasAllWords);
     const onInput = (event: Event) => {
       this.filter = textOf(event);
     };
+
     return html`<div class="page" role="group" aria-label="The failed run" tabindex="0">
       <h1><span class="broken" aria-hidden="true">✕ </span>“${this.name}” fails with seed ${task.seed}: ${cause}.</h1>
       ${task.kind === "test" ? html`<p class="soft">It fails only on the course's network, and such a run cannot be replayed.</p>` : nothing}
       ${
         workers.length > 0
           ? html`<h2>Workers and their tasks</h2><table class="small" aria-label="Workers and their tasks"><tbody>
-            ${workers.map((name) =>
-              drawWorker(
-                name,
-                attempts.filter(({ worker }) => worker === name),
-              ),
-            )}</tbody></table>`
+            ${workers.map((name) => drawWorker(name, attempts))}</tbody></table>`
           : nothing
       }
       <h2>${task.kind === "job" ? "What happened, in order" : "Output"}</h2>
@@ -99,12 +97,18 @@ export class FailedTest extends Styled {
   }
 }
 
-const drawWorker = (name: string, attempts: readonly Attempt[]) =>
-  html`<tr><th scope="row">${name}</th><td>
-    ${attempts.length > MAX_TASKS ? html`<span class="soft">${count(attempts.length - MAX_TASKS, "earlier task")}</span>` : nothing}
+/** Draws the row of one worker, with its last attempts among `all`. */
+function drawWorker(name: string, all: readonly Attempt[]) {
+  const attempts = all.filter(({ worker }) => worker === name);
+  const omitted = attempts.length - MAX_TASKS;
+  return html`<tr><th scope="row">${name}</th><td>
+    ${omitted > 0 ? html`<span class="soft">${count(omitted, "earlier task")}</span>` : nothing}
     ${attempts.slice(-MAX_TASKS).map(drawAttempt)}</td></tr>`;
+}
 
-const drawAttempt = ({ phase, subjects, to, ending, stalls }: Attempt) =>
-  html`<span class=${ending === "reported" ? "" : "broken"}>
-    <b>${phase}</b> ${phase === "map" ? subjects[0]?.split("/").at(-1) : count(subjects.length, "key")}
+function drawAttempt({ phase, subjects, to, ending, stalls }: Attempt) {
+  const subject = phase === "map" ? subjects[0]?.split("/").at(-1) : count(subjects.length, "key");
+  return html`<span class=${ending === "reported" ? "" : "broken"}>
+    <b>${phase}</b> ${subject}
     <small>${stalls.length > 0 ? "stalled, " : ""}${ENDINGS[ending]} at ${trim(to / 1e6, 2)} s</small></span>`;
+}

@@ -10,10 +10,11 @@ import { listedAs } from "../../lessons/linked.js";
 
 export interface Answers extends DrawingAnswers {
   readonly rows: string;
-  /** Missing while the search runs. */
+  /** Whether Raft can produce the logs; undefined while the search runs. */
   readonly reachability?: Reachability;
 }
 
+/** The page that shows the answers. A story that is played from it leads back to its `address`. */
 interface Asker {
   readonly connection: Connection;
   readonly address: string;
@@ -23,6 +24,7 @@ interface Asker {
 const MAX_OPEN_STEPS = 4;
 const SAFETY = { safe: "Safe", "can-be-lost": "Can be lost", unknown: "Cannot tell" };
 
+/** Returns the log index of a column. The columns after the drawing's last one count on from it. */
 export const indexOf = ({ indexes }: Drawing, column: number): number =>
   indexes[column] ?? (indexes.at(-1) ?? 0) + column + 1 - indexes.length;
 
@@ -32,62 +34,81 @@ function playButton({ connection, address }: Asker, what: string, story: () => s
     @click=${() => play().catch((error) => connection.showError(error))}>Play</button>`;
 }
 
-export function drawWinners({ rows, drawing: { names }, candidacies, contradictions }: Answers, page: Asker) {
-  const winners = names.filter((_, row) => candidacies[row]?.wins);
+export function drawWinners(answers: Answers, page: Asker) {
+  const { drawing, candidacies } = answers;
+  const winners = drawing.names.filter((_, row) => candidacies[row]?.wins);
   return html`<section aria-label="Who can win?">
     <h2 aria-live="polite">Who can win? <b>${winners.length > 0 ? list(winners) : "Nobody: too few servers are running"}</b></h2>
-    <ul>${candidacies.map(({ wins, votes }, row) => {
-      const voters = names.filter((_, voter) => votes[voter]?.granted);
-      if (votes.length === 0) return nothing;
-      return html`<li><details><summary title="Show the reason for each vote"><b class=${wins ? "good" : ""}>${names[row]} ${wins ? "wins" : "loses"}</b>
-          with ${voters.length} of ${names.length} votes: ${voters.join(", ")}</summary>
-        ${votes.map(({ why }) => html`<p class="soft">${why}</p>`)}</details>
-        ${contradictions.length > 0 ? nothing : playButton(page, `the election of ${names[row]}`, () => extras.electionStory(rows, row))}</li>`;
-    })}</ul></section>`;
+    <ul>${candidacies.map((candidacy, row) => drawCandidacy(candidacy, row, answers, page))}</ul></section>`;
 }
 
-/** The safe entries are a prefix of some log. */
-export const countSafe = ({ entries }: Answers): number =>
-  (entries.findLast(({ safety }) => safety === "safe")?.columns[1] ?? -1) + 1;
+/** Draws how the election ends if the server in `row` is the candidate. */
+function drawCandidacy({ wins, votes }: Answers["candidacies"][number], row: number, answers: Answers, page: Asker) {
+  if (votes.length === 0) return nothing;
+  const { rows, drawing, contradictions } = answers;
+  const { names } = drawing;
+  const voters = names.filter((_, voter) => votes[voter]?.granted);
+  const story = () => extras.electionStory(rows, row);
+
+  return html`<li><details><summary title="Show the reason for each vote"><b class=${wins ? "good" : ""}>${names[row]} ${wins ? "wins" : "loses"}</b>
+          with ${voters.length} of ${names.length} votes: ${voters.join(", ")}</summary>
+        ${votes.map(({ why }) => html`<p class="soft">${why}</p>`)}</details>
+        ${contradictions.length > 0 ? nothing : playButton(page, `the election of ${names[row]}`, story)}</li>`;
+}
+
+const lastSafeIn = ({ entries }: Answers) => entries.findLast(({ safety }) => safety === "safe");
+
+/** Returns the number of safe entries. They are a prefix of some log. */
+export function countSafe(answers: Answers): number {
+  const lastSafe = lastSafeIn(answers);
+  return lastSafe ? lastSafe.columns[1] + 1 : 0;
+}
 
 export function drawSafety(answers: Answers, page: Asker) {
   const { rows, drawing, entries, contradictions } = answers;
-  const nameOf = ({ term, columns }: EntryVerdict) =>
-    `index ${[...new Set(columns)].map((column) => indexOf(drawing, column)).join("–")} of term ${term}`;
-  const lastSafe = entries.findLast(({ safety }) => safety === "safe");
+  const lastSafe = lastSafeIn(answers);
+  const notSafe = entries.filter(({ safety }) => safety !== "safe");
+
   const upTo = lastSafe && `index ${indexOf(drawing, lastSafe.columns[1])} of term ${lastSafe.term}`;
-  const none =
-    entries.some(({ safety }) => safety === "unknown") || contradictions.length > 0 ? SAFETY.unknown : "None";
-  const drawEntry = (
-    entry: EntryVerdict,
-  ) => html`<li><p><b class=${entry === lastSafe ? "good" : "hold"}>${SAFETY[entry.safety]}:</b>
-      ${entry === lastSafe ? `${upTo}, and all before it in the same log` : nameOf(entry)}. <span class="soft">${entry.why}</span></p>
-    ${entry.safety === "can-be-lost" ? playButton(page, `the loss of ${nameOf(entry)}`, () => extras.lossStory(rows, entry.term, entry.columns[0])) : nothing}</li>`;
+  const isUndecided = entries.some(({ safety }) => safety === "unknown") || contradictions.length > 0;
+  const withoutSafeEntries = isUndecided ? SAFETY.unknown : "None";
+
+  const drawEntry = (entry: EntryVerdict) => {
+    const name = nameOf(entry, drawing);
+    const story = () => extras.lossStory(rows, entry.term, entry.columns[0]);
+    return html`<li><p><b class=${entry === lastSafe ? "good" : "hold"}>${SAFETY[entry.safety]}:</b>
+      ${entry === lastSafe ? `${upTo}, and all before it in the same log` : name}. <span class="soft">${entry.why}</span></p>
+    ${entry.safety === "can-be-lost" ? playButton(page, `the loss of ${name}`, story) : nothing}</li>`;
+  };
+
   return html`<section aria-label="Which entries are safe?">
-    <h2 aria-live="polite">Which entries are safe? <b>${upTo ? `Up to ${upTo}` : none}</b></h2>
+    <h2 aria-live="polite">Which entries are safe? <b>${upTo ? `Up to ${upTo}` : withoutSafeEntries}</b></h2>
     ${contradictions.length > 0 ? html`<p class="soft">Raft guarantees nothing in a state that breaks its rules.</p>` : nothing}
-    <ul>${lastSafe ? drawEntry(lastSafe) : nothing}${entries.filter(({ safety }) => safety !== "safe").map(drawEntry)}</ul></section>`;
+    <ul>${lastSafe ? drawEntry(lastSafe) : nothing}${notSafe.map(drawEntry)}</ul></section>`;
 }
 
-export function drawReachability({ reachability: found }: Answers, page: Asker) {
-  const draw = (
-    verdict: string,
-    details: unknown,
-    play: unknown = nothing,
-  ) => html`<section aria-label="Can this state arise?">
+/** Names the entries of a verdict: `index 4 of term 2`, or `index 4–6 of term 2`. */
+function nameOf({ term, columns }: EntryVerdict, drawing: Drawing): string {
+  const indexes = [...new Set(columns)].map((column) => indexOf(drawing, column));
+  return `index ${indexes.join("–")} of term ${term}`;
+}
+
+export function drawReachability({ reachability }: Answers, page: Asker) {
+  if (!reachability) return drawCanArise("", html`<progress aria-label="Searching for a run"></progress>`);
+  if (reachability.verdict === "not-found") return drawCanArise("No run found", html`<p>${reachability.why}</p>`);
+  if (reachability.verdict === "impossible") {
+    const reasons = reachability.reasons.map(({ rule, why }) => html`<p><b class="broken">${rule}.</b> ${why}</p>`);
+    return drawCanArise("No", reasons);
+  }
+
+  const { steps, story } = reachability;
+  const details = html`<details ?open=${steps.length <= MAX_OPEN_STEPS}><summary>One way from empty logs to these</summary>
+    ${steps.map((step) => html`<p class="soft">${step}</p>`)}</details>`;
+  const play = playButton(page, "the run from empty logs", () => story);
+  return drawCanArise("Yes", details, play);
+}
+
+function drawCanArise(verdict: string, details: unknown, play: unknown = nothing) {
+  return html`<section aria-label="Can this state arise?">
     <div class="row"><h2 aria-live="polite">Can this state arise? <b>${verdict}</b></h2>${play}</div>${details}</section>`;
-  if (!found) return draw("", html`<progress aria-label="Searching for a run"></progress>`);
-  if (found.verdict === "not-found") return draw("No run found", html`<p>${found.why}</p>`);
-  if (found.verdict === "impossible")
-    return draw(
-      "No",
-      found.reasons.map(({ rule, why }) => html`<p><b class="broken">${rule}.</b> ${why}</p>`),
-    );
-  const steps = html`<details ?open=${found.steps.length <= MAX_OPEN_STEPS}><summary>One way from empty logs to these</summary>
-    ${found.steps.map((step) => html`<p class="soft">${step}</p>`)}</details>`;
-  return draw(
-    "Yes",
-    steps,
-    playButton(page, "the run from empty logs", () => found.story),
-  );
 }

@@ -30,7 +30,7 @@ export class DrawingPage extends Connected {
   @property({ attribute: false }) run: Connection | null = null;
   /** The rows of a link, encoded as a query's value. */
   @property() section = "";
-  /** Those of the last rows that could be read. */
+  /** The answers about the last rows that could be read. */
   @state() private answers: Answers | null = null;
   @state() private error = "";
   @state() private copied: unknown = nothing;
@@ -122,13 +122,18 @@ export class DrawingPage extends Connected {
 
   override render() {
     const { answers, error, connection } = this;
+    const asker = { connection, address: PLACES.drawing.address };
+    const sections = answers
+      ? [drawReachability, drawWinners, drawSafety].map((draw) => draw(answers, asker))
+      : nothing;
+    const takeMoment = html`<button title="Draws the moment at which you left the run" @click=${this.#takeMoment}>Use the open run</button>`;
     return html`<article>
       <section class="input">
         <div class="row small"><h1>Ask about logs</h1>
           <select aria-label="Figure of the paper" @change=${(event: Event) => draft.replace(textOf(event))}>
             <option disabled .selected=${live(!Object.values(PRESETS).includes(draft.text))}>Your own logs</option>
             ${Object.entries(PRESETS).map(([name, rows]) => html`<option value=${rows} .selected=${live(rows === draft.text)}>${name}</option>`)}</select>
-          ${this.run?.view?.config.servers ? html`<button title="Draws the moment at which you left the run" @click=${this.#takeMoment}>Use the open run</button>` : nothing}</div>
+          ${this.run?.view?.config.servers ? takeMoment : nothing}</div>
         <div ?inert=${Boolean(error)} @paste=${this.#onPaste}>${answers ? drawGrid(answers.drawing, answers, this.#edit) : nothing}</div>
         <label class="field">Each number is a term, and solid entries are safe. Edit a cell, or paste one row per server:
           <textarea class="mono" rows="7" wrap="off" spellcheck="false" autocapitalize="off" aria-label="Rows" aria-invalid=${Boolean(error)}
@@ -137,7 +142,8 @@ export class DrawingPage extends Connected {
         ${
           error
             ? html`<p class="hold" role="alert">${error}</p>`
-            : html`<p class="fine">A row can end with <code>leader</code>, <code>crashed</code>, <code>term 3</code>, <code>vote S2</code> or <code>commit 2</code>.<br />
+            : html`<p class="fine"
+                >A row can end with <code>leader</code>, <code>crashed</code>, <code>term 3</code>, <code>vote S2</code> or <code>commit 2</code>.<br />
                 <b>Assumed:</b> ${answers?.assumptions.join(" ")}</p>`
         }
         <sb-draft-status .draft=${draft} file="logs.txt" @restore=${(event: CustomEvent<string>) => draft.replace(event.detail)}></sb-draft-status>
@@ -145,7 +151,7 @@ export class DrawingPage extends Connected {
           <button class="primary" ?disabled=${Boolean(error) || answers?.contradictions.length !== 0} @click=${this.#start}>Start from these logs</button>
           <button @click=${this.#copyLink}>Copy link</button><span class="fine" role="status">${this.copied}</span></div>
       </section>
-      <div class="answers" ?inert=${answers?.rows !== draft.text}>${answers ? [drawReachability, drawWinners, drawSafety].map((draw) => draw(answers, { connection, address: PLACES.drawing.address })) : nothing}</div>
+      <div class="answers" ?inert=${answers?.rows !== draft.text}>${sections}</div>
     </article>`;
   }
 }

@@ -10,6 +10,7 @@ import { type Answers, countSafe, drawReachability, drawSafety, drawWinners } fr
 import { drawGrid } from "./grid.js";
 import { drawingStyle } from "./style.js";
 
+/** One of the three kinds of exercise. */
 interface Kind {
   readonly question: string;
   readonly input: "checkbox" | "radio";
@@ -26,11 +27,11 @@ const WINNERS: Kind = {
 const SAFETY: Kind = {
   question: "What is the highest index with an entry that can no longer be lost?",
   input: "radio",
-  choices: (answers) =>
-    Array.from({ length: Math.max(...answers.drawing.servers.map(({ log }) => log.length)) + 1 }, (_, index) => [
-      String(index || "None"),
-      index === countSafe(answers),
-    ]),
+  choices: (answers) => {
+    const longest = Math.max(...answers.drawing.servers.map(({ log }) => log.length));
+    const lastSafe = countSafe(answers);
+    return Array.from({ length: longest + 1 }, (_, index) => [String(index || "None"), index === lastSafe]);
+  },
   explain: drawSafety,
 };
 const REACHABILITY: Kind = {
@@ -49,6 +50,7 @@ export class Practice extends Connected {
 
   @property() section = "";
   @state() private answers: Answers | null = null;
+  /** Whether the user's answer was right; null until it is checked. */
   @state() private isRight: boolean | null = null;
 
   get #seed(): number {
@@ -64,10 +66,15 @@ export class Practice extends Connected {
   }
 
   async #generate(seed: number): Promise<void> {
-    [this.answers, this.isRight] = [null, null];
+    this.answers = null;
+    this.isRight = null;
+
     const rows = await extras.rowsOfExercise(seed, this.#kind === REACHABILITY);
-    const answers = { rows, ...(await extras.askAboutLogs(rows)), reachability: await extras.canArise(rows) };
-    if (seed === this.#seed) this.answers = answers;
+    const answers = await extras.askAboutLogs(rows);
+    const reachability = await extras.canArise(rows);
+
+    // The user may have gone to another exercise meanwhile.
+    if (seed === this.#seed) this.answers = { rows, ...answers, reachability };
   }
 
   override render() {
@@ -83,19 +90,23 @@ export class Practice extends Connected {
       ([label]) =>
         html`<label class="switch"><input type=${input} name="choice" value=${label} ?required=${input === "radio"} />${label}</label>`,
     );
+
+    const isChecked = isRight !== null;
+    const verdict = isRight ? "Correct." : "Not quite.";
+    const asker = { connection: this.connection, address: `${PLACES.practice.address}/${this.#seed}` };
     return html`<article class="practice">
       <section class="input">
         <div class="row"><h1>Exercise ${this.#seed}</h1><a href=${PLACES.drawing.address}>Ask about your own logs</a></div>
         <p class="soft">Each number is the term of an entry. All five servers are running, and there is no leader.</p>
-        ${answers ? drawGrid(answers.drawing, isRight === null ? null : answers) : html`<progress aria-label="Generating the exercise"></progress>`}
+        ${answers ? drawGrid(answers.drawing, isChecked ? answers : null) : html`<progress aria-label="Generating the exercise"></progress>`}
         <form @submit=${check}>
           <fieldset class="row"><legend>${question}</legend>${keyed(answers, fields)}</fieldset>
           <div class="row"><button class="primary" ?disabled=${!answers}>Check</button>
-            <p role="status" class=${isRight ? "good" : "hold"}><b>${isRight === null ? "" : isRight ? "Correct." : "Not quite."}</b></p>
+            <p role="status" class=${isRight ? "good" : "hold"}><b>${isChecked ? verdict : ""}</b></p>
             <a href="${PLACES.practice.address}/${this.#seed + 1}">Next exercise</a></div>
         </form>
       </section>
-      <div class="answers">${answers && isRight !== null ? explain(answers, { connection: this.connection, address: `${PLACES.practice.address}/${this.#seed}` }) : nothing}</div>
+      <div class="answers">${answers && isChecked ? explain(answers, asker) : nothing}</div>
     </article>`;
   }
 }

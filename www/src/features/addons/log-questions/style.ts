@@ -4,7 +4,15 @@ import { logCellStyle } from "../../../ui/log-cell.js";
 export const drawingStyle = css`
   ${logCellStyle}
   :host { container-type: inline-size; font-size: 13px; }
-  article { display: grid; grid-template-columns: minmax(0, 6fr) minmax(0, 7fr); gap: 12px; align-items: start; max-width: 1440px; margin: 0 auto; padding: 12px; }
+  article {
+    display: grid;
+    grid-template-columns: minmax(0, 6fr) minmax(0, 7fr);
+    gap: 12px;
+    align-items: start;
+    max-width: 1440px;
+    margin: 0 auto;
+    padding: 12px;
+  }
   article.practice { grid-template-columns: minmax(0, 1fr); max-width: 720px; }
   section { padding: 12px 16px; background: var(--card); border: 1px solid var(--line); border-radius: 12px; }
   .input, .answers { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; }

@@ -10,11 +10,12 @@ import { Connected } from "../../../ui/panel.js";
 
 const PARTS = ["network", "disk", "waiting"] as const;
 
-export const drawOperationTime = ({ returned }: Way, connection: Connection, { opened, frame, config }: View) =>
-  // To replay a user's own program can take seconds.
-  returned && !config.program
-    ? html`<sb-operation-time .connection=${connection} .step=${returned.step} .course=${`${opened} ${frame.moment.branch}`}></sb-operation-time>`
-    : nothing;
+export function drawOperationTime({ returned }: Way, connection: Connection, { opened, frame, config }: View) {
+  // The engine replays the operation to time it, which can take seconds with a user's own program.
+  if (!returned || config.program) return nothing;
+  const course = `${opened} ${frame.moment.branch}`;
+  return html`<sb-operation-time .connection=${connection} .step=${returned.step} .course=${course}></sb-operation-time>`;
+}
 
 @customElement("sb-operation-time")
 export class OperationTime extends Connected {
@@ -60,7 +61,7 @@ export class OperationTime extends Connected {
 
   /** The step in which the client got the answer. */
   @property({ attribute: false }) step = 0;
-  /** Names the run and the branch of that step. */
+  /** The run and the branch of `step`. When they change, the time is asked for again. */
   @property({ attribute: false }) course = "";
   @state() private time: Readonly<Record<(typeof PARTS)[number], Micros>> | null = null;
 
@@ -78,12 +79,16 @@ export class OperationTime extends Connected {
   override render() {
     const { time } = this;
     if (!time) return nothing;
-    const before = (end: number): Micros => PARTS.slice(0, end).reduce((sum, part) => sum + time[part], 0);
-    const total = before(PARTS.length);
-    return html`<div role="group" aria-label="Latency of the operation" title="The messages and disk writes that led to the answer. Waiting is the rest: queues, timeouts and elections">
-      <b>${span(total)}</b>${PARTS.map((part) => html` <span class=${part}>${part} ${time[part] > 0 ? span(time[part]) : 0}</span>`)}
-      <svg viewBox="0 0 ${Math.max(1, total)} 1" preserveAspectRatio="none" aria-hidden="true">${PARTS.map(
-        (part, i) => svg`<rect class=${part} x=${before(i)} width=${time[part]} height="1" />`,
-      )}</svg></div>`;
+    const sumOfFirst = (parts: number): Micros => PARTS.slice(0, parts).reduce((sum, part) => sum + time[part], 0);
+    const total = sumOfFirst(PARTS.length);
+
+    const labels = PARTS.map(
+      (part) => html` <span class=${part}>${part} ${time[part] > 0 ? span(time[part]) : 0}</span>`,
+    );
+    const bars = PARTS.map((part, i) => svg`<rect class=${part} x=${sumOfFirst(i)} width=${time[part]} height="1" />`);
+    return html`<div role="group" aria-label="Latency of the operation"
+      title="The messages and disk writes that led to the answer. Waiting is the rest: queues, timeouts and elections">
+      <b>${span(total)}</b>${labels}
+      <svg viewBox="0 0 ${Math.max(1, total)} 1" preserveAspectRatio="none" aria-hidden="true">${bars}</svg></div>`;
   }
 }

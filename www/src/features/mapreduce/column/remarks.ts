@@ -11,7 +11,7 @@ import { JobStateController } from "../state.js";
 
 interface Remarks {
   readonly notes: readonly string[];
-  /** Null if the challenge is solved, and absent if there is none. */
+  /** What is wrong with the output; null if the challenge is solved, and absent if there is no challenge. */
   readonly wrong?: string | null;
 }
 
@@ -34,8 +34,10 @@ export class JobRemarks extends Panel {
   override render() {
     const { state } = this.#job;
     const { job } = this.view.frame;
-    if (!job?.code || job.equal === null || state.changedSince(job) || state.submission.kind === "preparing")
-      return nothing;
+    if (!job?.code || job.equal === null) return nothing;
+    const isOutdated = state.changedSince(job) || state.submission.kind === "preparing";
+    if (isOutdated) return nothing;
+
     this.#answer.update(state.draft.input, null, () => this.#ask(state.draft.input));
     const { notes = [], wrong } = this.#answer.value ?? {};
     return html`${wrong === null ? html`<p class="good" role="status"><b>✓ Solved.</b> Every record is right.</p>` : nothing}
@@ -49,7 +51,9 @@ export class JobRemarks extends Panel {
     const challenge = exerciseOf(input)?.challenge;
     const output = challenge && (await connection.jobOutput());
     if (!output) return { notes };
-    const wrong = firstWrongRecord(output.files.map(({ text }) => text).join(""), challenge.expected);
+
+    const records = output.files.map(({ text }) => text).join("");
+    const wrong = firstWrongRecord(records, challenge.expected);
     if (wrong === null) finish(input, null);
     return { notes, wrong };
   }

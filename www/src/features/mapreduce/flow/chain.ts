@@ -1,4 +1,5 @@
-// The steps and rounds of a program, above the data flow of one of them. Each round has a bar for a counter, and choosing it goes to its end.
+// The steps and rounds of a program, above the data flow of one of them. Each round has a bar for a counter, and
+// choosing it goes to its end.
 
 import { titleOf } from "@splitbrain/shared/jobs/chain.js";
 import { css, html, nothing } from "lit";
@@ -8,6 +9,22 @@ import type { Micros } from "splitbrain";
 import type { Chain, ChainJob } from "../../../model/job.js";
 import { textOf } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
+
+/** A chain of jobs as it was at the time `at`. */
+interface SeenChain {
+  /** Identifies the run, the branch and the first job. */
+  readonly key: string;
+  readonly at: Micros;
+  readonly chain: Chain;
+  readonly isDone: boolean;
+}
+
+/** The counter whose values are drawn as bars. */
+interface Plot {
+  /** The counter's name; undefined if the program has no counters. */
+  readonly counter: string | undefined;
+  readonly highest: number;
+}
 
 @customElement("sb-job-chain")
 export class JobChain extends Panel {
@@ -92,37 +109,67 @@ export class JobChain extends Panel {
 
   @state() private chosenCounter = "";
   /** The chain at the latest moment that was seen, so that a rewind keeps the later rounds. */
-  #furthest: { readonly key: string; readonly at: Micros; readonly chain: Chain; readonly isDone: boolean } | null =
-    null;
+  #furthest: SeenChain | null = null;
+  /** The job and its phase for which the list was last scrolled. */
   #revealed = "";
 
   override render() {
-    const { opened, frame, flow, now } = this.view;
-    if (!flow?.job?.chain) return nothing;
-    const key = `${opened} ${frame.moment.branch} ${flow.job.chain.jobs[0]?.submittedAt}`;
-    if (this.#furthest?.key !== key || (now >= this.#furthest.at && !this.#furthest.isDone))
-      this.#furthest = { key, at: now, chain: flow.job.chain, isDone: flow.job.doneAt !== null };
-    const { chain, at, isDone } = this.#furthest;
-    const names = [...new Set(chain.jobs.flatMap(({ counters }) => counters?.map(({ name }) => name) ?? []))];
+    const seen = this.#updateFurthest();
+    if (!seen) return nothing;
+    const { chain, isDone } = seen;
+
+    const counters = chain.jobs.flatMap((job) => job.counters ?? []);
+    const names = [...new Set(counters.map(({ name }) => name))];
     const counter = names.includes(this.chosenCounter) ? this.chosenCounter : names[0];
-    const valueIn = ({ counters }: ChainJob) => counters?.find(({ name }) => name === counter)?.value ?? 0;
-    const most = Math.max(1, ...chain.jobs.map(valueIn));
-    const drawJob = (job: ChainJob, i: number) => {
-      const next = chain.jobs[i + 1];
-      const value = counter !== undefined && job.counters ? valueIn(job) : null;
-      const height = 1 + (25 * (value ?? 0)) / most;
-      return html`${i > 0 && job.round === 0 ? ARROW : nothing}<label class="job">
-        <input type="radio" name="job" .checked=${live(job.id === flow.job?.id)} @change=${() => this.#goTo(next ? next.submittedAt - 1 : at)} />
-        ${value === null ? nothing : html`<svg viewBox="0 0 12 26" aria-hidden="true"><rect y=${26 - height} width="12" height=${height}></rect></svg>`}
-        <span>${titleOf(job, chain)}${value === null ? nothing : html`<span class="hidden-text">, ${counter} </span><b>${value.toLocaleString("en")}</b>`}</span></label>`;
-    };
-    return html`${chain.steps.length > 1 ? html`<span class="soft">Steps</span>` : nothing}<div class="jobs" role="radiogroup" aria-label="Steps and rounds">${chain.jobs.map(drawJob)}${isDone ? nothing : drawAhead(chain)}</div>
+    const highest = Math.max(1, ...chain.jobs.map((job) => valueIn(job, counter) ?? 0));
+
+    const heading = chain.steps.length > 1 ? html`<span class="soft">Steps</span>` : nothing;
+    const jobs = chain.jobs.map((job, index) => this.#drawJob(job, index, seen, { counter, highest }));
+    const ahead = isDone ? nothing : drawAhead(chain);
+    return html`${heading}<div class="jobs" role="radiogroup" aria-label="Steps and rounds">${jobs}${ahead}</div>
       ${this.#drawCounter(names, counter)}`;
   }
 
+  /**
+   * Remembers the chain in view, unless a later moment of it was seen. Returns the chain to draw; null if the job is in
+   * none.
+   */
+  #updateFurthest(): SeenChain | null {
+    const { opened, frame, flow, now } = this.view;
+    if (!flow?.job?.chain) return null;
+    const { chain, doneAt } = flow.job;
+
+    const key = `${opened} ${frame.moment.branch} ${chain.jobs[0]?.submittedAt}`;
+    const known = this.#furthest;
+    if (known?.key !== key || (now >= known.at && !known.isDone))
+      this.#furthest = { key, at: now, chain, isDone: doneAt !== null };
+    return this.#furthest;
+  }
+
+  #drawJob(job: ChainJob, index: number, { chain, at }: SeenChain, { counter, highest }: Plot) {
+    const beginsLaterStep = index > 0 && job.round === 0;
+    const isShown = job.id === this.view.flow?.job?.id;
+    const next = chain.jobs[index + 1];
+    const end = next ? next.submittedAt - 1 : at;
+
+    const value = valueIn(job, counter);
+    const bar = value === null ? nothing : drawBar(value, highest);
+    const figure =
+      value === null
+        ? nothing
+        : html`<span class="hidden-text">, ${counter} </span><b>${value.toLocaleString("en")}</b>`;
+
+    return html`${beginsLaterStep ? ARROW : nothing}<label class="job">
+        <input type="radio" name="job" .checked=${live(isShown)} @change=${() => this.#goTo(end)} />
+        ${bar}
+        <span>${titleOf(job, chain)}${figure}</span></label>`;
+  }
+
+  /** Draws the name of the plotted counter, or a menu if there are several. */
   #drawCounter(names: readonly string[], shown: string | undefined) {
-    if (names.length < 2)
-      return shown === undefined ? nothing : html`<span class="counter soft">counter <b>${shown}</b></span>`;
+    if (shown === undefined) return nothing;
+    if (names.length === 1) return html`<span class="counter soft">counter <b>${shown}</b></span>`;
+
     const choose = (event: Event) => {
       this.chosenCounter = textOf(event);
     };
@@ -135,23 +182,46 @@ export class JobChain extends Panel {
     void this.connection.seek(at);
   }
 
-  /** `scrollIntoView` would also scroll an author's page. */
+  /** Scrolls the job in view to the middle of the list. `scrollIntoView` would also scroll an author's page. */
   protected override updated() {
     const { id = 0, phase } = this.view.flow?.job ?? {};
-    const label = this.renderRoot.querySelector<HTMLElement>(".job:has(:checked)");
     const shown = `${id} ${phase}`;
-    if (shown === this.#revealed || !label?.parentElement) return;
+    const label = this.renderRoot.querySelector<HTMLElement>(".job:has(:checked)");
+    const list = label?.parentElement;
+    if (shown === this.#revealed || !list) return;
+
     this.#revealed = shown;
-    label.parentElement.scrollLeft = label.offsetLeft - (label.parentElement.clientWidth - label.offsetWidth) / 2;
+    list.scrollLeft = label.offsetLeft - (list.clientWidth - label.offsetWidth) / 2;
   }
 }
 
 const ARROW = html`<span class="soft" aria-hidden="true">→</span>`;
 
+/** Returns the value of a counter in a job; null if no counter is plotted, or the job has no counters yet. */
+function valueIn({ counters }: ChainJob, counter: string | undefined): number | null {
+  if (counter === undefined || !counters) return null;
+  return counters.find(({ name }) => name === counter)?.value ?? 0;
+}
+
+function drawBar(value: number, highest: number) {
+  const height = 1 + (25 * value) / highest;
+  return html`<svg viewBox="0 0 12 26" aria-hidden="true"><rect y=${26 - height} width="12" height=${height}></rect></svg>`;
+}
+
+/** Draws what is still to come: the other rounds of the last job's step, and the later steps. */
 function drawAhead({ steps, jobs }: Chain) {
   const { step = 0, round = 0 } = jobs.at(-1) ?? {};
   const { rounds = 1 } = steps[step] ?? {};
-  const rest = rounds === null ? "repeat until done" : rounds > round + 1 && `${rounds - round - 1} more`;
+  const rest = roundsAfter(round, rounds);
   return html`${rest ? html`<span class="job ahead">${rest}</span>` : nothing}
     ${steps.slice(step + 1).map(({ name }) => html`${ARROW}<span class="job ahead">${name}</span>`)}`;
+}
+
+/**
+ * Says how many rounds follow `round`; empty if none does. `rounds` is null for a step that repeats until it is done.
+ */
+function roundsAfter(round: number, rounds: number | null): string {
+  if (rounds === null) return "repeat until done";
+  const left = rounds - round - 1;
+  return left > 0 ? `${left} more` : "";
 }

@@ -11,8 +11,11 @@ import {
 
 type File = Pick<Script, "name" | "text">;
 
-export const withArguments = ({ name, args }: Pick<Script, "name" | "args">): string =>
-  [name, ...args.map((word) => (/^\S+$/.test(word) ? word : `"${word}"`))].join(" ");
+/** Writes a script's name with its arguments, as on a command line. */
+export function withArguments({ name, args }: Pick<Script, "name" | "args">): string {
+  const quoted = args.map((word) => (/^\S+$/.test(word) ? word : `"${word}"`));
+  return [name, ...quoted].join(" ");
+}
 
 /** Returns the code of the new program. A script keeps the arguments that its earlier version had. */
 export function withScripts(present: readonly Script[], brought: readonly File[]): string {
@@ -22,17 +25,21 @@ export function withScripts(present: readonly Script[], brought: readonly File[]
   );
   const added = brought.filter((one) => !versionOf(present, one)).map((one) => ({ ...one, args: [] }));
   const scripts = added.length > 0 ? inPipelineOrder([...kept, ...added]) : kept;
-  return joinScripts(
-    scripts.map((one) => ({
-      name: withArguments(one),
-      text: (versionOf(brought, one) ?? one).text,
-    })),
-  );
+
+  const files = scripts.map((one) => {
+    const newest = versionOf(brought, one) ?? one;
+    return { name: withArguments(one), text: newest.text };
+  });
+  return joinScripts(files);
 }
 
-/** Several scripts, or an mrjob job, are a whole program. A single script replaces only the one with its name, or else with its role. */
+/**
+ * Returns true if a script of the present program stays beside the brought ones. Several scripts, or an mrjob job, are
+ * a whole program. A single script replaces only the one with its name, or else with its role.
+ */
 function stays(script: Script, present: readonly Script[], brought: readonly File[]): boolean {
-  const [first, second] = brought.filter((one) => !isModuleOf([...present, ...brought], one));
+  const all = [...present, ...brought];
+  const [first, second] = brought.filter((one) => !isModuleOf(all, one));
   if (!first) return true;
   if (second) return false;
   if (present.some(({ name }) => name === first.name)) return true;

@@ -5,16 +5,18 @@ import type { Connection } from "../../../engine/connection.js";
 import { sideFilesOf } from "../input/splits.js";
 import { jobStateOf } from "../state.js";
 
-/** The user's own files stay as they are. Never rejects: a notice says what went wrong. */
+/**
+ * Makes the job's output the next input, and keeps the user's own files. It never rejects: a notice says what went
+ * wrong.
+ */
 export async function outputAsInput(connection: Connection): Promise<void> {
   const state = jobStateOf(connection);
   try {
-    const { files = [] } = (await connection.jobOutput()) ?? {};
-    const brought = inputsOf(
-      files.map(({ name, text }) => inputFile(name, text)),
-      { records: "lines" },
-    );
+    const output = await connection.jobOutput();
+    const files = output?.files.map(({ name, text }) => inputFile(name, text)) ?? [];
+    const brought = inputsOf(files, { records: "lines" });
     if (brought.length === 0) return connection.say("The job has no output at this moment.");
+
     const broughtSideFiles = await sideFilesOf(state.draft, state.pasted.text, state.source ?? "");
     state.change({ input: "run", brought, broughtSideFiles, skipHeader: false, records: "lines" });
   } catch (error) {

@@ -1,4 +1,5 @@
-// Writes the clients' operations below their lanes, for a figure, whose reader cannot point at an event to have it described.
+// Writes the clients' operations below their lanes, for a figure, whose reader cannot point at an event to have it
+// described.
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { Way } from "splitbrain";
@@ -8,19 +9,24 @@ import { plain } from "../../../ui/style/palette.js";
 import type { Ink } from "../export/ink.js";
 import { across, along, type Picture } from "./picture.js";
 
-/** `operations` has the newest first. One that would run into a later one is left out. */
+/** Writes the `operations`, which are given newest first. An operation that would run into a later one is left out. */
 export function drawOperations(ink: Ink, { scale, lanes, theme }: Picture, operations: readonly Way[]): void {
   const { font } = ink;
   ink.font = `600 12px ${FONT}`;
   ink.textAlign = "left";
+
   for (const [lane, { node }] of lanes.entries()) {
     let freeUntil = scale.width;
     for (const { client, called, returned, text } of operations) {
       if (client !== node || (returned?.at ?? scale.to) <= scale.from) continue;
-      const label = cut(text, 20) + (returned ? ` → ${cut(returned.reply || "(empty)", 12)}` : "");
+
+      const reply = returned ? ` → ${cut(returned.reply || "(empty)", 12)}` : "";
+      const label = cut(text, 20) + reply;
       const width = textWidth(label, ink.font) + 6;
-      const x = Math.min(along(scale, Math.max(called.at, scale.from)) - 6, scale.width - width);
+      const calledX = along(scale, Math.max(called.at, scale.from));
+      const x = Math.min(calledX - 6, scale.width - width);
       if (x + width > freeUntil) continue;
+
       const y = across(scale, lane) + 15;
       ink.fillStyle = plain("ground", theme);
       ink.fillRect(x - 3, y - 9, width, 18);

@@ -12,17 +12,22 @@ export interface Axis {
 /** If the figures differ by more than this factor, a linear axis would draw the small ones as zero. */
 const MAX_LINEAR_RATIO = 25;
 
-/** Bars always begin at zero. */
+/** Returns an axis that shows all figures. An axis for bars is always linear, because a bar begins at zero. */
 export function axisFor(figures: readonly number[], hasBars = false): Axis {
-  const [lowest, highest] = [Math.min(...figures), Math.max(1, ...figures)];
-  if (!hasBars && lowest > 0 && highest > MAX_LINEAR_RATIO * lowest) {
-    const [from, to] = [Math.floor(Math.log10(lowest)), Math.ceil(Math.log10(highest))];
-    return {
-      ticks: Array.from({ length: to - from + 1 }, (_, i) => 10 ** (from + i)),
-      isLogarithmic: true,
-      share: (figure) => (Math.log10(figure) - from) / (to - from),
-    };
-  }
+  const lowest = Math.min(...figures);
+  const highest = Math.max(1, ...figures);
+  if (!hasBars && lowest > 0 && highest > MAX_LINEAR_RATIO * lowest) return logarithmicAxis(lowest, highest);
+
   const top = 1.1 * highest;
   return { ticks: figures.length > 0 ? ticks(0, top, 6) : [], isLogarithmic: false, share: (figure) => figure / top };
+}
+
+function logarithmicAxis(lowest: number, highest: number): Axis {
+  const firstPower = Math.floor(Math.log10(lowest));
+  const lastPower = Math.ceil(Math.log10(highest));
+  return {
+    ticks: Array.from({ length: lastPower - firstPower + 1 }, (_, i) => 10 ** (firstPower + i)),
+    isLogarithmic: true,
+    share: (figure) => (Math.log10(figure) - firstPower) / (lastPower - firstPower),
+  };
 }

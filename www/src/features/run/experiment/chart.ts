@@ -1,5 +1,5 @@
-// The curves of an experiment. Each run is a dot. The dots of a point stand from the best to the worst, so that many seeds draw their
-// distribution. Failed runs have a row of their own above the axis.
+// The curves of an experiment. Each run is a dot. The dots of a point stand from the best to the worst, so that many
+// seeds draw their distribution. Failed runs have a row of their own above the axis.
 
 import { css, html, nothing, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -7,9 +7,9 @@ import type { Trial } from "../../../model/trials/setup.js";
 import { consume } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { Styled } from "../../../ui/panel.js";
-import { axisFor } from "./axis.js";
+import { type Axis, axisFor } from "./axis.js";
 import { METRICS } from "./metrics.js";
-import { figureText, type Point, statisticsOf } from "./points.js";
+import { curvesOf, figureText, type Point, statisticsOf } from "./points.js";
 import { type Results, runName } from "./results.js";
 
 const MARGIN = { right: 4, top: 20, bottom: 56 };
@@ -31,6 +31,25 @@ interface Dot {
 interface Group {
   readonly dots: readonly Dot[];
   readonly median: Dot;
+}
+
+/** The measures that all parts of the chart share, in pixels. */
+interface Layout {
+  readonly axis: Axis;
+  readonly left: number;
+  readonly right: number;
+  readonly bottom: number;
+  readonly hasFailures: boolean;
+  /** Values that are not numbers get bars. */
+  readonly hasBars: boolean;
+  /** The width that each value of the varied setting gets. */
+  readonly columnWidth: number;
+  /** The width of a bar; 0 if there are no bars. */
+  readonly barWidth: number;
+  /** Returns the middle of a value's column. */
+  x(column: number): number;
+  /** Returns the position of a figure. Without a figure, it returns the row of the failed runs. */
+  y(figure?: number): number;
 }
 
 @customElement("sb-curves")
@@ -72,103 +91,152 @@ export class Curves extends Styled {
   }
 
   override render() {
-    const { width, height } = this.size;
-    if (width === 0) return nothing;
+    if (this.size.width === 0) return nothing;
     const { plan, points, metric, published } = this.results;
-    const trials = points.flatMap((point) => point.trials);
-    const reported = plan.values.map((value) =>
-      trials.length > 0 ? published?.values[value]?.figures?.[metric] : undefined,
-    );
-    const hasBars = !plan.varied.numbers;
-    const curves = plan.design.curves?.values ?? [""];
-    const axis = axisFor(
-      [...trials.map(({ figures }) => figures?.[metric]), ...reported].flatMap((one) => one ?? []),
-      hasBars,
-    );
-    const left = 8 + CHARACTER_WIDTH * Math.max(8, ...axis.ticks.map((tick) => METRICS[metric].text(tick).length));
-    const hasFailures = trials.some(({ failure }) => failure);
-    const [top, bottom, right] = [
-      MARGIN.top + (hasFailures ? FAILED_ROW : 0),
-      height - MARGIN.bottom,
-      width - MARGIN.right,
-    ];
-    const room = (right - left) / plan.values.length;
-    const x = (column: number) => left + (column + 0.5) * room;
-    const y = (figure?: number) =>
-      figure === undefined ? FAILED_ROW / 2 : bottom - axis.share(figure) * (bottom - top);
-    const bar = Math.min(MAX_BAR, (0.8 * room) / curves.length);
-    const groups = points.flatMap((point): Group[] => {
-      const { ranked, median } = statisticsOf(point, metric);
-      const gap = Math.min(10, (0.7 * (hasBars ? bar : room)) / ranked.length);
-      const aside = hasBars ? bar * (curves.indexOf(point.curve) - (curves.length - 1) / 2) : 0;
-      const first = x(plan.values.indexOf(point.value)) + aside - (gap * (ranked.length - 1)) / 2;
-      const dots = ranked.map((trial, i) => ({ point, trial, x: first + i * gap, y: y(trial.figures?.[metric]) }));
-      return dots.filter(({ trial }) => trial === median).map((dot) => ({ dots, median: dot }));
-    });
+    const hasTrials = points.some(({ trials }) => trials.length > 0);
+    const reported = plan.values.map((value) => (hasTrials ? published?.values[value]?.figures?.[metric] : undefined));
+
+    const layout = this.#layOut(reported);
+    const groups = points.flatMap((point) => this.#placeDots(point, layout) ?? []);
     const pointed = groups.flatMap(({ dots }) => dots).find(({ trial }) => trial === this.pointed);
+    const diamonds = reported.map((figure, column) =>
+      figure
+        ? svg`<path class="published" d="M${layout.x(column)},${layout.y(figure) - 8}l8,8l-8,8l-8,-8z" />`
+        : nothing,
+    );
+
     return html`<svg role="group" aria-label="Chart: ${METRICS[metric].label}. The table below has its figures." class=${pointed ? "pointing" : ""}
       @pointermove=${(event: PointerEvent) => this.#point(this.#nearest(groups, event))}
       @pointerleave=${() => this.#point()}
       @click=${(event: MouseEvent) => this.#open(this.#nearest(groups, event))}
     >
-      <g aria-hidden="true">
+      ${this.#drawAxes(layout)}
+      ${curvesOf(plan.design).map((curve, index) => this.#drawCurve(groups, curve, index, layout))}
+      ${diamonds}
+      ${pointed ? this.#drawPointed(pointed) : nothing}
+    </svg>`;
+  }
+
+  /** Divides the element's size. The axis also has room for the figures that the source has `reported`. */
+  #layOut(reported: readonly (number | undefined)[]): Layout {
+    const { plan, points, metric } = this.results;
+    const trials = points.flatMap((point) => point.trials);
+    const hasFailures = trials.some(({ failure }) => failure);
+    const hasBars = !plan.varied.numbers;
+
+    const measured = trials.map(({ figures }) => figures?.[metric]);
+    const figures = [...measured, ...reported].filter((figure) => figure !== undefined);
+    const axis = axisFor(figures, hasBars);
+    const longestTick = Math.max(8, ...axis.ticks.map((tick) => METRICS[metric].text(tick).length));
+
+    const left = 8 + CHARACTER_WIDTH * longestTick;
+    const right = this.size.width - MARGIN.right;
+    const top = MARGIN.top + (hasFailures ? FAILED_ROW : 0);
+    const bottom = this.size.height - MARGIN.bottom;
+    const columnWidth = (right - left) / plan.values.length;
+    return {
+      axis,
+      left,
+      right,
+      bottom,
+      hasFailures,
+      hasBars,
+      columnWidth,
+      barWidth: hasBars ? Math.min(MAX_BAR, (0.8 * columnWidth) / curvesOf(plan.design).length) : 0,
+      x: (column) => left + (column + 0.5) * columnWidth,
+      y: (figure) => (figure === undefined ? FAILED_ROW / 2 : bottom - axis.share(figure) * (bottom - top)),
+    };
+  }
+
+  /**
+   * Returns the dots of a point, side by side from the best to the worst; undefined if none of its trials has ended.
+   */
+  #placeDots(point: Point, { hasBars, columnWidth, barWidth, x, y }: Layout): Group | undefined {
+    const { plan, metric } = this.results;
+    const { ranked, median } = statisticsOf(point, metric);
+
+    // The bars of two curves stand side by side in their column.
+    const curves = curvesOf(plan.design);
+    const offset = barWidth * (curves.indexOf(point.curve) - (curves.length - 1) / 2);
+    const middle = x(plan.values.indexOf(point.value)) + offset;
+
+    const gap = Math.min(10, (0.7 * (hasBars ? barWidth : columnWidth)) / ranked.length);
+    const first = middle - (gap * (ranked.length - 1)) / 2;
+    const dots = ranked.map((trial, i) => ({ point, trial, x: first + i * gap, y: y(trial.figures?.[metric]) }));
+
+    const medianDot = dots.find(({ trial }) => trial === median);
+    return medianDot && { dots, median: medianDot };
+  }
+
+  #drawAxes({ axis, left, right, bottom, hasFailures, columnWidth, x, y }: Layout) {
+    const { plan, metric } = this.results;
+    const gridLines = [bottom, ...axis.ticks.map(y)].map((at) => `M${left},${Math.round(at) + 0.5}H${right}`);
+    const drawTick = (tick: number) =>
+      svg`<text class="tick" x=${left - 8} y=${y(tick) + 4}>${tick && METRICS[metric].text(tick)}</text>`;
+    const drawValue = (value: string, column: number) =>
+      linesOf(value, columnWidth).map(
+        (line, row) => svg`<text class="value" x=${x(column)} y=${bottom + 20 + 13 * row}>${line}</text>`,
+      );
+
+    return svg`<g aria-hidden="true">
         ${
           hasFailures
             ? svg`<rect class="failures" x=${left} width=${right - left} height=${FAILED_ROW} rx="6" />
               <text class="tick" x=${left - 8} y=${y() + 4}>failed</text>`
             : nothing
         }
-        <path class="grid" d=${[bottom, ...axis.ticks.map(y)].map((at) => `M${left},${Math.round(at) + 0.5}H${right}`).join("")} />
-        ${axis.ticks.map((tick) => svg`<text class="tick" x=${left - 8} y=${y(tick) + 4}>${tick && METRICS[metric].text(tick)}</text>`)}
-        ${plan.values.map((value, i) =>
-          linesOf(value, room).map(
-            (line, row) => svg`<text class="value" x=${x(i)} y=${bottom + 20 + 13 * row}>${line}</text>`,
-          ),
-        )}
-        <text x=${(left + right) / 2} y=${height - 6}>${plan.varied.label}</text>
+        <path class="grid" d=${gridLines.join("")} />
+        ${axis.ticks.map(drawTick)}
+        ${plan.values.map(drawValue)}
+        <text x=${(left + right) / 2} y=${this.size.height - 6}>${plan.varied.label}</text>
         ${axis.isLogarithmic ? svg`<text class="tick" x=${left - 8} y=${bottom + 20}>log scale</text>` : nothing}
-      </g>
-      ${curves.map((curve, i) => this.#drawCurve(groups, curve, i, room, hasBars ? bar : 0))}
-      ${reported.map((figure, i) => (figure ? svg`<path class="published" d="M${x(i)},${y(figure) - 8}l8,8l-8,8l-8,-8z" />` : nothing))}
-      ${pointed ? this.#drawPointed(pointed) : nothing}
-    </svg>`;
+      </g>`;
   }
 
-  /** `room` is the width for a value, and `bar` that of a bar; 0 if the values are numbers, which have none. */
-  #drawCurve(all: readonly Group[], curve: string, index: number, room: number, bar: number) {
-    const { plan, metric } = this.results;
+  /** Draws the curve with this `index`. `all` has the groups of every curve. */
+  #drawCurve(all: readonly Group[], curve: string, index: number, layout: Layout) {
+    const { numbers } = this.results.plan.varied;
     const groups = all.filter(({ median }) => median.point.curve === curve);
+    const medians = groups.map(({ median }) => median);
+
     const dots = groups.flatMap((group) => group.dots);
-    const at = ({ x, y }: Dot) => `${x.toFixed(1)},${y.toFixed(1)}`;
-    // The line has a gap at a point that has failed.
-    const line = groups.map(({ median }, i) =>
-      median.trial.failure ? "" : `${groups[i - 1]?.median.trial.figures ? "L" : "M"}${at(median)}`,
-    );
-    const floor = this.size.height - MARGIN.bottom;
-    const bars = groups.map(({ median: { x, y, trial } }) =>
-      trial.failure ? "" : `M${x - bar / 2 + 1},${floor}V${y}h${bar - 2}V${floor}`,
-    );
-    // Where the figures would touch, only some are written. They are bold, and so wider.
-    const widest =
-      1.2 * CHARACTER_WIDTH * Math.max(...all.map(({ median }) => figureText(median.trial, metric).length));
-    const figures = groups.map(({ median }, i) => {
-      const text = figureText(median.trial, metric);
-      if (median.trial.failure || i % Math.ceil(widest / room) > 0) return nothing;
-      const other = all.find((one) => one.median !== median && one.median.point.value === median.point.value)?.median;
-      // Of two points that are close, the lower one has its figure below.
-      const lower = other ? median.y - other.y || index : 0;
-      const isCovered = bar < widest && lower > 0 && lower < 30;
-      if (isCovered && (median.y + 21 > floor || median.y === other?.y)) return nothing;
-      return svg`<text class="figure" x=${median.x} y=${median.y + (isCovered ? 21 : -12)}>${text}</text>`;
-    });
+    const circles = dots.filter(({ trial }) => !trial.failure).map((dot) => `M${coordinatesOf(dot)}h0`);
+    const crosses = dots
+      .filter(({ trial }) => trial.failure)
+      .map((dot) => `M${coordinatesOf(dot)}m-3,-3l6,6m0,-6l-6,6`);
+
     return svg`<g class="curve">
-      ${plan.varied.numbers && !plan.varied.numbers.areRanges ? svg`<path class="line" d=${line.join("")} />` : nothing}
-      ${bar ? svg`<path class="bars" d=${bars.join("")} />` : nothing}
-      <path class="dots" d=${dots.map((dot) => (dot.trial.failure ? "" : `M${at(dot)}h0`)).join("")} />
-      <path d=${dots.map((dot) => (dot.trial.failure ? `M${at(dot)}m-3,-3l6,6m0,-6l-6,6` : "")).join("")} />
-      <g aria-hidden="true">${figures}</g>
+      ${numbers && !numbers.areRanges ? svg`<path class="line" d=${lineThrough(medians)} />` : nothing}
+      ${layout.barWidth ? svg`<path class="bars" d=${barsUpTo(medians, layout)} />` : nothing}
+      <path class="dots" d=${circles.join("")} />
+      <path d=${crosses.join("")} />
+      <g aria-hidden="true">${this.#drawFigures(medians, all, index, layout)}</g>
       ${groups.map((group) => this.#drawMedian(group, index === 0))}
     </g>`;
+  }
+
+  /** Writes the figures at the `medians` of one curve. Where they would touch, only some are written. */
+  #drawFigures(medians: readonly Dot[], all: readonly Group[], curveIndex: number, layout: Layout) {
+    const { metric } = this.results;
+    const allMedians = all.map(({ median }) => median);
+    const longest = Math.max(...allMedians.map(({ trial }) => figureText(trial, metric).length));
+    // The figures are bold, and so wider than other text.
+    const widest = 1.2 * CHARACTER_WIDTH * longest;
+    const columnsPerFigure = Math.ceil(widest / layout.columnWidth);
+
+    return medians.map((median, i) => {
+      if (median.trial.failure || i % columnsPerFigure > 0) return nothing;
+
+      // Of two points that are close, the lower one has its figure below. At the same height, the second curve counts
+      // as lower.
+      const other = allMedians.find((one) => one !== median && one.point.value === median.point.value);
+      const lowerBy = other ? median.y - other.y || curveIndex : 0;
+      const isCovered = layout.barWidth < widest && lowerBy > 0 && lowerBy < 30;
+      if (isCovered && (median.y + 21 > layout.bottom || median.y === other?.y)) return nothing;
+
+      const y = median.y + (isCovered ? 21 : -12);
+      return svg`<text class="figure" x=${median.x} y=${y}>${figureText(median.trial, metric)}</text>`;
+    });
   }
 
   /** The median is the point's button. The arrow keys go from it to the other seeds. */
@@ -181,14 +249,16 @@ export class Curves extends Styled {
     };
     return svg`<rect class="median ${median.trial.failure ? "failed" : ""}" role="button" tabindex="0"
       aria-label=${runName(this.results, chosen.point, chosen.trial)}
-      x=${median.x - MEDIAN_RADIUS} y=${median.y - MEDIAN_RADIUS} width=${2 * MEDIAN_RADIUS} height=${2 * MEDIAN_RADIUS} rx=${isRound ? MEDIAN_RADIUS : 1}
+      x=${median.x - MEDIAN_RADIUS} y=${median.y - MEDIAN_RADIUS}
+      width=${2 * MEDIAN_RADIUS} height=${2 * MEDIAN_RADIUS} rx=${isRound ? MEDIAN_RADIUS : 1}
       @focus=${() => this.#point(median)} @blur=${() => this.#point()} @keydown=${onKey} />`;
   }
 
   #drawPointed({ trial, x, y }: Dot) {
     const text = `${figureText(trial, this.results.metric)} · open seed ${trial.seed}`;
     const half = (text.length * CHARACTER_WIDTH) / 2 + 6;
-    const [middle, top] = [Math.max(half, Math.min(this.size.width - half, x)), y < 36 ? y + 12 : y - 35];
+    const middle = Math.max(half, Math.min(this.size.width - half, x));
+    const top = y < 36 ? y + 12 : y - 35;
     return svg`<g class="pointed" aria-hidden="true"><circle cx=${x} cy=${y} r="8" />
       <rect x=${middle - half} y=${top} width=${2 * half} height="24" rx="6" /><text x=${middle} y=${top + 16}>${text}</text></g>`;
   }
@@ -198,8 +268,10 @@ export class Curves extends Styled {
     const distance = ({ x, y }: Dot) => Math.hypot(left + x - clientX, top + y - clientY);
     const within = (reach: number, dots: readonly Dot[]) =>
       dots.filter((dot) => distance(dot) <= reach).sort((a, b) => distance(a) - distance(b))[0];
-    const [medians, all] = [groups.map(({ median }) => median), groups.flatMap(({ dots }) => dots)];
-    // A median covers its neighbours.
+
+    // A median is drawn over its neighbours, so it is tried first.
+    const medians = groups.map(({ median }) => median);
+    const all = groups.flatMap(({ dots }) => dots);
     return within(MEDIAN_RADIUS, medians) ?? within(REACH, all);
   }
 
@@ -212,9 +284,32 @@ export class Curves extends Styled {
   }
 }
 
+const coordinatesOf = ({ x, y }: Dot) => `${x.toFixed(1)},${y.toFixed(1)}`;
+
+/** Returns the path that joins the medians. It has a gap at a point that has failed. */
+function lineThrough(medians: readonly Dot[]): string {
+  const segments = medians.map((median, i) => {
+    if (median.trial.failure) return "";
+    const command = medians[i - 1]?.trial.figures ? "L" : "M";
+    return command + coordinatesOf(median);
+  });
+  return segments.join("");
+}
+
+/** Returns the path of the bars. A point that has failed has none. */
+function barsUpTo(medians: readonly Dot[], { barWidth, bottom }: Layout): string {
+  return medians
+    .filter(({ trial }) => !trial.failure)
+    .map(({ x, y }) => `M${x - barWidth / 2 + 1},${bottom}V${y}h${barWidth - 2}V${bottom}`)
+    .join("");
+}
+
 /** Breaks a label that is wider than `room` at the space or dash nearest to its middle. */
 function linesOf(label: string, room: number): string[] {
+  const breaks = [...label.matchAll(/[ –]/g)].map(({ index }) => index + 1);
   const offCentre = (at: number) => Math.abs(at - label.length / 2);
-  const [at] = [...label.matchAll(/[ –]/g)].map(({ index }) => index + 1).sort((a, b) => offCentre(a) - offCentre(b));
-  return at && label.length * CHARACTER_WIDTH > room - 8 ? [label.slice(0, at), label.slice(at)] : [label];
+  const [best] = breaks.sort((a, b) => offCentre(a) - offCentre(b));
+
+  const isTooWide = label.length * CHARACTER_WIDTH > room - 8;
+  return best && isTooWide ? [label.slice(0, best), label.slice(best)] : [label];
 }

@@ -1,4 +1,5 @@
-// The controls of an experiment: the setting that is varied, its values, and the settings that stay fixed. Each change runs it again.
+// The controls of an experiment: the setting that is varied, its values, and the settings that stay fixed. Each change
+// runs it again.
 
 import { errorText } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
@@ -15,20 +16,26 @@ export function drawControls(plan: Plan, run: (plan: Plan) => void) {
     const setting = design.settings.find((one) => one.label === label) ?? varied;
     run({ ...plan, varied: setting, values: setting.values });
   };
-  const drawFixed = (setting: Setting) => {
-    const usual = setting.read(design.base);
-    const values = setting.values.includes(usual) ? setting.values : [usual, ...setting.values];
-    return drawSelect(setting.label, values, plan.changed.get(setting) ?? usual, (value) => {
-      const changed = new Map(plan.changed).set(setting, value);
-      if (value === usual) changed.delete(setting);
-      run({ ...plan, changed });
-    });
-  };
+
   const labels = design.settings.map(({ label }) => label);
+  const fixed = design.settings.filter((setting) => setting !== varied);
   return html`<section class="controls" aria-label="Settings">
     ${drawSelect("Vary", labels, varied.label, vary)} ${keyed(varied, drawValues(plan, run))}
-    <div class="fields">${design.settings.filter((setting) => setting !== varied).map(drawFixed)}</div>
+    <div class="fields">${fixed.map((setting) => drawFixed(setting, plan, run))}</div>
   </section>`;
+}
+
+/** Draws a setting that has the same value in all runs. */
+function drawFixed(setting: Setting, plan: Plan, run: (plan: Plan) => void) {
+  const baseValue = setting.read(plan.design.base);
+  const values = setting.values.includes(baseValue) ? setting.values : [baseValue, ...setting.values];
+  const choose = (value: string) => {
+    const changed = new Map(plan.changed);
+    if (value === baseValue) changed.delete(setting);
+    else changed.set(setting, value);
+    run({ ...plan, changed });
+  };
+  return drawSelect(setting.label, values, plan.changed.get(setting) ?? baseValue, choose);
 }
 
 function drawSelect(label: string, values: readonly string[], chosen: string, choose: (value: string) => void) {

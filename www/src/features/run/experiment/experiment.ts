@@ -7,7 +7,7 @@ import type { Point } from "./points.js";
 
 export interface Experiment {
   readonly title: string;
-  /** Describes the set-up. */
+  /** A description of the set-up, for the list and the top of the page. */
   readonly about: string;
   /** The place whose run is the base, unless the experiment brings its own. */
   readonly place?: "kv" | "mapreduce";
@@ -19,7 +19,7 @@ export interface Experiment {
   readonly published?: { readonly source: string; readonly values: Readonly<Record<string, Published>> };
   /** Explanations by their headings. */
   readonly notes?: Readonly<Record<string, string>>;
-  /** Rejects with an error for the user. */
+  /** Returns the base and the settings of the experiment. It may reject with an error for the user. */
   design(sources: Sources): Promise<Design>;
 }
 
@@ -32,23 +32,26 @@ export interface Sources {
 
 export interface Design<S extends Setup = Setup> {
   readonly base: S;
-  /** Any of them can be varied. At first, the first one is. */
+  /** The settings that the user can vary. The page begins by varying the first one. */
   readonly settings: readonly [Setting<S>, ...Setting<S>[]];
   /** A setting with two values, each of which gets a curve. */
   readonly curves?: Setting<S>;
   readonly metrics: readonly [Metric, ...Metric[]];
-  /** Describes a base that comes from the user's run. */
+  /** A description that replaces `about`, if the base comes from the user's run. */
   readonly summary?: string;
   /** The number of trials of a point. Their seeds count from 1. */
   seeds(setup: S): number;
 }
 
-/** Values are texts, as the user reads and types them. */
+/** A setting that an experiment can vary. Its values are texts, as the user reads and types them. */
 export interface Setting<S extends Setup = Setup> {
-  /** That of a number is a plural, or has its unit after a comma. */
+  /**
+   * The name of the setting. A numeric setting is named by a plural ("Servers"), or has its unit after a comma
+   * ("Writes, %").
+   */
   readonly label: string;
   readonly values: readonly string[];
-  /** Makes the values whole numbers, or ranges of two, which the user can type and a line can join. */
+  /** The limits of a setting whose values are whole numbers, or ranges of two. The user can type such values. */
   readonly numbers?: { readonly min: number; readonly max: number; readonly areRanges?: boolean };
   read(setup: S): string;
   apply(setup: S, value: string): S;

@@ -31,6 +31,7 @@ export const METRICS: Readonly<Record<Metric, Description>> = {
   },
 };
 
+/** Returns by how many whole percent `figure` is larger than `base`. */
 export const percentMore = (figure: number, base: number): number => Math.round(100 * (figure / base - 1));
 
 /** Writes how much larger `figure` is than `base`, as `+44 %`. */

@@ -1,4 +1,5 @@
-// The page `#experiment/NAME`: it varies one setting, and draws the results of several seeds. Without a name it lists the experiments.
+// The page `#experiment/NAME`: it varies one setting, and draws the results of several seeds. Without a name it lists
+// the experiments.
 
 import { count, cut, sentence } from "@splitbrain/shared/format.js";
 import { STORY } from "@splitbrain/shared/link.js";
@@ -12,7 +13,7 @@ import { finish } from "../../../ui/progress.js";
 import { statusOf } from "../../../ui/search-panel.js";
 import "./chart.js";
 import { drawControls } from "./controls.js";
-import type { Question } from "./experiment.js";
+import type { Experiment, Question } from "./experiment.js";
 import { METRICS } from "./metrics.js";
 import { csvOf, firstPlan, type Plan } from "./points.js";
 import { EXPERIMENTS, GROUPS } from "./presets/all.js";
@@ -28,7 +29,7 @@ export class Experiments extends Styled {
   @property({ attribute: false }) places!: Places;
   @property() name = "";
 
-  /** Each keeps its results while another one is shown. */
+  /** The pages of the experiments that were opened. Each keeps its results while another one is shown. */
   readonly #visited = new Map<string, SweepPage>();
 
   override render() {
@@ -36,28 +37,38 @@ export class Experiments extends Styled {
     const experiment = EXPERIMENTS.get(name);
     if (experiment && !this.#visited.has(name))
       this.#visited.set(name, new SweepPage(name, new Sweep(experiment, this.places)));
-    return (
-      this.#visited.get(name) ??
-      html`<article>
+    return this.#visited.get(name) ?? this.#drawList();
+  }
+
+  #drawList() {
+    const { name } = this;
+    return html`<article>
         <header><h1>${PLACES.experiments.name}</h1>
           <p>Vary one setting, and get a curve over several seeds. Every point is a run that you can open.</p></header>
         ${name ? html`<p role="alert" class="hold">There is no experiment “${cut(name, 60)}”. Choose one of these.</p>` : nothing}
-        ${Object.entries(GROUPS).map(
-          ([group, all]) =>
-            html`<div><h2>${group}</h2><ul>${Object.entries(all).map(
-              ([key, { title, about }]) =>
-                html`<li><a href="${PLACES.experiments.address}/${key}"><b>${title}</b> ${about}</a></li>`,
-            )}</ul></div>`,
-        )}
-      </article>`
-    );
+        ${Object.entries(GROUPS).map(drawGroup)}
+      </article>`;
   }
 
   protected override updated() {
-    // The link that was clicked is gone, and the place is the same, so the frame does neither.
+    // The frame scrolls up and moves the focus only for another place. Here the place stays, but the link that was
+    // clicked is gone.
     this.parentElement?.scrollTo(0, 0);
     this.parentElement?.focus({ preventScroll: true });
   }
+}
+
+const drawGroup = ([heading, experiments]: [string, Readonly<Record<string, Experiment>>]) =>
+  html`<div><h2>${heading}</h2><ul>${Object.entries(experiments).map(drawLink)}</ul></div>`;
+
+const drawLink = ([name, { title, about }]: [string, Experiment]) =>
+  html`<li><a href="${PLACES.experiments.address}/${name}"><b>${title}</b> ${about}</a></li>`;
+
+/** Draws the link back to the experiment's place, or else to the next lesson. */
+function drawOnwardLink({ place, nextLesson }: Experiment) {
+  const link = (address: string, label: string) => html` <span class="soft">·</span> <a href=${address}>${label}</a>`;
+  if (place) return link(PLACES[place].address, `Back to ${PLACES[place].name}`);
+  return nextLesson ? link(STORY + nextLesson, "Next lesson") : nothing;
 }
 
 @customElement("sb-sweep")
@@ -85,8 +96,9 @@ class SweepPage extends Styled {
   /** The question is about the first setting, and is judged once all its trials have ended. */
   get #verdict(): ReturnType<Question["judge"]> {
     const { plan, points, guess, done, total, experiment } = this.sweep;
-    const isDecided = guess !== null && done === total && plan?.values === plan?.design.settings[0].values;
-    return (isDecided && experiment.question?.judge(points)) || null;
+    const hasFirstValues = plan?.values === plan?.design.settings[0].values;
+    if (guess === null || done !== total || !hasFirstValues) return null;
+    return experiment.question?.judge(points) ?? null;
   }
 
   protected override updated() {
@@ -97,13 +109,10 @@ class SweepPage extends Styled {
   override render() {
     const { sweep } = this;
     const { plan, experiment } = sweep;
-    const { title, about, nextLesson, place, question, notes } = experiment;
-    const onward = place
-      ? { label: `Back to ${PLACES[place].name}`, address: PLACES[place].address }
-      : nextLesson && { label: "Next lesson", address: STORY + nextLesson };
+    const { title, about, question, notes } = experiment;
     return html`<article>
       <header>
-        <a href=${PLACES.experiments.address}>All experiments</a>${onward ? html` <span class="soft">·</span> <a href=${onward.address}>${onward.label}</a>` : nothing}
+        <a href=${PLACES.experiments.address}>All experiments</a>${drawOnwardLink(experiment)}
         <h1>${title}</h1>
         <p>${plan?.design.summary ?? about}</p>
       </header>
@@ -122,23 +131,35 @@ class SweepPage extends Styled {
   }
 
   #drawQuestion({ text, choices }: Question, plan: Plan) {
-    const [{ sweep }, verdict] = [this, this.#verdict];
-    const isRight = verdict?.right === sweep.guess;
+    const { sweep } = this;
     const answer = (guess: number) => {
       sweep.guess = guess;
       const first = firstPlan(plan.design);
       void sweep.run(plan.values === first.values ? plan : first);
     };
+    const buttons = choices.map(
+      (choice, i) => html`<button aria-pressed=${i === sweep.guess} @click=${() => answer(i)}>${choice}</button>`,
+    );
+
     return html`<section>
       <h2>${text}</h2>
-      <div class="choices">${choices.map((choice, i) => html`<button aria-pressed=${i === sweep.guess} @click=${() => answer(i)}>${choice}</button>`)}</div>
-      <div role="status">${verdict ? html`<p class="verdict ${isRight ? "right" : ""}">${isRight ? "Right." : "Not so."} ${verdict.because}</p>` : nothing}</div>
+      <div class="choices">${buttons}</div>
+      <div role="status">${this.#drawVerdict()}</div>
     </section>`;
+  }
+
+  #drawVerdict() {
+    const verdict = this.#verdict;
+    if (!verdict) return nothing;
+    const isRight = verdict.right === this.sweep.guess;
+    return html`<p class="verdict ${isRight ? "right" : ""}">${isRight ? "Right." : "Not so."} ${verdict.because}</p>`;
   }
 
   #drawWhyEmpty() {
     const { points, isRunning, experiment } = this.sweep;
-    if (isRunning || points.some(({ trials }) => trials.some(({ figures }) => figures))) return nothing;
+    const trials = points.flatMap((point) => point.trials);
+    if (isRunning || trials.some(({ figures }) => figures)) return nothing;
+
     const failure = points[0]?.trials[0]?.failure;
     if (failure) return html`<p class="hold">All runs failed. ${sentence(cut(failure, 120))}</p>`;
     return experiment.question ? html`<p class="soft">Answer the question to run the experiment.</p>` : nothing;
@@ -156,26 +177,39 @@ class SweepPage extends Styled {
       published: isAsPublished ? sweep.experiment.published : undefined,
       open: (point, { seed }) => void sweep.open(point, seed),
     };
+
     const show = (metric: Results["metric"]) => {
       sweep.metric = metric;
       sweep.redraw();
     };
+    const drawMetric = (metric: Results["metric"]) =>
+      html`<button aria-pressed=${metric === results.metric} @click=${() => show(metric)}>${METRICS[metric].label}</button>`;
+    // The byte order mark tells a spreadsheet that the file is in UTF-8.
+    const downloadCsv = () => download(`${this.name}.csv`, ["\ufeff", csvOf(plan, points)], "text/csv");
+
     return html`<section class="results" aria-label="Results">
-      <div class="row small" role="group" aria-label="Measure">${metrics.map(
-        (metric) =>
-          html`<button aria-pressed=${metric === results.metric} @click=${() => show(metric)}>${METRICS[metric].label}</button>`,
-      )}</div>
+      <div class="row small" role="group" aria-label="Measure">${metrics.map(drawMetric)}</div>
       <div class="chart"><sb-curves .results=${results}></sb-curves>
         ${this.#drawWhyEmpty()}</div>
       ${drawLegend(results)}
       <div class="status small">${statusOf(sweep, { label: "Runs" })}
         <div class="row">
-          <p role="status" >${isRunning ? nothing : done < total ? sweep.tally : `Finished ${count(total, "run")}. ${this.#verdict ? "" : conclusionOf(results)}`}</p>
+          <p role="status">${isRunning ? nothing : this.#outcomeOf(results)}</p>
           <button ?hidden=${isRunning || done === total} @click=${() => sweep.run()}>${done > 0 ? "Continue" : "Run"}</button>
-          <button ?hidden=${isRunning || done === 0} @click=${() => download(`${this.name}.csv`, ["\ufeff", csvOf(plan, points)], "text/csv")}>Download CSV</button>
+          <button ?hidden=${isRunning || done === 0} @click=${downloadCsv}>Download CSV</button>
         </div>
       </div>
       ${drawTable(results)} ${drawRates(points)}
     </section>`;
+  }
+
+  /**
+   * Says how many runs have ended. After the last one it adds the conclusion, unless the verdict on the guess has given
+   * one.
+   */
+  #outcomeOf(results: Results): string {
+    const { done, total, tally } = this.sweep;
+    if (done < total) return tally;
+    return `Finished ${count(total, "run")}. ${this.#verdict ? "" : conclusionOf(results)}`;
   }
 }

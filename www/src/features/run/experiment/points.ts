@@ -5,7 +5,7 @@ import type { Metric, Setup, Trial } from "../../../model/trials/setup.js";
 import type { Design, Setting } from "./experiment.js";
 import { METRICS } from "./metrics.js";
 
-/** What the user has chosen. */
+/** The settings and values that the user has chosen for an experiment. */
 export interface Plan {
   readonly design: Design;
   readonly varied: Setting;
@@ -20,16 +20,22 @@ export interface Point {
   readonly curve: string;
   readonly setup: Setup;
   readonly seeds: number;
-  /** Those that have ended, in any order. */
+  /** The trials that have ended, in any order. */
   readonly trials: Trial[];
 }
 
 export interface Statistics {
-  /** From the best to the worst. A failed trial is worse than any figure. */
+  /** The trials from the best to the worst. A failed trial is worse than any figure. */
   readonly ranked: readonly Trial[];
   readonly median: Trial | undefined;
-  /** Unknown if a trial has failed. */
+  /** The mean of the figures; undefined if a trial has failed. */
   readonly mean: number | undefined;
+}
+
+/** The trials that one worker runs in one call. */
+export interface Batch {
+  readonly point: Point;
+  readonly seeds: number[];
 }
 
 /** The trials of a point are handed to the workers in at most this many parts. */
@@ -40,41 +46,69 @@ export function firstPlan(design: Design): Plan {
   return { design, varied, values: varied.values, changed: new Map() };
 }
 
+/** Returns the value of each curve. An experiment without the setting `curves` has one curve, whose value is empty. */
+export const curvesOf = ({ curves }: Design): readonly string[] => curves?.values ?? [""];
+
+/** Returns the points of all curves, without trials. */
 export function pointsOf({ design, varied, values, changed }: Plan): Point[] {
   const { base, curves, seeds } = design;
-  const fixed = [...changed].reduce((setup, [one, value]) => (one === varied ? setup : one.apply(setup, value)), base);
-  return (curves?.values ?? [""]).flatMap((curve) =>
-    values.map((value) => {
+  let fixed = base;
+  for (const [setting, value] of changed) {
+    if (setting !== varied) fixed = setting.apply(fixed, value);
+  }
+
+  const points: Point[] = [];
+  for (const curve of curvesOf(design)) {
+    for (const value of values) {
       const setup = varied.apply(curves?.apply(fixed, curve) ?? fixed, value);
-      return { value, curve, setup, seeds: seeds(setup), trials: [] };
-    }),
-  );
+      points.push({ value, curve, setup, seeds: seeds(setup), trials: [] });
+    }
+  }
+  return points;
 }
 
-/** Returns the trials that are still missing. Every point gets its first seeds first, so that the whole curve appears early. */
-export function batchesOf(points: readonly Point[]): { point: Point; seeds: number[] }[] {
-  return Array.from({ length: MAX_BATCHES }, (_, round) =>
-    points.flatMap((point) => {
-      const length = Math.ceil(point.seeds / MAX_BATCHES);
-      const done = new Set(point.trials.map(({ seed }) => seed));
-      const seeds = Array.from({ length }, (_, i) => round * length + i + 1).filter(
-        (seed) => seed <= point.seeds && !done.has(seed),
-      );
-      return seeds.length > 0 ? { point, seeds } : [];
-    }),
-  ).flat();
+/**
+ * Returns the trials that are still missing. Every point gets its first seeds first, so that the whole curve appears
+ * early.
+ */
+export function batchesOf(points: readonly Point[]): Batch[] {
+  const batches: Batch[] = [];
+  for (let round = 0; round < MAX_BATCHES; round++) {
+    for (const point of points) {
+      const seeds = missingSeeds(point, round);
+      if (seeds.length > 0) batches.push({ point, seeds });
+    }
+  }
+  return batches;
+}
+
+/** Returns the seeds of a point's batch number `round` whose trials have not ended. */
+function missingSeeds(point: Point, round: number): number[] {
+  const length = Math.ceil(point.seeds / MAX_BATCHES);
+  const seeds = Array.from({ length }, (_, i) => round * length + i + 1);
+  const done = new Set(point.trials.map(({ seed }) => seed));
+  return seeds.filter((seed) => seed <= point.seeds && !done.has(seed));
 }
 
 export function statisticsOf({ trials }: Pick<Point, "trials">, metric: Metric): Statistics {
   const sign = METRICS[metric].isMoreBetter ? -1 : 1;
-  const cost = ({ figures }: Trial) => sign * (figures?.[metric] ?? sign * Infinity);
+  const cost = ({ figures }: Trial) => {
+    const figure = figures?.[metric];
+    return figure === undefined ? Infinity : sign * figure;
+  };
   // The difference of two infinite costs is NaN, which counts as equal.
   const ranked = trials.toSorted((a, b) => cost(a) - cost(b) || a.seed - b.seed);
-  const mean = ranked.reduce((sum, { figures }) => sum + (figures?.[metric] ?? NaN), 0) / ranked.length;
-  return { ranked, median: ranked[(ranked.length - 1) >> 1], mean: Number.isNaN(mean) ? undefined : mean };
+  const median = ranked[Math.floor((ranked.length - 1) / 2)];
+
+  const total = ranked.reduce((sum, { figures }) => sum + (figures?.[metric] ?? NaN), 0);
+  const mean = total / ranked.length;
+  return { ranked, median, mean: Number.isNaN(mean) ? undefined : mean };
 }
 
-/** Undefined if there is no such point, or more than half of its trials have failed. */
+/**
+ * Returns the median figure of a point; undefined if there is no such point, or more than half of its trials have
+ * failed.
+ */
 export const medianOf = (point: Point | undefined, metric: Metric): number | undefined =>
   point && statisticsOf(point, metric).median?.figures?.[metric];
 
@@ -94,16 +128,18 @@ export function csvOf({ design, varied, changed }: Plan, points: readonly Point[
     ...metrics.map((metric) => `${METRICS[metric].label}, ${METRICS[metric].unit}`),
     "Failure",
   ];
-  const rows = points.flatMap(({ value, curve, trials }) =>
-    trials
-      .toSorted((a, b) => a.seed - b.seed)
-      .map(({ seed, figures, failure = "" }) => [
-        ...settings.map((setting) => (setting === varied ? value : (changed.get(setting) ?? setting.read(base)))),
-        ...(curves ? [curve] : []),
-        seed,
-        ...metrics.map((metric) => figures?.[metric] ?? ""),
-        failure,
-      ]),
-  );
-  return [head, ...rows].map(csvRow).join("");
+
+  const rows: (string | number)[][] = [head];
+  for (const { value, curve, trials } of points) {
+    const chosen = settings.map((setting) =>
+      setting === varied ? value : (changed.get(setting) ?? setting.read(base)),
+    );
+    if (curves) chosen.push(curve);
+
+    for (const { seed, figures, failure = "" } of trials.toSorted((a, b) => a.seed - b.seed)) {
+      const measured = metrics.map((metric) => figures?.[metric] ?? "");
+      rows.push([...chosen, seed, ...measured, failure]);
+    }
+  }
+  return rows.map(csvRow).join("");
 }

@@ -89,13 +89,12 @@ export class RateChart extends Styled {
     const steps = ratesOf(this.course, stage).map(
       (rate, i) => `V${y(rate).toFixed(1)}H${this.#x((i + 1) * SAMPLE_EVERY).toFixed(1)}`,
     );
+    const drawGridLine = (rate: number) =>
+      svg`<line class="grid" x1=${MARGIN.left} x2=${this.width - MARGIN.right} y1=${y(rate)} y2=${y(rate)} />
+          <text x=${MARGIN.left - 5} y=${y(rate) + 4} text-anchor="end">${rate}</text>`;
+
     return svg`<text class="title" x=${MARGIN.left} y=${top + 17}>${TITLES[stage]} <tspan class="unit">MB/s</tspan></text>
-      ${[0, highest].map(
-        (
-          rate,
-        ) => svg`<line class="grid" x1=${MARGIN.left} x2=${this.width - MARGIN.right} y1=${y(rate)} y2=${y(rate)} />
-          <text x=${MARGIN.left - 5} y=${y(rate) + 4} text-anchor="end">${rate}</text>`,
-      )}
+      ${[0, highest].map(drawGridLine)}
       <path class="rate" d="M${MARGIN.left},${y(0)}${steps.join("")}V${y(0)}" />`;
   }
 

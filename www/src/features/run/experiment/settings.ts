@@ -8,20 +8,30 @@ import type { Setting } from "./experiment.js";
 
 const MAX_VALUES = 8;
 const MS = 1_000;
+const KIB = 1_024;
+
+type Limits = NonNullable<Setting["numbers"]>;
 
 /** Parses what the user has typed for a setting with `numbers`. Throws an error for the user. */
-export function valuesIn(text: string, { min, max, areRanges }: NonNullable<Setting["numbers"]>): string[] {
-  const words = text.replaceAll(/\s*[-–]\s*/g, "–").match(/[^\s,;]+/g) ?? [];
+export function valuesIn(text: string, limits: Limits): string[] {
+  const withPlainRanges = text.replaceAll(/\s*[-–]\s*/g, "–");
+  const words = withPlainRanges.match(/[^\s,;]+/g) ?? [];
   if (words.length === 0 || words.length > MAX_VALUES)
     throw new Error(`Enter 1 to ${MAX_VALUES} values, with commas between them.`);
-  const values = words.map((word) => {
-    const ends = word.split("–").map((end) => (/^(0|[1-9]\d*)$/.test(end) ? Number(end) : NaN));
-    if (ends.length === (areRanges ? 2 : 1) && ends.every((end) => end >= min && end <= max))
-      return ends.sort((a, b) => a - b).join("–");
+
+  const values = new Set(words.map((word) => parseValue(word, limits)));
+  return [...values].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+}
+
+/** Parses one number or range. A range is returned with its lower end first. */
+function parseValue(word: string, { min, max, areRanges }: Limits): string {
+  const ends = word.split("–").map((end) => (/^(0|[1-9]\d*)$/.test(end) ? Number(end) : NaN));
+  const isAllowed = ends.length === (areRanges ? 2 : 1) && ends.every((end) => end >= min && end <= max);
+  if (!isAllowed) {
     const wanted = areRanges ? "ranges such as 150-300, with ends" : "whole numbers";
     throw new Error(`“${word}” is not allowed. Enter ${wanted} from ${min} to ${max}.`);
-  });
-  return [...new Set(values)].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  }
+  return ends.sort((a, b) => a - b).join("–");
 }
 
 export const configured = <S extends Setup>(setup: S, change: Partial<Config>): S => ({
@@ -45,7 +55,7 @@ export function numeric<S extends Setup>(
   };
 }
 
-/** `options` has the meaning of each value. */
+/** Returns a setting with named values. `options` has the meaning of each value. */
 export function choice<S extends Setup, T>(
   label: string,
   options: Readonly<Record<string, T>>,
@@ -67,14 +77,17 @@ export const toggle = <S extends Setup>(
   apply: (setup: S, isOn: boolean) => S,
 ): Setting<S> => choice(label, { on: true, off: false }, (setup) => read(setup) ?? false, apply);
 
-/** The engine refuses a place for a node that does not exist. `letter` begins the names of the nodes that are counted. */
+/**
+ * Changes the number of servers or workers, whose names begin with `letter`. The nodes that go lose their sites too,
+ * because the engine refuses a site for a node that does not exist.
+ */
 function resized<S extends Setup>(setup: S, kind: "servers" | "workers", letter: string, size: number): S {
   const { topology } = setup.config;
-  const places = Object.entries(topology?.placement ?? {});
-  const placement = Object.fromEntries(
-    places.filter(([name]) => !(name[0] === letter && Number(name.slice(1)) > size)),
-  );
-  return configured(setup, { [kind]: size, ...(topology && { topology: { ...topology, placement } }) });
+  if (!topology) return configured(setup, { [kind]: size });
+
+  const isRemoved = (name: string) => name[0] === letter && Number(name.slice(1)) > size;
+  const kept = Object.entries(topology.placement ?? {}).filter(([name]) => !isRemoved(name));
+  return configured(setup, { [kind]: size, topology: { ...topology, placement: Object.fromEntries(kept) } });
 }
 
 // Raft and the key/value service
@@ -83,7 +96,7 @@ function resized<S extends Setup>(setup: S, kind: "servers" | "workers", letter:
 export const electionTimeouts = <S extends Setup>(...values: string[]): Setting<S> => ({
   label: "Election timeout, ms",
   values,
-  // A shorter one could run out before the leader's last heartbeat arrives.
+  // A timeout below 12 ms could run out before the leader's last heartbeat arrives.
   numbers: { min: 12, max: 8_000, areRanges: true },
   read: ({ config }) => config.electionTimeout?.map((end) => end / MS).join("–") ?? "",
   apply: (setup, value) => {
@@ -173,16 +186,17 @@ export const COMBINER = toggle<JobSetup>(
 /** Suggests powers of two up to the size of the largest file, because a split never spans two files. */
 export function splitSize(files: readonly InputFile[], options: SplitOptions): Setting<JobSetup> {
   const largest = files.reduce((most, { bytes }) => Math.max(most, bytes), 16);
-  const [name, unit] = largest > 8 << 10 ? ["KiB", 1 << 10] : ["bytes", 1];
-  const top = 2 ** Math.ceil(Math.log2(Math.min(largest, 1 << 20) / unit));
+  const unit = largest > 8 * KIB ? { name: "KiB", bytes: KIB } : { name: "bytes", bytes: 1 };
+  const largestValue = 2 ** Math.ceil(Math.log2(Math.min(largest, 1024 * KIB) / unit.bytes));
   const cuttable = files.map((file) => ({ ...file, bundled: false }));
+
   return {
-    label: `Split size, ${name}`,
-    values: [16, 8, 4, 2, 1].map((parts) => String(top / parts)),
-    numbers: { min: 1, max: 1 << 14 },
+    label: `Split size, ${unit.name}`,
+    values: [16, 8, 4, 2, 1].map((parts) => String(largestValue / parts)),
+    numbers: { min: 1, max: 16_384 },
     read: () => "as in the job",
     apply: (setup, size) => {
-      const inputs = inputsOf(cuttable, { ...options, splitBytes: Number(size) * unit });
+      const inputs = inputsOf(cuttable, { ...options, splitBytes: Number(size) * unit.bytes });
       return { ...setup, job: { ...setup.job, inputs } };
     },
   };

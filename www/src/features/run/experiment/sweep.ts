@@ -9,8 +9,8 @@ import type { Extras } from "../../../engine/worker/contract.js";
 import type { RunPlace } from "../../../model/places.js";
 import type { Metric, Setup } from "../../../model/trials/setup.js";
 import { jobStateOf } from "../../mapreduce/state.js";
-import type { Experiment } from "./experiment.js";
-import { batchesOf, firstPlan, type Plan, type Point, pointsOf } from "./points.js";
+import type { Experiment, Sources } from "./experiment.js";
+import { type Batch, batchesOf, firstPlan, type Plan, type Point, pointsOf } from "./points.js";
 
 /** The runs of the application. */
 export interface Places {
@@ -64,13 +64,21 @@ export class Sweep extends Search {
     const isReady = await this.work(async ([worker]) => {
       const connection = place && (await this.places.runOf(place));
       const origin = this.#originIn(connection);
-      if (!this.plan || origin.some((part, i) => part !== this.#origin[i])) {
-        [this.plan, this.points, this.metric] = [null, [], null];
-        this.#follow(firstPlan(await design({ connection, network: (name) => worker.Playground.preset(name) })));
+      const hasOriginChanged = origin.some((part, i) => part !== this.#origin[i]);
+
+      if (!this.plan || hasOriginChanged) {
+        this.plan = null;
+        this.points = [];
+        this.metric = null;
+
+        const sources: Sources = { connection, network: (name) => worker.Playground.preset(name) };
+        this.#follow(firstPlan(await design(sources)));
         this.#origin = origin;
       }
       return this.isRunning;
     });
+
+    // An experiment with a question waits for the guess, unless it has begun already.
     if (isReady && (!question || this.done > 0)) await this.run();
   }
 
@@ -79,17 +87,12 @@ export class Sweep extends Search {
     if (plan && plan !== this.plan) this.#follow(plan);
     const batches = batchesOf(this.points);
     const isLarge = this.points.some(({ setup }) => inputLength(setup) > MAX_PARALLEL_INPUT);
-    await this.work((workers) =>
-      Promise.all(
-        workers.slice(0, isLarge ? 1 : undefined).map(async (worker) => {
-          for (let batch = batches.shift(); batch && this.isRunning; batch = batches.shift()) {
-            await this.#allowProgram(worker, batch.point.setup);
-            this.report({ words: this.tally, done: this.done, of: this.total });
-            batch.point.trials.push(...(await worker.measureTrials(batch.point.setup, batch.seeds)));
-          }
-        }),
-      ),
-    );
+
+    await this.work((workers) => {
+      const used = isLarge ? workers.slice(0, 1) : workers;
+      return Promise.all(used.map((worker) => this.#runBatches(worker, batches)));
+    });
+
     // After an error in one worker the others may still be busy.
     if (this.problem) this.cancel();
   }
@@ -114,6 +117,18 @@ export class Sweep extends Search {
     super.cancel();
   }
 
+  /** Takes batches from a queue that all workers share, until it is empty or the user cancels. */
+  async #runBatches(worker: Extras, queue: Batch[]): Promise<void> {
+    for (let batch = queue.shift(); batch && this.isRunning; batch = queue.shift()) {
+      const { point, seeds } = batch;
+      await this.#allowProgram(worker, point.setup);
+      this.report({ words: this.tally, done: this.done, of: this.total });
+
+      const trials = await worker.measureTrials(point.setup, seeds);
+      point.trials.push(...trials);
+    }
+  }
+
   /** A program comes from the user's draft, which never holds code that they have refused. */
   async #allowProgram(worker: Extras, setup: Setup): Promise<void> {
     const codes = setup.kind === "job" ? codesOf(setup.job) : [];
@@ -127,10 +142,12 @@ export class Sweep extends Search {
     this.plan = plan;
   }
 
+  /** Returns the parts of the user's run on which the base depends: which run it is, its rules and its job. */
   #originIn(connection: Connection | undefined): readonly unknown[] {
     if (!connection?.view) return [];
     const { opened, frame } = connection.view;
-    return [opened, frame.rulesOff.join(), this.experiment.place === "mapreduce" && jobStateOf(connection).draft];
+    const draft = this.experiment.place === "mapreduce" && jobStateOf(connection).draft;
+    return [opened, frame.rulesOff.join(), draft];
   }
 }
 

@@ -10,14 +10,16 @@ const INDENT = 8;
 const TYPE_SIZE = 16;
 const LINE_HEIGHT = 22;
 
-/** The caption is the drawing's title, in the colour `ink`. */
+/** Returns the drawing with a margin, and with its title as a caption in the colour `ink`. */
 export function captioned(drawing: Drawing, ink: string): Drawing {
   const measure = (text: string) => textWidth(text, `${TYPE_SIZE}px ${FONT}`);
-  const lines = wrap(drawing.title, (text) => measure(text) <= drawing.width - 2 * INDENT).map((line, i) => {
+  const fits = (text: string) => measure(text) <= drawing.width - 2 * INDENT;
+  const lines = wrap(drawing.title, fits).map((line, i) => {
     const place = { x: INDENT, y: drawing.height + LINE_HEIGHT * (i + 1) };
     const length = { textLength: measure(line), lengthAdjust: "spacingAndGlyphs" };
     return tag("text", { ...place, ...length, "font-size": TYPE_SIZE, fill: ink }, escaped(line));
   });
+
   return {
     ...drawing,
     width: drawing.width + 2 * MARGIN,
@@ -30,8 +32,10 @@ export function captioned(drawing: Drawing, ink: string): Drawing {
 export function wrap(text: string, fits: (line: string) => boolean): string[] {
   const lines: string[] = [];
   for (const word of text.match(/\S+/g) ?? []) {
-    for (const [i, piece] of (fits(word) ? [word] : [...word]).entries()) {
-      const longer = `${lines.at(-1)}${i === 0 ? " " : ""}${piece}`;
+    const pieces = fits(word) ? [word] : [...word];
+    for (const [i, piece] of pieces.entries()) {
+      const space = i === 0 ? " " : "";
+      const longer = `${lines.at(-1)}${space}${piece}`;
       if (lines.length > 0 && fits(longer)) lines[lines.length - 1] = longer;
       else lines.push(piece);
     }

@@ -32,7 +32,9 @@ const MAX_FRAMES = 500;
 /** The pause before the animation repeats. */
 const LAST_FRAME_MS = 3_000;
 
-/** The last export of each picture. The next one waits for it, because both need the picture's canvases and its moment. */
+/**
+ * The last export of each picture. The next one waits for it, because both need the picture's canvases and its moment.
+ */
 const exporting = new WeakMap<HTMLElement, Promise<unknown>>();
 
 export function blobOf(clip: Clip, format: "svg" | "png" | "gif", options: ImageOptions = {}): Promise<Blob> {
@@ -48,17 +50,34 @@ async function fileOf(clip: Clip, format: string, options: ImageOptions): Promis
   throw new Error(`A figure cannot be saved as “${format}”. Choose "svg", "png" or "gif".`);
 }
 
-/** Leaves the figure at the last moment that it has recorded. */
-async function gifOf(clip: Clip, { signal, progress }: ImageOptions): Promise<Blob> {
-  const step = Math.max(FRAME_MS, clip.duration / MAX_FRAMES);
-  const steps = Math.ceil(clip.duration / step);
-  const stops: { moment: Moment; delay: number }[] = [];
-  for (let i = 0; i <= steps; i++) {
-    const [moment, delay] = i < steps ? [clip.momentAt(i * step), step] : [clip.momentAt(clip.duration), LAST_FRAME_MS];
-    const last = stops.at(-1);
-    if (last?.moment.at === moment.at && last.moment.step === moment.step) last.delay += delay;
+/** A moment of an animation, which is shown for `delay` milliseconds. */
+interface Stop {
+  readonly moment: Moment;
+  delay: number;
+}
+
+/** Returns the moments of a clip's frames. Successive frames of the same moment become one longer stop. */
+function stopsOf(clip: Clip): Stop[] {
+  const frameMs = Math.max(FRAME_MS, clip.duration / MAX_FRAMES);
+  const lastFrame = Math.ceil(clip.duration / frameMs);
+
+  const stops: Stop[] = [];
+  for (let frame = 0; frame <= lastFrame; frame++) {
+    const isLast = frame === lastFrame;
+    const moment = clip.momentAt(isLast ? clip.duration : frame * frameMs);
+    const delay = isLast ? LAST_FRAME_MS : frameMs;
+
+    const previous = stops.at(-1);
+    if (previous?.moment.at === moment.at && previous.moment.step === moment.step) previous.delay += delay;
     else stops.push({ moment, delay });
   }
+  return stops;
+}
+
+/** Records the whole clip as a GIF. It leaves the figure at the last moment that it has recorded. */
+async function gifOf(clip: Clip, { signal, progress }: ImageOptions): Promise<Blob> {
+  const stops = stopsOf(clip);
+  // Each stop counts twice: when it is traced, and when it is encoded.
   let done = 0;
   const advance = () => {
     signal?.throwIfAborted();
@@ -72,6 +91,7 @@ async function gifOf(clip: Clip, { signal, progress }: ImageOptions): Promise<Bl
     advance();
     frames.push({ ...(await drawingOf(clip)), delay });
   }
+
   const width = Math.max(...frames.map((frame) => frame.width));
   const height = Math.max(...frames.map((frame) => frame.height));
   const gif = new Gif();
@@ -84,13 +104,18 @@ async function gifOf(clip: Clip, { signal, progress }: ImageOptions): Promise<Bl
 }
 
 async function drawingOf({ picture, caption }: Clip): Promise<Drawing> {
-  const drawing = { ...(await trace(picture)), ground: groundOf(picture), title: caption.replace(/\s+/g, " ") };
-  return captioned(drawing, colourOf(getComputedStyle(picture).color).hex);
+  const traced = await trace(picture);
+  const drawing = { ...traced, ground: groundOf(picture), title: caption.replace(/\s+/g, " ") };
+  const ink = colourOf(getComputedStyle(picture).color).hex;
+  return captioned(drawing, ink);
 }
 
 /** Returns the first opaque background behind an element. */
 function groundOf(element: Element | undefined): string {
   if (!element) return "#ffffff";
   const { hex, alpha } = colourOf(getComputedStyle(element).backgroundColor);
-  return alpha === 1 ? hex : groundOf(element.parentElement ?? (element.getRootNode() as ShadowRoot).host);
+  if (alpha === 1) return hex;
+
+  const parent = element.parentElement ?? (element.getRootNode() as ShadowRoot).host;
+  return groundOf(parent);
 }

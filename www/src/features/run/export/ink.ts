@@ -53,7 +53,7 @@ export class SvgInk {
   rect(x: number, y: number, width: number, height: number): void {
     this.#path += rectanglePath(x, y, width, height);
   }
-  /** All four corners have the same radius. */
+  /** Adds a rounded rectangle. Unlike a canvas, it takes only one radius for all four corners. */
   roundRect(x: number, y: number, width: number, height: number, radius?: unknown): void {
     this.#path += rectanglePath(x, y, width, height, Number(radius ?? 0));
   }
@@ -68,7 +68,7 @@ export class SvgInk {
   setLineDash(dash: Iterable<number>): void {
     this.#dash = [...dash].join(" ");
   }
-  /** Measures only the width. */
+  /** Measures a text. The result has only the field `width`. */
   measureText(text: string): TextMetrics {
     return { width: textWidth(text, this.font) } as TextMetrics;
   }

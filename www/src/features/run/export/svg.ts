@@ -24,16 +24,25 @@ export type Attributes = Record<string, string | number | false>;
 export function tag(name: string, attributes: Attributes, content = ""): string {
   const written = Object.entries(attributes).map(([key, value]) => {
     if (value === false || value === "") return "";
-    return ` ${key}="${typeof value === "number" ? +value.toFixed(2) : escaped(value)}"`;
+    const text = typeof value === "number" ? Number(value.toFixed(2)) : escaped(value);
+    return ` ${key}="${text}"`;
   });
-  return `<${name}${written.join("")}${content ? `>${content}</${name}>` : "/>"}`;
+  const rest = content ? `>${content}</${name}>` : "/>";
+  return `<${name}${written.join("")}${rest}`;
 }
 
 export function rectanglePath(x: number, y: number, width: number, height: number, radius = 0): string {
   const r = Math.min(radius, width / 2, height / 2);
   if (r <= 0) return `M${n(x)} ${n(y)}h${n(width)}v${n(height)}h${n(-width)}Z`;
+
+  // The path goes clockwise from the top edge. Each line is an edge with the corner after it.
   const corner = (dx: number, dy: number) => `a${n(r)} ${n(r)} 0 0 1 ${n(dx)} ${n(dy)}`;
-  return `M${n(x + r)} ${n(y)}H${n(x + width - r)}${corner(r, r)}V${n(y + height - r)}${corner(-r, r)}H${n(x + r)}${corner(-r, -r)}V${n(y + r)}${corner(r, -r)}Z`;
+  return (
+    `M${n(x + r)} ${n(y)}H${n(x + width - r)}${corner(r, r)}` +
+    `V${n(y + height - r)}${corner(-r, r)}` +
+    `H${n(x + r)}${corner(-r, -r)}` +
+    `V${n(y + r)}${corner(r, -r)}Z`
+  );
 }
 
 export function svgDocument({ width, height, markup, ground, title }: Drawing): string {

@@ -38,7 +38,10 @@ export function drawLine({ text, left, right, middle }: Line, style: CSSStyleDec
 
 const characters = new Intl.Segmenter();
 
-/** Returns the lines of a text. If it runs past the right or the bottom of `limit`, it ends there with an ellipsis of the width `dots`. */
+/**
+ * Returns the lines of a text. If it runs past the right or the bottom of `limit`, it ends there with an ellipsis of
+ * the width `dots`.
+ */
 export function linesOf(node: Text, limit: DOMRect | null, dots: number): Line[] {
   const lines: Line[] = [];
   const range = new Range();
@@ -52,20 +55,31 @@ export function linesOf(node: Text, limit: DOMRect | null, dots: number): Line[]
       spaces += " ";
       continue;
     }
+
     const { left, right, height } = box;
     const middle = box.y + height / 2;
     const last = lines.at(-1);
+
     const isLastLine = limit && middle + 1.25 * height > limit.bottom;
-    if (isLastLine && (middle > limit.bottom || right > limit.right - dots)) {
-      if (last) Object.assign(last, { text: `${last.text}…`, right: last.right + dots });
-      else if (left <= limit.right - dots) lines.push({ text: "…", left, right: left + dots, middle });
+    const isCutOff = isLastLine && (middle > limit.bottom || right > limit.right - dots);
+    if (isCutOff) {
+      if (last) {
+        last.text += "…";
+        last.right += dots;
+      } else if (left <= limit.right - dots) {
+        lines.push({ text: "…", left, right: left + dots, middle });
+      }
       break;
     }
-    if (last && middle - last.middle < height / 2) {
+
+    const continuesLine = last && middle - last.middle < height / 2;
+    if (continuesLine) {
       last.text += spaces + segment;
       last.left = Math.min(last.left, left);
       last.right = Math.max(last.right, right);
-    } else lines.push({ text: segment, left, right, middle });
+    } else {
+      lines.push({ text: segment, left, right, middle });
+    }
     spaces = "";
   }
   return lines;

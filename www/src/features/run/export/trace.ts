@@ -1,8 +1,8 @@
 // Translates a rendered picture to plain SVG: its HTML, SVG and canvases, through all shadow roots.
 //
-// The browser has done the layout, so this only reads positions and computed styles. It knows the CSS that the pictures use, and
-// tests/page/export.test.ts compares the result with the screen. Libraries for this task either skip shadow roots, or wrap the HTML in a
-// `foreignObject`, which only browsers draw.
+// The browser has done the layout, so this only reads positions and computed styles. It knows the CSS that the pictures
+// use, and tests/page/export.test.ts compares the result with the screen. Libraries for this task either skip shadow
+// roots, or wrap the HTML in a `foreignObject`, which only browsers draw.
 
 import { escaped } from "@splitbrain/shared/escape.js";
 import type { LitElement } from "lit";
@@ -12,7 +12,10 @@ import { SvgInk } from "./ink.js";
 import { type Attributes, rectanglePath, type Size, tag } from "./svg.js";
 import { CENTRAL, drawLine, fontOf, linesOf, widthOf } from "./text.js";
 
-/** Controls, tooltips and text for screen readers. Two kinds of button are content: the stops of a path, and headings. */
+/**
+ * Selects what an export leaves out: controls, tooltips and text for screen readers. Two kinds of button are content:
+ * the stops of a path, and headings.
+ */
 const OMITTED = "button:not(.stops *, .heading *), select, dialog, [role=toolbar], .offer, .tip, .hidden-text";
 const GEOMETRY = "d points x y dx dy width height rx ry cx cy r x1 y1 x2 y2".split(" ");
 
@@ -29,15 +32,20 @@ export async function trace(picture: HTMLElement): Promise<Size & { markup: stri
   const canvases = await recordCanvases(picture);
   const { offsetWidth: width, offsetHeight: height } = picture;
   if (width === 0 || height === 0) throw new Error("The picture is not shown yet. Wait for it, then save it again.");
-  const box = picture.getBoundingClientRect();
+
   const definitions: string[] = [];
   const define: Define = (name, attributes, content) => {
     const id = `d${definitions.length}`;
     definitions.push(tag(name, { id, ...attributes }, content));
     return `url(#${id})`;
   };
+
+  const box = picture.getBoundingClientRect();
   const zoom = box.width / width;
-  const content = clipped(drawChildren(picture, { zoom, limit: null, define, canvases }), pathOf(box), define);
+  const children = drawChildren(picture, { zoom, limit: null, define, canvases });
+  const content = clipped(children, pathOf(box), define);
+
+  // All was drawn in the coordinates of the window, which this transform converts to those of the picture.
   const transform = `scale(${1 / zoom}) translate(${-box.x} ${-box.y})`;
   return { width, height, markup: tag("defs", {}, definitions.join("")) + tag("g", { transform }, content) };
 }
@@ -71,15 +79,16 @@ function drawChildren(parent: Element, context: Context): string {
   const draw = (node: Node) => {
     if (node instanceof Element) return drawElement(node, context);
     if (!(node instanceof Text) || !node.data.trim()) return [];
-    return linesOf(node, limit, limit ? widthOf("…", style) * zoom : 0).map((line) => drawLine(line, style, zoom));
+    const ellipsisWidth = limit ? widthOf("…", style) * zoom : 0;
+    return linesOf(node, limit, ellipsisWidth).map((line) => drawLine(line, style, zoom));
   };
-  return [...(parent.shadowRoot ?? parent).childNodes]
-    .sort((a, b) => layerOf(a) - layerOf(b))
-    .flatMap(draw)
-    .join("");
+
+  const children = [...(parent.shadowRoot ?? parent).childNodes];
+  children.sort((a, b) => layerOf(a) - layerOf(b));
+  return children.flatMap(draw).join("");
 }
 
-/** Positioned elements cover their siblings. */
+/** Returns a node's place in the order of painting. Positioned elements cover their siblings. */
 function layerOf(node: Node): number {
   const style = node instanceof Element && getComputedStyle(node);
   return style && style.position !== "static" ? pixels(style.zIndex) + 0.5 : 0;
@@ -92,43 +101,62 @@ const faded = (markup: string, { opacity }: CSSStyleDeclaration) =>
 function drawElement(element: Element, outer: Context): string {
   const style = getComputedStyle(element);
   if (isHidden(style) || element.matches(OMITTED)) return "";
+
   const box = element.getBoundingClientRect();
   const wanted = outer.zoom * (Number(style.zoom) || 1);
-  // WebKit reports positions within a zoomed element without that zoom.
-  const zoom = (wanted !== outer.zoom && box.width / (element as HTMLElement).offsetWidth) || wanted;
+  // WebKit reports positions within a zoomed element without that zoom. So the zoom is measured, and the rest is added
+  // as a scale.
+  const measured = wanted !== outer.zoom && box.width / (element as HTMLElement).offsetWidth;
+  const zoom = measured || wanted;
+
   const drawn = drawBox(box, style, zoom, outer.define) + drawContent(element, box, style, { ...outer, zoom });
-  return faded(zoom === wanted ? drawn : tag("g", { transform: `scale(${wanted / zoom})` }, drawn), style);
+  const scaled = zoom === wanted ? drawn : tag("g", { transform: `scale(${wanted / zoom})` }, drawn);
+  return faded(scaled, style);
 }
 
 function drawContent(element: Element, box: DOMRect, style: CSSStyleDeclaration, context: Context): string {
-  const { zoom, define } = context;
   const canvas = context.canvases.get(element);
   if (canvas?.width) {
     const transform = `translate(${box.x} ${box.y}) scale(${box.width / canvas.width})`;
-    return clipped(tag("g", { transform }, canvas.ink.markup()), pathOf(box), define);
+    return clipped(tag("g", { transform }, canvas.ink.markup()), pathOf(box), context.define);
   }
-  if (element instanceof HTMLProgressElement)
-    return filled(rectanglePath(box.x, box.y, box.width * Math.max(0, element.position), box.height), style.color);
-  if (element instanceof SVGSVGElement) {
-    // `getScreenCTM` includes zoom and rotation only in some browsers.
-    const view = element.hasAttribute("viewBox")
-      ? element.viewBox.baseVal
-      : new DOMRect(0, 0, box.width / zoom, box.height / zoom);
-    const matrix = new DOMMatrix()
-      .translate(box.x + box.width / 2, box.y + box.height / 2)
-      .rotate(pixels(style.rotate))
-      .scale(Math.min(box.width / view.width, box.height / view.height) || zoom)
-      .translate(-view.x - view.width / 2, -view.y - view.height / 2);
-    return tag("g", { transform: `${matrix}` }, drawShapes(element, matrix, context));
+  if (element instanceof HTMLProgressElement) {
+    const doneWidth = box.width * Math.max(0, element.position);
+    return filled(rectanglePath(box.x, box.y, doneWidth, box.height), style.color);
   }
+  if (element instanceof SVGSVGElement) return drawSvg(element, box, style, context);
+  return drawHtml(element, box, style, context);
+}
 
+function drawSvg(element: SVGSVGElement, box: DOMRect, style: CSSStyleDeclaration, context: Context): string {
+  const { zoom } = context;
+  const view = element.hasAttribute("viewBox")
+    ? element.viewBox.baseVal
+    : new DOMRect(0, 0, box.width / zoom, box.height / zoom);
+
+  // `getScreenCTM` includes zoom and rotation only in some browsers.
+  const matrix = new DOMMatrix()
+    .translate(box.x + box.width / 2, box.y + box.height / 2)
+    .rotate(pixels(style.rotate))
+    .scale(Math.min(box.width / view.width, box.height / view.height) || zoom)
+    .translate(-view.x - view.width / 2, -view.y - view.height / 2);
+  return tag("g", { transform: `${matrix}` }, drawShapes(element, matrix, context));
+}
+
+/**
+ * Draws the content of an HTML element. Content that overflows ends with an ellipsis or is clipped, as on the screen.
+ */
+function drawHtml(element: Element, box: DOMRect, style: CSSStyleDeclaration, context: Context): string {
+  const { zoom, define } = context;
   // These sizes are rounded, so a difference of one pixel is no overflow.
   const isTooWide = style.overflowX !== "visible" && element.scrollWidth > element.clientWidth + 1;
   const isTooHigh = style.overflowY !== "visible" && element.scrollHeight > element.clientHeight + 1;
+
   let { limit } = context;
   if (isTooWide && style.textOverflow === "ellipsis")
     limit = new DOMRect(box.x, box.y, box.width - pixels(style.paddingRight) * zoom, box.height);
   else if (isTooHigh && pixels(style.webkitLineClamp)) limit = box;
+
   const content = drawBefore(element, box, context) + drawChildren(element, { ...context, limit });
   return !limit && (isTooWide || isTooHigh) ? clipped(content, pathOf(box), define) : content;
 }
@@ -138,28 +166,46 @@ function drawBefore(element: Element, box: DOMRect, { zoom, define }: Context): 
   const style = getComputedStyle(element, "::before");
   const text = /^"(.*?)"/.exec(style.content)?.[1];
   if (text === undefined || isHidden(style)) return "";
-  const [left, middle] = [box.x + pixels(style.paddingLeft) * zoom, box.y + box.height / 2];
+
+  const left = box.x + pixels(style.paddingLeft) * zoom;
+  const middle = box.y + box.height / 2;
   if (text) return drawLine({ text, left, right: left + widthOf(text, style) * zoom, middle }, style, zoom);
-  const [width, height] = [pixels(style.width) * zoom, pixels(style.height) * zoom];
+
+  const width = pixels(style.width) * zoom;
+  const height = pixels(style.height) * zoom;
   return drawBox(new DOMRect(left, middle - height / 2, width, height), style, zoom, define);
 }
 
-/** Copies the content of an SVG element, with the styles as attributes. `matrix` converts its units to those of the window. */
+/**
+ * Copies the content of an SVG element, with the styles as attributes. `matrix` converts its units to those of the
+ * window.
+ */
 function drawShapes(parent: Element, matrix: DOMMatrix, context: Context): string {
   const parts = [...parent.childNodes].map((node) => {
     if (node instanceof Text && parent instanceof SVGTextContentElement) return escaped(node.data.replace(/\s+/g, " "));
-    if (!(node instanceof SVGGraphicsElement)) return "";
-    const style = getComputedStyle(node);
-    if (isHidden(style)) return "";
-    if (node instanceof SVGForeignObjectElement)
-      return tag("g", { transform: `${matrix.inverse()}` }, drawChildren(node, { ...context, zoom: matrix.a }));
-    const transform = node.getAttribute("transform") ?? "";
-    const own = [...node.transform.baseVal].reduce((product, next) => product.multiply(next.matrix), matrix);
-    const content = drawShapes(node, own, context);
-    const drawn = node instanceof SVGGElement ? content : drawShape(node, style, content);
-    return drawn && faded(transform ? tag("g", { transform }, drawn) : drawn, style);
+    return node instanceof SVGGraphicsElement ? drawSvgElement(node, matrix, context) : "";
   });
   return parts.join("").trim();
+}
+
+/** Copies a group, a shape or a `foreignObject`. `matrix` converts the units of its parent to those of the window. */
+function drawSvgElement(element: SVGGraphicsElement, matrix: DOMMatrix, context: Context): string {
+  const style = getComputedStyle(element);
+  if (isHidden(style)) return "";
+
+  if (element instanceof SVGForeignObjectElement) {
+    // HTML is drawn in the coordinates of the window, so the transforms around it are undone.
+    const children = drawChildren(element, { ...context, zoom: matrix.a });
+    return tag("g", { transform: `${matrix.inverse()}` }, children);
+  }
+
+  const ownMatrix = [...element.transform.baseVal].reduce((product, next) => product.multiply(next.matrix), matrix);
+  const content = drawShapes(element, ownMatrix, context);
+  const drawn = element instanceof SVGGElement ? content : drawShape(element, style, content);
+  if (!drawn) return "";
+
+  const transform = element.getAttribute("transform");
+  return faded(transform ? tag("g", { transform }, drawn) : drawn, style);
 }
 
 function drawShape(shape: SVGGraphicsElement, style: CSSStyleDeclaration, content: string): string {
@@ -168,11 +214,13 @@ function drawShape(shape: SVGGraphicsElement, style: CSSStyleDeclaration, conten
     Object.assign(attributes, fontOf(style), { "text-anchor": style.textAnchor });
   if (shape instanceof SVGTextElement && style.dominantBaseline === "central")
     attributes.y = Number(attributes.y) + CENTRAL * pixels(style.fontSize);
+
   const draw = (more: Attributes = {}) =>
     tag(shape.localName, { ...attributes, ...paint("fill", style.fill, Number(style.fillOpacity)), ...more }, content);
   if (style.stroke === "none") return draw();
 
-  // Few programs know `pathLength` and `paint-order`.
+  // Few programs know `pathLength` and `paint-order`. So the dashes are scaled here, and the fill is drawn again over
+  // the stroke.
   const length = Number(shape.getAttribute("pathLength"));
   const unit = length ? (shape as SVGGeometryElement).getTotalLength() / length : 1;
   const outlined = draw({

@@ -20,13 +20,17 @@ export function besideNode(
   const xs = [node.x + node.width + GAP, node.x - width - GAP, node.x + (node.width - width) / 2];
   const bottom = node.y + node.height;
   const ys = [node.y + (node.height - height) / 2, node.y, bottom - height, bottom + GAP, node.y - height - GAP];
-  const covered = (at: Point) => nodes.reduce((sum, one) => sum + sharedArea({ ...at, width, height }, one), 0);
-  return ys
-    .flatMap((y) =>
-      xs.map((x) => ({
+
+  const corners: Point[] = [];
+  for (const y of ys) {
+    for (const x of xs) {
+      corners.push({
         x: clamp(x, room.x, room.x + room.width - width),
         y: clamp(y, room.y, room.y + room.height - height),
-      })),
-    )
-    .reduce((best, at) => (covered(at) < covered(best) ? at : best));
+      });
+    }
+  }
+
+  const covered = (at: Point) => nodes.reduce((sum, one) => sum + sharedArea({ ...at, width, height }, one), 0);
+  return corners.reduce((best, at) => (covered(at) < covered(best) ? at : best));
 }

@@ -1,4 +1,5 @@
-// The chart under the timeline, on its time axis: the median and the 99th percentile of the clients' latency, and their throughput.
+// The chart under the timeline, on its time axis: the median and the 99th percentile of the clients' latency, and their
+// throughput.
 
 import { span } from "@splitbrain/shared/format.js";
 import { css, html } from "lit";
@@ -69,6 +70,7 @@ export class LatencyChart extends Panel {
   @property({ attribute: false }) picture!: Picture;
   @query("canvas") private canvas!: HTMLCanvasElement;
 
+  /** The times at which the conditions changed, and the saved run from which they were read. */
   #changes: { saved: string | null; times: Micros[] } = { saved: null, times: [] };
 
   override connectedCallback() {
@@ -81,11 +83,14 @@ export class LatencyChart extends Panel {
     this.connection.service = null;
   }
 
-  /** Asks the engine for the figures since the last change. Those of the whole run would mix different conditions. */
+  /**
+   * Asks the engine for the figures since the last change. The figures of the whole run would mix different conditions.
+   */
   protected override willUpdate() {
     const { connection, view } = this;
     const saved = connection.recorded;
     if (saved !== this.#changes.saved) this.#changes = { saved, times: changesIn(saved) };
+
     const since = this.#changes.times.findLast((at) => at < view.now) ?? 0;
     if (since === connection.service || !this.isConnected) return;
     connection.service = since;
@@ -94,8 +99,9 @@ export class LatencyChart extends Panel {
 
   override render() {
     const texts = this.view.service ? inWords(this.view.service.recent) : [];
+    const legend = texts.map((text, i) => html`<span class=${SERIES[i] ?? ""}>${text}</span>`);
     return html`<canvas role="img" aria-label="Latency and throughput over time. ${texts.join(", ")}"></canvas>
-      <p aria-hidden="true" title="Counted since the last fault, repair or change of the load">${texts.map((text, i) => html`<span class=${SERIES[i] ?? ""}>${text}</span>`)}</p>`;
+      <p aria-hidden="true" title="Counted since the last fault, repair or change of the load">${legend}</p>`;
   }
 
   protected override updated() {
@@ -104,16 +110,24 @@ export class LatencyChart extends Panel {
     const height = canvas.clientHeight;
     const ink = picture.width > 0 ? blank(canvas, picture.width, height) : null;
     if (!ink || !service) return;
-    const { scale, theme } = picture;
-    ink.fillStyle = plain("hold", theme);
-    ink.globalAlpha = 0.1;
-    for (const { from, to } of picture.faults)
-      ink.fillRect(xOf(scale, from), 0, xOf(scale, to ?? picture.known) - xOf(scale, from), height - 6);
-    ink.globalAlpha = 1;
+
     const middle = Math.round(height * 0.54);
+    const bottom = height - 6;
+    shadeFaults(ink, picture, bottom);
     drawLatency(ink, { ...picture, now }, service, { top: 8, bottom: middle });
-    drawThroughput(ink, { ...picture, now }, service, { top: middle + 12, bottom: height - 6 });
+    drawThroughput(ink, { ...picture, now }, service, { top: middle + 12, bottom });
   }
+}
+
+function shadeFaults(ink: Ink, { scale, theme, faults, known }: Picture, height: number): void {
+  ink.fillStyle = plain("hold", theme);
+  ink.globalAlpha = 0.1;
+  for (const { from, to } of faults) {
+    const left = xOf(scale, from);
+    const right = xOf(scale, to ?? known);
+    ink.fillRect(left, 0, right - left, height);
+  }
+  ink.globalAlpha = 1;
 }
 
 /** Returns the left and the right edge of period number `i`. They are equal if it is out of view. */
@@ -122,38 +136,51 @@ const edgesOf = ({ scale, now }: Picture, { period }: Service, i: number): [numb
   xOf(scale, Math.min((i + 1) * period, now)),
 ];
 
+/** Draws the 99th percentile and the median on a logarithmic scale, with a rule at each power of ten. */
 function drawLatency(ink: Ink, picture: Picture, service: Service, band: Band): void {
   const [low, high] = latencyRange(service);
   const yOf = (time: Micros) =>
     band.bottom - ((band.bottom - band.top) * Math.log(Math.max(low, time) / low)) / Math.log(high / low);
+
   ink.fillStyle = plain("line", picture.theme);
   for (let time = low * 10; time < high; time *= 10) drawRule(ink, picture, yOf(time));
-  drawAxis(ink, picture, band, "latency", service.answers.some(Boolean) ? [span(high), span(low)] : []);
-  for (const [times, colour, dash] of [
-    [service.p99, "ink", [2, 2]],
-    [service.median, "accent", []],
-  ] as const) {
-    ink.beginPath();
-    let end = 0;
-    times.forEach((time, i) => {
-      const [left, right] = edgesOf(picture, service, i);
-      if (!service.answers[i] || left >= right) return;
-      // The line has a gap where nothing was answered.
-      ink[left === end ? "lineTo" : "moveTo"](left, yOf(time));
-      ink.lineTo(right, yOf(time));
-      end = right;
-    });
-    ink.strokeStyle = plain(colour, picture.theme);
-    ink.lineWidth = dash.length > 0 ? 1.2 : 2;
-    ink.setLineDash([...dash]);
-    ink.stroke();
+  drawPlotEdges(ink, picture, band, "latency", service.answers.some(Boolean) ? [span(high), span(low)] : []);
+
+  ink.strokeStyle = plain("ink", picture.theme);
+  ink.lineWidth = 1.2;
+  ink.setLineDash([2, 2]);
+  strokeSteps(ink, picture, service, service.p99.map(yOf));
+
+  ink.strokeStyle = plain("accent", picture.theme);
+  ink.lineWidth = 2;
+  ink.setLineDash([]);
+  strokeSteps(ink, picture, service, service.median.map(yOf));
+}
+
+/**
+ * Draws a line with one level step for each period, at its position in `ys`. The line has a gap where nothing was
+ * answered.
+ */
+function strokeSteps(ink: Ink, picture: Picture, service: Service, ys: readonly number[]): void {
+  ink.beginPath();
+  let end = 0;
+  for (const [i, y] of ys.entries()) {
+    const [left, right] = edgesOf(picture, service, i);
+    if (!service.answers[i] || left >= right) continue;
+
+    if (left === end) ink.lineTo(left, y);
+    else ink.moveTo(left, y);
+    ink.lineTo(right, y);
+    end = right;
   }
+  ink.stroke();
 }
 
 function drawThroughput(ink: Ink, picture: Picture, service: Service, band: Band): void {
   const all = rates(service, picture.now);
   const highest = Math.max(0, ...all);
-  drawAxis(ink, picture, band, "throughput", highest > 0 ? [rateInWords(highest), "0"] : []);
+  drawPlotEdges(ink, picture, band, "throughput", highest > 0 ? [rateInWords(highest), "0"] : []);
+
   ink.beginPath();
   all.forEach((rate, i) => {
     const [left, right] = edgesOf(picture, service, i);
@@ -167,7 +194,7 @@ const drawRule = (ink: Ink, { scale }: Picture, y: number) =>
   ink.fillRect(scale.left, Math.round(y), scale.right - scale.left, 1);
 
 /** Draws the upper and the lower edge of a plot with their values, and its name between them if that has room. */
-function drawAxis(
+function drawPlotEdges(
   ink: Ink,
   picture: Picture,
   { top, bottom }: Band,
@@ -175,15 +202,17 @@ function drawAxis(
   [high = "", low = ""]: string[],
 ): void {
   const { scale, theme } = picture;
-  const write = (text: string, y: number) => ink.fillText(text, scale.left - 4, y, scale.left - 6);
   ink.fillStyle = plain("line", theme);
   for (const y of [top, bottom]) drawRule(ink, picture, y);
+
+  const write = (text: string, y: number) => ink.fillText(text, scale.left - 4, y, scale.left - 6);
   ink.font = `10px ${FONT}`;
   ink.textAlign = "right";
   ink.textBaseline = "middle";
   ink.fillStyle = plain("soft", theme);
   write(high, top + 1);
   write(low, bottom);
+
   ink.fillStyle = plain("ink", theme);
   if (bottom - top > 24) write(name, (top + bottom) / 2);
 }

@@ -6,32 +6,45 @@ import type { Served } from "../../../model/view.js";
 import type { Recorded } from "./periods.js";
 
 /**
- * Returns the answers a second at the end of each period. Requests that were sent together are answered together, so it averages over at
- * least the time of two operations.
+ * Returns the answers a second at the end of each period. Requests that were sent together are answered together, so it
+ * averages over at least the time of two operations.
  */
 export function rates(
   { answers, median, period }: Pick<Service, "answers" | "median" | "period">,
   now: Micros,
 ): number[] {
-  const window = Math.max(1, Math.round((2 * Math.min(now, ...median.filter(Boolean))) / period));
+  const operationTime = Math.min(now, ...median.filter(Boolean));
+  const averagedPeriods = Math.max(1, Math.round((2 * operationTime) / period));
   // The last period is left out while it is so short that one answer would make a peak.
-  return answers.slice(0, Math.round(now / period)).map((_, i) => {
-    const first = Math.max(0, i + 1 - window);
-    const sum = answers.slice(first, i + 1).reduce((a, b) => a + b);
-    return (sum * 1e6) / (Math.min((i + 1) * period, now) - first * period);
+  const shown = answers.slice(0, Math.round(now / period));
+
+  return shown.map((_, last) => {
+    const first = Math.max(0, last + 1 - averagedPeriods);
+    const sum = answers.slice(first, last + 1).reduce((a, b) => a + b);
+    const duration = Math.min((last + 1) * period, now) - first * period;
+    return (sum * 1e6) / duration;
   });
 }
 
-/** Returns the times of the faults, the repairs and the changes of the load in a saved run: of all actions but single operations. */
+/**
+ * Returns the times of the faults, the repairs and the changes of the load in a saved run: of all actions but single
+ * operations.
+ */
 export function changesIn(saved: string | null): Micros[] {
   const { acts = [] } = JSON.parse(saved ?? "{}") as { acts?: Recorded[] };
   return acts.filter(({ act }) => !("key" in act)).map(({ at }) => at);
 }
 
-/** Returns the powers of ten around all latencies, for a logarithmic axis. An outage is a thousand times as long as an operation. */
+/**
+ * Returns the powers of ten around all latencies, for a logarithmic axis. An outage is a thousand times as long as an
+ * operation.
+ */
 export function latencyRange({ median, p99 }: Pick<Service, "median" | "p99">): [Micros, Micros] {
-  const high = Math.floor(Math.log10(Math.max(1, ...p99))) + 1;
-  return [10 ** Math.min(high - 1, Math.floor(Math.log10(Math.min(...median.filter(Boolean))))), 10 ** high];
+  const slowest = Math.max(1, ...p99);
+  const fastest = Math.min(...median.filter(Boolean));
+  const highPower = Math.floor(Math.log10(slowest)) + 1;
+  const lowPower = Math.min(highPower - 1, Math.floor(Math.log10(fastest)));
+  return [10 ** lowPower, 10 ** highPower];
 }
 
 export const rateInWords = (rate: number): string =>

@@ -29,9 +29,12 @@ const question: Question = {
     const pointOf = (range: string) => points.find(({ value }) => value === range);
     const medians = GUESSES.map(([range]) => medianOf(pointOf(range), "downtime") ?? Infinity);
     const times = medians.map((time) => (Number.isFinite(time) ? span(time) : `over ${span(MAX_DOWNTIME)}`));
+    const results = GUESSES.map(([range], i) => `${range} ms took ${times[i]}`);
     return {
       right: medians.indexOf(Math.min(...medians)),
-      because: `In the median run ${list(GUESSES.map(([range], i) => `${range} ms took ${times[i]}`))}. Followers that time out together each vote for themselves. Nobody wins that term, and all wait for another timeout.`,
+      because:
+        `In the median run ${list(results)}. Followers that time out together each vote for themselves. ` +
+        "Nobody wins that term, and all wait for another timeout.",
     };
   },
 };
@@ -74,10 +77,15 @@ export const ELECTIONS: Experiment = {
   },
   notes: {
     "The same set-up as in the paper":
-      "A broadcast and its replies take 15 ms. The logs differ, so only two of the four followers can win. The leader sends one heartbeat to all, and crashes at a random time before its next. No setting was tuned towards the paper's figures.",
+      "A broadcast and its replies take 15 ms. The logs differ, so only two of the four followers can win. " +
+      "The leader sends one heartbeat to all, and crashes at a random time before its next. " +
+      "No setting was tuned towards the paper's figures.",
     "Narrow ranges depend on the network":
-      "Varying delays spread the timeouts too, and the paper does not say how much its delays varied. One curve has its result at 150–150 ms, and the other at 150–155 ms. The worst case is a single run, so expect it to differ by a few split votes.",
+      "Varying delays spread the timeouts too, and the paper does not say how much its delays varied. " +
+      "One curve has its result at 150–150 ms, and the other at 150–155 ms. " +
+      "The worst case is a single run, so expect it to differ by a few split votes.",
     "Short timeouts are slower here":
-      "At 12–24 ms a candidate often times out before its votes arrive. The paper does not say how its 15 ms divide between network and disk. Here nearly all of it is network.",
+      "At 12–24 ms a candidate often times out before its votes arrive. " +
+      "The paper does not say how its 15 ms divide between network and disk. Here nearly all of it is network.",
   },
 };

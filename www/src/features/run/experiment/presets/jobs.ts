@@ -41,7 +41,8 @@ export const JOBS: Readonly<Record<string, Experiment>> = {
     },
     notes: {
       "The longest task sets the limit":
-        "Twice the workers take about half the time, until there are too few tasks to share. Then the job waits for its largest split and its largest partition.",
+        "Twice the workers take about half the time, until there are too few tasks to share. " +
+        "Then the job waits for its largest split and its largest partition.",
     },
   },
   locality: {
@@ -70,7 +71,8 @@ export const JOBS: Readonly<Record<string, Experiment>> = {
     }),
     notes: {
       "A rack shares one uplink":
-        "A map that runs where its split is stored reads no input from the network (§3.4). Maps that are placed anywhere compete for the uplinks, so the slower these are, the more locality saves.",
+        "A map that runs where its split is stored reads no input from the network (§3.4). " +
+        "Maps that are placed anywhere compete for the uplinks, so the slower these are, the more locality saves.",
     },
   },
 };

@@ -1,4 +1,5 @@
-// The experiments whose base is the user's own run. They take its settings and the rules that are off, but none of its faults.
+// The experiments whose base is the user's own run. They take its settings and the rules that are off, but none of its
+// faults.
 
 import { bytes, count, inWords, list } from "@splitbrain/shared/format.js";
 import { separate } from "@splitbrain/shared/jobs/side-data.js";
@@ -40,6 +41,7 @@ export const OWN: Readonly<Record<string, Experiment>> = {
         throw new Error(
           "Concurrent requests need sessions, and your run uses versions. Choose sessions under New run in Key/value.",
         );
+
       const sites = config.topology?.sites ?? [];
       const regions = sites.length > 1 ? [leaderRegion(sites), clientRegion(sites)] : [];
       return {
@@ -53,7 +55,9 @@ export const OWN: Readonly<Record<string, Experiment>> = {
         // An overloaded leader can lose its followers, which the terms show.
         metrics: [...THROUGHPUT.metrics, "terms"],
         seeds: THROUGHPUT.seeds,
-        summary: `These runs have the settings of your run in Key/value, without its faults. Each client sends its next request as soon as it has an answer.${rulesText(frame.rulesOff)}`,
+        summary:
+          "These runs have the settings of your run in Key/value, without its faults. " +
+          `Each client sends its next request as soon as it has an answer.${rulesText(frame.rulesOff)}`,
       };
     },
   },
@@ -68,21 +72,28 @@ export const OWN: Readonly<Record<string, Experiment>> = {
       const { draft, source, pasted } = state;
       const { job, notes } = await checkedJob(connection);
       const config = { ...(await configOfDraft(connection, job)), without: frame.rulesOff };
+
       const options = splitOptionsOf(draft);
       const files = mayCut(options) && notes.length === 0 ? await filesOf(draft, pasted.text) : [];
       const { inputs } = separate(source ?? "", files, paramsOf(draft, source ?? ""));
-      const splits = files.length > 0 ? [splitSize(inputs, options)] : [];
+      const splitSettings = files.length > 0 ? [splitSize(inputs, options)] : [];
+
       const size = bytes(job.inputs.reduce((sum, { text }) => sum + text.length, 0));
-      const uncut =
-        splits.length > 0
+      const splits = count(job.inputs.length, "split");
+      const reduceTasks = count(job.reduceTasks, "reduce task");
+      const fixedSplitsText =
+        splitSettings.length > 0
           ? ""
           : " The split size is fixed, because the program reads whole files or the splits came with a run.";
+
       return {
         base: { kind: "job", config, job },
-        settings: [WORKERS, ...splits, COMBINER],
+        settings: [WORKERS, ...splitSettings, COMBINER],
         metrics: config.mapReduce === "paper" ? ["duration", "shuffled", "localMaps"] : ["duration", "shuffled"],
         seeds: () => 3,
-        summary: `Your job reads ${size} in ${count(job.inputs.length, "split")}, and has ${count(job.reduceTasks, "reduce task")}. It runs as in the ${config.mapReduce ?? "lab"}, without faults.${uncut}${rulesText(frame.rulesOff)}`,
+        summary:
+          `Your job reads ${size} in ${splits}, and has ${reduceTasks}. ` +
+          `It runs as in the ${config.mapReduce ?? "lab"}, without faults.${fixedSplitsText}${rulesText(frame.rulesOff)}`,
       };
     },
   },

@@ -57,7 +57,9 @@ export const SERVICE: Readonly<Record<string, Experiment>> = {
     },
     notes: {
       "Requests share disk writes":
-        "One client leaves the servers idle while its messages travel. The requests of many clients overlap, and with batching all that wait share one write and one message. Without it, each entry needs its own write, and more clients only lengthen the queue.",
+        "One client leaves the servers idle while its messages travel. " +
+        "The requests of many clients overlap, and with batching all that wait share one write and one message. " +
+        "Without it, each entry needs its own write, and more clients only lengthen the queue.",
       "etcd reaches its limit sooner":
         "Here only the disks' 24 MB/s limit the puts of 1,000 clients. etcd also needs CPU time, and writes each value to its database.",
     },
@@ -73,7 +75,9 @@ export const SERVICE: Readonly<Record<string, Experiment>> = {
     }),
     notes: {
       "The leader's link is the limit":
-        "The leader sends every entry to every follower, over its one link. More servers survive more failures, but they do not share the work. With one client the link is nearly idle, and the size of the cluster matters little.",
+        "The leader sends every entry to every follower, over its one link. " +
+        "More servers survive more failures, but they do not share the work. " +
+        "With one client the link is nearly idle, and the size of the cluster matters little.",
     },
   },
   "slow-follower": {
@@ -102,7 +106,9 @@ export const SERVICE: Readonly<Record<string, Experiment>> = {
     }),
     notes: {
       "Count the round trips":
-        "A read through the log or with ReadIndex goes to the leader, which then waits for a majority. A lease saves the second round trip, but relies on clocks. A local read needs no leader, and can return an old value.",
+        "A read through the log or with ReadIndex goes to the leader, which then waits for a majority. " +
+        "A lease saves the second round trip, but relies on clocks. " +
+        "A local read needs no leader, and can return an old value.",
     },
   },
   leader: {
@@ -115,7 +121,8 @@ export const SERVICE: Readonly<Record<string, Experiment>> = {
     },
     notes: {
       "Near the clients, and near a majority":
-        "A put takes one round trip from the client to the leader, and one from the leader to its second nearest follower. The two farthest followers do not matter.",
+        "A put takes one round trip from the client to the leader, " +
+        "and one from the leader to its second nearest follower. The two farthest followers do not matter.",
     },
   },
   continents: {
@@ -130,7 +137,9 @@ export const SERVICE: Readonly<Record<string, Experiment>> = {
     }),
     notes: {
       "Well above the round trip":
-        "A candidate whose timeout is shorter than the round trip to a majority starts again before its votes arrive (§5.6). A much longer timeout is stable, but the service is down for that long whenever it loses its leader.",
+        "A candidate whose timeout is shorter than the round trip to a majority " +
+        "starts again before its votes arrive (§5.6). " +
+        "A much longer timeout is stable, but the service is down for that long whenever it loses its leader.",
     },
   },
 };

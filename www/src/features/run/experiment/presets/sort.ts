@@ -24,14 +24,18 @@ export const PAPER_CLUSTER: Partial<Config> = {
   topology: { sites: RACKS, roundTrips: RACKS.map(() => RACKS.map(() => 0)), bandwidth: 1_600_000 },
 };
 
-const [NORMAL, NO_BACKUPS, KILLED] = ["normal", "no backup tasks", "2 workers killed"] as const;
+const NORMAL = "normal";
+const NO_BACKUPS = "no backup tasks";
+const KILLED = "2 workers killed";
 
 const EXECUTION: Setting<JobSetup> = {
   label: "Execution",
   values: [NORMAL, NO_BACKUPS, KILLED],
   read: () => NORMAL,
-  apply: (setup, value) =>
-    value === NO_BACKUPS ? configured(setup, { backupAfter: null }) : { ...setup, killed: value === KILLED ? 2 : 0 },
+  apply: (setup, value) => {
+    if (value === NO_BACKUPS) return configured(setup, { backupAfter: null });
+    return { ...setup, killed: value === KILLED ? 2 : 0 };
+  },
 };
 
 const STRAGGLER = numeric<JobSetup>(
@@ -53,19 +57,20 @@ const question: Question = {
     "Both cost about the same, because the job waits for a few tasks either way",
   ],
   judge(points) {
-    const [normal, plain, killed] = points.map((point) => medianOf(point, "duration"));
-    if (!normal || !plain || !killed) return null;
-    const lead = percentMore(plain, normal) - percentMore(killed, normal);
-    const right = Math.abs(lead) <= SAME_WITHIN ? 2 : lead > 0 ? 1 : 0;
-    const why = [
-      "Running the lost maps again takes longer than waiting for this straggler.",
-      "Lost maps run again at full speed, but the job cannot end before the straggler's last task.",
-      "Waiting for this straggler takes about as long as running the lost maps again.",
-    ][right];
-    return {
-      right,
-      because: `Without backup tasks the time changed by ${increase(plain, normal)}, and with killed workers by ${increase(killed, normal)}. ${why}`,
-    };
+    const [normal, noBackups, killed] = points.map((point) => medianOf(point, "duration"));
+    if (!normal || !noBackups || !killed) return null;
+
+    const figures =
+      `Without backup tasks the time changed by ${increase(noBackups, normal)}, ` +
+      `and with killed workers by ${increase(killed, normal)}.`;
+    const verdict = (right: number, why: string) => ({ right, because: `${figures} ${why}` });
+
+    const difference = percentMore(noBackups, normal) - percentMore(killed, normal);
+    if (Math.abs(difference) <= SAME_WITHIN)
+      return verdict(2, "Waiting for this straggler takes about as long as running the lost maps again.");
+    if (difference > 0)
+      return verdict(1, "Lost maps run again at full speed, but the job cannot end before the straggler's last task.");
+    return verdict(0, "Running the lost maps again takes longer than waiting for this straggler.");
   },
 };
 
@@ -99,10 +104,12 @@ export const SORT: Experiment = {
   },
   notes: {
     "The same proportions as in the paper":
-      "Splits have 64 KB instead of 64 MB, and each worker gets about 8.5 maps and 2.4 reduce tasks with data. The coordinator pings its workers, maps run near their input, and the shuffle begins after the first map.",
+      "Splits have 64 KB instead of 64 MB, and each worker gets about 8.5 maps and 2.4 reduce tasks with data. " +
+      "The coordinator pings its workers, maps run near their input, and the shuffle begins after the first map.",
     "Killed workers lose their maps":
       "Half-way through the maps, 2 of the 20 workers are killed and restarted; the paper killed 200 of 1,746. Their finished maps are lost and run again.",
     "The straggler decides the figure":
-      "The paper does not say how slow its stragglers were. The cost of running without backup tasks follows that speed, so any match with +44 % is a coincidence.",
+      "The paper does not say how slow its stragglers were. " +
+      "The cost of running without backup tasks follows that speed, so any match with +44 % is a coincidence.",
   },
 };

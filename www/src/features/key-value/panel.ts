@@ -112,6 +112,10 @@ export class KeyValue extends Panel {
     const isFreePlay = !isStory && !config.program && config.host !== "tester";
     const act = (...actions: Action[]) => void connection.act(...actions);
     const snapshots = snapshotNow(frame);
+    const snapshotTitle =
+      snapshots.length > 0
+        ? "Every server replaces its applied entries with a snapshot"
+        : "No server has applied an entry since its last snapshot";
     return html`<div class="tools ${isStaging || runner.leftovers ? "staging" : ""} ${isStory ? "story" : ""}">
       ${
         clients.length > 0
@@ -129,11 +133,12 @@ export class KeyValue extends Panel {
       ${keyed(
         // Another run may have another service, which refuses the settings that were chosen for this one.
         view.opened,
-        html`<sb-load ?hidden=${connection.story?.allowed(view)?.some("load", "quiet") === false} .connection=${connection} .clients=${clients} .service=${frame.shards ? "shards" : (config.service ?? "sessions")}
+        html`<sb-load ?hidden=${connection.story?.allowed(view)?.some("load", "quiet") === false}
+          .connection=${connection} .clients=${clients} .service=${frame.shards ? "shards" : (config.service ?? "sessions")}
           .isSuspended=${isStaging && !frame.shards}>${
             isFreePlay && !frame.shards
               ? html`<span class="small"><button ?disabled=${snapshots.length === 0} @click=${() => act(...snapshots)}
-                  title=${snapshots.length > 0 ? "Every server replaces its applied entries with a snapshot" : "No server has applied an entry since its last snapshot"}>Snapshot now</button></span>`
+                  title=${snapshotTitle}>Snapshot now</button></span>`
               : nothing
           }</sb-load>`,
       )}

@@ -57,7 +57,8 @@ export const ANSWERS: readonly FaqEntry[] = [
   {
     question: "A snapshot reaches a follower whose log is longer. What is kept?",
     answer:
-      "The entries after the snapshot are kept if the follower has the snapshot's last entry, with the same term. Otherwise the snapshot replaces its whole log.",
+      "The entries after the snapshot are kept if the follower has the snapshot's last entry, with the same term. " +
+      "Otherwise the snapshot replaces its whole log.",
     story: "raft/snapshot-to-laggard",
   },
   {

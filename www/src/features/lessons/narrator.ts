@@ -179,8 +179,11 @@ export class Narrator extends Panel {
   /** Draws the way back to the catalogue, the story's place in it, and the ways out of the story. */
   #header({ context, paper, report }: OpenStory) {
     const { lesson } = context;
+    const position = lesson
+      ? `${isChallenge(lesson.story) ? "Challenge" : lesson.chapter.title} ${lesson.number}/${lesson.of}`
+      : html`${paper}${reportLink(report)}`;
     return html`<header>${backLink(context)}
-      <span>${lesson ? `${isChallenge(lesson.story) ? "Challenge" : lesson.chapter.title} ${lesson.number}/${lesson.of}` : html`${paper}${reportLink(report)}`}</span>
+      <span>${position}</span>
       <button class="link" title="Leave the lesson and experiment with this run" @click=${() => this.connection.endStory()}>Free play</button>
       ${turnLink("Previous", context)}${turnLink("Next", context)}</header>`;
   }

@@ -17,6 +17,13 @@ import { readText } from "../../ui/files/read.js";
 import { Connected } from "../../ui/panel.js";
 import { ownStory } from "./own-story.js";
 
+const OPEN_STORY = {
+  label: "Open a file…",
+  title: "Opens a story that was saved as a file",
+  name: "Story file",
+  accept: "text/plain,.txt",
+};
+
 const EXAMPLE = `title Who can still elect a leader?
 servers 5
 
@@ -133,7 +140,7 @@ export class OwnStory extends Connected {
             : nothing
         }
         <button title="Begins a short story with a question" ?disabled=${busy} @click=${() => ownStory.begin(EXAMPLE)}>Begin with an example</button>
-        ${drawFileButton({ label: "Open a file…", title: "Opens a story that was saved as a file", name: "Story file", accept: "text/plain,.txt" }, (event) => this.#openFile(event))}
+        ${drawFileButton(OPEN_STORY, (event) => this.#openFile(event))}
         <button
           title="Begins a story like those of the museum: the symptom, a run that shows it, and the fix"
           ?disabled=${busy}

@@ -87,9 +87,12 @@ export class MembersDialog extends Dialog {
     ) => html`<label><input type="checkbox" .checked=${this.chosen.has(node.id)} @change=${(event: Event) => this.#toggle(node.id, isChecked(event))} />
           <span>${node.name} <span class="soft">${remarks(node)}</span></span></label>`;
     const noServer = whyNoServer(this.connection, view);
+    const addTitle =
+      noServer ??
+      "Adds a spare server. If there is none, a copy of this run is replayed with one, without your actions on single messages";
     return html`
       <div class="row"><p>Only members vote and count towards a majority.</p>
-        <button ?disabled=${noServer !== null} title=${noServer ?? "Adds a spare server. If there is none, a copy of this run is replayed with one, without your actions on single messages"} @click=${this.#addServer}>Add a server</button></div>
+        <button ?disabled=${noServer !== null} title=${addTitle} @click=${this.#addServer}>Add a server</button></div>
       <fieldset><legend>Members after the change</legend><div class="servers">${servers.map(checkbox)}</div></fieldset>
       <fieldset class="ways"><legend>Method</legend>
         ${methodRadio(false, "Joint consensus", "two entries; in between, a majority of the old members and one of the new must agree (§6)")}

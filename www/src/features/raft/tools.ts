@@ -99,8 +99,9 @@ export class RaftTools extends Panel {
     // A story stages its own events, and a user's own program has none of our rules.
     const isFreePlay =
       (!connection.story || connection.story.isQuiz) && !view.config.program && view.config.host !== "tester";
+    const askLink = html`<a class="ask" href="#raft/logs" title="Who can win? Which entries are safe? Can this state arise?">Ask about logs…</a>`;
     return html`<section class="tools">
-        ${isFreePlay && !staging ? html`<a class="ask" href="#raft/logs" title="Who can win? Which entries are safe? Can this state arise?">Ask about logs…</a>` : nothing}
+        ${isFreePlay && !staging ? askLink : nothing}
         ${
           isFreePlay
             ? html`<sb-raft-show-me .connection=${connection} .view=${view} .runner=${runner} .staging=${staging}
@@ -124,9 +125,10 @@ export class RaftTools extends Panel {
       if (typeof command === "string") connection.say(command);
       else void this.#start(command);
     };
+    const changeMembers = () => send(this, "sb-members", null);
     return html`<div class="row small">
         <button title="A client writes the next value" @click=${sendCommand}>Send a command</button>
-        ${view.config.program ? nothing : html`<button title="Add, remove or replace servers (m)" @click=${() => send(this, "sb-members", null)}>Change members…</button>`}
+        ${view.config.program ? nothing : html`<button title="Add, remove or replace servers (m)" @click=${changeMembers}>Change members…</button>`}
       </div>
       ${
         clients.length === 0
@@ -149,7 +151,8 @@ export class RaftTools extends Panel {
       const rule = this.view.rules.find((one) => one.name === name);
       if (!rule) return nothing;
       const toggle = (event: Event) => void this.connection.act({ do: "rule", rule: name, on: isChecked(event) });
-      return html`<label class="switch" title=${rule.sentence}><input type="checkbox" role="switch" .checked=${live(rule.on)} aria-label=${label} @change=${toggle} />
+      return html`<label class="switch" title=${rule.sentence}><input type="checkbox" role="switch"
+          .checked=${live(rule.on)} aria-label=${label} @change=${toggle} />
           ${label}<span class="fine">${rule.section.replace("Raft ", "")}</span></label>
         ${rule.on ? nothing : html`<p class="advice hold">${advice}</p>`}`;
     };

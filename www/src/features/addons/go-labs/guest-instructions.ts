@@ -117,7 +117,8 @@ export function drawInstructions({ lab, choose, fileChoice, otherWays }: Invitat
         <li>${lab.next}</li>
       </ol>
       <p class="soft"><a href="learn/your-raft.html" target="_blank">What it finds, what it cannot, and help</a></p>
-      <p class="soft">In another language, or with only what it printed: <a href="#logs" title="Draw and check the logs of your own servers">read its logs</a>.</p>
+      <p class="soft">In another language, or with only what it printed: <a href="#logs"
+        title="Draw and check the logs of your own servers">read its logs</a>.</p>
     </section>`;
 }
 
@@ -128,8 +129,9 @@ function drawBuildStep(lab: GoLab) {
       <code class="command">splitbrain test ${lab.commandFolder} --seeds 1 <span>--save-program</span> ${lab.program}</code>
       It writes the program, and then runs each test once.</li>`;
   const { posix, powerShell } = buildCommands(lab.program);
+  const folder = lab.ourFile ? "that folder" : "the lab's folder";
   return html`<li>${lab.ourFile ? html`Save ${until(drawDownload(lab.ourFile), "splitbrain_test.go")} beside your <code>${lab.source}</code>. ` : nothing}In
-          ${lab.ourFile ? "that folder" : "the lab's folder"}, type <code class="command">${posix}</code> or in PowerShell <code class="command">${powerShell}</code>
+          ${folder}, type <code class="command">${posix}</code> or in PowerShell <code class="command">${powerShell}</code>
           (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>`;
 }
 

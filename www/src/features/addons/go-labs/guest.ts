@@ -40,7 +40,10 @@ function whatItRunsAs({ serves, service, jobs }: Abilities): string {
   if (service)
     return `Your program runs as the ${service.form === "single" ? "server" : "servers"} and the clients of the cluster. ${question}`;
   if (serves) return `Your program runs as the servers of the cluster. ${question}`;
-  return "The tests in this program run here, apart from the cluster on the stage. Only a Raft or a key/value service that is built with “splitbrain_test.go” runs there.";
+  return (
+    "The tests in this program run here, apart from the cluster on the stage. " +
+    "Only a Raft or a key/value service that is built with “splitbrain_test.go” runs there."
+  );
 }
 
 /** Divides the tests of MapReduce, by their titles, into the one under the worst faults and those of the course. */
@@ -277,7 +280,8 @@ export class GuestView extends LitElement {
           }
           ${
             ownTests.length > 0
-              ? html`<button class=${serves ? "" : "primary"} ?disabled=${isRunning} title="The ${ownTests.length} tests in the folder of your lab, just as they are, in virtual time"
+              ? html`<button class=${serves ? "" : "primary"} ?disabled=${isRunning}
+                title="The ${ownTests.length} tests in the folder of your lab, just as they are, in virtual time"
                 @click=${() => this.#runOnSeeds(ownTests.map((name) => ({ kind: "own", name })))}>Run the tests in your folder</button>`
               : nothing
           }

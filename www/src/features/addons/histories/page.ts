@@ -159,9 +159,13 @@ export class HistoriesPage extends Styled {
   }
 }
 
+const INTRODUCTION =
+  "A history lists what clients asked and what they were told. " +
+  "Splitbrain finds an order that explains every answer, or the first answer that no order explains.";
+
 const drawWelcome = () => html`<div class="welcome">
   <h1>Is your history linearizable?</h1>
-  <p>A history lists what clients asked and what they were told. Splitbrain finds an order that explains every answer, or the first answer that no order explains.</p>
+  <p>${INTRODUCTION}</p>
   <div class="drop"><b>Drop a history anywhere on this page</b>
     <dl>${FORMATS.map(([name, files]) => html`<dt>${name}</dt><dd>${files}</dd>`)}</dl>
     <span class="fine">Up to 512 MiB and 1,000,000 operations. Nothing leaves this tab.</span></div>

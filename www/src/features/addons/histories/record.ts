@@ -30,7 +30,8 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operationC
   return html`<section role="region" aria-label="Test">
     <div class="row"><h2 class="mono">${record.test ?? "A test that the record does not name"}</h2>${
       matchingTests.length > 0
-        ? html`<button class="primary" title="Run our own test of this name, in virtual time, and open it under Go labs" @click=${run}>Run this test here</button>`
+        ? html`<button class="primary" title="Run our own test of this name, in virtual time, and open it under Go labs"
+            @click=${run}>Run this test here</button>`
         : nothing
     }</div>
     ${failed ? html`<p class="verdict broken">✕ ${cut(failed.text, 200)}</p>` : nothing}

@@ -162,8 +162,10 @@ export class PatternEditor extends ReadingElement {
       <textarea class="mono" rows="5" wrap="off" spellcheck="false" aria-label="Log patterns" placeholder="leads: S{who=1} won term {term=4}"
         .value=${live(draft.text)} @input=${edit}></textarea>
       <div class="row small">
-        <button class="primary" title="Reads the logs with this text" ?disabled=${!isEdited} @click=${() => void reading.usePatterns(draft.text)}>Use this text</button>
-        <button title="A file that can be dropped on this page" ?disabled=${draft.text === ""} @click=${() => download("logs.lesson", [draft.text])}>Save as file</button>
+        <button class="primary" title="Reads the logs with this text" ?disabled=${!isEdited}
+          @click=${() => void reading.usePatterns(draft.text)}>Use this text</button>
+        <button title="A file that can be dropped on this page" ?disabled=${draft.text === ""}
+          @click=${() => download("logs.lesson", [draft.text])}>Save as file</button>
         <button title="A link that opens this page with these patterns" ?disabled=${size === 0} @click=${this.#copyLink}>Copy link</button>
         <span role="status">${this.copied}</span>
       </div>

@@ -248,7 +248,10 @@ export class LogsPicture extends ReadingElement {
     this.timeWindow = { from, to };
   }
 
-  /** Shows the first violation with the lines that lead to it. Without one it shows everything if that can be read, or else the chosen outage or the last election. */
+  /**
+   * Shows the first violation with the lines that lead to it. Without one it shows everything if that can be read, or
+   * else the chosen outage or the last election.
+   */
   #openWindow(): void {
     const { axis, marks, report } = this.drawn;
     this.#fit();

@@ -86,10 +86,22 @@ const drawAlert = ({ sentence, places, advice }: LogAlert, index: number) =>
 /** Links between the sentences would make the paragraph hard to read, so they stand below it. */
 const drawSummary = (summary: readonly LogStatement[]) =>
   html`<section aria-label="Summary">
-    <p class="summary">${summary.map((one) => html`${withCode(one.sentence)}${isInferred(one) ? html`<span class="soft" role="img" aria-label="inferred" title=${BASES.inferred}>*</span>` : nothing} `)}</p>
+    <p class="summary">${summary.map(drawStatement)}</p>
     <details><summary>The lines behind this${summary.some(isInferred) ? " (* is inferred from them)" : ""}</summary>
-      ${summary.map(({ sentence, places }) => (places.length > 0 ? html`<p>${withCode(sentence)} ${places.map((place) => html`${lineLink(place)} `)}</p>` : nothing))}
+      ${summary.map(drawEvidence)}
     </details></section>`;
+
+function drawStatement(statement: LogStatement) {
+  const star = html`<span class="soft" role="img" aria-label="inferred" title=${BASES.inferred}>*</span>`;
+  return html`${withCode(statement.sentence)}${isInferred(statement) ? star : nothing} `;
+}
+
+/** Draws a statement with the links to its lines, if it has any. */
+function drawEvidence({ sentence, places }: LogStatement) {
+  if (places.length === 0) return nothing;
+  const links = places.map((place) => html`${lineLink(place)} `);
+  return html`<p>${withCode(sentence)} ${links}</p>`;
+}
 
 function drawTimed(
   time: string,

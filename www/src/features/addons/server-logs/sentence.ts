@@ -149,7 +149,11 @@ export class Sentence extends Styled {
           <option value="">choose a meaning…</option>
           ${this.meanings.map(({ name, title }) => html`<option value=${name} .selected=${name === meaning?.name}>${title}</option>`)}
         </select></label>
-        ${meaning ? html`<button class="primary" title="Adds a pattern for this kind of line" ?disabled=${missing} @click=${add}>Add pattern</button>` : nothing}
+        ${
+          meaning
+            ? html`<button class="primary" title="Adds a pattern for this kind of line" ?disabled=${missing} @click=${add}>Add pattern</button>`
+            : nothing
+        }
       </div>
       ${this.#drawHint()}`;
   }

@@ -133,9 +133,11 @@ export class WorkshopLayout {
     const { source, needs, currentNeeds } = this.workshop;
     if (source?.challenge) return nothing;
     const isStale = !currentNeeds && needs.result?.rows.some(({ verdict }) => verdict);
+    const openOutdated = html`<button aria-haspopup="dialog" title="Show the table for the earlier version"
+      @click=${this.#openNeeds}>Outdated table</button>`;
     return html`<button class="needs" aria-haspopup="dialog" title=${this.withKey("Drops each assumption in turn, and searches for what breaks", "y")}
         @click=${this.askNeeds}>${NEEDS_QUESTION}</button>
-      ${isStale ? html`<button aria-haspopup="dialog" title="Show the table for the earlier version" @click=${this.#openNeeds}>Outdated table</button>` : nothing}`;
+      ${isStale ? openOutdated : nothing}`;
   }
 
   /** Appends the keyboard shortcut `key` to the tooltip `title`. An embedded cluster has no shortcuts, and gets `title` unchanged. */

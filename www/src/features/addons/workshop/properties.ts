@@ -190,9 +190,10 @@ export class PropertiesCard extends LitElement {
 
   #drawSearchAgainReminder() {
     const { run, search } = this.layout.workshop;
-    return run.isFound && !search.isRunning
-      ? html`<p class="outcome soft">Your new code runs under the actions of the old counterexample. Other actions may still violate a property, so search again.</p>`
-      : nothing;
+    const reminder =
+      "Your new code runs under the actions of the old counterexample. " +
+      "Other actions may still violate a property, so search again.";
+    return run.isFound && !search.isRunning ? html`<p class="outcome soft">${reminder}</p>` : nothing;
   }
 
   #drawCounterexampleButtons(found: Shrunk) {
@@ -205,7 +206,8 @@ export class PropertiesCard extends LitElement {
     };
     return html`${
       violation
-        ? html`<button title="Go to the step that violates the property" @click=${() => workshop.connection.goTo(violation.at, violation.step)}>Go there</button>`
+        ? html`<button title="Go to the step that violates the property"
+            @click=${() => workshop.connection.goTo(violation.at, violation.step)}>Go there</button>`
         : nothing
     }
       ${isInEditor ? nothing : drawCopyButtons(found, show, { hasLink: isLaboratory, file: workshop.fileName })}`;

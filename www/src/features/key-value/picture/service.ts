@@ -185,6 +185,7 @@ export class Service extends Connected {
     const turn = (page: LogPage) => {
       this.page = page;
     };
+    const invite = () => (this.figure ? nothing : drawInvitation(this.connection, view, this.followed !== null));
     return html`<div class="box scroll"><div class=${looks}>
         <div class="cluster" role="group" aria-label="The cluster" @keydown=${onPictureKey} @pointerdown=${this.#onPointerDown}>
           ${drawWires(context)}
@@ -194,7 +195,7 @@ export class Service extends Connected {
           <canvas aria-hidden="true"></canvas>
         </div>
         <div class="foot">
-          ${followed ? drawPath(followed, this.connection, view, layout.width, this.figure) : this.figure ? nothing : drawInvitation(this.connection, view, this.followed !== null)}
+          ${followed ? drawPath(followed, this.connection, view, layout.width, this.figure) : invite()}
           ${this.figure ? nothing : drawLegend(context)}
           ${this.figure ? nothing : drawPager(context, this.#logStart(view, layout, followed), this.playing, turn)}
         </div>

@@ -6,10 +6,12 @@ import type { Context } from "./context.js";
 
 export function drawTitles({ layout, columns }: Context): TemplateResult {
   const title = (text: string, width: number) => (width > 0 ? html`<span>${text}</span>` : nothing);
-  const showsWord = layout.density !== "narrow" || (columns.at(-1)?.index ?? 0) < 100;
+  const areIndexesShort = (columns.at(-1)?.index ?? 0) < 100;
+  const showsWord = layout.density !== "narrow" || areIndexesShort;
+  const word = html`<b>Log</b> ${layout.density === "card" && areIndexesShort ? "entry " : ""}`;
   return html`<div class="titles" aria-hidden="true">
     <span class="of-snapshot" ?hidden=${layout.snapshot === 0}>${layout.snapshot < 60 ? "Snap." : "Snapshot"}</span>
-    <div class="log">${columns.map(({ index }, i) => html`<span>${i === 0 && showsWord ? html`<b>Log</b> ${layout.density === "card" && (columns.at(-1)?.index ?? 0) < 100 ? "entry " : ""}` : ""}${index}</span>`)}</div>
+    <div class="log">${columns.map(({ index }, i) => html`<span>${i === 0 && showsWord ? word : ""}${index}</span>`)}</div>
     <div class="machine">
       ${title("Store", layout.store)}${title(layout.table < 110 ? "Last request" : "Last requests", layout.table)}
     </div>

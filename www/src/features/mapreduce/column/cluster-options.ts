@@ -72,7 +72,11 @@ export function drawCluster(state: JobState, { config }: View, canVary: boolean)
         )}
         ${hasLocalDisks(cluster) ? drawSwitch("Local disks", "Map output stays on the workers' disks", true, () => set({ intermediate: "shared" })) : nothing}
         ${isOther ? html`<p class="fine">Run opens a new cluster with these settings.</p>` : nothing}
-        ${canVary ? html`<a href="#experiment/job" title="Plot the time of this job over the workers, the split size or the combiner">Vary one setting</a>` : nothing}
+        ${
+          canVary
+            ? html`<a href="#experiment/job" title="Plot the time of this job over the workers, the split size or the combiner">Vary one setting</a>`
+            : nothing
+        }
       </div>
     </details>`;
 }

@@ -37,7 +37,8 @@ export function drawRunBar(connection: Connection, view: View, latest: Job | nul
       ${
         job || isRunning || isPreparing || connection.story
           ? nothing
-          : html`<button title="Go to the demonstrations: a crash, a straggler, a combiner and more" @click=${showMe}>Show me… <span aria-hidden="true">↓</span></button>`
+          : html`<button title="Go to the demonstrations: a crash, a straggler, a combiner and more"
+              @click=${showMe}>Show me… <span aria-hidden="true">↓</span></button>`
       }
       ${isPreparing && !job ? html`<span class="fine" role="status">Getting ready…</span>` : nothing}
     </div>

@@ -120,12 +120,15 @@ export class Trouble extends Panel {
       state.change({ skipBadRecords: true });
       void runDraft(this.connection, { toEnd: this.editing });
     };
+    const place = placeOfFailure(job, this.view.flow?.job?.chain);
+    const skipButton = html`<button title="Run again, and leave out the records on which the program fails (§4.6)"
+      @click=${skip}>Run without bad records</button>`;
     return drawBox(
       "alert",
-      html`<p><b>The job failed</b> in ${placeOfFailure(job, this.view.flow?.job?.chain)}${positionText(failure, job.code)}${failure.message}</p>${problem && drawQuote(problem)}
+      html`<p><b>The job failed</b> in ${place}${positionText(failure, job.code)}${failure.message}</p>${problem && drawQuote(problem)}
         <p class="soft">${whatNext(job, isRefused)}</p>
         <div class="row">${problem && this.#drawSkipHeader(problem)}${job.code === null || isRefused ? nothing : this.#drawEdit()}
-          ${canSkip ? html`<button title="Run again, and leave out the records on which the program fails (§4.6)" @click=${skip}>Run without bad records</button>` : nothing}</div>`,
+          ${canSkip ? skipButton : nothing}</div>`,
     );
   }
 

@@ -38,7 +38,10 @@ export const loneCoordinator: Demonstration = {
     yield* staging.until(() => staging.scene.now > crashedAt + 20 * staging.hop, "the job finished");
     yield* staging.act({ do: "restart", node: crashed });
     yield* staging.until(() => staging.node(crashed).coordinator?.died, "the coordinator did not restart");
-    return `The table of tasks was only in the coordinator’s memory. The job died with ${done} of ${count(staging.flow.maps.length, "map")} done, and must be run again from the start.`;
+    return (
+      "The table of tasks was only in the coordinator’s memory. " +
+      `The job died with ${done} of ${count(staging.flow.maps.length, "map")} done, and must be run again from the start.`
+    );
   },
 };
 
@@ -58,6 +61,9 @@ export const standby: Demonstration = {
     const kept = staging.job.mapsDone;
     if (staging.scene.frame.verdict.broken > 0)
       return `The coordinator had counted ${count(done, "map")} as done before Raft stored that, so the standby has forgotten completed work.`;
-    return `Raft had stored each completed task. The standby resumes with ${kept} of ${count(staging.flow.maps.length, "map")} done, and hands out only what is left.`;
+    return (
+      "Raft had stored each completed task. " +
+      `The standby resumes with ${kept} of ${count(staging.flow.maps.length, "map")} done, and hands out only what is left.`
+    );
   },
 };

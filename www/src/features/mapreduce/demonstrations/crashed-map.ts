@@ -40,6 +40,9 @@ export const crashedMap: Demonstration = {
       () => 5 * staging.hop,
     );
     const pings = isAsInPaper(staging.job) ? "missed its pings, and was marked as failed. It " : "";
-    return `${worker} ${pings}never renamed its temporary files, so no reduce task reads them. Only ${staging.name(winner.worker)}’s attempt at ${map} counts, and nothing is counted twice.`;
+    return (
+      `${worker} ${pings}never renamed its temporary files, so no reduce task reads them. ` +
+      `Only ${staging.name(winner.worker)}’s attempt at ${map} counts, and nothing is counted twice.`
+    );
   },
 };

@@ -35,7 +35,10 @@ export const lateReport: Demonstration = {
 
     yield* staging.until(() => staging.latest(sleeper).to !== null, `the job ended before ${worker} reported`, closely);
     if (!staging.without)
-      return `${staging.name(winner.worker)} had already completed ${map}, so the coordinator ignored ${worker}’s report and its counters. The task counts once.`;
+      return (
+        `${staging.name(winner.worker)} had already completed ${map}, ` +
+        `so the coordinator ignored ${worker}’s report and its counters. The task counts once.`
+      );
     yield* staging.until(() => staging.job.phase === "done", "the job did not finish");
     const records = staging.scene.frame.job?.counters.find(({ name }) => name === "map-input-records")?.value ?? 0;
     return `The coordinator added ${worker}’s counters too. The job claims ${count(records, "input record")}, because it counts those of ${map} twice.`;

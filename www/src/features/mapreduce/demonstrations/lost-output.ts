@@ -54,6 +54,9 @@ export const lostOutput: Demonstration = {
       () => 5 * staging.hop,
     );
     const successor = staging.name(map.output?.at ?? victim);
-    return `${worker} had completed ${count(held, "map")}, but only its own disk had the output. So ${successor} ran map ${map.number} again, and the reduce tasks fetch from there.`;
+    return (
+      `${worker} had completed ${count(held, "map")}, but only its own disk had the output. ` +
+      `So ${successor} ran map ${map.number} again, and the reduce tasks fetch from there.`
+    );
   },
 };

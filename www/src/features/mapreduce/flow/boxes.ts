@@ -34,11 +34,20 @@ function drawCell(pen: Pen, { text, value, key, isLit }: Cell) {
   const look = `${value === null ? "word" : "record"}${isLit ? " lit" : ""}`;
   if (key === null) return html`<span class="between ${isLit ? "lit" : ""}">${text}</span>`;
   return html`<span class=${look} role="button" tabindex="-1" aria-pressed=${isLit} title="${value ? `${text} ${value}\n` : ""}Follow this key"
-    @click=${() => pen.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value ${value.length < 4 ? "short" : value.length > 13 ? "long" : ""}">${value}</bdi>` : nothing}</span>`;
+    @click=${() => pen.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value ${lengthClassOf(value)}">${value}</bdi>` : nothing}</span>`;
 }
 
-const drawRows = (pen: Pen, rows: readonly Cell[][]) =>
-  html`<div class="rows ${rows.every((row) => row.length === 1) ? "list" : ""}">${rows.map((row) => html`<div dir=${row[0]?.value === null ? "auto" : "ltr"}>${row.map((cell) => drawCell(pen, cell))}</div>`)}</div>`;
+function lengthClassOf({ length }: string): string {
+  if (length < 4) return "short";
+  return length > 13 ? "long" : "";
+}
+
+function drawRows(pen: Pen, rows: readonly Cell[][]) {
+  const drawRow = (row: readonly Cell[]) =>
+    html`<div dir=${row[0]?.value === null ? "auto" : "ltr"}>${row.map((cell) => drawCell(pen, cell))}</div>`;
+  const isList = rows.every((row) => row.length === 1);
+  return html`<div class="rows ${isList ? "list" : ""}">${rows.map(drawRow)}</div>`;
+}
 
 /** Returns the rows of a box that has `room` rows of `width` pixels. With `asList`, each record has its own row if there is room for that. */
 function fitted(pen: Pen, cells: readonly Cell[], width: number, room: number, asList: boolean) {
@@ -89,11 +98,13 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     const aside = asideOf(file, isLow ? 0 : more, box.width < WIDE_TITLE);
     const hue = partition === undefined ? "" : `h${partitionHue(partition)}`;
     const isAbandoned = behind.some(({ temporary }) => temporary?.abandoned);
+    const besideTitle =
+      aside && hasNote ? html`<bdi class="note ${isAbandoned ? "hold" : ""}">${aside}</bdi>` : nothing;
     return html`${behind.length > 0 ? html`<div class="behind ${isAbandoned ? "abandoned" : ""}" ${placed(box)}></div>` : nothing}
       <div class="box file ${kind} ${state} ${hue} ${isLow ? "low" : ""} ${top > titleRoom ? "level" : ""}" role="group" aria-label=${title} ${placed(box)}>
         <div class="title" role=${opens ? "button" : nothing} tabindex=${opens ? (isTabStop ? 0 : -1) : nothing} title=${name}
           ${placed(isLow ? { width: side } : { height: top })} @click=${() => opens && pen.open(opens)}>
-          <div class="named" role="img" aria-label=${name}><span class="name">${title}</span>${aside && hasNote ? html`<bdi class="note ${isAbandoned ? "hold" : ""}">${aside}</bdi>` : nothing}</div>
+          <div class="named" role="img" aria-label=${name}><span class="name">${title}</span>${besideTitle}</div>
         </div>
         ${drawRows(pen, rows)}${isLow && more > 0 ? html`<span class="note" aria-hidden="true">+${more}</span>` : nothing}
         ${replicas.length > 0 && roomBelow(top) > 0 ? drawReplicas(replicas) : nothing}
@@ -125,10 +136,12 @@ export function drawTask(pen: Pen, contents: TaskContents, lines: readonly Attem
   const name = [title, attemptsInWords(lines), note].filter(Boolean).join(", ");
   const isStuck = task?.state === "running" && !lines.some(({ look }) => look === "running");
   const hue = phase === "reduce" ? `h${partitionHue(number)}` : "";
+  const shownNote = hasNote ? note : "";
+  const besideTitle = more > 0 ? `+${more}${isTight ? "" : " more"}` : shownNote;
   return html`<div class="box task ${phase} ${task?.state ?? "idle"} ${isStuck ? "stuck" : ""} ${hue}" role="group" aria-label=${title} ${placed(box)}>
     <div class="head" role=${task ? "button" : nothing} tabindex=${task ? -1 : nothing} title=${name}
       @click=${() => task && pen.open({ kind: "task", phase, index: number })}>
-      <div class="named" role="img" aria-label=${name}><div class="title"><b class="name">${title}</b><span class="note">${more > 0 ? `+${more}${isTight ? "" : " more"}` : hasNote ? note : ""}</span></div>
+      <div class="named" role="img" aria-label=${name}><div class="title"><b class="name">${title}</b><span class="note">${besideTitle}</span></div>
       ${shown.map((line) => drawAttemptLine(line, isTight))}</div>
     </div>
     ${guard([cells, box.width, room], () => drawRows(pen, rows))}

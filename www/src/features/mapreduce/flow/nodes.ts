@@ -145,7 +145,8 @@ export function drawNodes({ view, width, isNarrow, selected, select }: Strip) {
   const servers = view.config.coordinator === "replicated" ? of("server") : [];
   const button = (node: Node, look: string, label: string, drawing: unknown) =>
     html`<div class="node ${node.kind} ${look}" role="button" tabindex=${node === coordinators[0] ? 0 : -1} data-node=${node.id} title=${label}
-      aria-pressed=${selected !== null && "node" in selected && selected.node === node.id} @click=${() => select(node.id)}><div class="named" role="img" aria-label=${label}>${drawing}</div></div>`;
+      aria-pressed=${selected !== null && "node" in selected && selected.node === node.id}
+      @click=${() => select(node.id)}><div class="named" role="img" aria-label=${label}>${drawing}</div></div>`;
   const draw = (node: Node, usual: Card, isTile = false) => {
     const { look, beside, below, words, sign } = faultOf(view, node, each < WIDE_CARD) ?? usual;
     const label = [...new Set([node.name, node.kind, words])].join(", ");
@@ -163,8 +164,14 @@ export function drawNodes({ view, width, isNarrow, selected, select }: Strip) {
   const areTiles = each < MIN_CARD;
   const drawWorkers = (some: readonly Node[]) =>
     html`<div class="workers ${areTiles ? "tiles" : ""}">${some.map((node) => draw(node, workerCard(view, node, each < WIDE_CARD), areTiles))}</div>`;
-  const drawRack = (name: string) =>
-    html`<div class="rack" role="group" aria-label=${name}><small aria-hidden="true">${name}</small>${drawWorkers(workers.filter(({ site }) => site === name))}</div>`;
+  const drawRack = (name: string) => {
+    const inRack = workers.filter(({ site }) => site === name);
+    return html`<div class="rack" role="group" aria-label=${name}><small aria-hidden="true">${name}</small>${drawWorkers(inRack)}</div>`;
+  };
+  const drawServer = (node: Node) => {
+    const look = node.status === "up" ? (node.server?.role ?? "") : "fault";
+    return button(node, look, serverInWords(node), html`<b>${node.name}</b>`);
+  };
   const files = isAsInPaper(view.config) || view.config.intermediate === "local" ? "input, output" : "all files";
   return html`<div class="nodes ${hasOwnRow ? "two-rows" : ""} ${servers.length > 0 ? "replicated" : ""}">
     ${coordinators.map((node) => draw(node, coordinatorCard(view, node, isNarrow)))}
@@ -172,7 +179,7 @@ export function drawNodes({ view, width, isNarrow, selected, select }: Strip) {
       servers.length > 0
         ? html`<div class="servers" role="group" aria-label="The Raft servers that keep the coordinators' state">
           <small aria-hidden="true">state in Raft</small>
-          <div>${servers.map((node) => button(node, node.status === "up" ? (node.server?.role ?? "") : "fault", serverInWords(node), html`<b>${node.name}</b>`))}</div>
+          <div>${servers.map(drawServer)}</div>
         </div>`
         : nothing
     }

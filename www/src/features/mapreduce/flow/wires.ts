@@ -145,7 +145,8 @@ export function drawPackets(wires: readonly Wire[], { isDown }: FlowLayout, { fr
       : cells
         ? count(cells.length, "pair")
         : "";
-    return html`<bdi class="packet ${hueOf(wire)} ${wire.isLit ? "lit" : ""} ${label ? "" : "bare"}" ${placed(pointOn(curveOf(wire, isDown), part))}>${label}</bdi>`;
+    return html`<bdi class="packet ${hueOf(wire)} ${wire.isLit ? "lit" : ""} ${label ? "" : "bare"}"
+      ${placed(pointOn(curveOf(wire, isDown), part))}>${label}</bdi>`;
   };
   return html`<div aria-hidden="true">${wires.flatMap((wire) =>
     wire.flights.map((id) =>

@@ -73,11 +73,13 @@ export class FollowKey extends Panel {
 
   override render() {
     const key = jobStateOf(this.connection).followedKey;
+    const stopButton = html`<button type="button" aria-label="Stop following" title="Stop following this key"
+      @click=${() => this.#choose(null)}>✕</button>`;
     return html`<form @submit=${this.#onSubmit}>
         <input class=${key === null ? "" : "followed"} aria-label="Key to follow" placeholder="Type a key, or click one in the picture"
           autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go"
           .value=${live(this.typed ?? (key === pythonJson(this.#entered) ? this.#entered : key) ?? "")} @input=${this.#onInput} />
-        ${key === null ? nothing : html`<button type="button" aria-label="Stop following" title="Stop following this key" @click=${() => this.#choose(null)}>✕</button>`}
+        ${key === null ? nothing : stopButton}
       </form>
       ${key === null ? this.#drawKeys(this.suggested) : this.#drawAnswer(key)}`;
   }
@@ -142,7 +144,9 @@ function drawStep({ title, isReached, text, rows, more, conclusion, setbacks }: 
 }
 
 function drawRow({ label, parts, by }: Row) {
+  const attempt = html`<span class="by"
+    title="The attempt whose output counted"><span class="hidden-text">committed by </span>${by} <span aria-hidden="true">✓</span></span>`;
   return html`<div>${label ? html`<span class="soft">${label}</span> ` : nothing}
     <span class="parts">${parts.map((part, i) => (i % 2 === 1 ? html`<mark>${part}</mark>` : part))}</span>
-    ${by ? html`<span class="by" title="The attempt whose output counted"><span class="hidden-text">committed by </span>${by} <span aria-hidden="true">✓</span></span>` : nothing}</div>`;
+    ${by ? attempt : nothing}</div>`;
 }

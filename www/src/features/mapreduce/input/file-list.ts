@@ -77,9 +77,11 @@ export class InputFiles extends Styled {
       this.showsAll = true;
       this.#list?.focus();
     };
+    const unread =
+      bad.length > 0 ? html`<span class="hold"> · ${bad.length.toLocaleString("en")} not read</span>` : nothing;
     return html`<ul aria-label="Your files" tabindex="-1">${shown.map((file) => this.#drawRow(file))}</ul>
       <div class="row">
-        <p role="status">${count(files.length, "file")}, ${bytes(totalBytes(files))}${bad.length > 0 ? html`<span class="hold"> · ${bad.length.toLocaleString("en")} not read</span>` : nothing}</p>
+        <p role="status">${count(files.length, "file")}, ${bytes(totalBytes(files))}${unread}</p>
         ${shown.length < rows.length ? html`<button class="link" @click=${showAll}>Show all</button>` : nothing}
         ${rows.length > 1 ? html`<button class="link" @click=${() => this.intake.removeAll()}>Remove all</button>` : nothing}
       </div>`;

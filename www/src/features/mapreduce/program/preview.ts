@@ -18,7 +18,8 @@ export function drawPreview({ result: preview, loaded }: Previewer) {
   const { records, logs, more, problem, notes } = preview;
   if (records.length === 0)
     return html`${drawLogs(logs)}<p class="soft hint">${problem ? "The pairs appear here when the program has no error." : "The input has no records."}</p>`;
-  return html`${notes.map((note) => html`<p class="hold hint" role="note">${note}</p>`)}${drawLogs(logs)}<ol class="records" aria-label="Records and their pairs">${records.map(drawRecord)}</ol>
+  const hints = notes.map((note) => html`<p class="hold hint" role="note">${note}</p>`);
+  return html`${hints}${drawLogs(logs)}<ol class="records" aria-label="Records and their pairs">${records.map(drawRecord)}</ol>
     ${more && !problem ? html`<p class="fine hint">The preview ends here. Run the program for the whole input.</p>` : nothing}`;
 }
 
@@ -30,7 +31,8 @@ function drawRecord({ key, text, cut: isCut, pairs, pairCount, logs, problem }: 
       ${pairs.slice(0, MAX_PAIRS).map(
         ({ key, value, partition }) =>
           html`<samp class="pair h${partitionHue(partition)}" title="Goes to reduce task ${partition}"
-            ><b>${cut(key, MAX_TEXT)}</b> ${cut(value, MAX_TEXT)}<small><span aria-hidden="true">→r</span><span class="hidden-text"> to reduce task </span>${partition}</small></samp>`,
+            ><b>${cut(key, MAX_TEXT)}</b> ${cut(value, MAX_TEXT)}<small
+            ><span aria-hidden="true">→r</span><span class="hidden-text"> to reduce task </span>${partition}</small></samp>`,
       )}
       ${rest > 0 ? html`<span class="soft">and ${rest.toLocaleString("en")} more</span>` : nothing}
       ${isCut ? html`<span class="soft">from the first lines</span>` : nothing}

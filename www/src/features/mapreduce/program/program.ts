@@ -44,6 +44,14 @@ const ABOUT: Record<Tab, string> = {
 /** Beside the editor the preview has a pane of its own, and the input is in the column. */
 const WIDE_TABS: readonly Tab[] = ["output", "reference", "commands"];
 
+const OPEN_PROGRAM = {
+  label: "Open…",
+  title: "Open a program in JavaScript, or scripts in Python",
+  name: "Program file",
+  accept: ".js,.mjs,.py,text/javascript",
+  chooses: "files",
+} as const;
+
 @customElement("sb-job-program")
 export class JobProgram extends Panel {
   static override styles = [hues, tabs, programLook, previewLook, referenceLook];
@@ -157,7 +165,7 @@ export class JobProgram extends Panel {
     return html`<div class="pane code">
       <div class="top small">
         <h2 class="mono">${programFilesOf(draft, source ?? "").join(", ")}</h2>
-        ${drawFileButton({ label: "Open…", title: "Open a program in JavaScript, or scripts in Python", name: "Program file", accept: ".js,.mjs,.py,text/javascript", chooses: "files" }, open)}
+        ${drawFileButton(OPEN_PROGRAM, open)}
         <button title="Save the program as a file" ?disabled=${source === null} @click=${() => saveProgram(connection)}>Save</button>
         <button class="primary" title="Run the job and go straight to its output (Ctrl Enter)" @click=${this.#run}>Run program</button>
         <button class="close" aria-label="Close the editor" title="Back to the data flow" @click=${() => send(this, "sb-scene", "flow")}>✕</button>

@@ -8,7 +8,8 @@ import { commandsFor } from "./commands.js";
 const FUNCTIONS = [
   [
     "map(key, value, emit)",
-    "Gets each record: `value` is its text, and `key` says where it is from. It calls `emit(key, value)` for each pair. A key is a string or an array; a value is any JSON.",
+    "Gets each record: `value` is its text, and `key` says where it is from. " +
+      "It calls `emit(key, value)` for each pair. A key is a string or an array; a value is any JSON.",
   ],
   [
     "reduce(key, values, emit)",

@@ -158,16 +158,21 @@ export class JobDetails extends Panel {
     const { connection, view } = this;
     if (part.kind === "result") return html`<sb-job-output .connection=${connection} .view=${view}></sb-job-output>`;
     if (part.kind === "partition")
-      return html`<sb-job-partition .connection=${connection} .view=${view} .flow=${flow} .go=${this.#go} .index=${part.index} .map=${part.map}></sb-job-partition>`;
+      return html`<sb-job-partition .connection=${connection} .view=${view} .flow=${flow} .go=${this.#go}
+        .index=${part.index} .map=${part.map}></sb-job-partition>`;
     if (part.kind === "task") {
       const task = (part.phase === "map" ? flow.maps : flow.reduces)[part.index];
       return html`<sb-job-task .connection=${connection} .view=${view} .flow=${flow} .go=${this.#go} .task=${task}></sb-job-task>`;
     }
     const isLost = part.kind === "intermediate" && flow.maps[part.map]?.output?.state === "lost";
+    const empty =
+      part.kind === "intermediate"
+        ? "The file is empty: its map task emitted no key of this partition."
+        : "There are no records.";
     return html`<p class="fine">${this.#about(part, flow)}</p>
       <sb-job-records .connection=${connection} .view=${view} .source=${sourceOf(part)}
         .missing=${isLost ? "This file is lost. Its map task must run again." : MISSING[part.kind]}
-        .empty=${part.kind === "intermediate" ? "The file is empty: its map task emitted no key of this partition." : "There are no records."}></sb-job-records>`;
+        .empty=${empty}></sb-job-records>`;
   }
 
   #about(part: WithRecords, flow: Flow) {

@@ -76,13 +76,14 @@ export class JobOutputTable extends Panel {
     if (!job || !reduces.some(({ output }) => output))
       return html`<p class="empty">${incomplete ?? "The output files are gone."}</p>
         ${counters.length > 0 ? html`<div class="scroll" tabindex="0" role="group" aria-label="Counters so far">${drawCounters(counters)}</div>` : nothing}`;
+    const useAsInput = html`<button title="The next job reads these files" @click=${() => void outputAsInput(connection)}>Use as input</button>`;
     return html`${incomplete ? html`<p class="soft">${incomplete}</p>` : this.outdated || isChallenge ? nothing : drawVerdict(job)}
       <sb-job-remarks .connection=${connection} .view=${view}></sb-job-remarks>
       <sb-job-records .connection=${connection} .view=${view} .source=${ALL_FILES} label="Output" searchLabel="Search the output"
         .empty=${incomplete ? "The files so far are empty." : whyEmpty(job)} class="small">
         ${counters.length > 0 ? this.#drawToggle("counters", "Counters", "What the library and the program counted (§4.9)") : nothing}
         ${incomplete ? nothing : this.#drawToggle("formats", "Download", "As text, as CSV, or the files as they are")}
-        ${incomplete || job.phase !== "done" ? nothing : html`<button title="The next job reads these files" @click=${() => void outputAsInput(connection)}>Use as input</button>`}
+        ${incomplete || job.phase !== "done" ? nothing : useAsInput}
         ${
           this.unfolded === "formats" && !incomplete
             ? html`<div class="row formats" role="group" aria-label="Download as">${FORMATS.map(
@@ -91,7 +92,11 @@ export class JobOutputTable extends Panel {
               )}</div>`
             : nothing
         }
-        ${this.unfolded === "counters" ? html`<div class="scroll counters" tabindex="0" role="group" aria-label="Counters of the job">${drawCounters(counters)}</div>` : nothing}
+        ${
+          this.unfolded === "counters"
+            ? html`<div class="scroll counters" tabindex="0" role="group" aria-label="Counters of the job">${drawCounters(counters)}</div>`
+            : nothing
+        }
       </sb-job-records>`;
   }
 

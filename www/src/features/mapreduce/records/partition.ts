@@ -29,7 +29,8 @@ export class JobPartition extends PartView {
     const sizes = flow.job?.partitionBytes ?? [];
     const [size, median] = [sizes[index] ?? 0, skewOf(sizes)?.median ?? 0];
     const heavy = this.#heavy.value;
-    const keys = html`<h3>Heaviest keys</h3>${heavy ? this.#drawKeys(heavy) : html`<p class="soft">${this.#heavy.hasFailed ? "The keys could not be counted." : "Counting…"}</p>`}`;
+    const whyNoKeys = this.#heavy.hasFailed ? "The keys could not be counted." : "Counting…";
+    const keys = html`<h3>Heaviest keys</h3>${heavy ? this.#drawKeys(heavy) : html`<p class="soft">${whyNoKeys}</p>`}`;
     const files = html`<h3>Files, one from each map task</h3>${this.drawFiles(flow.maps.length, (map) => ({ map, reduce: index }))}`;
     return html`<p>${bytes(size)}${median > 0 && sizes.length > 1 ? `, ${(size / median).toFixed(1)} × the median` : ""}${
       heavy ? `: ${count(heavy.pairs, "pair")} with ${count(heavy.keys, "key")}` : nothing

@@ -125,13 +125,14 @@ export class JobRecords extends Panel {
     const noun = kind === "split" || kind === "output" ? "line" : kind === "groups" ? "group" : "pair";
     const size = kind === "groups" || kind === "emitted" ? "" : ` · ${bytes(page.bytes)}`;
     const all = count(page.total, noun);
+    const tally = page.search ? `${page.matching.toLocaleString("en")} of ${all}` : all + size;
     return html`<div class="scroll" tabindex="0" role="group" aria-label="Rows of the table">${
       page.matching === 0
         ? html`<p class="empty">No ${noun} contains “${page.search}”.</p>`
         : html`<table aria-label=${this.label}><thead><tr>${this.#drawHead()}</tr></thead><tbody>${this.#drawRows(page.rows)}</tbody></table>`
     }</div>
       ${page.torn ? html`<span class="hold">The file ends in the middle of a record.</span>` : nothing}
-      <div class="row"><span class="fine" role=${page.search ? "status" : nothing}>${page.search ? `${page.matching.toLocaleString("en")} of ${all}` : all + size}</span>
+      <div class="row"><span class="fine" role=${page.search ? "status" : nothing}>${tally}</span>
         ${drawPages("page", page.matching, page.offset, PAGE_ROWS, (offset) => this.#show({ offset }))}</div>`;
   }
 
@@ -148,8 +149,11 @@ export class JobRecords extends Panel {
     const isSorted = this.#order.sort === sort;
     const { descending } = this.#order;
     const order = { sort, descending: isSorted ? !descending : sort === "value" };
-    return html`<th scope="col" aria-sort=${isSorted ? (descending ? "descending" : "ascending") : nothing}><button class="link"
-      title="Sort by ${name.toLowerCase()}" @click=${() => this.#show({ order })}>${name}<span aria-hidden="true">&nbsp;${isSorted ? (descending ? "↓" : "↑") : "↕"}</span></button></th>`;
+    const direction = descending ? "descending" : "ascending";
+    const arrow = descending ? "↓" : "↑";
+    return html`<th scope="col" aria-sort=${isSorted ? direction : nothing}><button class="link"
+      title="Sort by ${name.toLowerCase()}"
+      @click=${() => this.#show({ order })}>${name}<span aria-hidden="true">&nbsp;${isSorted ? arrow : "↕"}</span></button></th>`;
   }
 
   #drawRows(rows: readonly Row[]) {

@@ -12,7 +12,8 @@ import { linesOf, outcomeOf, readInWords, timesOf } from "./words.js";
 
 const MAX_QUOTE_LENGTH = 200;
 const WHY_ONCE =
-  "Nothing is counted twice. An attempt writes temporary files, and renames them when they are complete. Only renamed files are read, and every attempt uses the same final names.";
+  "Nothing is counted twice. An attempt writes temporary files, and renames them when they are complete. " +
+  "Only renamed files are read, and every attempt uses the same final names.";
 
 @customElement("sb-job-task")
 export class JobTask extends PartView {
@@ -27,10 +28,14 @@ export class JobTask extends PartView {
   override render() {
     const { task } = this;
     const details = this.#details.value;
+    const whyNoAttempts =
+      task.state === "idle"
+        ? "This task has not been assigned yet."
+        : "For a job this large, only the latest attempts are kept.";
     return html`<h3>Attempts</h3>
       ${
         task.attempts.length === 0
-          ? html`<p class="soft">${task.state === "idle" ? "This task has not been assigned yet." : "For a job this large, only the latest attempts are kept."}</p>`
+          ? html`<p class="soft">${whyNoAttempts}</p>`
           : html`<table class="attempts" aria-label="Attempts"><tbody>${task.attempts.map((attempt) => this.#drawAttempt(attempt))}</tbody></table>`
       }
       ${task.attempts.length > 1 && this.view.frame.rulesOff.length === 0 ? html`<p class="soft">${WHY_ONCE}</p>` : nothing}
@@ -44,30 +49,34 @@ export class JobTask extends PartView {
     const { end, temporary, read } = attempt;
     const colour = end === "committed" ? "good" : end === "running" || end === "late" ? "" : "hold";
     const parts = (temporary?.parts ?? []).flatMap((size, part) => (size > 0 ? [{ size, part }] : []));
+    const links = parts.map(({ size, part }) => {
+      const file = {
+        kind: "temporary",
+        phase: task.phase,
+        index: task.number,
+        attempt: attempt.attempt,
+        part,
+      } as const;
+      return html`${this.drawLink(file, `file ${part} (${bytes(size)})`)} `;
+    });
     return html`<tr><th scope="row">${attempt.ordinal}</th>
       <td><b>${nameIn(view.frame, attempt.worker)}</b>${attempt.backup ? ", backup" : ""} ·
         <button class="link" title="Go to the start of this attempt" @click=${() => this.connection.goTo(attempt.from)}>${timesOf(attempt)}</button>
         <div class=${colour}>${outcomeOf(task, attempt, view)}</div>
         ${read ? html`<div>${sentence(readInWords(read, (node) => nameIn(view.frame, node)))}</div>` : nothing}
-        ${
-          parts.length > 0
-            ? html`<div class="fine">Temporary: ${parts.map(
-                ({ size, part }) =>
-                  html`${this.drawLink({ kind: "temporary", phase: task.phase, index: task.number, attempt: attempt.attempt, part }, `file ${part} (${bytes(size)})`)} `,
-              )}</div>`
-            : nothing
-        }</td></tr>`;
+        ${links.length > 0 ? html`<div class="fine">Temporary: ${links}</div>` : nothing}</td></tr>`;
   }
 
   #drawMap() {
     const { number, output } = this.task;
     const split = this.flow.splits[number];
+    const files = count(this.flow.reduces.length, "file");
     return html`<h3>Input</h3>
       <p>${this.drawLink({ kind: "split", index: number })}${split ? `: ${split.name}, ${linesOf(split)}, ${bytes(split.bytes)}` : ""}</p>
       <h3>Output</h3>
       ${
         output
-          ? html`<p>${this.drawLink({ kind: "emitted", index: number }, "The emitted pairs")} went into ${count(this.flow.reduces.length, "file")}${this.#where()}.</p>
+          ? html`<p>${this.drawLink({ kind: "emitted", index: number }, "The emitted pairs")} went into ${files}${this.#where()}.</p>
             ${this.drawFiles(this.flow.reduces.length, (reduce) => ({ map: number, reduce }))}`
           : html`<p class="soft">No attempt has renamed its files yet.</p>`
       }`;

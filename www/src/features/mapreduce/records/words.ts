@@ -92,7 +92,10 @@ export function whyIncomplete(job: FlowJob | null, maps: number, reduces: readon
   if (job.phase === "failed") return `The job failed. It wrote ${files}.`;
   if (job.control === "aborted") return `The job died with its coordinator. It wrote ${files}.`;
   if (job.mapsDone === maps || written > 0) return `The job is still running. It has written ${files} so far.`;
-  return `No output yet: ${isAsInPaper(job) ? "reduce is called" : "reduce tasks start"} after the last map task, and ${job.mapsDone.toLocaleString("en")} of ${maps.toLocaleString("en")} are done.`;
+  return (
+    `No output yet: ${isAsInPaper(job) ? "reduce is called" : "reduce tasks start"} after the last map task, ` +
+    `and ${job.mapsDone.toLocaleString("en")} of ${maps.toLocaleString("en")} are done.`
+  );
 }
 
 /** Says why a job that is done has no line of output. */

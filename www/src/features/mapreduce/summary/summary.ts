@@ -140,13 +140,17 @@ export class FlowSummary extends Panel {
     const skew = job && skewOf(job.partitionBytes);
     const reads = Object.entries(readsOf(tasks) ?? {}).filter(([, number]) => number > 0);
     const notable = NOTABLE.filter(([state]) => maps[state] + reduces[state] > 0);
+    const withoutSizes =
+      job?.phase === "done"
+        ? "Map emitted no pairs, so there was nothing to shuffle."
+        : "Each map task writes one file for each reduce task. Sizes and shades show bytes.";
     return html`<div>${
       job && skew
         ? html`<p><span class=${skew.isSkewed ? "hold" : ""}>${skewSentence(job.partitionBytes)}</span>
             <button class="link" title="The keys with the most bytes in the largest partition"
               @click=${() => this.#job.state.open({ kind: "partition", index: skew.partition })}>Heaviest keys</button></p>
           ${this.#drawSaving(job, tasks)}`
-        : html`<p class="soft">${job?.phase === "done" ? "Map emitted no pairs, so there was nothing to shuffle." : "Each map task writes one file for each reduce task. Sizes and shades show bytes."}</p>`
+        : html`<p class="soft">${withoutSizes}</p>`
     }</div>
       <div class="legend" aria-hidden="true">${reads.map(
         ([locality, number]) =>
@@ -162,8 +166,9 @@ export class FlowSummary extends Panel {
     const written = sum(maps.map(({ state, output }) => (state === "done" ? (output?.bytes ?? 0) : 0)));
     if (state === null || (state !== "offered" && "bytes" in state))
       return html`<p>${combinerSentence(job, state?.bytes ?? null, written)}</p>`;
+    const label = state === "offered" ? "Measure the bytes" : `Measuring, ${percent(state.fraction, 1)}: cancel`;
     return html`<p>${combinerSentence(job, null, written)} <button class="link" title="Runs map again, to measure the bytes before the combiner"
-      @click=${() => this.#uncombined.want(state === "offered")}>${state === "offered" ? "Measure the bytes" : `Measuring, ${percent(state.fraction, 1)}: cancel`}</button></p>`;
+      @click=${() => this.#uncombined.want(state === "offered")}>${label}</button></p>`;
   }
 
   protected override updated() {

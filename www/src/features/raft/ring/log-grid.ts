@@ -95,17 +95,24 @@ export class LogGrid extends Panel {
     const indexes = Array.from({ length: grid.count }, (_, i) => grid.first + i);
     // Long numbers would run into each other.
     const every = Math.ceil((String(grid.first + grid.count).length * 7 + 2) / grid.columnWidth);
+    const drawIndex = (index: number) =>
+      svg`<text class="head" x=${n(columnX(grid, index) + grid.columnWidth / 2 - 1.5)} y="7">${index}</text>`;
+    const middleRow = INDEXES_HEIGHT + Math.floor(rows.length / 2) * grid.rowHeight + grid.entryHeight / 2;
+    const noEntries = svg`<text class="head" x=${n((width + grid.left) / 2)} y=${n(middleRow)}>No entries yet</text>`;
+    const foot = hasFoot
+      ? html`<div class="foot">${losses && !this.figure ? html`<p>${losses}</p>` : this.#drawLegend(grid)}</div>`
+      : html`<p class="hidden-text">${losses}</p>`;
     return html`<div class="logs" role="group" aria-label="Logs">
       ${hasTitle ? this.#drawTitle(grid) : nothing}
       <div class="keys" role="application" tabindex="0" aria-label="Entries: arrow keys go from one to the next, Enter follows its operation"
         @keydown=${this.#onKeyDown} @blur=${this.#dropCursor} @pointerdown=${this.#onPress} @pointerup=${this.#onRelease}>
         <svg viewBox="0 0 ${width} ${n(bottom)}" height=${n(bottom)} role="img" aria-label=${rows.map((row) => rowInWords(grid, row)).join(". ")}>
-          ${indexes.map((index) => (index % every ? nothing : svg`<text class="head" x=${n(columnX(grid, index) + grid.columnWidth / 2 - 1.5)} y="7">${index}</text>`))}
+          ${indexes.map((index) => (index % every ? nothing : drawIndex(index)))}
           ${rows.map((row, i) => drawRow(grid, row, INDEXES_HEIGHT + i * grid.rowHeight))}
-          ${view.logs.longest === 0 && !hasFoot ? svg`<text class="head" x=${n((width + grid.left) / 2)} y=${n(INDEXES_HEIGHT + Math.floor(rows.length / 2) * grid.rowHeight + grid.entryHeight / 2)}>No entries yet</text>` : nothing}
+          ${view.logs.longest === 0 && !hasFoot ? noEntries : nothing}
           ${commitX === null ? nothing : svg`<line class="commit" x1=${commitX} x2=${commitX} y1=${INDEXES_HEIGHT - 4} y2=${n(bottom - 1)} />`}
         </svg><span class="hidden-text" aria-live="polite">${this.#underCursor}</span></div>
-      ${hasFoot ? html`<div class="foot">${losses && !this.figure ? html`<p>${losses}</p>` : this.#drawLegend(grid)}</div>` : html`<p class="hidden-text">${losses}</p>`}
+      ${foot}
     </div>`;
   }
 
@@ -160,10 +167,11 @@ export class LogGrid extends Panel {
     const item = (mark: unknown, name: string) => html`<li><svg viewBox="0 0 14 12">${mark}</svg>${name}</li>`;
     const cell = (look: Partial<LogCell>, name: string) =>
       html`<li><i>${logCell({ term: 0, label: "", ...look })}</i>${name}</li>`;
+    const hasSnapshot = this.view.logs.rows.some(({ first }) => first > 1);
     return html`<ul class="legend">
       ${cell({ committed: true }, "committed")} ${cell({}, "not committed")}
       ${differing.size > 0 ? cell({ conflicts: true }, "conflicting") : nothing}
-      ${this.view.logs.rows.some(({ first }) => first > 1) ? item(svg`<g class="base"><rect x="1" y="1" width="12" height="10" rx="3" /></g>`, "snapshot") : nothing}
+      ${hasSnapshot ? item(svg`<g class="base"><rect x="1" y="1" width="12" height="10" rx="3" /></g>`, "snapshot") : nothing}
       ${isWide ? item(svg`<circle class="unsaved" cx="7" cy="6" r="3" />`, "not on disk") : nothing}
       ${
         rowHeight < HEIGHT_FOR_MARKS || (!isWide && differing.size > 0)

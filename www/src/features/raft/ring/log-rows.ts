@@ -45,8 +45,10 @@ export function drawRow(grid: Grid, row: LogRow, y: number) {
   const lost = lostBy(row, now)?.entries.filter(({ index }) => isShown(grid, index)) ?? [];
   const isDown = nodeOf(frame, row.server)?.status === "down";
   const size = Math.min(13, grid.entryHeight - 2);
+  const name = svg`<text class="server ${row.server === frame.leader ? "leads" : ""}"
+    x="0" y=${middle(grid, y)} font-size=${size}>${nameIn(frame, row.server)}</text>`;
   return svg`<g class="log ${isDown ? "down" : ""}" data-server=${row.server}>
-    ${size < 7 ? nothing : svg`<text class="server ${row.server === frame.leader ? "leads" : ""}" x="0" y=${middle(grid, y)} font-size=${size}>${nameIn(frame, row.server)}</text>`}
+    ${size < 7 ? nothing : name}
     <rect class="slots" x=${grid.left} y=${n(y)} width=${n(columnX(grid, grid.first + grid.count) - grid.left - GAP)} height=${n(grid.entryHeight)} rx="5" />
     ${drawEarlier(grid, row, y)} ${drawMissing(grid, row, y)}
     ${row.entries
@@ -132,10 +134,11 @@ function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaces: b
     mark: grid.isLit(row, entry) ? "lit" : null,
   });
   const isAsked = entry.client !== null;
+  const isUnsaved = entry.index > row.durableIndex;
   return svg`<g class="entry ${isAsked ? "asked" : ""}" @click=${isAsked ? () => grid.follow(row, entry) : nothing}>
     <title>${entryInWords(grid.view, entry)}</title>
     <foreignObject x=${n(x)} y=${n(y)} width=${n(free)} height=${n(height)}>${cell}</foreignObject>
-    ${entry.index > row.durableIndex ? svg`<circle class="unsaved" cx=${n(x + width - 3)} cy=${n(y + 3)} r="3.2"><title>Not on disk yet</title></circle>` : nothing}
+    ${isUnsaved ? svg`<circle class="unsaved" cx=${n(x + width - 3)} cy=${n(y + 3)} r="3.2"><title>Not on disk yet</title></circle>` : nothing}
   </g>`;
 }
 

@@ -54,7 +54,12 @@ function drawNode(context: Context, node: Node): SVGTemplateResult {
     <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + 5)} />
     ${node.timers.slice(0, 2).map((one, i) => drawTimer(context, one, at, i))}
     <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
-    ${plate ? svg`<rect class="body" x=${n(at.x - plate / 2)} y=${n(baseline - size * 1.15)} width=${n(plate)} height=${n(size * 1.6)} rx=${n(size * 0.8)} />` : nothing}
+    ${
+      plate
+        ? svg`<rect class="body" x=${n(at.x - plate / 2)} y=${n(baseline - size * 1.15)}
+            width=${n(plate)} height=${n(size * 1.6)} rx=${n(size * 0.8)} />`
+        : nothing
+    }
     <text class="name" x=${n(at.x)} y=${n(baseline)} font-size=${n(size)}>${text}</text>
     ${caption ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.45)} font-size=${CAPTION_SIZE}>${caption}</text>` : nothing}`;
 

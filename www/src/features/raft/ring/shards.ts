@@ -95,7 +95,8 @@ function drawChangeButton(frame: Frame, shards: ShardsFrame, group: number, box:
   return svg`<g class="start" role="button" tabindex="0" @click=${change}
     @keydown=${(event: KeyboardEvent) => (event.key === "Enter" || event.key === " ") && consume(event, change)}>
     <title>Let group ${group} ${verb}</title>${drawCardBox(place, 7)}
-    <text aria-hidden="true" x=${n(place.x + width / 2)} y=${n(place.y + 16)} text-anchor="middle" font-size="12">${verb === "join" ? "Join" : "Leave"}</text></g>`;
+    <text aria-hidden="true" x=${n(place.x + width / 2)} y=${n(place.y + 16)}
+      text-anchor="middle" font-size="12">${verb === "join" ? "Join" : "Leave"}</text></g>`;
 }
 
 /** Draws one shard as a tile with these CSS classes. `title` is its tooltip. */

@@ -290,11 +290,13 @@ export class Beside extends Panel {
     // Draws what one side did at the first difference.
     const what = (side: keyof Difference, view: View | null) =>
       this.difference ? drawDifference(this.difference, side, view?.now ?? 0) : nothing;
+    const reseed = html`<button title="Start a branch with new random numbers from this moment on"
+      @click=${this.#branchWithNewSeed}>Reseed from here</button>`;
     return html`
       <div class="row small bar">
         ${this.#drawChoice()}
         <button title="Switch to the other branch, and compare it with this one" @click=${this.#swap}>⇄ Swap</button>
-        ${showsJob(here) ? nothing : html`<button title="Start a branch with new random numbers from this moment on" @click=${this.#branchWithNewSeed}>Reseed from here</button>`}
+        ${showsJob(here) ? nothing : reseed}
         <div class="row difference">${
           start
             ? html`<button
@@ -352,12 +354,13 @@ export class Beside extends Panel {
     const option = (value: string, text: string) =>
       html`<option value=${value} .selected=${value === shown}>${cut(text, 60)}</option>`;
     const branches = this.view.branches.filter(({ current }) => !current);
+    const offersStories = this.stories.length > 0 && (this.#story || !showsJob(this.view));
     return html`<label>Compare with <select aria-label="Compare with" @change=${(event: Event) => {
       this.chosen = textOf(event);
     }}>
       ${shown === "" ? option("", "choose a story…") : nothing}
       ${branches.length > 0 ? html`<optgroup label="Branches of this run">${branches.map(({ id, label }) => option(String(id), label))}</optgroup>` : nothing}
-      ${this.stories.length > 0 && (this.#story || !showsJob(this.view)) ? html`<optgroup label="Stories">${this.stories.map(({ name, title }) => option(name, title))}</optgroup>` : nothing}
+      ${offersStories ? html`<optgroup label="Stories">${this.stories.map(({ name, title }) => option(name, title))}</optgroup>` : nothing}
     </select></label>`;
   }
 

@@ -278,8 +278,11 @@ export class Diagram extends LitElement {
       return html`<span class="mono soft">${(description.at / 1e6).toFixed(4)} s</span> ${description.text}<span class="soft">${section}</span>`;
     }
     if (isDense) return "There are too many events here to show them one by one. Zoom in for more.";
-    if (this.view.frame.protocol)
-      return html`<span class="soft legend">${this.#source.chain ? chainLegend : nothing}◇&nbsp;started or asked · ▽&nbsp;timer ran out · ▫&nbsp;written to disk · ✕&nbsp;lost or crashed</span>`;
+    if (this.view.frame.protocol) {
+      const ofChain = this.#source.chain ? chainLegend : nothing;
+      return html`<span class="soft legend"
+        >${ofChain}◇&nbsp;started or asked · ▽&nbsp;timer ran out · ▫&nbsp;written to disk · ✕&nbsp;lost or crashed</span>`;
+    }
     const ofServers = this.view.config.servers > 1 ? "V asks for a vote · A sends entries · " : "";
     const ofClients = this.range && this.view.config.clients > 0 ? "K request · " : "";
     return html`<span class="soft legend">${ofServers}${ofClients}+ yes · – no · ▽&nbsp;timer ran out · ▫&nbsp;written to disk · ✕&nbsp;lost or crashed

@@ -129,12 +129,14 @@ export class FaultBar extends Connected {
       <div class="state"><p class="hold">${view.frame.dropping ? "The next reply will be dropped" : networkInWords(view.frame)}</p></div>
       ${repair(heal(view), "repair")} ${repair(restart(view), "repair restart")}
       ${faults.slice(0, this.brief ? 1 : undefined).map((fault) => this.#drawButton(fault, "fault"))}
-      <button class="more" ?hidden=${this.brief || !needsMenu} aria-haspopup="menu" aria-expanded=${this.isMenuOpen} title="All available faults (f)" @click=${this.show}
+      <button class="more" ?hidden=${this.brief || !needsMenu} aria-haspopup="menu" aria-expanded=${this.isMenuOpen}
+        title="All available faults (f)" @click=${this.show}
         ><span>More faults <span aria-hidden="true">▾</span></span></button>
       </div>
       ${
         this.isMenuOpen
-          ? html`<sb-fault-menu .view=${view} .isOffered=${isOffered} .opener=${this.more} .choose=${this.#choose} @sb-close=${this.#onMenuClosed}></sb-fault-menu>`
+          ? html`<sb-fault-menu .view=${view} .isOffered=${isOffered} .opener=${this.more} .choose=${this.#choose}
+              @sb-close=${this.#onMenuClosed}></sb-fault-menu>`
           : nothing
       }`;
   }

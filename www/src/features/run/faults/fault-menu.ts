@@ -109,7 +109,8 @@ export class FaultMenu extends Styled {
         .map(this.#drawItem)}</div>`;
     return html`<div class="menu" popover="manual" role="menu" aria-label="More faults" tabindex="-1" @keydown=${this.#onKey} @focusout=${this.#onFocusOut}>
       <div class="faults">${[...new Set(faults.map(({ group }) => group))].map(drawGroup)}
-        <div class="apart" ?hidden=${repairs.length === 0} role="group" aria-label="Repair"><h3 class="fine" aria-hidden="true">Repair</h3>${repairs.map(this.#drawItem)}</div></div>
+        <div class="apart" ?hidden=${repairs.length === 0} role="group"
+          aria-label="Repair"><h3 class="fine" aria-hidden="true">Repair</h3>${repairs.map(this.#drawItem)}</div></div>
     </div>`;
   }
 

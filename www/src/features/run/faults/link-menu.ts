@@ -71,6 +71,16 @@ export class LinkMenu extends Panel {
     const allowed = this.connection.story?.allowed(view);
     const button = (state: Gate, verb: string, title: string) =>
       html`<button title=${title} ?hidden=${allowed && allowed.left(state) <= 0} @click=${() => setLinks(state, there, back)}>${verb} both ways</button>`;
+    const table =
+      allowed && !allowed.some("cut", "hold", "open", "links")
+        ? html`<p class="soft">This task allows no action on links.</p>`
+        : linkTable(
+            view.frame,
+            view.config,
+            pair,
+            (action) => void this.connection.act(action),
+            allowed?.some("links"),
+          );
     return html`<div class="menu" role="dialog" aria-label="Link ${a} – ${b}"
       @keydown=${(event: KeyboardEvent) => {
         event.stopPropagation();
@@ -82,7 +92,7 @@ export class LinkMenu extends Panel {
         ${button("hold", "Hold", "Messages wait until it is opened")}
         ${button("open", "Open", "Messages pass again, and held ones are released")}
       </div>
-      ${allowed && !allowed.some("cut", "hold", "open", "links") ? html`<p class="soft">This task allows no action on links.</p>` : linkTable(view.frame, view.config, pair, (action) => void this.connection.act(action), allowed?.some("links"))}
+      ${table}
       <div class="row end"><button title="Close (Escape)" @click=${() => this.#close()}>Done</button></div>
     </div>`;
   }

@@ -87,12 +87,15 @@ export class HeadlineBox extends Styled {
   override render() {
     const { text, hint, step, section } = this.#held?.shown ?? STARTING;
     const isBroken = (this.view?.frame.verdict.broken ?? 0) > 0;
+    const checks = html`<button class="link" title="Show the violated property and its step" @click=${() => send(this, "sb-tab", "checks")}>Checks</button>`;
+    const drawWhy = (step: number) =>
+      html`<button class="link" title="Show the chain of causes (w)" @click=${() => send(this, "sb-why", step)}>Why?</button>`;
     return html`<div class="text"><slot></slot><h1 role=${this.embedded ? "presentation" : nothing}>${text}</h1>
       <p><span class="hint">${this.#drawHint(hint, isBroken)}</span>
         <span class="links">
           <button class="link more" title="Show the whole text" @click=${this.#showWhole}>More</button>
-          ${isBroken && !this.embedded ? html`<button class="link" title="Show the violated property and its step" @click=${() => send(this, "sb-tab", "checks")}>Checks</button>` : nothing}
-          ${step === null || this.embedded ? nothing : html`<button class="link" title="Show the chain of causes (w)" @click=${() => send(this, "sb-why", step)}>Why?</button>`}
+          ${isBroken && !this.embedded ? checks : nothing}
+          ${step === null || this.embedded ? nothing : drawWhy(step)}
           ${section === null || this.embedded ? nothing : html`<span class="section">${section}</span>`}
         </span></p></div>
       <div popover role="status"></div>`;

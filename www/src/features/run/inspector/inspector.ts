@@ -195,7 +195,8 @@ export class Inspector extends Panel {
   /** Draws a row of action buttons for the node or message named `targetName`. The buttons of a task are larger. */
   #actionRow(targetName: string, buttons: readonly ActionButton[], look: "small" | "task" = "small") {
     if (this.readonly) return nothing;
-    return html`<div class="actions row ${look}" role="group" aria-label="Actions for ${targetName}">${buttons.map((button) => this.#actionButton(button))}</div>`;
+    const drawn = buttons.map((button) => this.#actionButton(button));
+    return html`<div class="actions row ${look}" role="group" aria-label="Actions for ${targetName}">${drawn}</div>`;
   }
 
   /** Draws the buttons that the lesson's task allows, or why there are none. `targetName` names the node or message. */
@@ -227,9 +228,12 @@ export class Inspector extends Panel {
     /** Returns true if no task is open, or if it allows one of the kinds of action with these keywords. */
     const isAllowed = (...words: string[]) => !allowed || allowed.some(...words);
     const hasRoom = allowed === null && !isNarrow();
+    const buttons = allowed
+      ? this.#drawAllowedButtons(node.name, [...nodeButtons(this.view.frame, node), ...moreNodeButtons(node)], allowed)
+      : this.#freePlayButtons(node);
     return this.#drawWithHeading(
       title,
-      html`${allowed ? this.#drawAllowedButtons(node.name, [...nodeButtons(this.view.frame, node), ...moreNodeButtons(node)], allowed) : this.#freePlayButtons(node)}
+      html`${buttons}
         ${protocol ? this.#drawProtocolNode(node, isAllowed("ask")) : this.#lostEntries(node)}
         ${allowed ? this.#drawSpeedSettings(node, allowed) : nothing}
         ${allowed?.some("wipe") ? this.#wipe(node) : nothing}

@@ -245,7 +245,8 @@ export class Facts extends Panel {
             (p) => String(read(p)),
           )}</td>`,
       )}</tr>`;
-    return html`<div class="scroll" tabindex="0" role="group" aria-label="The followers, as the leader knows them"><table class="state" aria-label="Progress of followers">
+    return html`<div class="scroll" tabindex="0" role="group"
+      aria-label="The followers, as the leader knows them"><table class="state" aria-label="Progress of followers">
       <thead><tr><th scope="col">leader</th>${server.progress.map((one) => html`<th scope="col">${nameIn(frame, one.peer)}</th>`)}</tr></thead>
       <tbody>${row("nextIndex[]", (one) => one.nextIndex)}${row("matchIndex[]", (one) => one.matchIndex)}
         <tr><th scope="row">sending</th>${server.progress.map((one) => html`<td class="soft">${SENDING[one.sending]}</td>`)}</tr></tbody></table></div>`;

@@ -281,9 +281,10 @@ export class RandomSearchPanel extends SearchPanel {
     const failure = traced?.opened === this.view.opened ? traced : currentFailure;
     if (!failure) return nothing;
     const { at } = failure;
+    const property = propertyName(this.view, failure.property);
     return html`<section aria-label="When did it become likely?">
       <h2>When did it become likely?</h2>
-      <p>${propertyName(this.view, failure.property)} was violated at ${seconds(at)}. Random runs from earlier moments show after which step that was hard to avoid.</p>
+      <p>${property} was violated at ${seconds(at)}. Random runs from earlier moments show after which step that was hard to avoid.</p>
       <div class="row"><button ?disabled=${isRunning} title="Simulate random runs from moments before the failure"
         @click=${() => void this.#trace(currentFailure ?? failure)}>Find the step</button></div>
       ${isRunning || samples.length === 0 ? nothing : html`<p role="status">${this.#describeTurningPoint(decisive(samples)?.step)}</p>`}
@@ -356,14 +357,20 @@ export class RandomSearchPanel extends SearchPanel {
       <progress max="1000" .value=${share.seen} aria-hidden="true"></progress>`;
     const list = (label: string, items: Result["outcomes"], name: (one: Outcome) => string) =>
       html`<ul aria-label=${label}>${items.map((one) => html`<li>${name(one)}${shareWithExample(one)}</li>`)}</ul>`;
+    const drawNoViolation = () => {
+      const { isRunning } = searchOf(this.connection);
+      const text = isRunning
+        ? "Nothing so far."
+        : (doubtAbout(counts) ?? "No run violated a property. This is evidence, not proof.");
+      return html`<p role="status">${text}</p>`;
+    };
+    const drawViolation = (one: Result["violations"][number]) =>
+      html`<li class="bad"><strong>${propertyName(this.view, one.property)}</strong>${shareWithExample(one)}<span class="why soft">${one.why}</span></li>`;
     return html`<h3>Violations from ${seconds(start.place.at)}</h3>
       ${
         violations.length === 0
-          ? html`<p role="status">${searchOf(this.connection).isRunning ? "Nothing so far." : (doubtAbout(counts) ?? "No run violated a property. This is evidence, not proof.")}</p>`
-          : html`<ul aria-label="Violated properties">${violations.map(
-              (one) =>
-                html`<li class="bad"><strong>${propertyName(this.view, one.property)}</strong>${shareWithExample(one)}<span class="why soft">${one.why}</span></li>`,
-            )}</ul>`
+          ? drawNoViolation()
+          : html`<ul aria-label="Violated properties">${violations.map(drawViolation)}</ul>`
       }
       ${
         leaders.length === 0

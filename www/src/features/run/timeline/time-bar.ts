@@ -131,8 +131,9 @@ export class TimeBar extends Styled {
     const options = branches.map(
       ({ id, label }) => html`<option value=${id}>${cut(label || `branch ${id}`, 60)}</option>`,
     );
+    const position = branches.findIndex(({ current }) => current) + 1;
     return html`<span class="branch choice" title="An action in the past starts a new branch; the others are kept">
-      <span class="face" aria-hidden="true"><span><span class="word">Branch </span>${branches.findIndex(({ current }) => current) + 1}/${branches.length}</span>${ICONS.open}</span>
+      <span class="face" aria-hidden="true"><span><span class="word">Branch </span>${position}/${branches.length}</span>${ICONS.open}</span>
       ${this.#drawSelect("Branch", options, (event) => void this.connection.switchBranch(Number(textOf(event))))}</span>`;
   }
 

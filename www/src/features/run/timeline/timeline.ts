@@ -131,13 +131,15 @@ export class Timeline extends Connected {
     const picture = this.#picture;
     const hasChart = view?.frame.nodes.some(({ kind }) => kind === "client") && !view.frame.protocol;
     const label = `Larger timeline${hasChart ? ", with the latency and throughput of clients" : ""}`;
+    const arrows = unfolded ? "M2 1l4 3.5L10 1M2 11l4-3.5 4 3.5" : "M2 4.5 6 1l4 3.5M2 7.5 6 11l4-3.5";
     return html`<div class="plot">
         <canvas aria-hidden="true" @pointerdown=${this.#onPointerDown} @pointermove=${this.#onPointerMove}
           @pointerup=${this.#onPointerUp} @pointercancel=${this.#release}></canvas>
         ${view && picture ? html`${this.#drawSlider(picture)}${this.#drawBarList(view, picture)}${this.#drawFaultTrack(view, picture)}` : nothing}
       </div>
-      <button class="unfold" aria-label=${label} title=${label} aria-expanded=${unfolded} @click=${() => this.#setUnfolded(!unfolded)}>${this.slim && !unfolded ? "Timeline" : nothing}
-        <svg viewBox="0 0 12 12" aria-hidden="true"><path d=${unfolded ? "M2 1l4 3.5L10 1M2 11l4-3.5 4 3.5" : "M2 4.5 6 1l4 3.5M2 7.5 6 11l4-3.5"} /></svg></button>
+      <button class="unfold" aria-label=${label} title=${label} aria-expanded=${unfolded}
+        @click=${() => this.#setUnfolded(!unfolded)}>${this.slim && !unfolded ? "Timeline" : nothing}
+        <svg viewBox="0 0 12 12" aria-hidden="true"><path d=${arrows} /></svg></button>
       ${
         unfolded && hasChart && picture
           ? html`<sb-latency-chart .connection=${this.connection} .view=${view} .picture=${picture}></sb-latency-chart>`

@@ -39,10 +39,10 @@ export function drawTable(context: Context, node: Node, row: LogRow, machine?: S
     : [];
   const isDown = node.status === "down";
   const explained = total < layout.lines ? lines.find((line) => line.foundDuplicate) : undefined;
-  const items = lines.map(
-    (line) =>
-      html`${drawSession(context, line, total > lines.length && !layout.isPhone && hasCountBeside(layout))}${line === explained ? html`<span class="found">↑ seen before</span>` : nothing}`,
-  );
+  const items = lines.map((line) => {
+    const session = drawSession(context, line, total > lines.length && !layout.isPhone && hasCountBeside(layout));
+    return html`${session}${line === explained ? html`<span class="found">↑ seen before</span>` : nothing}`;
+  });
   return html`<div class=${classes("table", isDown && "on-disk")} role="group" aria-label="${node.name}'s table of last requests">
     <span class="name">last</span>${drawItems(context, items, total, isDown ? "lost" : "none yet")}
   </div>`;

@@ -243,7 +243,8 @@ export class JobState {
 
   /** Returns what Run would submit. Rejects with an error for the user. */
   async job(): Promise<JobInput> {
-    const [{ draft, source }, own] = [this, this.code.text];
+    const { draft, source } = this;
+    const own = this.code.text;
     const { reduceTasks, records, combine, skipBadRecords } = draft;
     const inputs = await this.inputs().catch((error: unknown) => {
       // A download that has failed is tried again at the next Run.
@@ -280,7 +281,9 @@ export class JobState {
   }
 
   #enterRun(run: number, jobs: readonly SavedJob[]): void {
-    const [isFirst, stored, last] = [this.#run === 0, this.#stored, jobs.at(-1)];
+    const isFirst = this.#run === 0;
+    const stored = this.#stored;
+    const last = jobs.at(-1);
     this.#run = run;
     this.#stored = null;
     this.splitNotes = [];

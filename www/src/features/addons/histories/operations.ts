@@ -88,7 +88,8 @@ export class HistoryOperations extends Styled {
             (one) => one.origin?.calledStep === origin.calledStep && one.origin.client === origin.client,
           )
         : -1;
-      [this.chosen, this.page] = [same < 0 ? null : same, 0];
+      this.chosen = same < 0 ? null : same;
+      this.page = 0;
     }
     this.#drawn = { operations, judged, standings: standingsOf(operations, judged) };
     const keys = judged?.keys ?? [];

@@ -214,7 +214,8 @@ export class HistorySource extends Styled {
 
   /** Opens a sample history. The model and the options are reset first, since those of an earlier file may not fit it. */
   #openSample(name: string, text: string) {
-    [this.model, this.options] = ["any", {}];
+    this.model = "any";
+    this.options = {};
     this.#open(name, [text]);
   }
 

@@ -59,11 +59,14 @@ export class DrawingPage extends Connected {
   async #ask(): Promise<void> {
     const rows = draft.text;
     if (this.#isAsking || rows === this.#asked) return;
-    [this.#isAsking, this.#asked, this.copied] = [true, rows, nothing];
+    this.#isAsking = true;
+    this.#asked = rows;
+    this.copied = nothing;
     try {
       const answers = { rows, ...(await extras.askAboutLogs(rows)) };
       if (rows === draft.text) {
-        [this.answers, this.error] = [answers, ""];
+        this.answers = answers;
+        this.error = "";
         this.answers = { ...answers, reachability: await extras.canArise(rows) };
       }
     } catch (error) {

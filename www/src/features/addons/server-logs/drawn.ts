@@ -81,7 +81,8 @@ export class Drawn {
     const { axis, facts, report } = this;
     const name = (server: number) => report.servers[server]?.replaceAll(/\W/g, "_") ?? "";
     const words = (fact: number) => {
-      const [term = -1, other = -1] = [facts.term[fact], facts.other[fact]];
+      const term = facts.term[fact] ?? -1;
+      const other = facts.other[fact] ?? -1;
       return `${kindOf(facts, fact)}${other < 0 ? "" : ` (${name(other)})`}${term < 0 ? "" : ` in term ${term}`}`;
     };
     return {
@@ -209,7 +210,8 @@ function outagesOf(facts: LogFacts, places: Float64Array): DiagramOutage[] {
   const silent = new Map<number, { from: number; stopped: boolean }>();
   const leaders = new Set<number>();
   places.forEach((at, fact) => {
-    const [node, kind] = [facts.server[fact] as number, kindOf(facts, fact)];
+    const node = facts.server[fact] as number;
+    const kind = kindOf(facts, fact);
     const last = silent.get(node);
     if (last && (last.stopped || kind === "starts")) outages.push({ node, from: last.from, to: at });
     if (kind === "stands") {

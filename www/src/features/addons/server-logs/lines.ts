@@ -166,21 +166,29 @@ export class LogLines extends ReadingElement {
 
   /** Begins a new reading at its first fact, and brings a newly chosen line into view with its neighbours. */
   protected override willUpdate() {
-    const [seen, { drawn }, { chosen }] = [this.#seen, this, reading];
+    const seen = this.#seen;
+    const { drawn } = this;
+    const { chosen } = reading;
     if (seen.drawn !== drawn) {
       const findings = drawn.report.verdicts.flatMap(({ outcome, findings }) => (outcome === "broken" ? findings : []));
       this.#breaking = new Set(findings.flatMap(({ places }) => places.map(keyOf)));
       const first = drawn.placeOf(0);
       this.file = drawn.report.files.length > 1 && drawn.length > 0 && !chosen ? MERGED : first.file;
       this.top = this.file === MERGED ? 0 : first.line - 1;
-      [seen.asked, this.#seeksMessage, this.texts] = ["", true, new Map()];
+      seen.asked = "";
+      this.#seeksMessage = true;
+      this.texts = new Map();
     }
     if (seen.chosen !== chosen && chosen) {
       // A line that was chosen elsewhere is shown among its neighbours in its file.
-      if (!this.list?.matches(":focus")) [this.file, this.#seeksMessage] = [chosen.place.file, true];
+      if (!this.list?.matches(":focus")) {
+        this.file = chosen.place.file;
+        this.#seeksMessage = true;
+      }
       this.#reveal();
     }
-    [seen.drawn, seen.chosen] = [drawn, chosen];
+    seen.drawn = drawn;
+    seen.chosen = chosen;
     this.top = Math.max(0, Math.min(this.top, this.#lastTop));
   }
 
@@ -250,7 +258,8 @@ export class LogLines extends ReadingElement {
 
   override render() {
     const { files } = this.drawn.report;
-    const [rows, chosenRow] = [this.#rows, this.#chosenRow];
+    const rows = this.#rows;
+    const chosenRow = this.#chosenRow;
     return html`<div class="row small">
         <select aria-label="File" title="The lines that are listed" @change=${this.#switchFile}>
           ${files.map(({ name }, file) => html`<option value=${file} .selected=${file === this.file}>${name}</option>`)}
@@ -287,7 +296,9 @@ export class LogLines extends ReadingElement {
   }
 
   readonly #switchFile = (event: Event) => {
-    [this.file, this.top, this.#seeksMessage] = [Number(textOf(event)), 0, true];
+    this.file = Number(textOf(event));
+    this.top = 0;
+    this.#seeksMessage = true;
     this.#reveal();
   };
 

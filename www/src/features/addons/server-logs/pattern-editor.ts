@@ -77,7 +77,8 @@ export class PatternEditor extends ReadingElement {
     const { lineKinds, drawn } = reading;
     const wanted = this.search.trim().toLowerCase();
     const found = (lineKinds?.sentences ?? []).filter((sentence) => wordsOf(sentence).toLowerCase().includes(wanted));
-    const [known, unknown] = [found.filter(({ meaning }) => meaning), found.filter(({ meaning }) => !meaning)];
+    const known = found.filter(({ meaning }) => meaning);
+    const unknown = found.filter(({ meaning }) => !meaning);
     const setSearch = (event: Event) => {
       this.search = textOf(event);
     };

@@ -105,13 +105,16 @@ export class LogsPicture extends ReadingElement {
     if (this.size.width === 0) return;
     const seen = this.#seen;
     if (seen.drawn !== this.drawn) {
-      [this.pointed, this.told, seen.asked] = [null, null, null];
+      this.pointed = null;
+      this.told = null;
+      seen.asked = null;
       this.#openWindow();
     } else if (seen.chosen !== reading.chosen) {
       this.pointed = null;
       this.#reveal();
     }
-    [seen.drawn, seen.chosen] = [this.drawn, reading.chosen];
+    seen.drawn = this.drawn;
+    seen.chosen = reading.chosen;
   }
 
   protected override updated() {
@@ -125,7 +128,8 @@ export class LogsPicture extends ReadingElement {
   }
 
   async #fetchDescription() {
-    const [fact, drawn] = [this.#describedFact, this.drawn];
+    const fact = this.#describedFact;
+    const drawn = this.drawn;
     if (fact === null || fact === this.#seen.asked || reading.isRunning) return;
     this.#seen.asked = fact;
     const text = await reading.describe(fact);
@@ -204,7 +208,8 @@ export class LogsPicture extends ReadingElement {
 
   /** Returns the fact within `reach` pixels of a point. Where facts are too dense for that, it is the nearest one of that lane. */
   #factAt(x: number, y: number, reach: number): number | null {
-    const [{ events }, scale] = [this.drawn, this.#scale];
+    const { events } = this.drawn;
+    const scale = this.#scale;
     const lane = laneAt(scale, scale.down ? x : y);
     const nearest = () => (lane === null ? null : events.nearest(lane, timeAt(scale, scale.down ? y : x)));
     return eventAt(this.#picture, events, x, y, reach) ?? (this.#pixelsPerStep < PIXELS.least ? nearest() : null);

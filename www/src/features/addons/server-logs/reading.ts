@@ -113,7 +113,10 @@ class Reading extends Search {
       if (!this.isRunning) return;
       // Work that seems to be under way would cost the engine its worker.
       this.progress = null;
-      if (all.length > own.length) [this.files, this.older] = [all, own];
+      if (all.length > own.length) {
+        this.files = all;
+        this.older = own;
+      }
       await this.#read(this.patterns.with(patternTexts.join("\n")));
       if (patternTexts.some(Boolean) && this.refusals.length === 0) {
         const state = this.patterns.draft.isSaved ? "are saved" : "are in use, but this browser did not save them";

@@ -40,7 +40,8 @@ export class LogStorage {
   /** Replaces the tab's entry, or removes it if there are no files. */
   keep(files: readonly LogFile[]): void {
     if (files === this.#files || files.length + this.#files.length === 0) return;
-    [this.#files, this.state] = [files, "saving"];
+    this.#files = files;
+    this.state = "saving";
     this.#writes = this.#writes.then(async () => {
       const state = await this.#write(files).catch(() => "failed" as const);
       if (files === this.#files) this.state = state;

@@ -19,7 +19,8 @@ export function drawOutages(ink: Ink, { scale, theme }: Picture, { report, axis 
   ink.textAlign = "left";
   const labels: [from: number, to: number][] = [];
   for (const outage of gravestFirst(outages)) {
-    const [from, to] = [Math.max(placeOf(outage.from), scale.from), Math.min(placeOf(outage.until), scale.to)];
+    const from = Math.max(placeOf(outage.from), scale.from);
+    const to = Math.min(placeOf(outage.until), scale.to);
     if (from > to) continue;
     const start = along(scale, from);
     const size = Math.max(2, along(scale, to) - start);
@@ -57,7 +58,8 @@ export function drawWarnings(ink: Ink, { scale, theme }: Picture, { warnings, ax
   ink.fillStyle = plain("hold", theme);
   for (const [lane, ofLane] of warnings.entries()) {
     const firstFrom = (place: number) => bisect(ofLane, (fact) => (axis.places[fact] as number) >= place);
-    let [named, namedUntil] = ["", 0];
+    let named = "";
+    let namedUntil = 0;
     for (let i = firstFrom(scale.from), last = firstFrom(scale.to); i < last; ) {
       const fact = ofLane[i] as number;
       const place = axis.places[fact] as number;
@@ -69,7 +71,8 @@ export function drawWarnings(ink: Ink, { scale, theme }: Picture, { warnings, ax
       const until = x + ink.measureText(name).width + 8;
       if (!scale.down && gap(scale) >= 80 && name !== named && x > namedUntil && until < scale.width) {
         ink.fillText(name, x - 4, y + 12);
-        [named, namedUntil] = [name, until];
+        named = name;
+        namedUntil = until;
       }
       i = Math.max(i + 1, firstFrom(place + distance));
     }

@@ -209,9 +209,11 @@ export class ServerLogsView extends ReadingElement {
   /** Opens the elections of the logs as a story, and says where it stops. Without any election, the panel says why. */
   readonly #play = () =>
     this.#openAsStory(async () => {
-      const [of, play] = [reading.drawn, await reading.play()];
+      const of = reading.drawn;
+      const play = await reading.play();
       if (!of || !play) return;
-      [this.played, this.tab] = [{ of, play }, "Report"];
+      this.played = { of, play };
+      this.tab = "Report";
       if (play.elections === 0 && !play.stop) return;
       await openStory(this.connection, listedAs(play.story));
       const { stop } = play;

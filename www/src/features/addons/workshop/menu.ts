@@ -79,7 +79,8 @@ export class ProtocolMenu extends Dialog {
     ]);
     this.credit = credit;
     this.challenges = CHALLENGES.map((challenge) => {
-      const [passed, all] = [levelsPassed(challenge), challenge.levels.length];
+      const passed = levelsPassed(challenge);
+      const all = challenge.levels.length;
       const note = passed === 0 ? "" : passed === all ? "✓ passed" : `${passed} of ${all} passed`;
       return { key: CHALLENGE + challenge.name, title: challenge.title, about: challenge.about, note };
     });

@@ -52,7 +52,8 @@ export const lostReply: Demonstration = {
         ),
       "no server recognised the retry",
     );
-    const [sender, server] = [staging.name(client), staging.name(second.node)];
+    const sender = staging.name(client);
+    const server = staging.name(second.node);
     const twice = `${sender}’s ${hasVersions ? "put" : "append"} is in the log twice, at ${first} and ${second.index}`;
     if (second.kind === "remembered")
       return `${server} found the retry in its table of last requests and repeated the answer, so the write took effect once.`;

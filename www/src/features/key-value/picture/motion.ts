@@ -116,7 +116,8 @@ function drawTimers(ink: Ink, { layout, view }: Context, { frame, now, theme }: 
     ink.strokeStyle = edge(node.server.term, theme);
     ink.beginPath();
     // A row has a border of one pixel.
-    const [x, y] = [gutter + centre.x + 1, rowTop(layout, row) + centre.y];
+    const x = gutter + centre.x + 1;
+    const y = rowTop(layout, row) + centre.y;
     ink.arc(x, y, radius + (radius < 12 ? 2 : 3.5), -Math.PI / 2, 2 * Math.PI * left - Math.PI / 2);
     ink.stroke();
   }
@@ -169,7 +170,8 @@ function drawLabel(
 ) {
   const { gutter, lane } = context.layout;
   const text = cut(label, Math.floor((gutter - 4) / LETTER));
-  const [width, height] = [Math.min(gutter - 2, text.length * LETTER + 12), Math.max(14, lane - 2)];
+  const width = Math.min(gutter - 2, text.length * LETTER + 12);
+  const height = Math.max(14, lane - 2);
   const x = inGutter(context, at, width);
   const colour = plain(kind === "loss" ? "hold" : "ink", theme);
   ink.beginPath();

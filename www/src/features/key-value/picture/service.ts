@@ -225,7 +225,8 @@ export class Service extends Connected {
 
   /** Selects the message under the pointer. A click would come too late for one that moves. */
   #onPointerDown(event: PointerEvent) {
-    const [context, moment] = [this.#context, this.#moment];
+    const context = this.#context;
+    const moment = this.#moment;
     if (!context || !moment || event.button !== 0 || (event.target as Element).closest("[role=button]")) return;
     const box = (event.currentTarget as HTMLElement).getBoundingClientRect();
     const scale = box.width / context.layout.width;

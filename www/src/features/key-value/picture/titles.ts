@@ -30,7 +30,8 @@ export function drawPager(
   const oldest = oldestIndex(rows);
   // Under load, entries come and go beyond the last column, and the buttons would flicker.
   const isMoving = isPlaying && page === "commit";
-  const [hasEarlier, hasLater] = [oldest < first, last < longest && !isMoving];
+  const hasEarlier = oldest < first;
+  const hasLater = last < longest && !isMoving;
   if (!hasEarlier && !hasLater) return nothing;
   const isAway = page !== "commit" && (hasLater || rows.every((row) => row.commitIndex < first));
   // A server that is far behind has entries before a long stretch that all others have folded into snapshots.

@@ -19,7 +19,8 @@ export const crashedMap: Demonstration = {
   *script(staging) {
     const victim = yield* staging.untilMapWrites();
     const task = () => staging.map(victim.map);
-    const [worker, map] = [staging.name(victim.worker), `map ${victim.map}`];
+    const worker = staging.name(victim.worker);
+    const map = `map ${victim.map}`;
     yield* staging.stepDone();
     yield* staging.act({ do: "crash", node: victim.worker });
     yield* staging.stepDone();

@@ -17,7 +17,8 @@ export const lateReport: Demonstration = {
   *script(staging) {
     const sleeper = yield* staging.untilMapWrites();
     const task = () => staging.map(sleeper.map);
-    const [worker, map] = [staging.name(sleeper.worker), `map ${sleeper.map}`];
+    const worker = staging.name(sleeper.worker);
+    const map = `map ${sleeper.map}`;
     // The report must arrive before the reduce tasks are done.
     const closely = () => 2 * staging.hop;
     yield* staging.act({ do: "pause", node: sleeper.worker });

@@ -27,7 +27,8 @@ export const straggler: Demonstration = {
       () => staging.nearLastMap(1),
     );
     const task = () => staging.map(slow.map);
-    const [worker, map] = [staging.name(slow.worker), `map ${slow.map}`];
+    const worker = staging.name(slow.worker);
+    const map = `map ${slow.map}`;
     yield* staging.act({ do: "speed", node: slow.worker, percent: SPEED });
     yield* staging.stepDone();
 

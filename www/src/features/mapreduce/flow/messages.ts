@@ -24,7 +24,9 @@ export function drawMessages(view: View, ports: ReadonlyMap<NodeId, number> | nu
     .flatMap(({ phase, number }) => (phase === "map" ? flow?.maps : flow?.reduces)?.[number]?.attempts ?? [])
     .flatMap(({ transfers }) => transfers.map(({ flight }) => flight));
   const draw = (flight: Flight) => {
-    const [from, to, part] = [ports.get(flight.from), ports.get(flight.to), travelled(flight, now)];
+    const from = ports.get(flight.from);
+    const to = ports.get(flight.to);
+    const part = travelled(flight, now);
     if (
       from === undefined ||
       to === undefined ||

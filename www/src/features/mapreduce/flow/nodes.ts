@@ -80,7 +80,8 @@ function stepOf({ workers, reduces }: Flow, id: NodeId): string {
 }
 
 function workerCard(view: View, node: Node, isNarrow: boolean): Card {
-  const [{ flow }, { id, worker }] = [view, node];
+  const { flow } = view;
+  const { id, worker } = node;
   const speed = worker?.speed ?? 100;
   const slow = speed < 100 ? `slow, ${speed}%` : "";
   // The last worker has yet to get the answer to its report when the job is done.
@@ -109,10 +110,8 @@ function progressOf({ flow }: View, isBrief: boolean): string {
   if (!job) return "no job yet";
   if (job.control === "aborted") return "lost its job";
   if (job.phase === "failed") return "job failed";
-  const [maps, reduces] = [
-    `${job.mapsDone}/${flow.maps.length} maps`,
-    `${job.reducesDone}/${flow.reduces.length} reduces`,
-  ];
+  const maps = `${job.mapsDone}/${flow.maps.length} maps`;
+  const reduces = `${job.reducesDone}/${flow.reduces.length} reduces`;
   if (!isBrief) return `${maps}, ${reduces}`;
   return job.phase === "done" ? "job done" : job.phase === "reduce" ? reduces : maps;
 }

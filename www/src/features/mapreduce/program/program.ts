@@ -194,7 +194,8 @@ export class JobProgram extends Panel {
   }
 
   #drawTabs() {
-    const [offered, shown] = [this.#tabs, this.#tab];
+    const offered = this.#tabs;
+    const shown = this.#tab;
     const choose = (tab: Tab) => {
       this.chosenTab = tab;
     };

@@ -33,9 +33,15 @@ export class Answer<T> {
     const { view, connection } = this.host;
     const job = view.flow?.job;
     const about = JSON.stringify([flowKeyOf(view), subject]);
-    if (about !== this.#subject) [this.#subject, this.#asked, this.value, this.hasFailed] = [about, null, null, false];
+    if (about !== this.#subject) {
+      this.#subject = about;
+      this.#asked = null;
+      this.value = null;
+      this.hasFailed = false;
+    }
     if (!job || this.#isAsking) return;
-    const [question, version] = [JSON.stringify(options), job.version];
+    const question = JSON.stringify(options);
+    const version = job.version;
     if (this.#asked?.question === question) {
       if (this.#asked.version === version) return;
       const rest = this.#restsUntil - clock.now();
@@ -50,12 +56,16 @@ export class Answer<T> {
   }
 
   async #fetch(ask: () => Promise<T | null>): Promise<void> {
-    const [subject, began] = [this.#subject, clock.now()];
+    const subject = this.#subject;
+    const began = clock.now();
     this.#isAsking = true;
     const answer = await ask().catch(() => undefined);
     this.#isAsking = false;
     this.#restsUntil = clock.now() + Math.max(MIN_REST_MS, REST_FACTOR * (clock.now() - began));
-    if (subject === this.#subject) [this.value, this.hasFailed] = [answer ?? null, answer === undefined];
+    if (subject === this.#subject) {
+      this.value = answer ?? null;
+      this.hasFailed = answer === undefined;
+    }
     this.host.requestUpdate();
   }
 }

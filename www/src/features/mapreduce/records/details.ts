@@ -115,7 +115,9 @@ export class JobDetails extends Panel {
     // A part that was opened from outside begins a new trail.
     const { opened } = this.#job.state;
     if (opened === this.#shown) return;
-    [this.#shown, this.#trail, this.#takesFocus] = [opened, [], true];
+    this.#shown = opened;
+    this.#trail = [];
+    this.#takesFocus = true;
     if (!opened) return;
     this.#isLeft = taskOf(opened)?.phase !== "map";
     if (!this.renderRoot.querySelector(":focus-within")) this.#opener = focused();
@@ -200,7 +202,9 @@ export class JobDetails extends Panel {
   };
 
   #show(part: Opened, trail: Opened[], takesFocus: boolean) {
-    [this.#shown, this.#trail, this.#takesFocus] = [part, trail, takesFocus];
+    this.#shown = part;
+    this.#trail = trail;
+    this.#takesFocus = takesFocus;
     this.#job.state.open(part);
   }
 

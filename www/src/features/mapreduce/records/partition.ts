@@ -27,7 +27,8 @@ export class JobPartition extends PartView {
   override render() {
     const { index, flow } = this;
     const sizes = flow.job?.partitionBytes ?? [];
-    const [size, median] = [sizes[index] ?? 0, skewOf(sizes)?.median ?? 0];
+    const size = sizes[index] ?? 0;
+    const median = skewOf(sizes)?.median ?? 0;
     const heavy = this.#heavy.value;
     const whyNoKeys = this.#heavy.hasFailed ? "The keys could not be counted." : "Counting…";
     const keys = html`<h3>Heaviest keys</h3>${heavy ? this.#drawKeys(heavy) : html`<p class="soft">${whyNoKeys}</p>`}`;

@@ -93,7 +93,10 @@ export class JobRecords extends Panel {
   protected override willUpdate() {
     const { source } = this;
     // The search stays from one file to its neighbour, so that a key can be looked for in each.
-    if (source.kind !== this.#shown?.kind) [this.search, this.order] = ["", null];
+    if (source.kind !== this.#shown?.kind) {
+      this.search = "";
+      this.order = null;
+    }
     if (JSON.stringify(source) !== JSON.stringify(this.#shown)) this.offset = 0;
     this.#shown = source;
     // After a rewind the file can be shorter than the page that was shown.
@@ -193,7 +196,9 @@ export class JobRecords extends Panel {
     order?: Order | null;
     offset?: number;
   }) {
-    [this.search, this.order, this.offset] = [search, order, offset];
+    this.search = search;
+    this.order = order;
+    this.offset = offset;
     this.renderRoot.querySelector(".scroll")?.scrollTo(0, 0);
   }
 }

@@ -31,7 +31,8 @@ export function drawSplits(pen: Pen, { layout, splits, maps, lit, nameOf }: Scen
     pen.fill(card, colours.card);
     pen.fill(bar, isLit ? colours.lit : colours.line, isLit ? 1 : 0.6);
     pen.outline(card, colours.line);
-    const [y, pad] = [card.y + card.height / 2, isNarrow ? 2 : 6];
+    const y = card.y + card.height / 2;
+    const pad = isNarrow ? 2 : 6;
     const style = { colour: colours.soft, size: isNarrow ? 9.5 : 10.5 };
     const holders = split.replicas.map(nameOf).join(" ");
     const located = holders ? [`${bytes(split.bytes)} on ${holders}`, `on ${holders}`] : [];
@@ -129,7 +130,8 @@ export function drawShuffle(pen: Pen, { layout, bands, fetched, lit }: Scene, ch
     targets.forEach((_, r) => {
       const size = bands[i * reduces.length + r] ?? 0;
       if (size === 0) return;
-      const [to, thickness] = [arrivals[r] ?? 0, size * perByte];
+      const to = arrivals[r] ?? 0;
+      const thickness = size * perByte;
       const part = (fetched[i * reduces.length + r] ?? 0) / size;
       const strength = emphasised === null ? 1 : emphasised === r ? 1.5 : 0.4;
       ink.fillStyle = pen.hue(r);
@@ -170,7 +172,8 @@ function traceBand(
 ): void {
   // These are the control points of the whole curve, cut at `part` by de Casteljau's algorithm. x grows evenly along the curve.
   const x = (third: number) => left + ((right - left) * part * third) / 3;
-  const [control, end] = [from + (to - from) * part ** 2, from + (to - from) * part ** 2 * (3 - 2 * part)];
+  const control = from + (to - from) * part ** 2;
+  const end = from + (to - from) * part ** 2 * (3 - 2 * part);
   ink.beginPath();
   ink.moveTo(left, from);
   ink.bezierCurveTo(x(1), from, x(2), control, x(3), end);
@@ -191,7 +194,8 @@ export function drawOutputs(pen: Pen, { layout, reduces, lit }: Scene): void {
     const size = sizes[number] ?? null;
     const hasText = height >= TEXT_HEIGHT;
     const result = lit?.reduce === number ? lit.result : null;
-    const [y, gap] = [box.y + height / 2, box.x - layout.columns.reduces.x - layout.columns.reduces.width + 2];
+    const y = box.y + height / 2;
+    const gap = box.x - layout.columns.reduces.x - layout.columns.reduces.width + 2;
     if (size === null) {
       pen.fill(box, colours.line, 0.4);
       continue;
@@ -206,7 +210,9 @@ export function drawOutputs(pen: Pen, { layout, reduces, lit }: Scene): void {
     if (hasText || !output) pen.outline(box, output ? colours.line : colours.soft, 1, !output);
     if (!hasText) continue;
     const pad = layout.isNarrow ? 3 : 7;
-    const [x, room, name] = [box.x + pad, box.width - 2 * pad, output ? `mr-out-${number}` : "temporary"];
+    const x = box.x + pad;
+    const room = box.width - 2 * pad;
+    const name = output ? `mr-out-${number}` : "temporary";
     const style = { size: layout.isNarrow ? 9.5 : 10.5 };
     if (height < 30 || layout.isNarrow) pen.write([`${name} · ${bytes(size)}`, bytes(size)], x, y, room, style);
     else {

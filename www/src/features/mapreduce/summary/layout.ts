@@ -100,7 +100,8 @@ function rowLength(maps: number, width: number, height: number): number {
 
 /** Divides `room` in proportion to `sizes`, except that no part is below `least`. */
 export function share(room: number, sizes: readonly number[], least: number): number[] {
-  let [rest, bytes] = [room, sum(sizes)];
+  let rest = room;
+  let bytes = sum(sizes);
   if (bytes === 0) return sizes.map(() => room / sizes.length);
   for (const size of [...sizes].sort((a, b) => a - b)) {
     if ((size * rest) / bytes >= least) break;

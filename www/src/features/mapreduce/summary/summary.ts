@@ -89,7 +89,8 @@ export class FlowSummary extends Panel {
 
   override render() {
     const scene = this.#scene;
-    const [maps, reduces] = [tally(scene?.maps ?? []), tally(scene?.reduces ?? [])];
+    const maps = tally(scene?.maps ?? []);
+    const reduces = tally(scene?.reduces ?? []);
     const headings = scene && headingsOf(scene, maps, reduces);
     return html`<div class="summary ${scene?.layout.isNarrow ? "narrow" : ""}">
       ${headings ? COLUMNS.map((column) => this.#drawHeading(column, headings[column])) : nothing}
@@ -196,7 +197,8 @@ export class FlowSummary extends Panel {
   /** Puts the tooltip beside its item, on the side with more room. */
   #placeTip(layout: Layout, spot: Spot) {
     const { x, y, width, height } = boxOf(layout, spot);
-    const [isLeft, isAbove] = [x > this.size.width / 2, y + height / 2 > this.size.height / 2];
+    const isLeft = x > this.size.width / 2;
+    const isAbove = y + height / 2 > this.size.height / 2;
     this.tip?.style.setProperty("left", `${isLeft ? x - TIP_GAP : x + width + TIP_GAP}px`);
     this.tip?.style.setProperty("top", `${y + height / 2}px`);
     this.tip?.style.setProperty("translate", `${isLeft ? "-100%" : "0"} ${isAbove ? "-100%" : "0"}`);

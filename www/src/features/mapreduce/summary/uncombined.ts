@@ -39,8 +39,11 @@ export class Uncombined {
     const job = view.flow?.job;
     if (!job) return;
     const key = flowKeyOf(view);
-    if (key !== this.#job)
-      [this.#job, this.#measured, this.#isWanted] = [key, { maps: 0, bytes: 0 }, job.inputBytes <= MAX_AUTOMATIC_BYTES];
+    if (key !== this.#job) {
+      this.#job = key;
+      this.#measured = { maps: 0, bytes: 0 };
+      this.#isWanted = job.inputBytes <= MAX_AUTOMATIC_BYTES;
+    }
     if (this.#isMeasuring && !this.#isAsking) void this.#measure();
   }
 

@@ -45,7 +45,8 @@ export function headingsOf(scene: Scene, maps: Tally, reduces: Tally): Record<Co
     );
   };
   const input = bytes(job?.inputBytes ?? sum(splits.map((split) => split.bytes)));
-  const [written, fetched] = [sum(scene.bands), sum(scene.fetched)];
+  const written = sum(scene.bands);
+  const fetched = sum(scene.fetched);
   const output = bytes(sum(scene.reduces.map((task) => task.output?.bytes ?? 0)));
   const shape = `${splits.length.toLocaleString("en")} × ${scene.reduces.length}`;
   return {

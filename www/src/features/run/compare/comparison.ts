@@ -174,13 +174,11 @@ export class Beside extends Panel {
     this.#isSyncing = true;
     try {
       while (this.#otherRun.isOpen && !this.#swapping && !this.#isPairCurrent) {
-        const [companion, here, otherRun, other, comparedStory] = [
-          this.#companion,
-          this.view,
-          this.#otherRun,
-          this.#otherBranch,
-          this.comparedStory,
-        ];
+        const companion = this.#companion;
+        const here = this.view;
+        const otherRun = this.#otherRun;
+        const other = this.#otherBranch;
+        const comparedStory = this.comparedStory;
         if (!companion || !(comparedStory || other)) break;
         // `logsFrom` is the first log index in view. Both branches need the same one, so that their entries can be compared.
         companion.logsFrom = comparedStory ? "latest" : this.connection.logsFrom;
@@ -216,12 +214,14 @@ export class Beside extends Panel {
    */
   async #compare(branch: number, compared: string) {
     const config = this.view.config;
-    [this.#comparedKey, this.#comparedConfig] = [compared, config];
+    this.#comparedKey = compared;
+    this.#comparedConfig = config;
     this.difference = undefined;
     // False once a newer comparison has begun.
     const isLatest = () => compared === this.#comparedKey && config === this.#comparedConfig;
     try {
-      const [here, there] = [await this.connection.script(this.#current), await this.connection.script(branch)];
+      const here = await this.connection.script(this.#current);
+      const there = await this.connection.script(branch);
       const difference = await firstDifference(here, there, this.connection.programs === "run");
       if (isLatest()) this.difference = difference;
     } catch (error) {
@@ -284,7 +284,8 @@ export class Beside extends Panel {
     const other = this.#otherBranch;
     if (!other) return showsJob(this.view) ? drawJobInvitation(this.connection, this.view) : this.#drawEmpty();
     const { pair } = this;
-    const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
+    const here = pair?.here ?? this.view;
+    const there = pair?.there ?? null;
     const start = this.difference ? startOf(this.difference) : null;
     const differs = here.frame.protocol ? "state" : "role or term";
     // Draws what one side did at the first difference.
@@ -324,7 +325,8 @@ export class Beside extends Panel {
 
   #drawWithStory({ title }: Listed) {
     const { pair, comparedStory } = this;
-    const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
+    const here = pair?.here ?? this.view;
+    const there = pair?.there ?? null;
     // Draws the button that moves the story to its next (1) or previous (-1) paragraph, which the page calls a beat.
     const beat = (by: 1 | -1, name: string, sign: string) =>
       html`<button

@@ -90,18 +90,21 @@ function drawBars(
   for (let lane = 0; lane < lanes.length; lane++) {
     const middle = across(scale, lane);
     // Neighbouring bars of the same shade become one rectangle. Shade 0 is not drawn.
-    let [firstBar, lastShade] = [0, 0];
+    let firstBar = 0;
+    let lastShade = 0;
     for (let bar = 0; bar <= bars; bar++) {
       const part = bar < bars ? count(lane, bar) / maxCount : 0;
       const shade = Math.ceil(Math.sqrt(part) * SHADES);
       if (shade === lastShade) continue;
       if (lastShade > 0) {
         const half = (halfThickness * lastShade) / SHADES;
-        const [from, size] = [Math.round(start + firstBar * BAR_WIDTH), (bar - firstBar) * BAR_WIDTH];
+        const from = Math.round(start + firstBar * BAR_WIDTH);
+        const size = (bar - firstBar) * BAR_WIDTH;
         const thickness = Math.max(1, Math.round(2 * half));
         shades[lastShade - 1]?.push(rectangle(scale, from, Math.round(middle - half), size, thickness));
       }
-      [firstBar, lastShade] = [bar, shade];
+      firstBar = bar;
+      lastShade = shade;
     }
   }
   const alpha = ink.globalAlpha;

@@ -100,7 +100,8 @@ function drawGaps(ink: Ink, { scale, theme, axis }: Picture): void {
     ink.globalAlpha = 0.5;
     ink.fillRect(...rectangle(scale, start, near, end - start, far - near));
     ink.globalAlpha = 1;
-    const [middle, half] = [(start + end) / 2, scale.down ? 6 : ink.measureText(label).width / 2];
+    const middle = (start + end) / 2;
+    const half = scale.down ? 6 : ink.measureText(label).width / 2;
     if (middle - half < labelledUntil) continue;
     labelledUntil = middle + half + 6;
     ink.fillStyle = plain("soft", theme);

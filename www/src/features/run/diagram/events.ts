@@ -184,7 +184,8 @@ export class Events {
   /** Returns the row of the node's event that is nearest to `time` (microseconds); null if the node has no events. */
   nearest(node: number, time: number): number | null {
     const start = this.firstAt(time);
-    let [after, before] = [start, start - 1];
+    let after = start;
+    let before = start - 1;
     while (after < this.length && this.columns.node[after] !== node) after++;
     while (before >= 0 && this.columns.node[before] !== node) before--;
     if (after >= this.length) return before < 0 ? null : before;

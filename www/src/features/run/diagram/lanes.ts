@@ -187,7 +187,8 @@ function drawCommits(ink: Ink, picture: Picture, marks: readonly Sign[], lanes: 
   const ticks: Line[] = [];
   for (const mark of marks) {
     if (mark.kind !== "commit" || mark.node === null || mark.at - last < distance) continue;
-    const [t, lane] = [along(scale, mark.at), lanes.get(mark.node)];
+    const t = along(scale, mark.at);
+    const lane = lanes.get(mark.node);
     if (lane === undefined) continue;
     last = mark.at;
     ticks.push([point(scale, t, lane - halfLength), point(scale, t, lane + halfLength)]);

@@ -369,7 +369,8 @@ function drawDot(ink: Ink, [x, y]: Pixel, r: number): void {
 export function eventAt(picture: Picture, events: Events, x: number, y: number, reach: number): number | null {
   const { scale } = picture;
   const places = lanePixels(picture);
-  const [first, end] = [events.firstAt(scale.from - CUT_LINK_LATENCY), events.length];
+  const first = events.firstAt(scale.from - CUT_LINK_LATENCY);
+  const end = events.length;
   if (events.firstAt(scale.to) - first > 20_000) return null;
   let best: number | null = null;
   let least = reach;
@@ -383,7 +384,10 @@ export function eventAt(picture: Picture, events: Events, x: number, y: number, 
       Math.hypot(spot[0] - x, spot[1] - y),
       arrow ? distanceToSegment([x, y], arrow.from, arrow.to) + 4 : Number.POSITIVE_INFINITY,
     );
-    if (distance < least) [best, least] = [i, distance];
+    if (distance < least) {
+      best = i;
+      least = distance;
+    }
   }
   return best;
 }

@@ -81,7 +81,8 @@ export class SvgInk {
   }
   /** Draws a filled rectangle. Consecutive rectangles of one style are buffered, and written as one path. */
   fillRect(x: number, y: number, width: number, height: number): void {
-    const [fill, alpha] = [`${this.fillStyle}`, this.globalAlpha];
+    const fill = `${this.fillStyle}`;
+    const alpha = this.globalAlpha;
     if (fill !== this.#rects.fill || alpha !== this.#rects.alpha) this.#flush();
     this.#rects = { fill, alpha, d: this.#rects.d + rectanglePath(x, y, width, height) };
   }

@@ -91,7 +91,9 @@ export class ProtocolNode extends Panel {
   #sendRequest(event: SubmitEvent) {
     event.preventDefault();
     const form = new FormData(event.target as HTMLFormElement);
-    const [node, what, value] = [Number(form.get("node")), String(form.get("what")), String(form.get("value")).trim()];
+    const node = Number(form.get("node"));
+    const what = String(form.get("what"));
+    const value = String(form.get("value")).trim();
     void this.connection.act({ do: "request", node, what, value: value || "null" });
     // On a phone the inspector covers the task, which says how to go on.
     // `allowed` is set only while a lesson's task is open.

@@ -36,7 +36,8 @@ export function compress(bars: readonly Span[], faults: readonly Micros[], start
   const times = [...opened.keys()].sort((a, b) => a - b);
   if (times.length === 1) times.push(start + 1);
   const isFault = new Set(faults);
-  let [x, open] = [0, 0];
+  let x = 0;
+  let open = 0;
   const xs = times.map((at, i) => {
     const here = x;
     open += opened.get(at) ?? 0;
@@ -62,7 +63,9 @@ const BREAK_SLOPE = 0.4 / 1_000;
 
 export const breaksOf = ({ times, xs }: Scale): Span[] =>
   times.flatMap((from, i) => {
-    const [to = from, x = 0, next = x] = [times[i + 1], xs[i], xs[i + 1]];
+    const to = times[i + 1] ?? from;
+    const x = xs[i] ?? 0;
+    const next = xs[i + 1] ?? x;
     return next - x < (to - from) * BREAK_SLOPE ? [{ from, to }] : [];
   });
 

@@ -122,7 +122,8 @@ export function drawInvitation(ink: Ink, { kind, scale, rows, theme }: Picture):
   ink.textAlign = "left";
   const text = kind === "clients" ? "Each operation becomes a bar here." : "Each task becomes a bar here.";
   const width = ink.measureText(text).width;
-  const [x, y] = [(scale.left + scale.right - width) / 2, rows.faultsTop / 2];
+  const x = (scale.left + scale.right - width) / 2;
+  const y = rows.faultsTop / 2;
   ink.fillStyle = plain("card", theme);
   ink.fillRect(x - 8, y - 8, width + 16, 16);
   ink.fillStyle = plain("soft", theme);
@@ -132,7 +133,8 @@ export function drawInvitation(ink: Ink, { kind, scale, rows, theme }: Picture):
 /** Draws the outline of a bar. One that lasts, or goes beyond the window, is open at that end. */
 function drawBox(ink: Ink, { scale, theme, followed }: Picture, bar: Bar, { x, y, width, height }: Box): void {
   const radius = Math.min(4, width / 2, height / 2);
-  const [isOpenLeft, isOpenRight] = [bar.from < scale.start, bar.to === null || bar.to > scale.end];
+  const isOpenLeft = bar.from < scale.start;
+  const isOpenRight = bar.to === null || bar.to > scale.end;
   const [left, right] = [isOpenLeft ? 0 : radius, isOpenRight ? 0 : radius];
   ink.beginPath();
   const isOutlined = height >= MIN_OUTLINED_HEIGHT || bar.tone !== "plain";

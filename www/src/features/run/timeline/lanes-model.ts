@@ -40,7 +40,9 @@ const MIN_ZOOM = 0.6;
 /** Returns the kind of lanes that suits the run, with their nodes. */
 function choose({ frame }: View, wanted: Lanes["kind"]): Pick<Lanes, "kind" | "nodes"> {
   const ofKind = (...kinds: string[]) => frame.nodes.filter(({ kind }) => kinds.includes(kind));
-  const [servers, clients, workers] = [ofKind("server", "node"), ofKind("client"), ofKind("worker")];
+  const servers = ofKind("server", "node");
+  const clients = ofKind("client");
+  const workers = ofKind("worker");
   if (wanted === "clients" && clients.length > 0 && !frame.protocol) return { kind: "clients", nodes: clients };
   if (workers.length > 0 && (wanted === "workers" || servers.length === 0)) return { kind: "workers", nodes: workers };
   return { kind: "servers", nodes: servers };

@@ -165,7 +165,8 @@ function effectOf(act: Action, { config, nodes, name, site }: Cluster): Effect |
       return breaking(`${name(act.node)}${what}`, [part], { ...act, ...usual });
     }
     case "request": {
-      const [offset, part] = [offsetSetBy(act), `clock ${act.node}`];
+      const offset = offsetSetBy(act);
+      const part = `clock ${act.node}`;
       if (offset === null) return null;
       if (offset === 0) return repairing(part);
       return breaking(`${name(act.node)}'s clock ${offset > 0 ? "ahead" : "behind"}`, [part], setClock(act.node, 0));

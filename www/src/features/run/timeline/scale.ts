@@ -30,9 +30,14 @@ export const timeAt = ({ times, xs }: Scale, x: number): Micros => Math.round(in
 
 function interpolate(from: readonly number[], to: readonly number[], value: number): number {
   const next = bisect(from, (knot) => knot > value);
-  const [a, b, c = 0, d = 0] = [from[next - 1], from[next], to[next - 1], to[next]];
-  if (a === undefined) return d;
-  return b === undefined ? c : c + ((d - c) * (value - a)) / (b - a);
+  const fromBefore = from[next - 1];
+  const fromAfter = from[next];
+  const toBefore = to[next - 1] ?? 0;
+  const toAfter = to[next] ?? 0;
+
+  if (fromBefore === undefined) return toAfter;
+  if (fromAfter === undefined) return toBefore;
+  return toBefore + ((toAfter - toBefore) * (value - fromBefore)) / (fromAfter - fromBefore);
 }
 
 /** The axis is at least this long, so that the time does not race across it at first. */

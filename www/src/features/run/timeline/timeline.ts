@@ -246,7 +246,8 @@ export class Timeline extends Connected {
   };
 
   readonly #onPointerMove = (event: PointerEvent) => {
-    const [press, picture] = [this.#press, this.#picture];
+    const press = this.#press;
+    const picture = this.#picture;
     if (press && (this.dragging !== null || Math.abs(event.offsetX - press.x) >= CLICK))
       this.#dragTo(timeAt(press.scale, event.offsetX));
     if (press || !picture || !this.view) return;
@@ -283,11 +284,15 @@ function barsInView(picture: Picture): { bars: Bar[]; bar: Bar | undefined } {
 
 /** Returns the bar under the pointer. A finger gets the nearest one within its reach. */
 function barAt(picture: Picture, { offsetX, offsetY, pointerType }: PointerEvent): Bar | undefined {
-  let [nearest, reach]: [Bar | undefined, number] = [undefined, pointerType === "mouse" ? 3 : 16];
+  let nearest: Bar | undefined;
+  let reach = pointerType === "mouse" ? 3 : 16;
   for (const bar of visibleBars(picture)) {
     const { x, y, width, height } = boxOf(picture, bar);
     const distance = Math.max(0, x - offsetX, offsetX - x - width, y - offsetY, offsetY - y - height);
-    if (distance < reach) [nearest, reach] = [bar, distance];
+    if (distance < reach) {
+      nearest = bar;
+      reach = distance;
+    }
   }
   return nearest;
 }

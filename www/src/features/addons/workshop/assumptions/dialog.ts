@@ -150,7 +150,9 @@ export class NeedsDialog extends Dialog {
 
 function conclusionOf(needs: Needs, isRunning: boolean) {
   const countOf = (kind: string) => needs.rows.filter(({ verdict }) => verdict?.kind === kind).length;
-  const [needed, unknown, all] = [countOf("needed"), countOf("unknown"), needs.assumptions.length];
+  const needed = countOf("needed");
+  const unknown = countOf("unknown");
+  const all = needs.assumptions.length;
   if (brokenRow(needs)) return html`<b>It breaks even with all its assumptions.</b> Fix the protocol, or assume more.`;
   if (!needs.isComplete)
     return html`<b>${isRunning ? "Dropping each assumption in turn." : "Stopped early."}</b> ${needed} of ${all} needed so far.`;

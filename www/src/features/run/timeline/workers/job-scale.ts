@@ -57,7 +57,8 @@ export function jobScale(
   while (mayGrow && room * 0.9 < needed) room *= GROWTH;
   const slope = (right - left) / room;
 
-  const [times, xs] = [[0], [left]];
+  const times = [0];
+  const xs = [left];
   const labelled = [0];
   let x = left;
   for (const { from, to, room } of stretches) {
@@ -85,10 +86,12 @@ function stretchesOf(bars: readonly AttemptBar[], until: Micros, end: Micros, ta
   const unit = Math.max(task, busyTime * MIN_SHARE);
 
   const stretches: Stretch[] = [];
-  let [from, open] = [0, 0];
+  let from = 0;
+  let open = 0;
   for (const to of knots) {
     const { linear, most } = open > 0 ? BUSY : from === 0 || to === end ? MARGIN : IDLE;
-    const [excess, spare] = [to - from - linear * unit, (most - linear) * unit];
+    const excess = to - from - linear * unit;
+    const spare = (most - linear) * unit;
     const room = excess <= 0 ? to - from : linear * unit + (spare * excess) / (spare + excess);
     const last = stretches.at(-1);
     if (excess <= 0 && last && last.room === last.to - last.from)

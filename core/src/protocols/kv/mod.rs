@@ -29,27 +29,24 @@
 //! Reads need not go through the log ([`server::Reads`]). In that case Raft tells the server when its store is fresh
 //! enough.
 
-pub mod text;
 pub mod store;
-mod describe;
 pub mod session;
 pub mod state_machine;
-pub mod message;
-pub mod snapshot;
-pub mod guest;
-mod rsm;
-mod waiting;
 pub mod server;
+mod rsm;
 pub mod clerk;
-pub mod lock;
-pub mod load;
-pub mod history;
+pub mod snapshot;
+pub mod message;
+pub mod text;
 pub mod view;
 pub mod note;
 pub mod rules;
+mod describe;
+mod extensions;
 
 pub use crate::compat::protocols::kv::*;
 pub use clerk::Clerk;
+pub use extensions::{guest, history, load, lock};
 pub use guest::Guests;
 pub use load::Mix;
 pub use message::Message;

@@ -5,10 +5,10 @@
 
 mod guest;
 #[cfg(splitbrain_unstable)]
-mod concurrent;
+mod streams;
 
 #[cfg(splitbrain_unstable)]
-pub use concurrent::{ConcurrentLoad, ConcurrentView};
+pub use streams::{ConcurrentLoad, ConcurrentView};
 
 use super::guest::Guest;
 use super::history::{History, Returned};
@@ -56,7 +56,7 @@ pub struct Clerk {
     /// The `Clerk` of a user's own service, if that makes the requests in place of this code.
     guest: Option<Box<dyn Guest>>,
     #[cfg(splitbrain_unstable)]
-    concurrent: Option<Box<concurrent::Streams>>,
+    concurrent: Option<Box<streams::Streams>>,
 }
 
 /// An item in the client's queue.

@@ -11,6 +11,4 @@ mod switches;
 mod reads;
 mod versions;
 #[cfg(splitbrain_unstable)]
-mod streams;
-#[cfg(splitbrain_unstable)]
-mod writes;
+mod unstable;

@@ -1,8 +1,8 @@
 //! A client's record of its latest finished operations, for display.
 
-use super::store::{Op, Reply};
 use crate::base::fingerprint::Fingerprint;
 use crate::base::time::Time;
+use crate::protocols::kv::store::{Op, Reply};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::iter::successors;

@@ -6,9 +6,9 @@
 //!
 //! Only its holder gives a lock back. If the holder crashes, the lock stays taken.
 
-use super::rules::{Rule, Rules};
-use super::store::{Op, Reply};
-use super::text::Text;
+use crate::protocols::kv::rules::{Rule, Rules};
+use crate::protocols::kv::store::{Op, Reply};
+use crate::protocols::kv::text::Text;
 use serde::Serialize;
 
 /// A lock that a client has or wants.
@@ -39,7 +39,7 @@ pub enum Known {
 
 impl Lock {
     /// Creates the record of a lock that the client wants and has not read yet.
-    pub(super) fn new(key: Text) -> Lock {
+    pub(in crate::protocols::kv) fn new(key: Text) -> Lock {
         Lock { key, wanted: true, known: Known::Nothing, asked: false }
     }
 
@@ -49,12 +49,12 @@ impl Lock {
     }
 
     /// Returns true if the client can forget this record: it neither has the lock, nor wants it, nor is about to take it.
-    pub(super) fn can_be_forgotten(&self) -> bool {
+    pub(in crate::protocols::kv) fn can_be_forgotten(&self) -> bool {
         !self.wanted && !self.asked && matches!(self.known, Known::Free(_) | Known::Taken)
     }
 
     /// Returns the next operation that takes or releases the lock for the session named `me`; none if it is done or must wait.
-    pub(super) fn next_operation(&self, me: &Text) -> Option<Op> {
+    pub(in crate::protocols::kv) fn next_operation(&self, me: &Text) -> Option<Op> {
         // The put that replaces this version of the lock's key by `value`.
         let put = |value: Text, version| Some(Op::PutAt { key: self.key.clone(), value, version });
         match (self.wanted, self.known) {
@@ -66,7 +66,7 @@ impl Lock {
     }
 
     /// Updates `known` from the reply to `op`, and clears `asked`. `me` is the name under which this client holds locks.
-    pub(super) fn record_reply(&mut self, op: &Op, reply: &Reply, me: &Text, rules: Rules) {
+    pub(in crate::protocols::kv) fn record_reply(&mut self, op: &Op, reply: &Reply, me: &Text, rules: Rules) {
         self.asked = false;
         // What the client knows if the lock's key has the value `holder` at this version.
         let known_from = |holder: &Text, version| match holder {

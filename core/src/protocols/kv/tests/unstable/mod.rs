@@ -1,7 +1,8 @@
-//! Tests of the streams of concurrent loads.
+//! Tests that need the switch for newer settings.
 
-mod server;
-mod clerk;
+mod writes;
+mod server_streams;
+mod clerk_streams;
 
 use super::harness::C1;
 use crate::protocols::kv::Session;

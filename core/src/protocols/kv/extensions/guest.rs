@@ -3,10 +3,10 @@
 //! This module does not depend on the code that runs a guest (the add-on `go`). The caller who opens the run supplies that code, so an
 //! engine for our own Raft alone stays small.
 
-use super::session::Command;
-use super::store::{Op, Reply};
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node as _, NodeId, Outbox};
+use crate::protocols::kv::session::Command;
+use crate::protocols::kv::store::{Op, Reply};
 use crate::protocols::raft::log::Term;
 use crate::protocols::raft::{self, File, HardState, Raft, Role, Snapshot, View};
 use alloc::boxed::Box;
@@ -186,7 +186,7 @@ impl Eq for dyn Guest {}
 /// The Raft that drives a server's state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(clippy::large_enum_variant, reason = "nearly every server runs our Raft")]
-pub(super) enum AnyRaft {
+pub(in crate::protocols::kv) enum AnyRaft {
     /// This crate's Raft.
     Ours(Raft<Command>),
     /// A user's own Raft.
@@ -195,7 +195,7 @@ pub(super) enum AnyRaft {
 
 impl AnyRaft {
     /// Creates the Raft from its files, at its first start and at every restart: a guest if `guests` is given, and otherwise our Raft.
-    pub(super) fn boot(
+    pub(in crate::protocols::kv) fn boot(
         config: &raft::Config,
         guests: Option<&Guests>,
         durable: &Files<Raft<Command>>,
@@ -207,7 +207,7 @@ impl AnyRaft {
     }
 
     /// Passes one input, such as a message or a timer, to whichever Raft this is, and puts its effects into `out`.
-    pub(super) fn handle(
+    pub(in crate::protocols::kv) fn handle(
         &mut self,
         at: Time,
         input: Input<Raft<Command>>,
@@ -224,7 +224,7 @@ impl AnyRaft {
     }
 
     /// Returns the state that checkers and the page see.
-    pub(super) fn view(&self) -> View<Command> {
+    pub(in crate::protocols::kv) fn view(&self) -> View<Command> {
         match self {
             AnyRaft::Ours(raft) => raft.view(),
             AnyRaft::Guest(guest) => guest.view().clone(),
@@ -232,7 +232,7 @@ impl AnyRaft {
     }
 
     /// Returns the current term if this server is its leader, and otherwise none.
-    pub(super) fn leads(&self) -> Option<Term> {
+    pub(in crate::protocols::kv) fn leads(&self) -> Option<Term> {
         match self {
             AnyRaft::Ours(raft) => raft.leads(),
             AnyRaft::Guest(guest) => {
@@ -243,7 +243,7 @@ impl AnyRaft {
     }
 
     /// Returns the server that this server believes to be the leader of the current term.
-    pub(super) fn leader(&self) -> Option<NodeId> {
+    pub(in crate::protocols::kv) fn leader(&self) -> Option<NodeId> {
         match self {
             AnyRaft::Ours(raft) => raft.leader(),
             AnyRaft::Guest(guest) => guest.view().leader,
@@ -251,12 +251,12 @@ impl AnyRaft {
     }
 
     /// Returns true if a leader can answer reads without adding them to the log. A guest cannot.
-    pub(super) fn can_read(&self) -> bool {
+    pub(in crate::protocols::kv) fn can_read(&self) -> bool {
         matches!(self, AnyRaft::Ours(raft) if raft.can_read())
     }
 
     /// Returns the snapshot from which the host must restore its state machine after a boot.
-    pub(super) fn snapshot(&self) -> Option<&Snapshot> {
+    pub(in crate::protocols::kv) fn snapshot(&self) -> Option<&Snapshot> {
         match self {
             AnyRaft::Ours(raft) => raft.snapshot(),
             AnyRaft::Guest(guest) => guest.view().snapshot.as_deref(),
@@ -264,7 +264,7 @@ impl AnyRaft {
     }
 
     /// Returns the size of the persistent state without the snapshot, in bytes.
-    pub(super) fn state_size(&self) -> u64 {
+    pub(in crate::protocols::kv) fn state_size(&self) -> u64 {
         match self {
             AnyRaft::Ours(raft) => raft.state_size(),
             AnyRaft::Guest(guest) => guest.state_size(),
@@ -273,7 +273,7 @@ impl AnyRaft {
 
     /// Returns the part of [`AnyRaft::state_size`] that a snapshot of the applied entries would save, in bytes. For a guest it is taken
     /// to be the whole size, if anything was applied since the last snapshot.
-    pub(super) fn applied_size(&self) -> u64 {
+    pub(in crate::protocols::kv) fn applied_size(&self) -> u64 {
         match self {
             AnyRaft::Ours(raft) => raft.applied_size(),
             AnyRaft::Guest(guest) => {

@@ -2,11 +2,11 @@
 //! exactly.
 
 use super::history::History;
-use super::session::Session;
-use super::store::{Op, Reply, Service};
-use super::text::Text;
-use super::view::Load;
 use crate::base::rng::{KeyedRng, Ratio};
+use crate::protocols::kv::session::Session;
+use crate::protocols::kv::store::{Op, Reply, Service};
+use crate::protocols::kv::text::Text;
+use crate::protocols::kv::view::Load;
 use alloc::format;
 use alloc::string::String;
 use serde::{Deserialize, Serialize};
@@ -107,7 +107,7 @@ fn is_zero(share: &u32) -> bool {
 
 impl Load {
     /// Returns true if the next work of the load is to take a lock or to give it back.
-    pub(super) fn changes_lock(&self) -> bool {
+    pub(in crate::protocols::kv) fn changes_lock(&self) -> bool {
         KeyedRng::new(self.key).key(self.begun).key(DRAW_LOCK).happens(Ratio::per_mille(self.mix.locks))
     }
 
@@ -115,7 +115,12 @@ impl Load {
     /// has read. Each written value names its command, so all written values differ, and a value shows which writes
     /// produced it.
     /// `value` returns what it writes, if it is a write.
-    pub(super) fn operation(&self, n: u64, value: impl FnOnce() -> String, history: &History) -> Op {
+    pub(in crate::protocols::kv) fn operation(
+        &self,
+        n: u64,
+        value: impl FnOnce() -> String,
+        history: &History,
+    ) -> Op {
         let Mix { hot, writes, cas, deletes, versions, .. } = self.mix;
         let rng = KeyedRng::new(self.key).key(n);
         let is_hot = rng.key(DRAW_HOT).happens(Ratio::per_mille(hot));

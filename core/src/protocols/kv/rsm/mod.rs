@@ -4,6 +4,8 @@
 //! committed. Only then, and only if the log kept it at its place, the client gets the result. Raft's messages, writes and
 //! timers become effects of the server. Raft's outputs do not leave the server, because they are used here at once.
 
+mod waiting;
+
 use super::guest::AnyRaft;
 use super::message::{Message, Outcome};
 use super::note::Note;
@@ -14,12 +16,12 @@ use super::snapshot;
 use super::state_machine::{Executed, StateMachine};
 use super::store::{Op, Reply, Service};
 use super::view::ServerView;
-use super::waiting::{WaitingRequest, WaitingTable};
 use crate::base::bytes::Bytes;
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, NodeId, Outbox, Through};
 use crate::protocols::raft::log::{Index, Term};
 use crate::protocols::raft::{self, Raft};
+use waiting::{WaitingRequest, WaitingTable};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rsm {

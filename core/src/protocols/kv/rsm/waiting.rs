@@ -3,9 +3,9 @@
 //! A request waits for a *position*: the index of its log entry, or the number of its read. A solution of the
 //! lab has a map from log indexes to channels in this place.
 
-use super::session::{Command, Session};
-use super::view::Waiter;
 use crate::base::tree::Tree;
+use crate::protocols::kv::session::{Command, Session};
+use crate::protocols::kv::view::Waiter;
 use crate::protocols::raft::log::Term;
 use alloc::collections::VecDeque;
 use alloc::rc::Rc;

@@ -3,6 +3,8 @@
 //! A client numbers its commands 1, 2, … and a retry keeps the number. For each session, every replica remembers the
 //! number of the last command that it executed, and the reply. One number is enough, because a client has only one
 //! command in progress: when it uses a new number, it has received the reply to the command before.
+//!
+//! The [`state_machine`](super::state_machine) reads and updates this table.
 
 use super::store::{Op, Reply};
 use super::text::Text;
@@ -17,8 +19,7 @@ use serde::{Deserialize, Serialize, Serializer};
 
 /// A client session: a client and its incarnation. A client that crashes forgets which numbers it has used, so it
 /// starts a new session with the next incarnation. The incarnation is the only thing that a client saves to its disk.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
-#[cfg_attr(splitbrain_unstable, non_exhaustive)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 pub struct Session {
     /// The client.
     pub client: NodeId,
@@ -28,6 +29,10 @@ pub struct Session {
     #[cfg(splitbrain_unstable)]
     #[serde(default)]
     pub stream: u16,
+    #[cfg(splitbrain_unstable)]
+    #[doc(hidden)]
+    #[serde(skip, default = "crate::base::unstable::non_exhaustive")]
+    pub non_exhaustive: crate::base::unstable::NonExhaustive,
 }
 
 /// A client with one of its streams, or with 0. It has at most one operation in progress.
@@ -36,20 +41,7 @@ pub(crate) type Caller = (NodeId, u16);
 impl Session {
     /// Returns a client's own session in this incarnation.
     pub const fn new(client: NodeId, incarnation: u64) -> Session {
-        Session {
-            client,
-            incarnation,
-            #[cfg(splitbrain_unstable)]
-            stream: 0,
-        }
-    }
-
-    /// Returns the field `stream`, or 0 without the switch.
-    pub(crate) const fn stream(self) -> u16 {
-        #[cfg(splitbrain_unstable)]
-        return self.stream;
-        #[cfg(not(splitbrain_unstable))]
-        0
+        Session::of_stream(client, incarnation, 0)
     }
 
     pub(crate) const fn caller(self) -> Caller {
@@ -71,12 +63,23 @@ impl Serialize for Session {
     }
 }
 
-/// Written as `n5`, and as `n5'2` in the client's second incarnation.
+/// The output leaves out the hidden field.
+impl fmt::Debug for Session {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut fields = f.debug_struct("Session");
+        fields.field("client", &self.client);
+        fields.field("incarnation", &self.incarnation);
+        self.debug_stream(&mut fields);
+        fields.finish()
+    }
+}
+
+/// A session is written as `n5`, and as `n5'2` in the client's second incarnation.
 impl fmt::Display for Session {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.incarnation {
             0 | 1 => write!(f, "{}", self.client),
-            life => write!(f, "{}'{life}", self.client),
+            incarnation => write!(f, "{}'{incarnation}", self.client),
         }
     }
 }

@@ -14,6 +14,7 @@ use super::store::{Held, KEY_LIMIT, Reply, Store, VALUE_LIMIT};
 use super::text::Text;
 use crate::base::bytes::Bytes;
 use crate::node::NodeId;
+use alloc::vec;
 use alloc::vec::Vec;
 
 // The first byte of a snapshot.
@@ -31,99 +32,137 @@ const REPLY_NOT_EQUAL: u8 = 4;
 /// Encodes a state machine as a snapshot; the sessions are left out if the rule `sessions-in-snapshot` is off. This takes time in
 /// proportion to the whole state, so the caller decides how often it is worth it.
 pub fn encode(machine: &StateMachine, rules: Rules) -> Bytes {
-    let mut bytes = Vec::new();
-    // Either all keys have versions, which start at 1, or all have version 0. So the first key decides.
-    let has_versions = machine.store.iter().next().is_some_and(|(_, held)| held.version > 0);
-    bytes.push(if has_versions { FORMAT_VERSIONED } else { FORMAT_PLAIN });
-    bytes.extend(length_as_u32(machine.store.len()).to_le_bytes());
-    for (key, held) in machine.store.iter() {
-        put_text(&mut bytes, key);
-        put_text(&mut bytes, &held.value);
-        if has_versions {
-            bytes.extend(held.version.to_le_bytes());
-        }
-    }
     let no_sessions = Sessions::default();
     let sessions = if rules.has(Rule::SessionsInSnapshot) { &machine.sessions } else { &no_sessions };
-    // A service with versions has no sessions, so the two formats never meet.
+
+    // Either all keys have versions, which start at 1, or all have version 0. So the first key decides.
+    let has_versions = machine.store.iter().next().is_some_and(|(_, held)| held.version > 0);
     let has_streams = has_streams(sessions);
-    if has_streams {
-        bytes[0] = FORMAT_STREAMS;
-    }
-    bytes.extend(length_as_u32(sessions.len()).to_le_bytes());
-    for (session, last) in sessions.iter() {
-        bytes.extend(session.client.0.to_le_bytes());
-        bytes.extend(session.incarnation.to_le_bytes());
-        if has_streams {
-            bytes.extend(session.stream().to_le_bytes());
-        }
-        bytes.extend(last.number.to_le_bytes());
-        match &last.reply {
-            Reply::Done => bytes.push(REPLY_DONE),
-            Reply::TooLong => bytes.push(REPLY_TOO_LONG),
-            Reply::Value(Some(value)) => {
-                bytes.push(REPLY_VALUE);
-                put_text(&mut bytes, value);
-            }
-            Reply::Value(None) => bytes.push(REPLY_NO_VALUE),
-            Reply::NotEqual => bytes.push(REPLY_NOT_EQUAL),
-            // A service with versions has no sessions.
-            Reply::Versioned(..) | Reply::Maybe => bytes.push(u8::MAX),
-        }
-    }
+    // A service with versions has no sessions, so the last two formats never meet.
+    let format = match (has_versions, has_streams) {
+        (false, false) => FORMAT_PLAIN,
+        (true, false) => FORMAT_VERSIONED,
+        (_, true) => FORMAT_STREAMS,
+    };
+
+    let mut bytes = vec![format];
+    encode_store(&mut bytes, &machine.store, has_versions);
+    encode_sessions(&mut bytes, sessions, has_streams);
     Bytes::new(&bytes)
 }
 
 /// Decodes a state machine; none if the bytes are not a valid encoding. Empty bytes stand for the state before the
 /// first command.
 pub fn decode(bytes: &Bytes) -> Option<StateMachine> {
-    let mut rest = Unread(bytes.as_slice());
     if bytes.is_empty() {
         return Some(StateMachine::default());
     }
-    let format = rest.byte()?;
-    let has_versions = match format {
-        FORMAT_PLAIN | FORMAT_STREAMS => false,
-        FORMAT_VERSIONED => true,
-        _ => return None,
-    };
-    let (mut store, mut last_key) = (Store::default(), None);
-    for _ in 0..rest.u32()? {
-        let (key, value) = (rest.text(KEY_LIMIT)?, rest.text(VALUE_LIMIT)?);
-        let version = if has_versions { rest.u64()? } else { 0 };
+
+    let mut decoder = Decoder { rest: bytes.as_slice() };
+    let format = decoder.byte()?;
+    if ![FORMAT_PLAIN, FORMAT_VERSIONED, FORMAT_STREAMS].contains(&format) {
+        return None;
+    }
+    let store = decode_store(&mut decoder, format == FORMAT_VERSIONED)?;
+    let sessions = decode_sessions(&mut decoder, format == FORMAT_STREAMS)?;
+    decoder.rest.is_empty().then_some(StateMachine { store, sessions })
+}
+
+fn encode_store(bytes: &mut Vec<u8>, store: &Store, with_versions: bool) {
+    bytes.extend(length_as_u32(store.len()).to_le_bytes());
+    for (key, held) in store.iter() {
+        encode_text(bytes, key);
+        encode_text(bytes, &held.value);
+        if with_versions {
+            bytes.extend(held.version.to_le_bytes());
+        }
+    }
+}
+
+fn decode_store(decoder: &mut Decoder<'_>, with_versions: bool) -> Option<Store> {
+    let mut store = Store::default();
+    let mut previous_key = None;
+    for _ in 0..decoder.u32()? {
+        let key = decoder.text(KEY_LIMIT)?;
+        let value = decoder.text(VALUE_LIMIT)?;
+        let version = if with_versions { decoder.u64()? } else { 0 };
+
         // `encode` writes the keys in increasing order, and its versions start at 1.
-        if last_key.as_ref().is_some_and(|last| *last >= key) || has_versions && version == 0 {
+        let is_out_of_order = previous_key.as_ref().is_some_and(|previous| *previous >= key);
+        if is_out_of_order || (with_versions && version == 0) {
             return None;
         }
         store.restore(key.clone(), Held { value, version });
-        last_key = Some(key);
+        previous_key = Some(key);
     }
+
     // `encode` writes an empty store in the plain format, and a state has only one encoding.
-    if has_versions && store.is_empty() {
+    if with_versions && store.is_empty() {
         return None;
     }
-    let (mut sessions, mut last_session) = (Sessions::default(), None);
-    for _ in 0..rest.u32()? {
-        let session = Session::new(NodeId(rest.u16()?), rest.u64()?);
-        #[cfg(splitbrain_unstable)]
-        let session = Session { stream: if format == FORMAT_STREAMS { rest.u16()? } else { 0 }, ..session };
-        let number = rest.u64()?;
-        let reply = match rest.byte()? {
-            REPLY_DONE => Reply::Done,
-            REPLY_TOO_LONG => Reply::TooLong,
-            REPLY_VALUE => Reply::Value(Some(rest.text(VALUE_LIMIT)?)),
-            REPLY_NO_VALUE => Reply::Value(None),
-            REPLY_NOT_EQUAL => Reply::NotEqual,
-            _ => return None,
-        };
-        if last_session.is_some_and(|last| last >= session) {
+    Some(store)
+}
+
+fn encode_sessions(bytes: &mut Vec<u8>, sessions: &Sessions, with_streams: bool) {
+    bytes.extend(length_as_u32(sessions.len()).to_le_bytes());
+    for (session, last) in sessions.iter() {
+        bytes.extend(session.client.0.to_le_bytes());
+        bytes.extend(session.incarnation.to_le_bytes());
+        if with_streams {
+            bytes.extend(session.stream().to_le_bytes());
+        }
+        bytes.extend(last.number.to_le_bytes());
+        encode_reply(bytes, &last.reply);
+    }
+}
+
+fn decode_sessions(decoder: &mut Decoder<'_>, with_streams: bool) -> Option<Sessions> {
+    let mut sessions = Sessions::default();
+    let mut previous_session = None;
+    for _ in 0..decoder.u32()? {
+        let client = NodeId(decoder.u16()?);
+        let incarnation = decoder.u64()?;
+        let stream = if with_streams { decoder.u16()? } else { 0 };
+        let session = Session::of_stream(client, incarnation, stream);
+        let number = decoder.u64()?;
+        let reply = decode_reply(decoder)?;
+
+        // `encode` writes the sessions in increasing order.
+        if previous_session.is_some_and(|previous| previous >= session) {
             return None;
         }
         sessions.insert(session, Last { number, reply });
-        last_session = Some(session);
+        previous_session = Some(session);
     }
-    let is_valid = rest.0.is_empty() && has_streams(&sessions) == (format == FORMAT_STREAMS);
-    is_valid.then_some(StateMachine { store, sessions })
+
+    // `encode` writes the streams only if there is one.
+    (has_streams(&sessions) == with_streams).then_some(sessions)
+}
+
+fn encode_reply(bytes: &mut Vec<u8>, reply: &Reply) {
+    match reply {
+        Reply::Done => bytes.push(REPLY_DONE),
+        Reply::TooLong => bytes.push(REPLY_TOO_LONG),
+        Reply::Value(Some(value)) => {
+            bytes.push(REPLY_VALUE);
+            encode_text(bytes, value);
+        }
+        Reply::Value(None) => bytes.push(REPLY_NO_VALUE),
+        Reply::NotEqual => bytes.push(REPLY_NOT_EQUAL),
+        // A service with versions has no sessions.
+        Reply::Versioned(..) | Reply::Maybe => bytes.push(u8::MAX),
+    }
+}
+
+fn decode_reply(decoder: &mut Decoder<'_>) -> Option<Reply> {
+    match decoder.byte()? {
+        REPLY_DONE => Some(Reply::Done),
+        REPLY_TOO_LONG => Some(Reply::TooLong),
+        REPLY_VALUE => Some(Reply::Value(Some(decoder.text(VALUE_LIMIT)?))),
+        REPLY_NO_VALUE => Some(Reply::Value(None)),
+        REPLY_NOT_EQUAL => Some(Reply::NotEqual),
+        _ => None,
+    }
 }
 
 fn has_streams(sessions: &Sessions) -> bool {
@@ -136,17 +175,20 @@ fn length_as_u32(len: u64) -> u32 {
 }
 
 /// Appends a text to `bytes`: its length in four bytes, then its UTF-8.
-fn put_text(bytes: &mut Vec<u8>, text: &Text) {
+fn encode_text(bytes: &mut Vec<u8>, text: &Text) {
     bytes.extend(length_as_u32(text.len()).to_le_bytes());
     bytes.extend(text.as_str().as_bytes());
 }
 
-struct Unread<'a>(&'a [u8]);
+/// Consumes the bytes of a snapshot from the front. Each method returns none if too few bytes are left.
+struct Decoder<'a> {
+    rest: &'a [u8],
+}
 
-impl<'a> Unread<'a> {
+impl<'a> Decoder<'a> {
     fn take(&mut self, len: usize) -> Option<&'a [u8]> {
-        let (taken, rest) = self.0.split_at_checked(len)?;
-        self.0 = rest;
+        let (taken, rest) = self.rest.split_at_checked(len)?;
+        self.rest = rest;
         Some(taken)
     }
 
@@ -158,17 +200,14 @@ impl<'a> Unread<'a> {
         self.array().map(u8::from_le_bytes)
     }
 
-    /// Consumes a little-endian number; none if too few bytes are left.
     fn u16(&mut self) -> Option<u16> {
         self.array().map(u16::from_le_bytes)
     }
 
-    /// Consumes a little-endian number; none if too few bytes are left.
     fn u32(&mut self) -> Option<u32> {
         self.array().map(u32::from_le_bytes)
     }
 
-    /// Consumes a little-endian number; none if too few bytes are left.
     fn u64(&mut self) -> Option<u64> {
         self.array().map(u64::from_le_bytes)
     }
@@ -179,7 +218,8 @@ impl<'a> Unread<'a> {
         if u64::from(len) > limit {
             return None;
         }
-        core::str::from_utf8(self.take(usize::try_from(len).ok()?)?).ok().map(Text::from)
+        let utf8 = self.take(usize::try_from(len).ok()?)?;
+        core::str::from_utf8(utf8).ok().map(Text::from)
     }
 }
 
@@ -225,11 +265,11 @@ mod tests {
         assert!(encode(&machine(), Rules::ALL).len() < 250);
     }
 
-    #[cfg(splitbrain_unstable)]
+    /// Without the switch there are no streams, and this session replaces that of its client.
     #[test]
     fn the_sessions_of_streams_are_read_back_too() {
         let mut machine = machine();
-        let session = Session { stream: 1_000, ..Session::new(NodeId(4), 1) };
+        let session = Session::of_stream(NodeId(4), 1, 1_000);
         machine.sessions.insert(session, Last { number: 9, reply: Reply::Done });
         refuse_others(&encode(&machine, Rules::ALL));
         assert_eq!(decode(&encode(&machine, Rules::ALL)), Some(machine));

@@ -47,7 +47,6 @@ pub struct Waiter {
 
 /// The state of a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(splitbrain_unstable, non_exhaustive)]
 pub struct ClerkView {
     /// The client's session.
     pub session: Session,
@@ -71,34 +70,16 @@ pub struct ClerkView {
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub concurrent: Option<Rc<super::clerk::ConcurrentView>>,
+    #[cfg(splitbrain_unstable)]
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub non_exhaustive: crate::base::unstable::NonExhaustive,
 }
 
 impl ClerkView {
     /// Returns true if the client generates operations, one at a time or concurrently.
     pub fn is_loaded(&self) -> bool {
-        #[cfg(splitbrain_unstable)]
-        if self.concurrent.as_ref().is_some_and(|view| view.load.requests > 0) {
-            return true;
-        }
-        self.load.is_some()
-    }
-
-    /// Returns the number of open requests of its concurrent load.
-    pub fn open_requests(&self) -> u16 {
-        #[cfg(splitbrain_unstable)]
-        if let Some(view) = &self.concurrent {
-            return view.open;
-        }
-        0
-    }
-
-    /// Returns the views of the stream that changed last, before and after that change.
-    pub(crate) fn last_stream(&self) -> Option<&(ClerkView, ClerkView)> {
-        #[cfg(splitbrain_unstable)]
-        if let Some(view) = &self.concurrent {
-            return view.last_stream.as_ref();
-        }
-        None
+        self.load.is_some() || self.has_concurrent_load()
     }
 
     /// Takes a client's views around a step. Returns those of the stream that the step changed, or else the client's own.
@@ -106,34 +87,6 @@ impl ClerkView {
         match after.last_stream() {
             Some(views) if before.last_stream() != Some(views) => (&views.0, &views.1),
             _ => (before, after),
-        }
-    }
-}
-
-#[cfg(test)]
-impl ClerkView {
-    /// Creates a view for tests: a client in its first session. `pending` is the number and the operation that it waits for, if any.
-    pub(crate) fn example(client: NodeId, next_number: u64, pending: Option<(u64, Op)>) -> ClerkView {
-        let pending = pending.map(|(number, op)| Pending {
-            number,
-            sent_as: number,
-            op,
-            since: Time(0),
-            attempt: 1,
-            to: NodeId(0),
-            pausing: false,
-        });
-        ClerkView {
-            session: Session::new(client, 1),
-            next_number,
-            pending,
-            leader: None,
-            queued: 0,
-            history: History::default(),
-            locks: Vec::new(),
-            load: None,
-            #[cfg(splitbrain_unstable)]
-            concurrent: None,
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::configuration::Group;
 use super::message::{Answer, Command, Message, Outcome};
+use super::no_op;
 use super::store::Shards;
 use super::view::ReplicaView;
 use super::{Note, Rules};
@@ -81,8 +82,13 @@ impl Node for Replica {
     }
 
     fn leaves_early(config: &Rc<Config>, message: &Message) -> bool {
-        config.raft.writes_in_parallel()
-            && !matches!(message, Message::Raft(body) if !Raft::leaves_early(&config.raft, body))
+        if !config.raft.writes_in_parallel() {
+            return false;
+        }
+        match message {
+            Message::Raft(body) => Raft::leaves_early(&config.raft, body),
+            Message::Request(_) | Message::Answer(_) => true,
+        }
     }
 
     fn waits_for_writes(timer: raft::Timer) -> bool {
@@ -156,6 +162,10 @@ impl Replica {
         proposer: Option<(Session, u64)>,
         out: &mut impl Outbox<Replica>,
     ) {
+        if let Some(index) = no_op::applied_index(&output) {
+            self.last_applied = index;
+            return;
+        }
         match (output, proposer) {
             (raft::Output::Accepted { index, term }, Some((session, request))) => {
                 self.waiters.retain(|waiter| waiter.session != session);
@@ -167,14 +177,11 @@ impl Replica {
             (raft::Output::Apply { index, term, command }, _) => {
                 self.last_applied = index;
                 let outcome = Rc::make_mut(&mut self.shards).execute(&command.order, self.config.rules);
-                for waiter in
-                    self.waiters.extract_if(.., |waiter| (waiter.index, waiter.term) == (index, term))
-                {
+                let waits_for_entry = |waiter: &mut Waiter| waiter.index == index && waiter.term == term;
+                for waiter in self.waiters.extract_if(.., waits_for_entry) {
                     answer(waiter.session, waiter.request, outcome.clone(), out);
                 }
             }
-            #[cfg(splitbrain_unstable)]
-            (raft::Output::NoOp { index }, _) => self.last_applied = index,
             (raft::Output::Snapshot { index, data, .. }, _) => {
                 self.last_applied = index;
                 match decode(&data) {

@@ -34,7 +34,7 @@ impl Clerk {
         let (Some(guest), Some(pending)) = (&mut self.guest, &self.pending) else { return };
         let mut effects = Vec::new();
         guest.ask(at, self.session.incarnation, &pending.op, &mut effects);
-        self.carry_out(at, effects, out);
+        self.handle_guest_effects(at, effects, out);
     }
 
     /// Gives the guest a server's reply, or wakes it.
@@ -42,11 +42,16 @@ impl Clerk {
         let Some(guest) = &mut self.guest else { return };
         let mut effects = Vec::new();
         guest.handle(at, input, &mut effects);
-        self.carry_out(at, effects, out);
+        self.handle_guest_effects(at, effects, out);
     }
 
     /// Turns the guest's effects into the client's, and finishes the pending operation if the guest's method has returned.
-    fn carry_out(&mut self, at: Time, effects: Vec<Effect<Raft<Command>>>, out: &mut impl Outbox<Self>) {
+    fn handle_guest_effects(
+        &mut self,
+        at: Time,
+        effects: Vec<Effect<Raft<Command>>>,
+        out: &mut impl Outbox<Self>,
+    ) {
         for effect in effects {
             match effect {
                 Effect::Send { to, body } => {
@@ -70,7 +75,8 @@ impl Clerk {
     /// Records that the guest has sent a request to this server for the pending operation.
     fn count_attempt(&mut self, to: NodeId) {
         if let Some(pending) = &mut self.pending {
-            (pending.to, pending.attempt) = (to, pending.attempt.saturating_add(1));
+            pending.to = to;
+            pending.attempt = pending.attempt.saturating_add(1);
         }
     }
 }

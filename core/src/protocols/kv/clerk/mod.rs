@@ -1,11 +1,18 @@
 //! The client of the key/value service, called `Clerk` in the code. It takes operations from its host, executes one at
 //! a time, and repeats each request until a server answers it (§8).
 //!
-//! A lock is a key whose value names the session that holds it; the client takes and releases it with gets and puts.
+//! This file has the client of lab 3A. `begin_next_operation` gives an operation its number, `send_request`
+//! sends it and keeps that number in every retry, and `try_next_server` looks for the leader. `dispatch` passes
+//! the host's requests and the timers to their handlers. The other modules are extensions: `locks`, a random
+//! `load`, the `streams` of a concurrent load, and a user's own client as a `guest`.
 
-mod guest;
-#[cfg(splitbrain_unstable)]
+#[cfg_attr(not(splitbrain_unstable), path = "dispatch_nop.rs")]
+mod dispatch;
+mod locks;
+mod load;
+#[cfg_attr(not(splitbrain_unstable), path = "streams_nop.rs")]
 mod streams;
+mod guest;
 
 #[cfg(splitbrain_unstable)]
 pub use streams::{ConcurrentLoad, ConcurrentView};
@@ -13,7 +20,7 @@ pub use streams::{ConcurrentLoad, ConcurrentView};
 use super::guest::Guest;
 use super::history::{History, Returned};
 use super::load::Mix;
-use super::lock::{Known, Lock};
+use super::lock::Lock;
 use super::message::{Message, Outcome};
 use super::note::Note;
 use super::rules::{Rule, Rules};
@@ -27,7 +34,6 @@ use crate::node::{self, FileOp, Files, Input, Node, NodeId, Outbox};
 use crate::protocols::raft;
 use alloc::boxed::Box;
 use alloc::collections::BTreeSet;
-use alloc::format;
 use alloc::rc::Rc;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -40,9 +46,9 @@ pub struct Clerk {
     session: Session,
     next_number: u64,
     pending: Option<Pending>,
-    /// The number of requests since the operation began, or since the last pause.
+    /// The number of requests in this round: since the operation began, or since the last pause.
     requests_in_round: u32,
-    /// The servers that did not answer these requests. If another server names one of them as the leader, the client
+    /// The servers that did not answer in this round. If another server names one of them as the leader, the client
     /// ignores that.
     unresponsive: BTreeSet<NodeId>,
     /// The server that is asked first. It is the one that answered last, or that another server named as the leader.
@@ -55,8 +61,8 @@ pub struct Clerk {
     history: History,
     /// The `Clerk` of a user's own service, if that makes the requests in place of this code.
     guest: Option<Box<dyn Guest>>,
-    #[cfg(splitbrain_unstable)]
-    concurrent: Option<Box<streams::Streams>>,
+    /// The streams of the concurrent load, if the client has had one since it started.
+    streams: Option<Box<streams::Streams>>,
 }
 
 /// An item in the client's queue.
@@ -64,6 +70,7 @@ pub struct Clerk {
 enum Work {
     /// Execute this operation.
     Do(Op),
+    /// Take this lock.
     Lock(Text),
     /// Give this lock back.
     Unlock(Text),
@@ -166,7 +173,7 @@ pub enum File {
     Incarnation,
 }
 
-/// The content of that file: the number of the client's latest incarnation. It is 1 at the first start and grows with
+/// The content of the file `Incarnation`: the number of the client's latest incarnation. It is 1 at the first start and grows with
 /// each restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Incarnation(pub u64);
@@ -204,22 +211,15 @@ impl Node for Clerk {
             Input::Start => {
                 out.write(vec![FileOp::Put(File::Incarnation, Incarnation(self.session.incarnation))]);
             }
-            Input::Call { request, key } => self.handle_request(at, request, key, out),
+            Input::Call { request, key } => self.dispatch_request(at, request, key, out),
             Input::Timer(Timer::Retry) if self.guest.is_some() => {
                 self.step_guest(at, Input::Timer(raft::Timer::Wake), out)
             }
             Input::Message { from, body: Message::Raft(body) } if self.guest.is_some() => {
                 self.step_guest(at, Input::Message { from, body }, out);
             }
-            Input::Timer(Timer::Retry) => self.handle_retry_timer(out),
-            Input::Timer(Timer::Load) => self.handle_load_timer(at, out),
-            Input::Timer(Timer::Lock) => self.handle_lock_timer(at, out),
-            #[cfg(splitbrain_unstable)]
-            Input::Timer(Timer::Concurrent) => self.step_streams(at, input, out),
-            #[cfg(splitbrain_unstable)]
-            Input::Message { body: Message::Reply { session, .. }, .. }
-                if session.stream > 0 && self.session.stream == 0 =>
-            {
+            Input::Timer(timer) => self.dispatch_timer(at, timer, out),
+            Input::Message { body: Message::Reply { session, .. }, .. } if self.passes_to_stream(session) => {
                 self.step_streams(at, input, out);
             }
             Input::Message { from, body: Message::Reply { session, number, outcome } } => {
@@ -242,7 +242,9 @@ impl Node for Clerk {
             locks: self.locks.clone(),
             load: self.load,
             #[cfg(splitbrain_unstable)]
-            concurrent: self.concurrent.as_ref().map(|streams| streams.view.clone()),
+            concurrent: self.streams.as_ref().map(|streams| streams.view.clone()),
+            #[cfg(splitbrain_unstable)]
+            non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
         }
     }
 }
@@ -263,8 +265,7 @@ impl Clerk {
             load_paused_until: Time::ZERO,
             history: History::default(),
             guest: None,
-            #[cfg(splitbrain_unstable)]
-            concurrent: None,
+            streams: None,
         }
     }
 
@@ -273,31 +274,15 @@ impl Clerk {
         self.queue.iter().filter_map(|(_, work)| if let Work::Do(op) = work { Some(op) } else { None })
     }
 
-    /// Handles the host's request: queues work, or starts or stops the load. `key` is the random seed of a new load.
-    fn handle_request(&mut self, at: Time, request: Request, key: u64, out: &mut impl Outbox<Self>) {
-        match request {
-            Request::Do(op) => self.enqueue(Work::Do(op)),
-            Request::Lock { key } => self.enqueue(Work::Lock(key)),
-            Request::Unlock { key } => self.enqueue(Work::Unlock(key)),
-            Request::Load { every, mix } => {
-                // `begun` counts the load's operations, and gives each its own random draws from `key`.
-                self.load = Some(Load { every: every.max(Span(1)), mix, key, begun: 0 });
-                if self.pending.is_none() {
-                    self.generate_load_work();
-                }
-            }
-            #[cfg(splitbrain_unstable)]
-            Request::Concurrent(_) => return self.step_streams(at, Input::Call { request, key }, out),
-            Request::Quiet => {
-                #[cfg(splitbrain_unstable)]
-                if let Some(streams) = &mut self.concurrent {
-                    Rc::make_mut(&mut streams.view).load.requests = 0;
-                }
-                self.load = None;
-                out.cancel_timer(Timer::Load);
-                return;
-            }
-        }
+    /// Returns true if a reply to `session` is for one of this client's streams. A stream is a `Clerk` too, but
+    /// has no streams of its own.
+    fn passes_to_stream(&self, session: Session) -> bool {
+        session.stream() > 0 && self.session.stream() == 0
+    }
+
+    /// Queues work that the host has asked for, and begins it unless an operation is pending.
+    fn submit(&mut self, at: Time, work: Work, out: &mut impl Outbox<Self>) {
+        self.enqueue(work);
         self.begin_work_now(at, out);
     }
 
@@ -318,76 +303,9 @@ impl Clerk {
         }
     }
 
-    /// Handles the end of the load's pause: draws the next work and begins it.
-    fn handle_load_timer(&mut self, at: Time, out: &mut impl Outbox<Self>) {
-        match &self.load {
-            Some(load) if self.pending.is_none() => {
-                self.load_paused_until = at + load.every;
-                self.generate_load_work();
-                self.begin_next_or_pause(at, out);
-            }
-            _ => out.note(Note::TimerOutOfPlace),
-        }
-    }
-
-    /// Generates the load's next work. The load may first decide to take or release its lock. Then a random
-    /// operation is queued, unless a lock needs an operation, which goes first.
-    fn generate_load_work(&mut self) {
-        self.toggle_load_lock();
-        if self.next_lock_operation().is_some() {
-            return;
-        }
-        let Some(load) = &mut self.load else { return };
-        // The clients are numbered after the servers.
-        let position = self.config.id.index().saturating_sub(self.config.servers.len());
-        let value = || load.mix.value(self.session, position, self.next_number);
-        let op = load.operation(load.begun, value, &self.history);
-        load.begun = load.begun.saturating_add(1);
-        self.enqueue(Work::Do(op));
-    }
-
-    /// Lets the load use its one lock, named `lock`, if its next random draw says so: the client then wants
-    /// that lock, or releases it if it holds it. This only changes `locks`; the requests are sent later.
-    fn toggle_load_lock(&mut self) {
-        let Some(load) = self.load.as_mut().filter(|load| load.changes_lock()) else { return };
-        load.begun = load.begun.saturating_add(1);
-        let key = Text::from("lock");
-        match self.find_lock(&key) {
-            None => self.locks.push(Lock::new(key)),
-            Some(lock) if lock.is_held() => lock.wanted = false,
-            // The client waits for the lock, or gives it back already.
-            Some(_) => {}
-        }
-    }
-
-    /// Handles the lock timer: reads those locks again that other clients held, to see if they are free now.
-    fn handle_lock_timer(&mut self, at: Time, out: &mut impl Outbox<Self>) {
-        // A lock about which the client knows `Nothing` is read by the next operation.
-        for lock in self.locks.iter_mut().filter(|lock| lock.known == Known::Taken) {
-            lock.known = Known::Nothing;
-        }
-        self.begin_work_now(at, out);
-    }
-
-    /// Returns this client's record of the lock named `key`, if it has one.
-    fn find_lock(&mut self, key: &Text) -> Option<&mut Lock> {
-        self.locks.iter_mut().find(|lock| lock.key == *key)
-    }
-
-    /// Returns the next get or put that is needed to take or release a lock, with that lock's index in `locks`; none if no lock needs one.
-    fn next_lock_operation(&self) -> Option<(usize, Op)> {
-        let next = |(index, lock): (usize, &Lock)| Some((index, lock.next_operation(&self.holder_name())?));
-        self.locks.iter().enumerate().find_map(next)
-    }
-
-    /// The name under which this client holds locks.
-    fn holder_name(&self) -> Text {
-        format!("{}", self.session).into()
-    }
-
     /// Begins the next operation. If there is none and a load runs, sets the timer for the end of the load's pause.
     fn begin_next_or_pause(&mut self, at: Time, out: &mut impl Outbox<Self>) {
-        self.begin_next(at, out);
+        self.begin_next_operation(at, out);
         if self.pending.is_none() && self.load.is_some() {
             let pause = self.load_paused_until.since(at).max(Span(1));
             out.set_timer(Timer::Load, (pause, pause));
@@ -396,13 +314,14 @@ impl Clerk {
 
     /// Begins the next operation on a lock, or else the first queued operation. A client has only one operation in progress, so the
     /// servers need to remember only one number for each session.
-    fn begin_next(&mut self, at: Time, out: &mut impl Outbox<Self>) {
+    fn begin_next_operation(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         let last_leader = self.leader.filter(|_| self.config.rules.has(Rule::AskLastLeader));
         let Some(to) = last_leader.or_else(|| self.config.servers.first().copied()) else {
             out.note(Note::NobodyToAsk);
             return;
         };
-        let Some(op) = self.next_operation(out) else { return };
+        let Some(op) = self.take_next_operation(out) else { return };
+
         let number = self.next_number;
         self.next_number = number.saturating_add(1);
         out.output(Output::Called { session: self.session, number, op: op.clone() });
@@ -410,12 +329,13 @@ impl Clerk {
             Some(Pending { number, op, sent_as: number, since: at, attempt: 0, to, pausing: false });
         self.requests_in_round = 0;
         self.unresponsive.clear();
+
         if self.guest.is_some() { self.ask_guest(at, out) } else { self.send_request(out) }
     }
 
     /// Takes the next operation to send: one that a lock needs, which is then marked as `asked`, or else the first in the queue. Lock
     /// requests before it in the queue are applied to `locks`. Returns none if there is nothing to send.
-    fn next_operation(&mut self, out: &mut impl Outbox<Self>) -> Option<Op> {
+    fn take_next_operation(&mut self, out: &mut impl Outbox<Self>) -> Option<Op> {
         loop {
             if let Some((index, op)) = self.next_lock_operation() {
                 self.locks[index].asked = true;
@@ -424,16 +344,9 @@ impl Clerk {
             let (&position, _) = self.queue.first()?;
             match self.queue.remove(&position)? {
                 Work::Do(op) => return Some(op),
-                // A lock that the client gives back is gone from the list by now.
-                Work::Lock(key) if self.find_lock(&key).is_none() => self.locks.push(Lock::new(key)),
-                Work::Lock(_) => {}
-                Work::Unlock(key) => match self.find_lock(&key) {
-                    Some(lock) => lock.wanted = false,
-                    None => out.note(Note::NoSuchLock),
-                },
+                Work::Lock(key) => self.want_lock(key),
+                Work::Unlock(key) => self.release_lock(&key, out),
             }
-            // Forget the locks that the client neither holds nor wants.
-            self.locks.retain(|lock| !lock.can_be_forgotten());
         }
     }
 
@@ -448,8 +361,10 @@ impl Clerk {
         pending.attempt = pending.attempt.saturating_add(1);
         pending.pausing = false;
         self.requests_in_round = self.requests_in_round.saturating_add(1);
-        let (session, number, op) = (self.session, pending.sent_as, pending.op.clone());
-        out.send(pending.to, Message::Request { session, number, op });
+
+        let request =
+            Message::Request { session: self.session, number: pending.sent_as, op: pending.op.clone() };
+        out.send(pending.to, request);
         out.set_timer(Timer::Retry, self.config.retry);
     }
 
@@ -462,7 +377,7 @@ impl Clerk {
             Some(pending) if self.config.rules.has(Rule::RetryUntilAnswered) => {
                 self.unresponsive.insert(pending.to);
                 self.leader = None;
-                self.ask_another_server(None, out);
+                self.try_next_server(None, out);
             }
             // The rule is switched off, so the client waits for ever.
             Some(_) => {}
@@ -476,7 +391,7 @@ impl Clerk {
     /// once it has sent as many requests as there are servers. And a leader that is cut off with a minority cannot
     /// answer, but its followers still name it. A client that believed them would never reach the majority, so it
     /// ignores the name of a server that did not answer.
-    fn ask_another_server(&mut self, leader_hint: Option<NodeId>, out: &mut impl Outbox<Self>) {
+    fn try_next_server(&mut self, leader_hint: Option<NodeId>, out: &mut impl Outbox<Self>) {
         let Some(pending) = &mut self.pending else { return };
         let servers = &self.config.servers;
         let leader_hint = leader_hint.filter(|leader_hint| {
@@ -484,11 +399,12 @@ impl Clerk {
                 && *leader_hint != pending.to
                 && !self.unresponsive.contains(leader_hint)
         });
-        let Some(to) = leader_hint.or_else(|| next_after(servers, pending.to)) else {
+        let Some(to) = leader_hint.or_else(|| server_after(servers, pending.to)) else {
             out.note(Note::NobodyToAsk);
             return;
         };
         pending.to = to;
+
         if u64::from(self.requests_in_round) < servers.len() as u64 {
             self.send_request(out);
         } else {
@@ -530,7 +446,7 @@ impl Clerk {
             Outcome::Done(reply) => self.finish_operation(at, from, reply, out),
             Outcome::NotLeader { leader } if pending.to == from && !pending.pausing => {
                 self.leader = leader;
-                self.ask_another_server(leader, out);
+                self.try_next_server(leader, out);
             }
             // The client has moved on to another server, or is pausing.
             Outcome::NotLeader { .. } => out.note(Note::RedirectOutlived),
@@ -541,6 +457,7 @@ impl Clerk {
     fn finish_operation(&mut self, at: Time, from: NodeId, reply: Reply, out: &mut impl Outbox<Self>) {
         let Some(Pending { number, op, since, attempt, .. }) = self.pending.take() else { return };
         self.leader = Some(from);
+
         // If a put with a version was sent twice and is refused, its other copy may have taken effect. The
         // client cannot know, so it answers `Maybe`.
         let is_refused = matches!((&op, &reply), (Op::PutAt { .. }, Reply::NotEqual | Reply::Value(None)));
@@ -555,6 +472,7 @@ impl Clerk {
             returned_at: at,
             attempts: attempt,
         });
+
         // A guest still needs its timer, and decides itself when to answer `Maybe`.
         if self.guest.is_none() {
             out.cancel_timer(Timer::Retry);
@@ -565,26 +483,15 @@ impl Clerk {
         } else if let Some(load) = &self.load {
             self.load_paused_until = at + load.every;
         }
+
         out.output(Output::Returned { session: self.session, number, op, reply });
         self.begin_next_or_pause(at, out);
-    }
-
-    /// Records what the reply to `op` says about the lock that `op` was sent for, and forgets locks that are released. If another client
-    /// holds a wanted lock, sets a timer to try again.
-    fn update_lock(&mut self, op: &Op, reply: &Reply, out: &mut impl Outbox<Self>) {
-        let me = self.holder_name();
-        let Some(lock) = self.locks.iter_mut().find(|lock| lock.asked) else { return };
-        lock.record_reply(op, reply, &me, self.config.rules);
-        if lock.wanted && lock.known == Known::Taken {
-            out.set_timer(Timer::Lock, (self.config.pause, self.config.pause + self.config.pause));
-        }
-        self.locks.retain(|lock| !lock.can_be_forgotten());
     }
 }
 
 /// Returns the server after `this` in the list; the first server if `this` is the last one or is not in the list. Returns none if the list
 /// is empty.
-fn next_after(servers: &[NodeId], this: NodeId) -> Option<NodeId> {
+fn server_after(servers: &[NodeId], this: NodeId) -> Option<NodeId> {
     let after = servers.iter().position(|server| *server == this).map_or(0, |index| index + 1);
     servers.get(after).or(servers.first()).copied()
 }

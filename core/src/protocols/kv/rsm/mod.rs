@@ -5,6 +5,8 @@
 //! timers become effects of the server. Raft's outputs do not leave the server, because they are used here at once.
 
 mod waiting;
+#[cfg_attr(not(splitbrain_unstable), path = "dispatch_nop.rs")]
+mod dispatch;
 
 use super::guest::AnyRaft;
 use super::message::{Message, Outcome};
@@ -156,25 +158,14 @@ impl Executor {
             Effect::Halt(why) => out.effect(Effect::Halt(why)),
             // A tester takes the place of the service, and gets Raft's outputs unchanged.
             Effect::Output(output) if self.host == Host::Tester => out.output(output),
-            Effect::Output(raft::Output::Accepted { index, term }) => self.wait_for_entry(index, term, out),
-            Effect::Output(raft::Output::NotLeader { leader }) => {
-                if let Some(command) = self.proposing.take() {
-                    answer(&command, Outcome::NotLeader { leader }, out);
-                }
-            }
-            Effect::Output(raft::Output::Apply { index, term, command }) => {
-                self.apply(index, term, &command, out);
-            }
-            Effect::Output(raft::Output::Members { index, .. }) => self.skip_entry(index, out),
-            #[cfg(splitbrain_unstable)]
-            Effect::Output(raft::Output::NoOp { index }) => self.skip_entry(index, out),
-            Effect::Output(raft::Output::Snapshot { index, data, .. }) => {
-                self.install_snapshot(index, &data, out)
-            }
-            Effect::Output(raft::Output::Read { read, .. }) => self.finish_read(read, true, out),
-            Effect::Output(raft::Output::ReadLost { read }) => self.finish_read(read, false, out),
-            // The server never sends this request: it installs snapshots at once, in the order in which they come.
-            Effect::Output(raft::Output::CondInstall { .. }) => {}
+            Effect::Output(output) => self.dispatch_output(output, out),
+        }
+    }
+
+    /// Redirects the client of the submitted command, which Raft has refused because this server does not lead.
+    fn refuse_submitted(&mut self, leader: Option<NodeId>, out: &mut impl Outbox<Server>) {
+        if let Some(command) = self.proposing.take() {
+            answer(&command, Outcome::NotLeader { leader }, out);
         }
     }
 

@@ -5,6 +5,7 @@ use crate::node::{Effect, FileOp, Files, Input, Node, NodeId};
 use crate::protocols::kv::clerk::{self, Clerk, Output};
 use crate::protocols::kv::message::Outcome;
 use crate::protocols::kv::server::{self, Server};
+use crate::protocols::kv::view::{ClerkView, Pending};
 use crate::protocols::kv::{Command, Message, Note, Op, Reply, Rule, Rules, Session, Text};
 use crate::protocols::raft::{self, Entry, Log, Term};
 use alloc::rc::Rc;
@@ -70,6 +71,24 @@ pub(super) fn clerk_config(id: NodeId) -> clerk::Config {
         retry: (Span::millis(300), Span::millis(400)),
         pause: Span::millis(100),
         rules: Rules::ALL,
+    }
+}
+
+impl ClerkView {
+    /// Creates a view for tests: a client in its first session. `pending` is the number and the operation
+    /// that it waits for, if any.
+    pub(crate) fn example(client: NodeId, next_number: u64, pending: Option<(u64, Op)>) -> ClerkView {
+        let pending = pending.map(|(number, op)| Pending {
+            number,
+            sent_as: number,
+            op,
+            since: Time(0),
+            attempt: 1,
+            to: S1,
+            pausing: false,
+        });
+        let idle = Clerk::boot(&clerk_config(client), &Files::<Clerk>::new());
+        ClerkView { next_number, pending, ..idle.view() }
     }
 }
 

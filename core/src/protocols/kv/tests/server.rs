@@ -241,7 +241,7 @@ fn kv5_each_waiting_client_gets_its_own_answer_when_its_own_entry_is_applied() {
     assert_eq!(said(&leader.replicates()), [done(C2, 1, value("1")), done(C1, 2, Reply::Done)]);
 }
 
-fn assert_a_waiting_client_is_sent_elsewhere_by(content: Content<Command>) {
+pub(super) fn assert_a_waiting_client_is_sent_elsewhere_by(content: Content<Command>) {
     let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, put("x", "1"));
     let mut entries = Log::new();
@@ -254,12 +254,6 @@ fn assert_a_waiting_client_is_sent_elsewhere_by(content: Content<Command>) {
 #[test]
 fn kv5_a_client_whose_place_in_the_log_went_to_a_change_of_members_is_sent_elsewhere() {
     assert_a_waiting_client_is_sent_elsewhere_by(Content::Members(Members::new([S1, S2, S3]).into()));
-}
-
-#[cfg(splitbrain_unstable)]
-#[test]
-fn kv5_a_client_whose_place_in_the_log_went_to_a_no_op_is_sent_elsewhere() {
-    assert_a_waiting_client_is_sent_elsewhere_by(Content::NoOp);
 }
 
 #[test]

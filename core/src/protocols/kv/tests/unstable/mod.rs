@@ -1,5 +1,6 @@
 //! Tests that need the switch for newer settings.
 
+mod no_op;
 mod writes;
 mod server_streams;
 mod clerk_streams;

@@ -32,6 +32,9 @@ pub(crate) mod raft {
 
 pub(crate) mod kv {
     use crate::protocols::kv::guest::GuestOptions;
+    use crate::protocols::kv::history::History;
+    use crate::protocols::kv::state_machine::{Executed, StateMachine};
+    use crate::protocols::kv::{Command, Mix, Rules, Service};
 
     #[doc(no_inline)]
     pub use crate::protocols::kv::guest as seat;
@@ -42,6 +45,33 @@ pub(crate) mod kv {
             fn seating(self: &Self) -> GuestOptions = options;
         }
     }
+
+    impl StateMachine {
+        renamed_methods! { fn executed(self: &Self, command: &Command, rules: Rules) -> Option<Executed> = find_duplicate; }
+    }
+
+    impl Mix {
+        renamed_methods! { fn on(self: Self, service: Service) -> Mix = for_service; }
+    }
+
+    impl History {
+        /// The earlier name of [`Self::MAX_RECENT`].
+        pub const KEPT: usize = History::MAX_RECENT;
+    }
+}
+
+pub(crate) mod kv_store {
+    pub use crate::protocols::kv::store::{
+        MAX_KEY_BYTES as KEY_LIMIT, MAX_VALUE_BYTES as VALUE_LIMIT, StoredValue as Held,
+    };
+}
+
+pub(crate) mod kv_session {
+    pub use crate::protocols::kv::session::LastCommand as Last;
+}
+
+pub(crate) mod kv_lock {
+    pub use crate::protocols::kv::lock::LockState as Known;
 }
 
 pub(crate) mod mapreduce {

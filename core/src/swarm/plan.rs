@@ -227,7 +227,7 @@ impl Plan {
         for (think, mix) in &mut self.loads {
             scale(think);
             // Drops the kinds of operation that this cluster's service does not support.
-            *mix = mix.on(config.service);
+            *mix = mix.for_service(config.service);
         }
         self.loads = self.loads.iter().copied().cycle().take(usize::from(config.clients)).collect();
         self.spans = fault_durations(config);

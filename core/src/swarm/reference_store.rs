@@ -130,7 +130,7 @@ mod tests {
     use super::*;
     use crate::node::NodeId;
     use crate::protocols::kv::Rules;
-    use crate::protocols::kv::session::{Last, Sessions};
+    use crate::protocols::kv::session::{LastCommand, Sessions};
     use crate::protocols::kv::store::Store;
     use crate::protocols::raft::log::{Entry, Term};
     use crate::protocols::raft::view::View;
@@ -145,7 +145,7 @@ mod tests {
         }
         let (mut store, mut sessions) = (Store::default(), Sessions::default());
         store.apply(&Op::Put { key: "x".into(), value: x.into() });
-        sessions.insert(session, Last { number: ops.len() as u64, reply });
+        sessions.insert(session, LastCommand { number: ops.len() as u64, reply });
         let (raft, last_applied) = (View::default(), log.last_index());
         let waiting = Rc::default();
         let server = ServerView { raft, store, sessions, last_applied, waiting, rules: Rules::default() };

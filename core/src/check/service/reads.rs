@@ -105,7 +105,7 @@ impl Reads {
 
 /// Returns the length, the hash and the version of a key's current value; none if the key is missing.
 fn current_digest(store: &Store, key: &Text) -> Digest {
-    digest(store.held(key).map(|held| (&held.value, held.version)))
+    digest(store.stored(key).map(|stored| (&stored.value, stored.version)))
 }
 
 /// Reduces a value with its version to its length, hash and version, by which reads are compared.

@@ -145,19 +145,19 @@ pub(super) fn members(asked: NodeId, voters: &[NodeId], config: &Config) -> Resu
 fn check_key(key: &Text) -> Result<(), String> {
     match key.len() {
         0 => Err("a key must not be empty: give it at least one character".into()),
-        len if len > kv::store::KEY_LIMIT => {
-            Err(format!("the key is {len} bytes long: at most {} are kept", kv::store::KEY_LIMIT))
+        len if len > kv::store::MAX_KEY_BYTES => {
+            Err(format!("the key is {len} bytes long: at most {} are kept", kv::store::MAX_KEY_BYTES))
         }
         _ => Ok(()),
     }
 }
 
 pub(super) fn check_value(value: &Text) -> Result<(), String> {
-    if value.len() > kv::store::VALUE_LIMIT {
+    if value.len() > kv::store::MAX_VALUE_BYTES {
         return Err(format!(
             "the value is {} bytes long: at most {} are kept",
             value.len(),
-            kv::store::VALUE_LIMIT
+            kv::store::MAX_VALUE_BYTES
         ));
     }
     Ok(())

@@ -11,7 +11,7 @@ use super::turn::Turn;
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::kv::clerk::{Config as ClerkConfig, File, Incarnation, Request, Timer};
-use crate::protocols::kv::lock::{Known, Lock};
+use crate::protocols::kv::lock::{Lock, LockState};
 use crate::protocols::kv::message::Outcome;
 use crate::protocols::kv::view::Pending;
 use crate::protocols::kv::{Clerk, ClerkView, Message, Op, Reply, Server, Text};
@@ -210,10 +210,10 @@ fn acquired_lock<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
 pub fn locked(lock: &Lock) -> &'static str {
     // `wanted` is true until the client is asked to give the lock back. `known` is what it last learned about the holder.
     match (lock.wanted, lock.known) {
-        (true, Known::Own(_)) => "has it",
-        (true, Known::Taken) => "waits until it is free",
-        (true, Known::Nothing) => "asks who has it",
-        (true, Known::Free(_)) => "takes it",
+        (true, LockState::Own(_)) => "has it",
+        (true, LockState::Taken) => "waits until it is free",
+        (true, LockState::Nothing) => "asks who has it",
+        (true, LockState::Free(_)) => "takes it",
         (false, _) => "gives it back",
     }
 }

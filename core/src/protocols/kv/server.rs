@@ -1,5 +1,5 @@
-//! A server of the key/value service. It decides what becomes of a client's request: an answer at once, a read of its own
-//! store, or a command that its replicated state machine (`rsm`) executes.
+//! A server of the key/value service. It decides what becomes of a client's request: an answer at once, a
+//! read of its own store, or a command that its replicated state machine (`rsm`) executes.
 
 use super::guest::{AnyRaft, Guest, Guests};
 use super::message::{Message, Outcome};
@@ -15,8 +15,8 @@ use crate::node::{Files, Input, Node, Outbox};
 use crate::protocols::raft;
 use serde::{Deserialize, Serialize};
 
-/// A server of the service. Only its Raft saves files. After a crash the server builds its state machine again, from
-/// Raft's snapshot and the log after it.
+/// A server of the service. Only its Raft saves files. After a crash the server builds its state machine
+/// again, from Raft's snapshot and the log after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Server {
     rsm: Rsm,
@@ -28,8 +28,8 @@ pub struct Server {
 pub struct Config {
     /// The configuration of its Raft.
     pub raft: raft::Config,
-    /// The size limit of Raft's encoded state in bytes. The server takes a snapshot when the state comes near it; none
-    /// if it never takes snapshots.
+    /// The size limit of Raft's encoded state in bytes. The server takes a snapshot when the state comes near
+    /// it; none if it never takes snapshots.
     pub max_raft_state: Option<u64>,
     /// The service that it offers.
     #[serde(skip_serializing_if = "Service::is_usual")]
@@ -68,8 +68,8 @@ pub enum Host {
     /// The service itself. Its clients are other nodes, and the host sends no requests of its own.
     #[default]
     Service,
-    /// The caller of the server, like the tester of the course. It proposes commands and gets Raft's outputs unchanged.
-    /// The store stays empty.
+    /// The caller of the server, like the tester of the course. It proposes commands and gets Raft's outputs
+    /// unchanged. The store stays empty.
     Tester,
 }
 
@@ -101,7 +101,8 @@ impl Node for Server {
         raft::Raft::<Command>::waits_for_writes(timer)
     }
 
-    /// Handles a client's request or a new configuration, and passes Raft's messages, timers and calls on to Raft.
+    /// Handles a client's request or a new configuration, and passes Raft's messages, timers and calls on to
+    /// Raft.
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         match input {
             Input::Start => self.rsm.step_raft(at, Input::Start, out),
@@ -134,12 +135,15 @@ impl Server {
         if let AnyRaft::Guest(guest) = self.rsm.raft() { Some(&**guest) } else { None }
     }
 
-    /// Handles a client's request: puts it into the log, or treats it as a read that needs no log entry. If the command has been executed
-    /// already, this server answers at once, even if it does not lead, because the reply will not change.
+    /// Handles a client's request: puts it into the log, or treats it as a read that needs no log entry. If
+    /// the command has been executed already, this server answers at once, even if it does not lead, because
+    /// the reply will not change.
     fn handle_client_request(&mut self, at: Time, command: Command, out: &mut impl Outbox<Self>) {
-        let (rules, machine) = (self.rsm.rules(), self.rsm.machine());
+        let rules = self.rsm.rules();
+        let state_machine = self.rsm.state_machine();
+
         if rules.has(Rule::DuplicateDetection) {
-            match machine.executed(&command, rules) {
+            match state_machine.find_duplicate(&command, rules) {
                 Some(Executed::Now(reply) | Executed::Before(reply)) => {
                     out.note(Note::AnsweredBefore);
                     return answer(&command, Outcome::Done(reply), out);
@@ -149,18 +153,22 @@ impl Server {
                 None => {}
             }
         }
-        // A user can switch this rule off. Any server then answers a read from its own store, which may be stale.
+
+        // A user can switch this rule off. Any server then answers a read from its own store, which may be
+        // stale.
         if !rules.has(Rule::ReadsThroughTheLog)
             && let Op::Get { key } = &command.op
         {
-            return answer(&command, Outcome::Done(machine.store.read(key)), out);
+            return answer(&command, Outcome::Done(state_machine.store.read(key)), out);
         }
+
         // This is a retry of a command that this server has accepted and will answer.
-        if self.rsm.is_awaited(&command) {
+        if self.rsm.is_waiting(&command) {
             return out.note(Note::AlreadyWaiting);
         }
-        // A leader that has not committed an entry of its term cannot confirm reads yet. Such a read goes through the
-        // log, and once it is committed, later reads need not.
+
+        // A leader that has not committed an entry of its term cannot confirm reads yet. Such a read goes
+        // through the log, and once it is committed, later reads need not.
         let reads_skip_log = matches!(self.reads, Reads::ReadIndex | Reads::Lease);
         if reads_skip_log && command.op.is_read() && self.rsm.raft().can_read() {
             self.rsm.read(at, command, out);

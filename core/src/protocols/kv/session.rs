@@ -1,8 +1,9 @@
 //! Client sessions: how the service tells a retry from a new command (§8).
 //!
-//! A client numbers its commands 1, 2, … and a retry keeps the number. For each session, every replica remembers the
-//! number of the last command that it executed, and the reply. One number is enough, because a client has only one
-//! command in progress: when it uses a new number, it has received the reply to the command before.
+//! A client numbers its commands 1, 2, … and a retry keeps the number. For each session, every replica
+//! remembers the number of the last command that it executed, and the reply. One number is enough, because a
+//! client has only one command in progress: when it uses a new number, it has received the reply to the
+//! command before.
 //!
 //! The [`state_machine`](super::state_machine) reads and updates this table.
 
@@ -17,8 +18,11 @@ use core::fmt;
 use serde::ser::SerializeStruct as _;
 use serde::{Deserialize, Serialize, Serializer};
 
-/// A client session: a client and its incarnation. A client that crashes forgets which numbers it has used, so it
-/// starts a new session with the next incarnation. The incarnation is the only thing that a client saves to its disk.
+pub use crate::compat::protocols::kv_session::*;
+
+/// A client session: a client and its incarnation. A client that crashes forgets which numbers it has used,
+/// so it starts a new session with the next incarnation. The incarnation is the only thing that a client
+/// saves to its disk.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 pub struct Session {
     /// The client.
@@ -49,7 +53,8 @@ impl Session {
     }
 }
 
-/// A stream of 0 leaves no trace, not even that of a skipped field, so that saved runs keep their fingerprints.
+/// A stream of 0 leaves no trace, not even that of a skipped field, so that saved runs keep their
+/// fingerprints.
 impl Serialize for Session {
     #[inline]
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
@@ -96,8 +101,8 @@ pub struct Command {
 }
 
 impl Command {
-    /// Creates a *tester's command*: a bare value that a test gives to Raft. No key/value service executes it, so its session and key are
-    /// placeholders.
+    /// Creates a *tester's command*: a bare value that a test gives to Raft. No key/value service executes
+    /// it, so its session and key are placeholders.
     pub fn of_tester(value: Text) -> Command {
         let session = Session::new(NodeId(u16::MAX), 0);
         Command { session, number: 0, op: Op::Put { key: Text::default(), value } }
@@ -124,7 +129,8 @@ impl raft::Command for Command {
         HEADER + arguments
     }
 
-    /// Encodes the command for a user's Raft: a tester's command as its value alone, and a client's as a short JSON array.
+    /// Encodes the command for a user's Raft: a tester's command as its value alone, and a client's as a
+    /// short JSON array.
     fn text(&self) -> String {
         match &self.op {
             // A tester's command is a put with an empty key, as `of_tester` makes it.
@@ -136,7 +142,8 @@ impl raft::Command for Command {
         }
     }
 
-    /// Decodes the result of `text`, and never returns none: any text that is not a client's command counts as a tester's command.
+    /// Decodes the result of `text`, and never returns none: any text that is not a client's command counts
+    /// as a tester's command.
     fn of_text(text: &str) -> Option<Command> {
         let of_client = text.starts_with('[').then(|| json::read(text).ok()).flatten();
         Some(match of_client {
@@ -150,16 +157,17 @@ impl raft::Command for Command {
 
 /// The last command of a session that was executed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Last {
+pub struct LastCommand {
     /// The command's number in the session.
     pub number: u64,
     /// The reply to the command.
     pub reply: Reply,
 }
 
-/// The session table: the last executed command of each session. It is part of the replicated state, so two replicas
-/// that have applied equal commands have equal tables. It has one entry for each incarnation of each client so far.
-pub type Sessions = Summed<Session, Last>;
+/// The session table: the last executed command of each session. It is part of the replicated state, so two
+/// replicas that have applied equal commands have equal tables. It has one entry for each incarnation of each
+/// client so far.
+pub type Sessions = Summed<Session, LastCommand>;
 
 #[cfg(test)]
 mod tests {

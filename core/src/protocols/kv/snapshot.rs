@@ -1,16 +1,16 @@
-//! Encodes the state machine as bytes and decodes it again. A server hands these bytes to Raft as a snapshot, in place
-//! of the log entries that led to this state (§7).
+//! Encodes the state machine as bytes and decodes it again. A server hands these bytes to Raft as a snapshot,
+//! in place of the log entries that led to this state (§7).
 //!
-//! The format: a byte that names it; the number of keys, then each key with its value, sorted by key; the number of sessions,
-//! then each session with the number and reply of its last command, sorted by session. If the keys have versions, each value
-//! is followed by its version. If any session is of a concurrent load, each session has its stream.
-//! Numbers are little-endian. A text is its length followed by its UTF-8 bytes. Each state has
-//! exactly one encoding, and other bytes are refused.
+//! The format: a byte that names it; the number of keys, then each key with its value, sorted by key; the
+//! number of sessions, then each session with the number and reply of its last command, sorted by session. If
+//! the keys have versions, each value is followed by its version. If any session is of a concurrent load,
+//! each session has its stream. Numbers are little-endian. A text is its length followed by its UTF-8 bytes.
+//! Each state has exactly one encoding, and other bytes are refused.
 
 use super::rules::{Rule, Rules};
-use super::session::{Last, Session, Sessions};
+use super::session::{LastCommand, Session, Sessions};
 use super::state_machine::StateMachine;
-use super::store::{Held, KEY_LIMIT, Reply, Store, VALUE_LIMIT};
+use super::store::{MAX_KEY_BYTES, MAX_VALUE_BYTES, Reply, Store, StoredValue};
 use super::text::Text;
 use crate::base::bytes::Bytes;
 use crate::node::NodeId;
@@ -29,14 +29,14 @@ const REPLY_VALUE: u8 = 2;
 const REPLY_NO_VALUE: u8 = 3;
 const REPLY_NOT_EQUAL: u8 = 4;
 
-/// Encodes a state machine as a snapshot; the sessions are left out if the rule `sessions-in-snapshot` is off. This takes time in
-/// proportion to the whole state, so the caller decides how often it is worth it.
+/// Encodes a state machine as a snapshot; the sessions are left out if the rule `sessions-in-snapshot` is
+/// off. This takes time in proportion to the whole state, so the caller decides how often it is worth it.
 pub fn encode(machine: &StateMachine, rules: Rules) -> Bytes {
     let no_sessions = Sessions::default();
     let sessions = if rules.has(Rule::SessionsInSnapshot) { &machine.sessions } else { &no_sessions };
 
     // Either all keys have versions, which start at 1, or all have version 0. So the first key decides.
-    let has_versions = machine.store.iter().next().is_some_and(|(_, held)| held.version > 0);
+    let has_versions = machine.store.iter().next().is_some_and(|(_, stored)| stored.version > 0);
     let has_streams = has_streams(sessions);
     // A service with versions has no sessions, so the last two formats never meet.
     let format = match (has_versions, has_streams) {
@@ -51,8 +51,8 @@ pub fn encode(machine: &StateMachine, rules: Rules) -> Bytes {
     Bytes::new(&bytes)
 }
 
-/// Decodes a state machine; none if the bytes are not a valid encoding. Empty bytes stand for the state before the
-/// first command.
+/// Decodes a state machine; none if the bytes are not a valid encoding. Empty bytes stand for the state
+/// before the first command.
 pub fn decode(bytes: &Bytes) -> Option<StateMachine> {
     if bytes.is_empty() {
         return Some(StateMachine::default());
@@ -70,11 +70,11 @@ pub fn decode(bytes: &Bytes) -> Option<StateMachine> {
 
 fn encode_store(bytes: &mut Vec<u8>, store: &Store, with_versions: bool) {
     bytes.extend(length_as_u32(store.len()).to_le_bytes());
-    for (key, held) in store.iter() {
+    for (key, stored) in store.iter() {
         encode_text(bytes, key);
-        encode_text(bytes, &held.value);
+        encode_text(bytes, &stored.value);
         if with_versions {
-            bytes.extend(held.version.to_le_bytes());
+            bytes.extend(stored.version.to_le_bytes());
         }
     }
 }
@@ -83,8 +83,8 @@ fn decode_store(decoder: &mut Decoder<'_>, with_versions: bool) -> Option<Store>
     let mut store = Store::default();
     let mut previous_key = None;
     for _ in 0..decoder.u32()? {
-        let key = decoder.text(KEY_LIMIT)?;
-        let value = decoder.text(VALUE_LIMIT)?;
+        let key = decoder.text(MAX_KEY_BYTES)?;
+        let value = decoder.text(MAX_VALUE_BYTES)?;
         let version = if with_versions { decoder.u64()? } else { 0 };
 
         // `encode` writes the keys in increasing order, and its versions start at 1.
@@ -92,7 +92,7 @@ fn decode_store(decoder: &mut Decoder<'_>, with_versions: bool) -> Option<Store>
         if is_out_of_order || (with_versions && version == 0) {
             return None;
         }
-        store.restore(key.clone(), Held { value, version });
+        store.restore(key.clone(), StoredValue { value, version });
         previous_key = Some(key);
     }
 
@@ -131,7 +131,7 @@ fn decode_sessions(decoder: &mut Decoder<'_>, with_streams: bool) -> Option<Sess
         if previous_session.is_some_and(|previous| previous >= session) {
             return None;
         }
-        sessions.insert(session, Last { number, reply });
+        sessions.insert(session, LastCommand { number, reply });
         previous_session = Some(session);
     }
 
@@ -158,7 +158,7 @@ fn decode_reply(decoder: &mut Decoder<'_>) -> Option<Reply> {
     match decoder.byte()? {
         REPLY_DONE => Some(Reply::Done),
         REPLY_TOO_LONG => Some(Reply::TooLong),
-        REPLY_VALUE => Some(Reply::Value(Some(decoder.text(VALUE_LIMIT)?))),
+        REPLY_VALUE => Some(Reply::Value(Some(decoder.text(MAX_VALUE_BYTES)?))),
         REPLY_NO_VALUE => Some(Reply::Value(None)),
         REPLY_NOT_EQUAL => Some(Reply::NotEqual),
         _ => None,
@@ -169,7 +169,8 @@ fn has_streams(sessions: &Sessions) -> bool {
     sessions.iter().any(|(session, _)| session.stream() > 0)
 }
 
-/// Converts a length to 32 bits; a larger one becomes `u32::MAX`. A store with that many entries would not fit into memory.
+/// Converts a length to 32 bits; a larger one becomes `u32::MAX`. A store with that many entries would not
+/// fit into memory.
 fn length_as_u32(len: u64) -> u32 {
     u32::try_from(len).unwrap_or(u32::MAX)
 }
@@ -212,7 +213,8 @@ impl<'a> Decoder<'a> {
         self.array().map(u64::from_le_bytes)
     }
 
-    /// Consumes a length and then a text; none if the text is cut off, longer than `limit` bytes, or not UTF-8.
+    /// Consumes a length and then a text; none if the text is cut off, longer than `limit` bytes, or not
+    /// UTF-8.
     fn text(&mut self, limit: u64) -> Option<Text> {
         let len = self.u32()?;
         if u64::from(len) > limit {
@@ -270,7 +272,7 @@ mod tests {
     fn the_sessions_of_streams_are_read_back_too() {
         let mut machine = machine();
         let session = Session::of_stream(NodeId(4), 1, 1_000);
-        machine.sessions.insert(session, Last { number: 9, reply: Reply::Done });
+        machine.sessions.insert(session, LastCommand { number: 9, reply: Reply::Done });
         refuse_others(&encode(&machine, Rules::ALL));
         assert_eq!(decode(&encode(&machine, Rules::ALL)), Some(machine));
     }

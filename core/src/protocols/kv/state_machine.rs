@@ -1,9 +1,9 @@
-//! The state machine that is replicated: the store, and the session table that prevents a retry from being executed twice.
-//! Every replica applies equal commands to it in equal order. Apart from the decoding of a snapshot, no other code
-//! changes the store or the table.
+//! The state machine that is replicated: the store, and the session table that prevents a retry from being
+//! executed twice. Every replica applies equal commands to it in equal order. Apart from the decoding of a
+//! snapshot, no other code changes the store or the table.
 
 use super::rules::{Rule, Rules};
-use super::session::{Command, Last, Sessions};
+use super::session::{Command, LastCommand, Sessions};
 use super::store::{Op, Reply, Service, Store};
 
 /// The store and its session table after one index of the log.
@@ -22,26 +22,29 @@ pub enum Executed {
     Now(Reply),
     /// The command had taken effect before, with this reply.
     Before(Reply),
-    /// A later command of this session has taken effect. So the client has received the reply to this one, and the
-    /// reply is no longer stored.
+    /// A later command of this session has taken effect. So the client has received the reply to this one,
+    /// and the reply is no longer stored.
     LongBefore,
 }
 
 impl StateMachine {
-    /// Executes a committed command; with sessions, a retry is skipped and gets the earlier result. `awaited` is true if a client waits for
-    /// this replica's answer, which matters only while the rule `sessions-on-every-replica` is off.
+    /// Executes a committed command; with sessions, a retry is skipped and gets the earlier result. `awaited`
+    /// is true if a client waits for this replica's answer, which matters only while the rule
+    /// `sessions-on-every-replica` is off.
     pub fn apply(&mut self, command: &Command, awaited: bool, service: Service, rules: Rules) -> Executed {
         if service == Service::Versions {
             return Executed::Now(self.apply_versioned(&command.op, rules));
         }
         if rules.has(Rule::DuplicateDetection)
-            && let Some(executed) = self.executed(command, rules)
+            && let Some(executed) = self.find_duplicate(command, rules)
         {
             return executed;
         }
+
         let reply = self.store.apply(&command.op);
         if awaited || rules.has(Rule::SessionsOnEveryReplica) {
-            self.sessions.insert(command.session, Last { number: command.number, reply: reply.clone() });
+            self.sessions
+                .insert(command.session, LastCommand { number: command.number, reply: reply.clone() });
         }
         Executed::Now(reply)
     }
@@ -53,22 +56,23 @@ impl StateMachine {
     fn apply_versioned(&mut self, op: &Op, rules: Rules) -> Reply {
         match op {
             Op::PutAt { key, value, .. } if !rules.has(Rule::VersionsChecked) => {
-                let (key, value, version) = (key.clone(), value.clone(), self.store.version(key));
-                self.store.apply(&Op::PutAt { key, value, version })
+                let version = self.store.version(key);
+                self.store.apply(&Op::PutAt { key: key.clone(), value: value.clone(), version })
             }
             op => self.store.apply(op),
         }
     }
 
+    /// Detects a duplicate request (§8): compares the command's number with the last one of its session.
     /// Returns the earlier result of a command that has been executed already; none if it is new.
-    pub fn executed(&self, command: &Command, rules: Rules) -> Option<Executed> {
+    pub fn find_duplicate(&self, command: &Command, rules: Rules) -> Option<Executed> {
         let last = self.sessions.get(&command.session)?;
         match command.number {
             number if number > last.number => None,
             number if number < last.number => Some(Executed::LongBefore),
             _ if rules.has(Rule::AnswerInSession) => Some(Executed::Before(last.reply.clone())),
-            // Without the stored reply, the command is executed again on a copy of the store. The reply can then differ
-            // from the first one.
+            // Without the stored reply, the command is executed again on a copy of the store. The reply can
+            // then differ from the first one.
             _ => Some(Executed::Before(self.store.clone().apply(&command.op))),
         }
     }

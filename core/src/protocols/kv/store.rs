@@ -8,11 +8,13 @@ use super::text::Text;
 use crate::base::summed::Summed;
 use serde::{Deserialize, Serialize, Serializer};
 
+pub use crate::compat::protocols::kv_store::*;
+
 /// The maximum length of a key in bytes.
-pub const KEY_LIMIT: u64 = 1 << 10;
+pub const MAX_KEY_BYTES: u64 = 1 << 10;
 
 /// The maximum length of a value in bytes, for puts and appends alike.
-pub const VALUE_LIMIT: u64 = 1 << 20;
+pub const MAX_VALUE_BYTES: u64 = 1 << 20;
 
 /// What a server keeps so that a repeated request does no harm.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -138,19 +140,19 @@ impl Op {
 /// replica. So long values should be written with one put.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
-pub struct Store(Summed<Text, Held>);
+pub struct Store(Summed<Text, StoredValue>);
 
-/// What the store holds under a key.
+/// A value in the store, with its version.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Held {
+pub struct StoredValue {
     /// The value.
     pub value: Text,
     /// How often a put that named a version has written it; 0 in a store without versions.
     pub version: u64,
 }
 
-/// Without a version it is written like its value alone.
-impl Serialize for Held {
+/// A value without a version is serialised as its text alone.
+impl Serialize for StoredValue {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self.version {
             0 => self.value.serialize(serializer),
@@ -162,7 +164,7 @@ impl Serialize for Held {
 impl Store {
     /// Executes one operation, and returns the reply for its client. A refused operation changes nothing.
     pub fn apply(&mut self, op: &Op) -> Reply {
-        if op.key().len() > KEY_LIMIT {
+        if op.key().len() > MAX_KEY_BYTES {
             return Reply::TooLong;
         }
         match op {
@@ -180,9 +182,12 @@ impl Store {
                 0 => Reply::Value(None),
                 _ => Reply::NotEqual,
             },
-            Op::PutAt { value, .. } if value.len() > VALUE_LIMIT => Reply::TooLong,
+            Op::PutAt { value, .. } if value.len() > MAX_VALUE_BYTES => Reply::TooLong,
             Op::PutAt { key, value, version } => {
-                self.0.insert(key.clone(), Held { value: value.clone(), version: version.saturating_add(1) });
+                self.0.insert(
+                    key.clone(),
+                    StoredValue { value: value.clone(), version: version.saturating_add(1) },
+                );
                 Reply::Done
             }
         }
@@ -191,25 +196,25 @@ impl Store {
     /// Returns the reply to a get of this key: its value, with its version if it has one.
     pub fn read(&self, key: &Text) -> Reply {
         match self.0.get(key) {
-            Some(Held { value, version: version @ 1.. }) => Reply::Versioned(value.clone(), *version),
-            held => Reply::Value(held.map(|held| held.value.clone())),
+            Some(StoredValue { value, version: version @ 1.. }) => Reply::Versioned(value.clone(), *version),
+            stored => Reply::Value(stored.map(|stored| stored.value.clone())),
         }
     }
 
     /// Inserts a key and its value without an operation, as when a snapshot is decoded.
-    pub(crate) fn restore(&mut self, key: Text, held: Held) {
-        self.0.insert(key, held);
+    pub(crate) fn restore(&mut self, key: Text, stored: StoredValue) {
+        self.0.insert(key, stored);
     }
 
     /// Sets a key to `value`, or for an append to `old_value` followed by `value`. Replies `TooLong` and
     /// changes nothing if the result exceeds the limit.
     fn write(&mut self, key: &Text, old_value: Option<Text>, value: &Text) -> Reply {
         // The length is checked before the value is copied, so that a refusal does not cost more than a success.
-        if old_value.as_ref().map_or(0, Text::len).saturating_add(value.len()) > VALUE_LIMIT {
+        if old_value.as_ref().map_or(0, Text::len).saturating_add(value.len()) > MAX_VALUE_BYTES {
             return Reply::TooLong;
         }
         let value = old_value.map_or_else(|| value.clone(), |old_value| old_value.followed_by(value));
-        self.0.insert(key.clone(), Held { value, version: 0 });
+        self.0.insert(key.clone(), StoredValue { value, version: 0 });
         Reply::Done
     }
 
@@ -225,26 +230,26 @@ impl Store {
 
     /// Returns the value of a key; none if the key does not exist.
     pub fn get(&self, key: &Text) -> Option<&Text> {
-        self.0.get(key).map(|held| &held.value)
+        self.0.get(key).map(|stored| &stored.value)
     }
 
     /// Returns the version of a key; 0 if the key does not exist, or if the store has no versions.
     pub fn version(&self, key: &Text) -> u64 {
-        self.0.get(key).map_or(0, |held| held.version)
+        self.0.get(key).map_or(0, |stored| stored.version)
     }
 
     /// Returns a key's value with its version.
-    pub(crate) fn held(&self, key: &Text) -> Option<&Held> {
+    pub(crate) fn stored(&self, key: &Text) -> Option<&StoredValue> {
         self.0.get(key)
     }
 
-    /// Returns all keys with what they hold, sorted by key.
-    pub fn iter(&self) -> impl Iterator<Item = (&Text, &Held)> {
+    /// Returns all keys with their values and versions, sorted by key.
+    pub fn iter(&self) -> impl Iterator<Item = (&Text, &StoredValue)> {
         self.0.iter()
     }
 
-    /// Returns the keys that begin with `prefix`, with what they hold, sorted by key.
-    pub fn with_prefix<'a>(&'a self, prefix: &'a Text) -> impl Iterator<Item = (&'a Text, &'a Held)> {
+    /// Returns the keys that begin with `prefix`, with their values and versions, sorted by key.
+    pub fn with_prefix<'a>(&'a self, prefix: &'a Text) -> impl Iterator<Item = (&'a Text, &'a StoredValue)> {
         self.0.range(prefix..).take_while(|(key, _)| key.as_str().starts_with(prefix.as_str()))
     }
 }
@@ -352,11 +357,11 @@ mod tests {
     #[test]
     fn what_is_too_long_is_refused_and_changes_nothing() {
         let mut store = Store::default();
-        let full = "v".repeat(VALUE_LIMIT as usize);
+        let full = "v".repeat(MAX_VALUE_BYTES as usize);
         assert_eq!(store.apply(&put("x", &full)), Reply::Done);
-        assert_eq!(store.apply(&put(&"k".repeat(KEY_LIMIT as usize), "1")), Reply::Done);
+        assert_eq!(store.apply(&put(&"k".repeat(MAX_KEY_BYTES as usize), "1")), Reply::Done);
         let before = store.clone();
-        let long_key = "k".repeat(KEY_LIMIT as usize + 1);
+        let long_key = "k".repeat(MAX_KEY_BYTES as usize + 1);
         for op in [
             append("x", "1"),
             put("y", &(full.clone() + "1")),

@@ -27,10 +27,10 @@ const BASE: u64 = 0x9e37_79b9_7f4a_7c15;
 
 impl Text {
     fn new(text: Box<str>, hash: u64) -> Text {
-        let head = text
-            .bytes()
-            .zip((0..8).rev())
-            .fold(0, |head, (byte, place)| head | u64::from(byte) << (8 * place));
+        let mut head = 0;
+        for (byte, place) in text.bytes().zip((0..8).rev()) {
+            head |= u64::from(byte) << (8 * place);
+        }
         Text(Rc::new(Contents { head, hash, text }))
     }
 
@@ -61,14 +61,15 @@ impl Text {
         let mut text = String::with_capacity(self.0.text.len() + tail.0.text.len());
         text.push_str(self.as_str());
         text.push_str(tail.as_str());
-        let hash = self.hash().wrapping_mul(base_to_the(tail.len())).wrapping_add(tail.hash());
+        let hash = self.hash().wrapping_mul(power_of_base(tail.len())).wrapping_add(tail.hash());
         Text::new(text.into(), hash)
     }
 }
 
 /// Returns `BASE` to the power of `n`, modulo 2^64.
-const fn base_to_the(mut n: u64) -> u64 {
-    let (mut power, mut square) = (1u64, BASE);
+const fn power_of_base(mut n: u64) -> u64 {
+    let mut power = 1u64;
+    let mut square = BASE;
     while n > 0 {
         if n & 1 == 1 {
             power = power.wrapping_mul(square);
@@ -86,7 +87,7 @@ fn hash_bytes(bytes: &[u8]) -> u64 {
         let mut powers = [1; 9];
         let mut n = 1;
         while n < 9 {
-            powers[n] = base_to_the(n as u64);
+            powers[n] = power_of_base(n as u64);
             n += 1;
         }
         powers

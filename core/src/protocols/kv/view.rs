@@ -1,5 +1,5 @@
-//! The visible state of the service's servers and clients, for the page, the tests and the checkers. It is cheap to
-//! clone and compare, however long the run is.
+//! The visible state of the service's servers and clients, for the page, the tests and the checkers. It is
+//! cheap to clone and compare, however long the run is.
 
 use super::history::History;
 use super::load::Mix;
@@ -26,7 +26,8 @@ pub struct ServerView {
     pub sessions: Sessions,
     /// The index of the last command that `store` and `sessions` include.
     pub last_applied: Index,
-    /// The clients that wait for an answer, sorted by the log index of their commands. The streams of concurrent loads are left out.
+    /// The clients that wait for an answer, sorted by the log index of their commands. The streams of
+    /// concurrent loads are left out.
     pub waiting: Rc<Vec<Waiter>>,
     /// The rules that are switched on.
     pub rules: Rules,
@@ -54,8 +55,8 @@ pub struct ClerkView {
     pub next_number: u64,
     /// The operation that has not returned yet, if any.
     pub pending: Option<Pending>,
-    /// The server that the client believes to be the leader, because that server answered last or another server named
-    /// it.
+    /// The server that the client believes to be the leader, because that server answered last or another
+    /// server named it.
     pub leader: Option<NodeId>,
     /// The number of operations that wait for the pending one to return.
     pub queued: u32,
@@ -82,7 +83,8 @@ impl ClerkView {
         self.load.is_some() || self.has_concurrent_load()
     }
 
-    /// Takes a client's views around a step. Returns those of the stream that the step changed, or else the client's own.
+    /// Takes a client's views around a step. Returns those of the stream that the step changed, or else the
+    /// client's own.
     pub(crate) fn of_changed_session<'a>(before: &'a Self, after: &'a Self) -> (&'a Self, &'a Self) {
         match after.last_stream() {
             Some(views) if before.last_stream() != Some(views) => (&views.0, &views.1),
@@ -98,7 +100,8 @@ pub struct Pending {
     pub number: u64,
     /// The operation.
     pub op: Op,
-    /// The number in the last request. It is the operation's own number, unless the rule `retry-keeps-number` is off.
+    /// The number in the last request. It is the operation's own number, unless the rule `retry-keeps-number`
+    /// is off.
     pub sent_as: u64,
     /// The time of the first request, on the client's clock.
     pub since: Time,

@@ -147,8 +147,10 @@ impl Courier {
         input: Input<Clerk>,
         out: &mut impl Outbox<N>,
     ) -> Option<Heard> {
-        let (mut effects, mut heard) = (Vec::new(), None);
+        let mut effects = Vec::new();
         self.clerk.handle(at, input, &mut effects);
+
+        let mut heard = None;
         for effect in effects {
             match effect {
                 Effect::Write(batch) => out.write(batch),

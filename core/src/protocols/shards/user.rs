@@ -77,11 +77,10 @@ impl Node for User {
     }
 
     fn view(&self) -> Rc<UserView> {
-        let (pending, history) = (self.pending.clone(), self.history.clone());
         Rc::new(UserView {
             configuration: self.configuration,
-            pending,
-            history,
+            pending: self.pending.clone(),
+            history: self.history.clone(),
             has_load: self.load.is_some(),
         })
     }
@@ -164,19 +163,20 @@ impl User {
         let value = load.mix.value(session, session.client.index(), next);
         let rng = KeyedRng::new(load.key).key(load.begun);
         load.begun += 1;
+
         let just_read = self.history.last().filter(|last| last.op.is_read());
-        self.queue.push_back(
-            match just_read.filter(|_| rng.key(0).happens(Ratio::per_mille(load.mix.writes))) {
-                Some(read) => {
-                    let version = if let Reply::Versioned(_, version) = read.reply { version } else { 0 };
-                    Op::PutAt { key: read.op.key().clone(), value: value.into(), version }
-                }
-                None => {
-                    let is_hot = rng.key(1).happens(Ratio::per_mille(load.mix.hot));
-                    let number = if is_hot { 0 } else { rng.key(2).below(load.mix.key_count()) };
-                    Op::Get { key: Text::from(format!("k{number}")) }
-                }
-            },
-        );
+        let is_write = rng.key(0).happens(Ratio::per_mille(load.mix.writes));
+        let op = match just_read {
+            Some(read) if is_write => {
+                let version = if let Reply::Versioned(_, version) = read.reply { version } else { 0 };
+                Op::PutAt { key: read.op.key().clone(), value: value.into(), version }
+            }
+            _ => {
+                let is_hot = rng.key(1).happens(Ratio::per_mille(load.mix.hot));
+                let number = if is_hot { 0 } else { rng.key(2).below(load.mix.key_count()) };
+                Op::Get { key: Text::from(format!("k{number}")) }
+            }
+        };
+        self.queue.push_back(op);
     }
 }

@@ -228,7 +228,7 @@ fn a_state_that_changes_without_an_entry_breaks_same_state() {
     );
     touched
         .sessions
-        .insert(session(C2), crate::protocols::kv::session::Last { number: 1, reply: Reply::Done });
+        .insert(session(C2), crate::protocols::kv::session::LastCommand { number: 1, reply: Reply::Done });
     run.shows(S1, 1, touched);
     run.breaks(Property::SameState, &[S1]);
 }

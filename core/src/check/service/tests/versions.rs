@@ -1,7 +1,7 @@
 //! Tests of the same checker where keys have versions, and clients build locks on them.
 
 use super::*;
-use crate::protocols::kv::lock::{Known, Lock};
+use crate::protocols::kv::lock::{Lock, LockState};
 
 fn put_at(key: &str, value: &str, version: u64) -> Op {
     Op::PutAt { key: key.into(), value: value.into(), version }
@@ -69,18 +69,18 @@ fn a_lock_has_one_holder_at_a_time() {
         ..clerk_view(clerk, 1, None, History::default())
     };
     let mut run = Run::of(Service::Versions, Rules::default());
-    run.clerk(C1, holds(C1, lock("a", true, Known::Own(1))))
-        .clerk(C2, holds(C2, lock("b", true, Known::Own(1))));
+    run.clerk(C1, holds(C1, lock("a", true, LockState::Own(1))))
+        .clerk(C2, holds(C2, lock("b", true, LockState::Own(1))));
     // One waits until the other gives the lock back.
-    run.clerk(C2, holds(C2, lock("a", true, Known::Taken)))
-        .clerk(C1, holds(C1, lock("a", false, Known::Own(1))));
-    run.clerk(C2, holds(C2, lock("a", true, Known::Own(3)))).all_is_well();
-    run.clerk(C1, holds(C1, lock("a", true, Known::Own(5)))).breaks(Property::OneLockHolder, &[C1, C2]);
+    run.clerk(C2, holds(C2, lock("a", true, LockState::Taken)))
+        .clerk(C1, holds(C1, lock("a", false, LockState::Own(1))));
+    run.clerk(C2, holds(C2, lock("a", true, LockState::Own(3)))).all_is_well();
+    run.clerk(C1, holds(C1, lock("a", true, LockState::Own(5)))).breaks(Property::OneLockHolder, &[C1, C2]);
 }
 
 #[test]
 fn a_client_that_crashed_holds_nothing() {
-    let lock = Lock { key: "a".into(), wanted: true, known: Known::Own(1), asked: false };
+    let lock = Lock { key: "a".into(), wanted: true, known: LockState::Own(1), asked: false };
     let holds =
         |clerk| ClerkView { locks: [lock.clone()].into(), ..clerk_view(clerk, 1, None, History::default()) };
     let mut run = Run::of(Service::Versions, Rules::default());

@@ -10,14 +10,14 @@ mod describe;
 use super::{Message, Misdirected, Note};
 use crate::base::time::Time;
 use crate::node::{self, Effect, Files, Input, Node, Outbox, Through};
-use crate::protocols::kv::store::VALUE_LIMIT;
+use crate::protocols::kv::store::MAX_VALUE_BYTES;
 use crate::protocols::kv::{Clerk, Op, Reply, Text, clerk};
 use crate::protocols::mapreduce::{self, CoordinatorView, KvReply, KvRequest};
 use alloc::collections::VecDeque;
 use serde::{Deserialize, Serialize};
 
 /// A value of the key/value service must be large enough for anything that coordinators store in it.
-const _: () = assert!(mapreduce::Job::MAX_RECIPE <= VALUE_LIMIT);
+const _: () = assert!(mapreduce::Job::MAX_RECIPE <= MAX_VALUE_BYTES);
 
 /// The configuration of a coordinator and its client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -5,7 +5,7 @@
 
 use super::linearization::Interval;
 use crate::base::fingerprint::fingerprint;
-use crate::protocols::kv::store::Held;
+use crate::protocols::kv::store::StoredValue;
 use crate::protocols::kv::{Op, Reply, Store};
 use alloc::collections::BTreeSet;
 use alloc::vec;
@@ -78,7 +78,10 @@ fn execute(store: Option<Store>, call: &Call<'_>) -> Option<Option<Store>> {
         (None, Op::Put { .. } | Op::Delete { .. }) if reply != Some(&Reply::TooLong) => Store::default(),
         (None, Op::PutAt { key, value, version }) if reply == Some(&Reply::Done) => {
             let mut store = Store::default();
-            store.restore(key.clone(), Held { value: value.clone(), version: version.saturating_add(1) });
+            store.restore(
+                key.clone(),
+                StoredValue { value: value.clone(), version: version.saturating_add(1) },
+            );
             return Some(Some(store));
         }
         (None, _) => return Some(None),

@@ -1,7 +1,8 @@
 //! A client whose requests are made by a guest: the `Clerk` of a user's own key/value service.
 //!
-//! The client still chooses the operations, one at a time, and records them. The guest decides which server to ask, when to ask again, and
-//! what the answer is. It has the inputs and effects of a Raft server, of which it uses only messages and one timer.
+//! The client still chooses the operations, one at a time, and records them. The guest decides which server
+//! to ask, when to ask again, and what the answer is. It has the inputs and effects of a Raft server, of
+//! which it uses only messages and one timer.
 
 use super::{Clerk, Config, Timer};
 use crate::base::time::Time;
@@ -45,7 +46,8 @@ impl Clerk {
         self.handle_guest_effects(at, effects, out);
     }
 
-    /// Turns the guest's effects into the client's, and finishes the pending operation if the guest's method has returned.
+    /// Turns the guest's effects into the client's, and finishes the pending operation if the guest's method
+    /// has returned.
     fn handle_guest_effects(
         &mut self,
         at: Time,

@@ -1,10 +1,10 @@
-//! A client's locks. A [lock](crate::protocols::kv::lock) is a key whose value names the session that holds it;
-//! the client takes and releases it with gets and puts, which go before its other operations.
+//! A client's locks. A [lock](crate::protocols::kv::lock) is a key whose value names the session that holds
+//! it; the client takes and releases it with gets and puts, which go before its other operations.
 
 use super::{Clerk, Timer};
 use crate::base::time::Time;
 use crate::node::Outbox;
-use crate::protocols::kv::lock::{Known, Lock};
+use crate::protocols::kv::lock::{Lock, LockState};
 use crate::protocols::kv::{Note, Op, Reply, Text};
 use alloc::format;
 
@@ -30,8 +30,8 @@ impl Clerk {
     /// Handles the lock timer: reads those locks again that other clients held, to see if they are free now.
     pub(super) fn handle_lock_timer(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         // A lock about which the client knows `Nothing` is read by the next operation.
-        for lock in self.locks.iter_mut().filter(|lock| lock.known == Known::Taken) {
-            lock.known = Known::Nothing;
+        for lock in self.locks.iter_mut().filter(|lock| lock.known == LockState::Taken) {
+            lock.known = LockState::Nothing;
         }
         self.begin_work_now(at, out);
     }
@@ -41,7 +41,8 @@ impl Clerk {
         self.locks.iter_mut().find(|lock| lock.key == *key)
     }
 
-    /// Returns the next get or put that is needed to take or release a lock, with that lock's index in `locks`; none if no lock needs one.
+    /// Returns the next get or put that is needed to take or release a lock, with that lock's index in
+    /// `locks`; none if no lock needs one.
     pub(super) fn next_lock_operation(&self) -> Option<(usize, Op)> {
         for (index, lock) in self.locks.iter().enumerate() {
             if let Some(op) = lock.next_operation(&self.holder_name()) {
@@ -56,13 +57,13 @@ impl Clerk {
         format!("{}", self.session).into()
     }
 
-    /// Records what the reply to `op` says about the lock that `op` was sent for, and forgets locks that are released. If another client
-    /// holds a wanted lock, sets a timer to try again.
+    /// Records what the reply to `op` says about the lock that `op` was sent for, and forgets locks that are
+    /// released. If another client holds a wanted lock, sets a timer to try again.
     pub(super) fn update_lock(&mut self, op: &Op, reply: &Reply, out: &mut impl Outbox<Self>) {
         let me = self.holder_name();
         let Some(lock) = self.locks.iter_mut().find(|lock| lock.asked) else { return };
         lock.record_reply(op, reply, &me, self.config.rules);
-        if lock.wanted && lock.known == Known::Taken {
+        if lock.wanted && lock.known == LockState::Taken {
             out.set_timer(Timer::Lock, (self.config.pause, self.config.pause + self.config.pause));
         }
         self.forget_released_locks();
@@ -71,7 +72,7 @@ impl Clerk {
     /// Lets the load use its one lock, named `lock`, if its next random draw says so: the client then wants
     /// that lock, or releases it if it holds it. This only changes `locks`; the requests are sent later.
     pub(super) fn toggle_load_lock(&mut self) {
-        let Some(load) = self.load.as_mut().filter(|load| load.changes_lock()) else { return };
+        let Some(load) = self.load.as_mut().filter(|load| load.toggles_lock()) else { return };
         load.begun = load.begun.saturating_add(1);
         let key = Text::from("lock");
         match self.find_lock(&key) {

@@ -1,10 +1,10 @@
-//! The client of the key/value service, called `Clerk` in the code. It takes operations from its host, executes one at
-//! a time, and repeats each request until a server answers it (§8).
+//! The client of the key/value service, called `Clerk` in the code. It takes operations from its host,
+//! executes one at a time, and repeats each request until a server answers it (§8).
 //!
 //! This file has the client of lab 3A. `begin_next_operation` gives an operation its number, `send_request`
-//! sends it and keeps that number in every retry, and `try_next_server` looks for the leader. `dispatch` passes
-//! the host's requests and the timers to their handlers. The other modules are extensions: `locks`, a random
-//! `load`, the `streams` of a concurrent load, and a user's own client as a `guest`.
+//! sends it and keeps that number in every retry, and `try_next_server` looks for the leader. `dispatch`
+//! passes the host's requests and the timers to their handlers. The other modules are extensions: `locks`, a
+//! random `load`, the `streams` of a concurrent load, and a user's own client as a `guest`.
 
 #[cfg_attr(not(splitbrain_unstable), path = "dispatch_nop.rs")]
 mod dispatch;
@@ -48,10 +48,11 @@ pub struct Clerk {
     pending: Option<Pending>,
     /// The number of requests in this round: since the operation began, or since the last pause.
     requests_in_round: u32,
-    /// The servers that did not answer in this round. If another server names one of them as the leader, the client
-    /// ignores that.
+    /// The servers that did not answer in this round. If another server names one of them as the leader, the
+    /// client ignores that.
     unresponsive: BTreeSet<NodeId>,
-    /// The server that is asked first. It is the one that answered last, or that another server named as the leader.
+    /// The server that is asked first. It is the one that answered last, or that another server named as the
+    /// leader.
     leader: Option<NodeId>,
     queue: Tree<u64, Work>,
     locks: Vec<Lock>,
@@ -83,8 +84,8 @@ pub struct Config {
     pub id: NodeId,
     /// The servers, in the order in which the client tries them.
     pub servers: Rc<[NodeId]>,
-    /// The shortest and the longest timeout of a request. After a random time in this range the client asks the next
-    /// server.
+    /// The shortest and the longest timeout of a request. After a random time in this range the client asks
+    /// the next server.
     pub retry: (Span, Span),
     /// The pause after it has asked every server without success.
     pub pause: Span,
@@ -108,8 +109,8 @@ pub enum Timer {
     Concurrent,
 }
 
-/// A request from the host to its client. Requests are handled one at a time, in their order. Operations do not wait for a lock that was
-/// asked for before them.
+/// A request from the host to its client. Requests are handled one at a time, in their order. Operations do
+/// not wait for a lock that was asked for before them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(splitbrain_unstable, non_exhaustive)]
@@ -140,10 +141,12 @@ pub enum Request {
     Concurrent(ConcurrentLoad),
 }
 
-/// An output of a client to its host: the start or the end of an operation. Checkers build histories from these.
+/// An output of a client to its host: the start or the end of an operation. Checkers build histories from
+/// these.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Output {
-    /// An operation begins. No request for it was sent before. If it never returns, it may or may not take effect.
+    /// An operation begins. No request for it was sent before. If it never returns, it may or may not take
+    /// effect.
     Called {
         /// The client's session.
         session: Session,
@@ -173,8 +176,8 @@ pub enum File {
     Incarnation,
 }
 
-/// The content of the file `Incarnation`: the number of the client's latest incarnation. It is 1 at the first start and grows with
-/// each restart.
+/// The content of the file `Incarnation`: the number of the client's latest incarnation. It is 1 at the first
+/// start and grows with each restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Incarnation(pub u64);
 
@@ -191,11 +194,12 @@ impl Node for Clerk {
     type View = ClerkView;
     type Note = Note;
 
-    /// Creates the client at its first start or after a crash. After a crash it begins a new session, because it does not know which
-    /// numbers it has used in the old one.
+    /// Creates the client at its first start or after a crash. After a crash it begins a new session, because
+    /// it does not know which numbers it has used in the old one.
     fn boot(config: &Config, durable: &Files<Self>) -> Self {
         let last_incarnation = durable.get(&File::Incarnation).map_or(0, |saved| saved.0);
-        // Users can switch rules off to see what breaks. Without this one, a restarted client uses its old session again.
+        // Users can switch rules off to see what breaks. Without this one, a restarted client uses its old
+        // session again.
         let incarnation = match config.rules.has(Rule::NewSessionAfterCrash) {
             true => last_incarnation.saturating_add(1),
             false => last_incarnation.max(1),
@@ -206,8 +210,8 @@ impl Node for Clerk {
     /// Handles one input: the start, a request of the host, a timer, or a server's reply.
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         match input {
-            // No request leaves before this write is durable. So the next incarnation cannot get the number of one that
-            // has sent requests.
+            // No request leaves before this write is durable. So the next incarnation cannot get the number
+            // of one that has sent requests.
             Input::Start => {
                 out.write(vec![FileOp::Put(File::Incarnation, Incarnation(self.session.incarnation))]);
             }
@@ -274,8 +278,8 @@ impl Clerk {
         self.queue.iter().filter_map(|(_, work)| if let Work::Do(op) = work { Some(op) } else { None })
     }
 
-    /// Returns true if a reply to `session` is for one of this client's streams. A stream is a `Clerk` too, but
-    /// has no streams of its own.
+    /// Returns true if a reply to `session` is for one of this client's streams. A stream is a `Clerk` too,
+    /// but has no streams of its own.
     fn passes_to_stream(&self, session: Session) -> bool {
         session.stream() > 0 && self.session.stream() == 0
     }
@@ -292,8 +296,8 @@ impl Clerk {
         self.queue.insert(position, work);
     }
 
-    /// Begins queued work at once, without waiting for the end of the load's pause. Does nothing while an operation is pending; if there is
-    /// no work, the pause continues.
+    /// Begins queued work at once, without waiting for the end of the load's pause. Does nothing while an
+    /// operation is pending; if there is no work, the pause continues.
     fn begin_work_now(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         if self.pending.is_none() {
             if self.load.is_some() {
@@ -303,7 +307,8 @@ impl Clerk {
         }
     }
 
-    /// Begins the next operation. If there is none and a load runs, sets the timer for the end of the load's pause.
+    /// Begins the next operation. If there is none and a load runs, sets the timer for the end of the load's
+    /// pause.
     fn begin_next_or_pause(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         self.begin_next_operation(at, out);
         if self.pending.is_none() && self.load.is_some() {
@@ -312,8 +317,8 @@ impl Clerk {
         }
     }
 
-    /// Begins the next operation on a lock, or else the first queued operation. A client has only one operation in progress, so the
-    /// servers need to remember only one number for each session.
+    /// Begins the next operation on a lock, or else the first queued operation. A client has only one
+    /// operation in progress, so the servers need to remember only one number for each session.
     fn begin_next_operation(&mut self, at: Time, out: &mut impl Outbox<Self>) {
         let last_leader = self.leader.filter(|_| self.config.rules.has(Rule::AskLastLeader));
         let Some(to) = last_leader.or_else(|| self.config.servers.first().copied()) else {
@@ -333,8 +338,9 @@ impl Clerk {
         if self.guest.is_some() { self.ask_guest(at, out) } else { self.send_request(out) }
     }
 
-    /// Takes the next operation to send: one that a lock needs, which is then marked as `asked`, or else the first in the queue. Lock
-    /// requests before it in the queue are applied to `locks`. Returns none if there is nothing to send.
+    /// Takes the next operation to send: one that a lock needs, which is then marked as `asked`, or else the
+    /// first in the queue. Lock requests before it in the queue are applied to `locks`. Returns none if there
+    /// is nothing to send.
     fn take_next_operation(&mut self, out: &mut impl Outbox<Self>) -> Option<Op> {
         loop {
             if let Some((index, op)) = self.next_lock_operation() {
@@ -350,10 +356,12 @@ impl Clerk {
         }
     }
 
-    /// Sends a request for the pending operation to `pending.to`, and sets the retry timer. A retry keeps the first number.
+    /// Sends a request for the pending operation to `pending.to`, and sets the retry timer. A retry keeps the
+    /// first number.
     fn send_request(&mut self, out: &mut impl Outbox<Self>) {
         let Some(pending) = &mut self.pending else { return };
-        // `sent_as` is the number in the request. If a user has switched this rule off, a retry looks like a new command.
+        // `sent_as` is the number in the request. If a user has switched this rule off, a retry looks like a
+        // new command.
         if pending.attempt > 0 && !self.config.rules.has(Rule::RetryKeepsNumber) {
             pending.sent_as = self.next_number;
             self.next_number = self.next_number.saturating_add(1);
@@ -368,11 +376,13 @@ impl Clerk {
         out.set_timer(Timer::Retry, self.config.retry);
     }
 
-    /// Handles the retry timer: sends the request after a pause, or asks another server if the last one did not answer.
+    /// Handles the retry timer: sends the request after a pause, or asks another server if the last one did
+    /// not answer.
     fn handle_retry_timer(&mut self, out: &mut impl Outbox<Self>) {
         match &self.pending {
             None => out.note(Note::TimerOutOfPlace),
-            // `pausing` means that every server was asked in vain, and the client has waited before it asks again.
+            // `pausing` means that every server was asked in vain, and the client has waited before it asks
+            // again.
             Some(pending) if pending.pausing => self.send_request(out),
             Some(pending) if self.config.rules.has(Rule::RetryUntilAnswered) => {
                 self.unresponsive.insert(pending.to);
@@ -387,10 +397,10 @@ impl Clerk {
     /// Asks `leader_hint`, the server that the last one named as the leader, or else the next server in
     /// order.
     ///
-    /// Two cases need care. Servers that have just lost their leader may name each other in circles, so a client pauses
-    /// once it has sent as many requests as there are servers. And a leader that is cut off with a minority cannot
-    /// answer, but its followers still name it. A client that believed them would never reach the majority, so it
-    /// ignores the name of a server that did not answer.
+    /// Two cases need care. Servers that have just lost their leader may name each other in circles, so a
+    /// client pauses once it has sent as many requests as there are servers. And a leader that is cut off
+    /// with a minority cannot answer, but its followers still name it. A client that believed them would
+    /// never reach the majority, so it ignores the name of a server that did not answer.
     fn try_next_server(&mut self, leader_hint: Option<NodeId>, out: &mut impl Outbox<Self>) {
         let Some(pending) = &mut self.pending else { return };
         let servers = &self.config.servers;
@@ -408,8 +418,8 @@ impl Clerk {
         if u64::from(self.requests_in_round) < servers.len() as u64 {
             self.send_request(out);
         } else {
-            // The pause is never zero. In the simulator, servers that answer at once would otherwise keep time from
-            // advancing.
+            // The pause is never zero. In the simulator, servers that answer at once would otherwise keep
+            // time from advancing.
             let pauses = self.config.rules.has(Rule::PauseBetweenRounds);
             let pause = if pauses { self.config.pause } else { Span(1) };
             pending.pausing = true;
@@ -419,8 +429,8 @@ impl Clerk {
         }
     }
 
-    /// Handles a server's reply to the request `number` of `session`: finishes the operation, or asks another server.
-    /// Ignores stale replies.
+    /// Handles a server's reply to the request `number` of `session`: finishes the operation, or asks another
+    /// server. Ignores stale replies.
     fn handle_reply(
         &mut self,
         at: Time,
@@ -441,8 +451,8 @@ impl Clerk {
             return out.note(Note::ReplyOutlived);
         };
         match outcome {
-            // The answer counts even if it comes late or from another server than the last one asked, because the
-            // operation has taken effect.
+            // The answer counts even if it comes late or from another server than the last one asked, because
+            // the operation has taken effect.
             Outcome::Done(reply) => self.finish_operation(at, from, reply, out),
             Outcome::NotLeader { leader } if pending.to == from && !pending.pausing => {
                 self.leader = leader;
@@ -453,7 +463,8 @@ impl Clerk {
         }
     }
 
-    /// Finishes the pending operation with the reply of the server `from`: records it, tells the host, and begins the next one.
+    /// Finishes the pending operation with the reply of the server `from`: records it, tells the host, and
+    /// begins the next one.
     fn finish_operation(&mut self, at: Time, from: NodeId, reply: Reply, out: &mut impl Outbox<Self>) {
         let Some(Pending { number, op, since, attempt, .. }) = self.pending.take() else { return };
         self.leader = Some(from);
@@ -477,7 +488,8 @@ impl Clerk {
         if self.guest.is_none() {
             out.cancel_timer(Timer::Retry);
         }
-        // `asked` marks the lock for which this operation was sent. Only other operations start the load's pause.
+        // `asked` marks the lock for which this operation was sent. Only other operations start the load's
+        // pause.
         if self.locks.iter().any(|lock| lock.asked) {
             self.update_lock(&op, &reply, out);
         } else if let Some(load) = &self.load {
@@ -489,8 +501,8 @@ impl Clerk {
     }
 }
 
-/// Returns the server after `this` in the list; the first server if `this` is the last one or is not in the list. Returns none if the list
-/// is empty.
+/// Returns the server after `this` in the list; the first server if `this` is the last one or is not in the
+/// list. Returns none if the list is empty.
 fn server_after(servers: &[NodeId], this: NodeId) -> Option<NodeId> {
     let after = servers.iter().position(|server| *server == this).map_or(0, |index| index + 1);
     servers.get(after).or(servers.first()).copied()

@@ -1,8 +1,8 @@
 //! A concurrent load: one client node keeps many requests open, as a benchmark does.
 //!
-//! Each request belongs to a *stream*: an ordinary [`Clerk`] with a session of its own, which begins its next operation as soon as it has
-//! an answer. The streams share the node's counter of operations and one timer. An input reaches one stream only, so the cost of a step
-//! hardly depends on their number.
+//! Each request belongs to a *stream*: an ordinary [`Clerk`] with a session of its own, which begins its next
+//! operation as soon as it has an answer. The streams share the node's counter of operations and one timer.
+//! An input reaches one stream only, so the cost of a step hardly depends on their number.
 
 use super::{Clerk, Request, Timer};
 use crate::base::rng::{KeyedRng, Ratio};
@@ -55,7 +55,8 @@ pub(super) struct Streams {
     pub(super) view: Rc<ConcurrentView>,
     /// The streams in the order of their numbers. Stream 1 has index 0.
     all: Vec<Stream>,
-    /// The deadline of each stream that has one, with the stream's index. The node's timer runs for the first.
+    /// The deadline of each stream that has one, with the stream's index. The node's timer runs for the
+    /// first.
     deadlines: Tree<(Time, usize), ()>,
     keys: Rc<Vec<Text>>,
     values: Rc<Vec<Text>>,

@@ -26,12 +26,12 @@ pub struct Returned {
 }
 
 /// The operations of a client that have returned, oldest first. It counts and hashes all of them, and keeps the last
-/// [`History::KEPT`].
+/// [`History::MAX_RECENT`].
 #[derive(Clone, Debug, Default)]
 pub struct History {
     /// The latest operations, newest first. Views share the list, and a new operation copies none of it.
     latest: Option<Rc<Link>>,
-    /// The [`History::KEPT`] operations before those.
+    /// The [`History::MAX_RECENT`] operations before those in `latest`.
     earlier: Option<Rc<Link>>,
     count: u64,
     /// The hash of all operations so far, also of those that are no longer kept.
@@ -47,7 +47,7 @@ struct Link {
 
 impl History {
     /// The number of operations that are kept.
-    pub const KEPT: usize = 50;
+    pub const MAX_RECENT: usize = 50;
 
     /// Records an operation that has returned. Each time that `latest` is full, it replaces `earlier`, so that memory stays bounded.
     pub fn push(&mut self, returned: Returned) {
@@ -55,7 +55,7 @@ impl History {
         hash.word(self.hash_of_all);
         hash.absorb(&returned);
         self.hash_of_all = hash.value();
-        if self.count.is_multiple_of(History::KEPT as u64) {
+        if self.count.is_multiple_of(History::MAX_RECENT as u64) {
             self.earlier = self.latest.take();
         }
         self.count += 1;
@@ -74,9 +74,13 @@ impl History {
 
     /// Returns the operations that are still kept, oldest first.
     pub fn recent(&self) -> impl Iterator<Item = &Returned> {
-        let lists = [&self.latest, &self.earlier].into_iter();
-        let links = lists.flat_map(|first| successors(first.as_deref(), |link| link.before.as_deref()));
-        links.take(History::KEPT).map(|link| &link.returned).collect::<Vec<_>>().into_iter().rev()
+        let mut newest_first = Vec::new();
+        for list in [&self.latest, &self.earlier] {
+            let links = successors(list.as_deref(), |link| link.before.as_deref());
+            let room = History::MAX_RECENT - newest_first.len();
+            newest_first.extend(links.take(room).map(|link| &link.returned));
+        }
+        newest_first.into_iter().rev()
     }
 }
 

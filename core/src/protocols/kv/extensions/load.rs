@@ -86,13 +86,13 @@ impl Mix {
         let letter = ('a'..='z').chain('A'..='Z').nth(position % 52).unwrap_or('a');
         match session.incarnation {
             0 | 1 => format!("{letter}{number}"),
-            life => format!("{letter}{number}'{life}"),
+            incarnation => format!("{letter}{number}'{incarnation}"),
         }
     }
 
     /// Returns this mix without the kinds of operation that `service` does not support.
     #[must_use]
-    pub fn on(self, service: Service) -> Mix {
+    pub fn for_service(self, service: Service) -> Mix {
         match service {
             Service::Sessions => Mix { locks: 0, versions: false, ..self },
             Service::Versions => Mix { cas: 0, deletes: 0, versions: true, ..self },
@@ -107,7 +107,7 @@ fn is_zero(share: &u32) -> bool {
 
 impl Load {
     /// Returns true if the next work of the load is to take a lock or to give it back.
-    pub(in crate::protocols::kv) fn changes_lock(&self) -> bool {
+    pub(in crate::protocols::kv) fn toggles_lock(&self) -> bool {
         KeyedRng::new(self.key).key(self.begun).key(DRAW_LOCK).happens(Ratio::per_mille(self.mix.locks))
     }
 

@@ -11,6 +11,8 @@ use crate::protocols::kv::store::{Op, Reply};
 use crate::protocols::kv::text::Text;
 use serde::Serialize;
 
+pub use crate::compat::protocols::kv_lock::*;
+
 /// A lock that a client has or wants.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Lock {
@@ -19,14 +21,14 @@ pub struct Lock {
     /// True from the request for the lock until the request to give it back.
     pub wanted: bool,
     /// What its client knows of it.
-    pub known: Known,
+    pub known: LockState,
     /// True while the client's pending operation is about the lock.
     pub asked: bool,
 }
 
 /// What a client knows of a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Known {
+pub enum LockState {
     /// Nothing, so the client must read it.
     Nothing,
     /// It was free at this version.
@@ -40,17 +42,17 @@ pub enum Known {
 impl Lock {
     /// Creates the record of a lock that the client wants and has not read yet.
     pub(in crate::protocols::kv) fn new(key: Text) -> Lock {
-        Lock { key, wanted: true, known: Known::Nothing, asked: false }
+        Lock { key, wanted: true, known: LockState::Nothing, asked: false }
     }
 
     /// Returns true if the client may rely on the lock.
     pub fn is_held(&self) -> bool {
-        self.wanted && matches!(self.known, Known::Own(_))
+        self.wanted && matches!(self.known, LockState::Own(_))
     }
 
     /// Returns true if the client can forget this record: it neither has the lock, nor wants it, nor is about to take it.
     pub(in crate::protocols::kv) fn can_be_forgotten(&self) -> bool {
-        !self.wanted && !self.asked && matches!(self.known, Known::Free(_) | Known::Taken)
+        !self.wanted && !self.asked && matches!(self.known, LockState::Free(_) | LockState::Taken)
     }
 
     /// Returns the next operation that takes or releases the lock for the session named `me`; none if it is done or must wait.
@@ -58,9 +60,9 @@ impl Lock {
         // The put that replaces this version of the lock's key by `value`.
         let put = |value: Text, version| Some(Op::PutAt { key: self.key.clone(), value, version });
         match (self.wanted, self.known) {
-            (_, Known::Nothing) => Some(Op::Get { key: self.key.clone() }),
-            (true, Known::Free(version)) => put(me.clone(), version),
-            (false, Known::Own(version)) => put(Text::default(), version),
+            (_, LockState::Nothing) => Some(Op::Get { key: self.key.clone() }),
+            (true, LockState::Free(version)) => put(me.clone(), version),
+            (false, LockState::Own(version)) => put(Text::default(), version),
             _ => None,
         }
     }
@@ -70,13 +72,13 @@ impl Lock {
         self.asked = false;
         // What the client knows if the lock's key has the value `holder` at this version.
         let known_from = |holder: &Text, version| match holder {
-            holder if holder == me => Known::Own(version),
-            holder if holder.is_empty() => Known::Free(version),
-            _ => Known::Taken,
+            holder if holder == me => LockState::Own(version),
+            holder if holder.is_empty() => LockState::Free(version),
+            _ => LockState::Taken,
         };
         self.known = match (op, reply) {
             // A key that was never written has version 0, and each successful put adds one.
-            (Op::Get { .. }, Reply::Value(None)) => Known::Free(0),
+            (Op::Get { .. }, Reply::Value(None)) => LockState::Free(0),
             (Op::Get { .. }, Reply::Versioned(holder, version)) => known_from(holder, *version),
             (Op::PutAt { value, version, .. }, Reply::Done) => known_from(value, version.saturating_add(1)),
             // A user can switch this rule off to see what breaks: the client then takes “maybe” for success.
@@ -84,7 +86,7 @@ impl Lock {
                 known_from(value, version.saturating_add(1))
             }
             // The put was refused or its result is unclear, so the client must read the lock again.
-            _ => Known::Nothing,
+            _ => LockState::Nothing,
         };
     }
 }

@@ -1,4 +1,5 @@
-//! What the service has beyond labs 3A and 3B. The parts that need the client's private state are in `clerk/`.
+//! What the service has beyond labs 3A and 3B. The parts that need the client's private state are in
+//! `clerk/`.
 
 pub mod lock;
 pub mod load;

@@ -1,11 +1,11 @@
 //! Passes each output of Raft to its handler. `dispatch_nop.rs` is the twin for a build without the switch.
 
-use super::{Executor, Server};
+use super::{Applier, Server};
 use crate::node::Outbox;
 use crate::protocols::kv::session::Command;
 use crate::protocols::raft::Output;
 
-impl Executor {
+impl Applier {
     #[inline]
     pub(super) fn dispatch_output(&mut self, output: Output<Command>, out: &mut impl Outbox<Server>) {
         match output {

@@ -1,11 +1,11 @@
 //! Passes each output of Raft to its handler. This twin of `dispatch.rs` lacks the no-op entry.
 
-use super::{Executor, Server};
+use super::{Applier, Server};
 use crate::node::Outbox;
 use crate::protocols::kv::session::Command;
 use crate::protocols::raft::Output;
 
-impl Executor {
+impl Applier {
     #[inline]
     pub(super) fn dispatch_output(&mut self, output: Output<Command>, out: &mut impl Outbox<Server>) {
         match output {

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::node::NodeId;
-use crate::protocols::kv::store::VALUE_LIMIT;
+use crate::protocols::kv::store::MAX_VALUE_BYTES;
 
 /// A history that a test writes, one step for each event.
 #[derive(Default)]
@@ -104,7 +104,7 @@ fn a_put_that_is_too_long_says_nothing_about_the_value() {
     let mut history = History::default();
     history.run(1, put("1"), Reply::Done);
     history.keep_busy(1, KEPT);
-    history.run(0, put(&"v".repeat(VALUE_LIMIT as usize + 1)), Reply::TooLong);
+    history.run(0, put(&"v".repeat(MAX_VALUE_BYTES as usize + 1)), Reply::TooLong);
     history.read_appends_in_other_order("1");
     assert!(history.is_unknown());
 }

@@ -1,4 +1,5 @@
-//! Tests of the requests of streams in a server's table of waiting requests, alone and beside those of clients.
+//! Tests of the requests of streams in a server's table of waiting requests, alone and beside those of
+//! clients.
 
 use super::{STREAM_1, STREAM_2};
 use crate::node::Node;

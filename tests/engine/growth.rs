@@ -1,4 +1,5 @@
-//! The settings that exist only under `--cfg splitbrain_unstable`: the no-op entry, and fingerprints without the texts of errors.
+//! The settings that exist only under `--cfg splitbrain_unstable`: the no-op entry, and fingerprints without
+//! the texts of errors. Also literals of the structs that have grown under that switch.
 
 use splitbrain::addons::workshop::scripted::interpreter::{Answer, Task};
 use splitbrain::addons::workshop::scripted::{Interpreter, Protocol, ProtocolError, Runtime};
@@ -8,6 +9,7 @@ use splitbrain::cluster::member::View;
 use splitbrain::cluster::roster::{leader, server};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::{ClerkView, Session};
 use splitbrain::protocols::mapreduce::script::{self, Failure, FailureKind};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, Program};
 use splitbrain::sim::Fault;
@@ -45,6 +47,31 @@ fn all_properties_hold_with_no_ops_under_random_faults() {
             assert_eq!(Run::new(plan).to_the_end().violations, [], "seed {seed}");
         }
     }
+}
+
+#[test]
+fn a_session_can_be_the_base_of_a_literal_and_its_hidden_field_leaves_no_trace() {
+    let first = Session::new(NodeId(5), 1);
+    let second = Session { incarnation: 2, ..first };
+    assert_eq!(second.to_string(), "n5'2");
+    assert!(first < Session { stream: 1, ..first } && Session { stream: 1, ..first } < second);
+
+    let json = r#"{"client":5,"incarnation":2}"#;
+    assert_eq!(serde_json::to_string(&second).unwrap(), json);
+    assert_eq!(serde_json::from_str::<Session>(json).unwrap(), second);
+    assert!(format!("{second:?}").ends_with("incarnation: 2, stream: 0 }"));
+    assert_eq!(size_of::<Session>(), 16);
+}
+
+#[test]
+fn the_view_of_a_client_can_be_the_base_of_a_literal() {
+    let run = Timeline::<Watch>::open(Config { servers: 1, ..Config::default() }).unwrap();
+    let Some(View::Client(view)) = run.world().view(NodeId(1)) else {
+        panic!("the client follows the server")
+    };
+    let changed = ClerkView { queued: 3, ..ClerkView::clone(view) };
+    assert_eq!((changed.session, changed.queued), (view.session, 3));
+    assert!(!serde_json::to_string(&changed).unwrap().contains("non_exhaustive"));
 }
 
 /// An interpreter in which every handler and every map fails, with this text and line.

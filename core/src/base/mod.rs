@@ -11,6 +11,7 @@ pub mod json;
 pub mod tagged;
 pub mod rules;
 pub mod notes;
+#[cfg_attr(not(splitbrain_unstable), path = "unstable_nop.rs")]
 pub(crate) mod unstable;
 
 pub use crate::compat::base::*;

@@ -24,6 +24,12 @@ fn released(folder: &str, extension: &str) -> Vec<(String, PathBuf)> {
     found
 }
 
+/// Returns true if an error names the switch so early that a terminal shows it in the first line.
+fn begins_with_the_remedy(error: &str) -> bool {
+    let first_line: String = error.chars().take_while(|&letter| letter != '\n').take(110).collect();
+    first_line.contains("--cfg splitbrain_unstable")
+}
+
 #[test]
 fn the_programs_of_releases_run() {
     for (commit, source) in released("programs", "rs") {
@@ -52,7 +58,7 @@ fn the_saved_runs_of_releases_end_where_they_ended() {
         let saved = SavedRun::<Watch>::from_json(recorded["script"].as_str().unwrap());
         if recorded["needsSwitch"] == true {
             let error = saved.err().unwrap_or_else(|| panic!("{file:?} opens without its newer setting"));
-            assert!(error.to_string().contains("--cfg splitbrain_unstable"), "{file:?}: {error}");
+            assert!(begins_with_the_remedy(&error.to_string()), "{file:?}: {error}");
             continue;
         }
         let saved = saved.unwrap_or_else(|error| panic!("{file:?}: {error}"));
@@ -76,8 +82,20 @@ fn a_newer_setting_is_refused_with_the_remedy() {
     let run = Timeline::<Watch>::open(Config::default()).unwrap().saved_run().to_json().unwrap();
     let newer = run.replacen(r#""config":{"#, r#""config":{"noOp":true,"#, 1);
     let of_run = SavedRun::<Watch>::from_json(&newer).err().unwrap().to_string();
-    let of_story = Scenario::parse("title Newer\nno-op on\nwait 1 s\n").err().unwrap().to_string();
-    for (error, setting) in [(of_run, "noOp"), (of_story, "no-op")] {
-        assert!(error.contains(setting) && error.contains("--cfg splitbrain_unstable"), "{error}");
+    assert!(of_run.contains("noOp") && begins_with_the_remedy(&of_run), "{of_run}");
+}
+
+#[test]
+fn a_newer_line_of_a_story_is_refused_with_the_remedy() {
+    let lines = [
+        ("no-op on", "no-op"),
+        ("wait 1 s\nconcurrent C1 10 puts", "concurrent"),
+        ("expect a reduce has fetched", "a reduce has fetched"),
+        ("workers 1\nsubmit pagerank into 2", "pagerank"),
+        (r#"act {"do":"concurrent","client":5,"requests":10}"#, "concurrent"),
+    ];
+    for (line, name) in lines {
+        let error = Scenario::parse(&format!("title Newer\n{line}\nwait 1 s\n")).err().unwrap().to_string();
+        assert!(error.contains(name) && begins_with_the_remedy(&error), "{error}");
     }
 }

@@ -11,6 +11,7 @@ use crate::addons::workshop::scripted::client::name_once;
 use crate::base::json;
 use crate::base::tagged::Tagged as _;
 use crate::base::time::Span;
+use crate::base::unstable::with_remedy;
 use crate::cluster::act::{Act, clock_request};
 use crate::cluster::rules::AnyRule;
 use crate::node::NodeId;
@@ -297,7 +298,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     Syntax::new(
         r#"act {"do":"fire","node":0,"timer":"election"}"#,
         "any action, as JSON from a saved run",
-        |rest, _| Ok(Statement::Plain(json::read(rest).map_err(|error| error.to_string())?)),
+        |rest, _| Ok(Statement::Plain(json::read(rest).map_err(|error| with_remedy(error.to_string()))?)),
     ),
     Syntax::new("reseed 8", "random numbers use this seed from here on", |rest, _| {
         Ok(Statement::Plain(Fault::Reseed { seed: number(rest)? }.into()))

@@ -1,0 +1,13 @@
+//! The twin of `unstable.rs` for a build without the switch `--cfg splitbrain_unstable`.
+
+use alloc::format;
+use alloc::string::String;
+
+const REMEDY: &str =
+    "if this uses a newer setting, action or line, build with RUSTFLAGS=\"--cfg splitbrain_unstable\"";
+
+/// Adds the remedy to an error about a name that this build does not know, and that may just be a newer one.
+/// The remedy goes first, because the error can end in a list of all known names.
+pub(crate) fn with_remedy(why: String) -> String {
+    format!("{REMEDY}: {why}")
+}

@@ -6,10 +6,16 @@ const TICK_MS = 1;
 const DAY_MS = 86_400_000;
 const CLOCK_REALTIME = 0;
 
-/** `onDate` is called when the process asks for the date. */
+/** Returns the imports for time and random bytes. `onDate` is called when the process asks for the date. */
 export function clockCalls(memory: WebAssembly.Memory, onDate: () => void): object {
-  let [now, random] = [Date.parse(START), 1];
-  const read = () => (now += TICK_MS);
+  let now = Date.parse(START);
+  /** The state of a linear congruential generator. */
+  let random = 1;
+
+  const read = () => {
+    now += TICK_MS;
+    return now;
+  };
   const view = () => new DataView(memory.buffer);
   /** The integers of C's `struct tm`. */
   const fields = (tm: number) => new Int32Array(memory.buffer, tm, 10);
@@ -17,17 +23,25 @@ export function clockCalls(memory: WebAssembly.Memory, onDate: () => void): obje
   function toFields(seconds: bigint, tm: number): void {
     const date = new Date(Number(seconds) * 1000);
     const year = date.getUTCFullYear();
-    const day = Math.floor((date.getTime() - new Date(0).setUTCFullYear(year)) / DAY_MS);
+    const startOfYear = new Date(0).setUTCFullYear(year);
+    const dayOfYear = Math.floor((date.getTime() - startOfYear) / DAY_MS);
+
     const time = [date.getUTCSeconds(), date.getUTCMinutes(), date.getUTCHours()];
-    fields(tm).set([...time, date.getUTCDate(), date.getUTCMonth(), year - 1900, date.getUTCDay(), day, 0, 0]);
+    const day = [date.getUTCDate(), date.getUTCMonth(), year - 1900, date.getUTCDay(), dayOfYear];
+    // The last two fields say that there is no daylight saving time, and no offset from UTC.
+    fields(tm).set([...time, ...day, 0, 0]);
   }
 
   function toSeconds(tm: number): bigint {
     const [second, minute, hour = 0, day, month, year = 0] = fields(tm);
-    const ms = new Date(new Date(0).setUTCFullYear(year + 1900, month, day)).setUTCHours(hour, minute, second);
+    const startOfDay = new Date(0).setUTCFullYear(year + 1900, month, day);
+    const ms = new Date(startOfDay).setUTCHours(hour, minute, second);
     if (Number.isNaN(ms)) return -1n;
-    toFields(BigInt(ms / 1000), tm);
-    return BigInt(ms / 1000);
+
+    // C's `mktime` also brings the fields into their ranges.
+    const seconds = BigInt(ms / 1000);
+    toFields(seconds, tm);
+    return seconds;
   }
 
   return {

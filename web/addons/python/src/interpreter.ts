@@ -14,70 +14,111 @@ type Interpreter = (request: string) => string;
 
 export interface Python {
   readonly run: Interpreter;
-  /** Returns the job's inputs, with the splits of each file joined again if they would change what the mapper prints. */
+  /**
+   * Returns the job's inputs, with the splits of each file joined again if they would change what the mapper prints.
+   */
   checkSplits(job: JobInput): CheckedSplits;
 }
 
 interface Request {
   readonly module: Module;
-  readonly call:
-    | "check"
-    | Partial<Record<"map" | "combine" | "reduce", { records?: Pair[]; groups?: Group[]; skipping?: boolean }>>;
+  readonly call: "check" | Partial<Record<"map" | "combine" | "reduce", Arguments>>;
+  /** Whether the answer should have what the program has printed. */
   readonly console?: boolean;
 }
 
-/** Takes `pyodide.asm.wasm` and `python_stdlib.zip`. */
+interface Arguments {
+  readonly records?: Pair[];
+  readonly groups?: Group[];
+  readonly skipping?: boolean;
+}
+
+/** A request's call. A check has no name. */
+interface Call extends Required<Arguments> {
+  readonly name: string | undefined;
+}
+
+/** Starts the interpreter from `pyodide.asm.wasm` and `python_stdlib.zip`. */
 export async function startPython(wasm: BufferSource, stdlib: Uint8Array): Promise<Python> {
   const machine = await startMachine(wasm, stdlib);
+
+  // The calls of a job all have the same program, so the last one is kept.
   let last: { key: string; program: Program } | undefined;
   const programOf = (module: Module) => {
     const key = JSON.stringify([module.code, module.files ?? {}, module.params ?? {}]);
     if (key !== last?.key) last = { key, program: loadProgram(machine, module) };
     return last.program;
   };
+
   return {
     run(json) {
       const request: Request = JSON.parse(json);
       return JSON.stringify(answer(programOf(request.module), request));
     },
-    checkSplits: ({ app, inputs }) =>
-      typeof app === "object" && "module" in app ? checkSplits(programOf(app.module), inputs) : { inputs, notes: [] },
+    checkSplits({ app, inputs }) {
+      if (typeof app === "object" && "module" in app) return checkSplits(programOf(app.module), inputs);
+      return { inputs, notes: [] };
+    },
   };
 }
 
-/** Sends each request to the interpreter of its program. A request can have many megabytes, so only its beginning is parsed. */
-export const withPython =
-  (javaScript: Interpreter, python: Pick<Python, "run">): Interpreter =>
-  (request) => {
-    const end = request.indexOf('","module":{');
-    return (end > 0 && isPython(JSON.parse(`${request.slice(0, end)}"}`).code) ? python.run : javaScript)(request);
+/** Returns an interpreter that sends each request to the interpreter of its program. */
+export function withPython(javaScript: Interpreter, python: Pick<Python, "run">): Interpreter {
+  return (request) => {
+    const interpreter = isForPython(request) ? python.run : javaScript;
+    return interpreter(request);
   };
+}
 
-function answer(program: Program, { module: { position = {} }, call, console }: Request): object {
-  const { step = 0, isDone } = position;
-  const { checked, steps } = program;
-  const [name, { records = [], groups = [], skipping = false } = {}] =
-    call === "check" ? [] : (Object.entries(call)[0] ?? []);
-  const outcome: Outcome =
-    !name || checked.failure
-      ? { ...checked, failure: checked.failure && { ...checked.failure, record: undefined } }
-      : name === "map"
-        ? attempt(records, skipping, (kept) => map(program, step, kept))
-        : attempt(groups, skipping, (kept) => (name === "combine" ? combine : reduce)(program, step, kept));
+/**
+ * A request can have many megabytes, so only its beginning is parsed. The engine writes `code` there, before `module`.
+ */
+function isForPython(request: string): boolean {
+  const endOfCode = request.indexOf('","module":{');
+  if (endOfCode <= 0) return false;
+  const { code } = JSON.parse(`${request.slice(0, endOfCode)}"}`);
+  return isPython(code);
+}
+
+function answer(program: Program, request: Request): object {
+  const { step = 0, isDone } = request.module.position ?? {};
+  const call = callIn(request);
+  const isCheck = !call.name;
+
+  const outcome = outcomeOf(program, step, call);
   const { pairs = [], texts = [], skipped = [], emitted, notes } = outcome;
-  const { counters, printed, failure } = readStderr(outcome.stderr, records.length + groups.length);
+  const { counters, printed, failure } = readStderr(outcome.stderr, call.records.length + call.groups.length);
   const failed = outcome.failure ?? failure;
-  const combines = !name && steps[step]?.roles.includes("combiner") === true;
+
+  const { steps } = program;
+  const combines = isCheck && steps[step]?.roles.includes("combiner") === true;
   const chain = {
     steps: steps.map(({ name }) => ({ name, rounds: 1 })),
     next: isDone && steps[step + 1] ? { step: step + 1 } : null,
   };
+
+  // With the fields in this order, the engine reads the pairs faster.
+  const ok = { combine: combines, partition: false, pairs, texts, numbers: [], skipped, counters };
   return {
-    // With the fields in this order, the engine reads the pairs faster.
-    ...(failed
-      ? { failed }
-      : { ok: { combine: combines, partition: false, pairs, texts, numbers: [], skipped, counters } }),
-    details: { ...(name ? { emitted } : chain), notes },
-    ...(console && { printed }),
+    ...(failed ? { failed } : { ok }),
+    details: isCheck ? { ...chain, notes } : { emitted, notes },
+    ...(request.console && { printed }),
   };
+}
+
+function callIn({ call }: Request): Call {
+  const [name, given] = call === "check" ? [] : (Object.entries(call)[0] ?? []);
+  const { records = [], groups = [], skipping = false } = given ?? {};
+  return { name, records, groups, skipping };
+}
+
+function outcomeOf(program: Program, step: number, { name, records, groups, skipping }: Call): Outcome {
+  const { checked } = program;
+  // A program that fails its check fails every call in the same way, and no record is to blame.
+  if (checked.failure) return { ...checked, failure: { ...checked.failure, record: undefined } };
+  if (!name) return checked;
+
+  if (name === "map") return attempt(records, skipping, (kept) => map(program, step, kept));
+  const runOnGroups = name === "combine" ? combine : reduce;
+  return attempt(groups, skipping, (kept) => runOnGroups(program, step, kept));
 }

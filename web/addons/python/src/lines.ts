@@ -1,7 +1,8 @@
 // Converts between the engine's pairs and groups, and the lines of Hadoop Streaming.
 //
-// A key is a line up to its first tab, and a value is the rest. A line without a tab has an empty value. Where that would not give back the
-// line, or where a combiner writes anything but one line for its key, the value is a line break followed by the whole lines.
+// A key is a line up to its first tab, and a value is the rest. A line without a tab has an empty value. Where that
+// would not give back the line, or where a combiner writes anything but one line for its key, the value is a line break
+// followed by the whole lines.
 
 import type { Lines } from "./process.js";
 
@@ -15,13 +16,20 @@ export interface Block {
   readonly group: number;
 }
 
+/** A line of output with the index of the group that it came from, or -1. */
+export type OutputLine = [line: string, group: number];
+
 export const textOf = (lines: readonly string[]): string => (lines.length > 0 ? `${lines.join("\n")}\n` : "");
 
 export function pairOf(line: string): Pair {
   const tab = line.indexOf("\t");
-  return tab < 0 ? [line, ""] : [line.slice(0, tab), line.slice(tab + 1) || `\n${line}\n`];
+  if (tab < 0) return [line, ""];
+  // An empty value would lose the tab, so a line that ends with its first tab is kept whole.
+  const value = line.slice(tab + 1) || `\n${line}\n`;
+  return [line.slice(0, tab), value];
 }
 
+/** Returns the value that stands for the lines that a combiner has written for a key. */
 export function valueFor(key: string, lines: readonly string[]): string {
   const [ownKey, value] = pairOf(lines[0] ?? "");
   return lines.length === 1 && ownKey === key ? value : `\n${textOf(lines)}`;
@@ -38,51 +46,74 @@ function byBytes(a: string, b: string): number {
 /** Returns the input of a combiner or a reducer, sorted by key. */
 export function blocksOf(groups: readonly Group[], sortsValues: boolean): Block[] {
   const blocks = new Map<string, Block>();
-  groups.forEach(([key, values], group) => {
-    const linesOf = (key: string) => {
-      const block = blocks.get(key) ?? { key, lines: [], group };
-      blocks.set(key, block);
-      return block.lines;
-    };
-    const lines = linesOf(key);
-    for (const value of values)
-      if (value[0] !== "\n") lines.push(value === "" ? key : `${key}\t${value}`);
-      else for (const line of value.split("\n").slice(1, -1)) linesOf(pairOf(line)[0]).push(line);
-  });
-  if (sortsValues) for (const { lines } of blocks.values()) lines.sort(byBytes);
-  return [...blocks.values()]
-    .filter(({ lines }) => lines.length > 0)
-    .sort((a, b) => byBytes(a.lines[0] ?? "", b.lines[0] ?? ""));
+  const linesOf = (key: string, group: number) => {
+    const block = blocks.get(key) ?? { key, lines: [], group };
+    blocks.set(key, block);
+    return block.lines;
+  };
+
+  for (const [group, [key, values]] of groups.entries()) {
+    const lines = linesOf(key, group);
+    for (const value of values) {
+      if (value[0] !== "\n") {
+        lines.push(value === "" ? key : `${key}\t${value}`);
+        continue;
+      }
+      // The value holds whole lines, each with a key of its own.
+      for (const line of value.split("\n").slice(1, -1)) {
+        const [ownKey] = pairOf(line);
+        linesOf(ownKey, group).push(line);
+      }
+    }
+  }
+
+  const filled = [...blocks.values()].filter(({ lines }) => lines.length > 0);
+  if (sortsValues) for (const { lines } of filled) lines.sort(byBytes);
+  return filled.sort((a, b) => byBytes(a.lines[0] ?? "", b.lines[0] ?? ""));
 }
 
-/** A block is two pieces of input: its first line, and the others. */
+/** Returns two pieces of input for each block: its first line, and the others. */
 export const piecesOf = (blocks: readonly Block[]): string[] =>
   blocks.flatMap(({ lines }) => [textOf(lines.slice(0, 1)), textOf(lines.slice(1))]);
 
+/** Returns the index of the block to which a piece belongs. */
 export const blockAt = (piece: number): number => piece >> 1;
 
+/** Returns true if a piece is the first line of its block. */
+export const isFirstLine = (piece: number): boolean => piece % 2 === 0;
+
 /**
- * Returns each line of output with the group that it came from, or -1. mrjob says which group it works on. A script does not, and it usually
- * prints the result of a key when it reads the first line of the next.
+ * Returns each line of output with the group that it came from, or -1. mrjob says which group it works on. A script
+ * does not, and it usually prints the result of a key when it reads the first line of the next.
  */
-export function withGroups(
-  output: readonly Lines[],
-  blocks: readonly Block[],
-  isMrjob: boolean,
-): [line: string, group: number][] {
+export function withGroups(output: readonly Lines[], blocks: readonly Block[], isMrjob: boolean): OutputLine[] {
   const indexes = new Map(blocks.map(({ key }, index) => [key, index]));
-  const meanwhile = output.filter(({ piece }) => blocks[blockAt(piece)]);
-  const isBehind =
-    !isMrjob &&
-    (meanwhile.length > 0 || blocks.length === 1) &&
-    meanwhile.every(({ piece }) => piece > 0 && piece % 2 === 0);
-  return output.flatMap(({ piece, lines }) => {
-    const read = blockAt(piece);
-    return lines.map((line): [string, number] => {
-      const named = indexes.get(pairOf(line)[0]);
-      const isNamed =
-        named !== undefined && (read === blocks.length || (!isMrjob && (named === read || named === read - 1)));
-      return [line, blocks[isNamed ? named : Math.max(0, read - Number(isBehind))]?.group ?? -1];
-    });
-  });
+  const isBehind = !isMrjob && printsOneKeyBehind(output, blocks);
+
+  /** Returns the index of the block that a line came from, if it was printed while the block `read` was the input. */
+  function sourceOf(line: string, read: number): number {
+    const [key] = pairOf(line);
+    const named = indexes.get(key);
+    // A line that begins with a key belongs to that key, if the program may still have been working on it.
+    const isAtEnd = read === blocks.length;
+    const isRecent = !isMrjob && (named === read || named === read - 1);
+    if (named !== undefined && (isAtEnd || isRecent)) return named;
+    return Math.max(0, isBehind ? read - 1 : read);
+  }
+
+  const traced: OutputLine[] = [];
+  for (const { piece, lines } of output) {
+    for (const line of lines) {
+      const source = blocks[sourceOf(line, blockAt(piece))];
+      traced.push([line, source?.group ?? -1]);
+    }
+  }
+  return traced;
+}
+
+/** Returns true if a script, while it reads its input, prints only at the first line of a later key. */
+function printsOneKeyBehind(output: readonly Lines[], blocks: readonly Block[]): boolean {
+  const whileReading = output.filter(({ piece }) => blocks[blockAt(piece)]);
+  if (whileReading.length === 0) return blocks.length === 1;
+  return whileReading.every(({ piece }) => piece > 0 && isFirstLine(piece));
 }

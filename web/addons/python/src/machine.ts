@@ -1,4 +1,5 @@
-// Runs Pyodide's build of CPython without Pyodide's JavaScript. The module can do only what its imports do, and it gets none that leads outside.
+// Runs Pyodide's build of CPython without Pyodide's JavaScript. The module can do only what its imports do, and it gets
+// none that leads outside.
 
 import { clockCalls } from "./clock.js";
 import { type FileSystem, fileCalls, MemoryFile } from "./files.js";
@@ -17,7 +18,9 @@ const ENVIRONMENT = {
 };
 
 export const MAX_MEMORY_MIB = 512;
-/** The interpreter checks for signals after so many calls and backward jumps. Functions such as `str` check each time. */
+/**
+ * The interpreter checks for signals after this many calls and backward jumps. Functions such as `str` check each time.
+ */
 const STEPS_PER_CHECK = 50;
 const PAGE_BYTES = 1 << 16;
 const GROWTH_BYTES = 16 << 20;
@@ -52,24 +55,45 @@ export class Exit extends Error {
   }
 }
 
-/** Its message is the name of an import that the module does not get. */
+/** A process has called an import that the module does not get. The message is the import's name. */
 export class Unsupported extends Error {}
 
 /**
- * Runs `code` in a fresh process that has imported `modules`. Throws `Exit`, `Unsupported`, a trap, or what `system` throws; none of them affects
- * the next process.
+ * Runs `code` in a fresh process that has imported `modules`. Throws `Exit`, `Unsupported`, a trap, or what `system`
+ * throws; none of them affects the next process.
  */
 export type Machine = (modules: readonly string[], code: string, system: System) => void;
 
+/** Returns the files that every process has, by their paths: our own modules and the standard library. */
+function libraryOf(stdlib: Uint8Array): Map<string, Uint8Array> {
+  const library = new Map<string, Uint8Array>();
+  for (const [path, text] of Object.entries(OWN_MODULES)) library.set(path.slice(1), new TextEncoder().encode(text));
+  return library.set("/lib/python314.zip", stdlib);
+}
+
+/** Returns all imports of a module. A function that is not among the `fixed` ones is made by `forward`. */
+function importsFor(
+  module: WebAssembly.Module,
+  fixed: WebAssembly.ModuleImports,
+  forward: (name: string) => Import,
+): WebAssembly.Imports {
+  const imports: WebAssembly.Imports = {};
+  for (const { module: from, name, kind } of WebAssembly.Module.imports(module)) {
+    imports[from] ??= { ...fixed };
+    imports[from][name] ??= kind === "global" ? new WebAssembly.Global({ value: "i32", mutable: true }) : forward(name);
+  }
+  return imports;
+}
+
 export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Promise<Machine> {
-  const library = Object.entries(OWN_MODULES).map(([path, text]): [string, Uint8Array] => [
-    path.slice(1),
-    new TextEncoder().encode(text),
-  ]);
-  library.push(["/lib/python314.zip", stdlib]);
+  const library = libraryOf(stdlib);
+  /** The system of the running process. */
   let system: System;
+  /** The imports that belong to the running process. */
   let calls: Record<string, Import> = {};
+  /** A cache of the module's table of functions. */
   const functions: Import[] = [];
+
   const exit = (status: number) => {
     throw new Exit(status);
   };
@@ -79,10 +103,16 @@ export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Prom
       functions[index] ??= python.__indirect_function_table.get(index) as Import;
       return functions[index](a, b, c);
     },
-    _Py_CheckEmscriptenSignals_Helper: () => system.tick(countdown() === STEPS_PER_CHECK ? STEPS_PER_CHECK : 1),
+    _Py_CheckEmscriptenSignals_Helper() {
+      // A countdown that has just started again means that a whole interval has passed. Any other check is one step.
+      const steps = countdown() === STEPS_PER_CHECK ? STEPS_PER_CHECK : 1;
+      return system.tick(steps);
+    },
     emscripten_resize_heap(wanted: number) {
       const size = Math.ceil((wanted >>> 0) / GROWTH_BYTES) * GROWTH_BYTES;
-      return size <= MAX_MEMORY_MIB << 20 && memory.grow((size - memory.buffer.byteLength) / PAGE_BYTES) > 0;
+      if (size > MAX_MEMORY_MIB << 20) return false;
+      const pages = (size - memory.buffer.byteLength) / PAGE_BYTES;
+      return memory.grow(pages) > 0;
     },
     // With this error the C library starts without variables.
     environ_sizes_get: () => 1,
@@ -90,7 +120,7 @@ export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Prom
     __hiwire_deduplicate_new: () => 0,
     _try_fcntl64: () => 0,
     _emscripten_get_progname: () => 0,
-    // So does `import selectors`.
+    // `import selectors` calls these, and needs no answer either.
     _maybe_poll_async: () => null,
     __syscall_poll: () => 0,
     _Py_emscripten_runtime: () => 0,
@@ -99,18 +129,20 @@ export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Prom
     proc_exit: exit,
   };
 
-  const module = await WebAssembly.compile(wasm);
-  const imports: WebAssembly.Imports = {};
-  for (const { module: from, name, kind } of WebAssembly.Module.imports(module)) {
-    const forward: Import = (...values) => {
+  function forward(name: string): Import {
+    return (...values) => {
       if (!calls[name]) throw new Unsupported(name);
       return calls[name](...values);
     };
-    imports[from] ??= { ...fixed };
-    imports[from][name] ??= kind === "global" ? new WebAssembly.Global({ value: "i32", mutable: true }) : forward;
   }
-  const python = (await WebAssembly.instantiate(module, imports)).exports as unknown as Exports;
+
+  const module = await WebAssembly.compile(wasm);
+  const instance = await WebAssembly.instantiate(module, importsFor(module, fixed, forward));
+  const python = instance.exports as unknown as Exports;
   const { memory, __stack_pointer: stackPointer } = python;
+  const emptyStack = stackPointer.value;
+  functions.length = python.__indirect_function_table.length;
+
   let words = new Int32Array();
   const countdownAt = python._Py_emscripten_signal_clock.value / 4;
   const countdown = () => {
@@ -118,9 +150,8 @@ export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Prom
     if (words.length === 0) words = new Int32Array(memory.buffer);
     return words[countdownAt];
   };
-  const emptyStack = stackPointer.value;
-  functions.length = python.__indirect_function_table.length;
 
+  /** Connects the imports to the system of a new process. */
   function attach(next: System): void {
     system = next;
     for (const [path, bytes] of library) system.files.set(path, new MemoryFile(bytes));
@@ -134,7 +165,10 @@ export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Prom
     return at;
   }
 
-  /** Runs our own code, and returns a snapshot of the memory, which is the whole state of the interpreter. */
+  /**
+   * Calls `before`, runs our own code, and returns a snapshot of the memory, which is the whole state of the
+   * interpreter.
+   */
   function prepare(code: string, before: () => void): Uint8Array {
     const errors = new MemoryFile();
     attach({
@@ -145,6 +179,7 @@ export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Prom
       onDate() {},
       tick: () => 0,
     });
+
     before();
     if (python.PyRun_SimpleString(cString(code)) !== 0) throw new Error(new TextDecoder().decode(errors.bytes));
     return new Uint8Array(memory.buffer).slice(0, python.sbrk(0));
@@ -152,7 +187,10 @@ export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Prom
 
   function restore(snapshot: Uint8Array): void {
     stackPointer.value = emptyStack;
-    new Uint8Array(memory.buffer).fill(0, snapshot.length, python.sbrk(0)).set(snapshot);
+    const bytes = new Uint8Array(memory.buffer);
+    // The last process may have used memory beyond the snapshot.
+    bytes.fill(0, snapshot.length, python.sbrk(0));
+    bytes.set(snapshot);
   }
 
   const started = prepare("import _splitbrain", () => {
@@ -166,8 +204,11 @@ export async function startMachine(wasm: BufferSource, stdlib: Uint8Array): Prom
 
   return (modules, code, system) => {
     const names = JSON.stringify(modules);
-    if (names !== imported.names)
-      imported = { names, snapshot: prepare(`_splitbrain.preload(${names})`, () => restore(started)) };
+    if (names !== imported.names) {
+      const snapshot = prepare(`_splitbrain.preload(${names})`, () => restore(started));
+      imported = { names, snapshot };
+    }
+
     restore(imported.snapshot);
     attach(system);
     if (python.PyRun_SimpleString(cString(code)) !== 0) exit(1);

@@ -1,11 +1,12 @@
-// Runs one script as a process with limits, and records which part of its input it had read when it wrote each part of its output.
+// Runs one script as a process with limits, and records which part of its input it had read when it wrote each part of
+// its output.
 
 import { importsOf, type Role, type Script } from "@splitbrain/shared/jobs/scripts.js";
 import { START } from "./clock.js";
 import { FOLDER, MemoryFile, resolve } from "./files.js";
 import { Exit, MAX_MEMORY_MIB, type Machine, type System, Unsupported } from "./machine.js";
 
-/** As in core/src/protocols/mapreduce/programs/script.rs. */
+/** Why a process has failed, as in core/src/protocols/mapreduce/programs/script.rs. */
 export interface Failure {
   readonly kind: "program" | "thrown" | "wrong" | "fuel" | "output" | "memory" | "stack";
   readonly message: string;
@@ -35,10 +36,10 @@ export interface Lines {
 export interface Result {
   readonly stdout: readonly Lines[];
   readonly stderr: readonly Lines[];
-  /** Its `record` is the piece at which the process ended. */
+  /** Why the process has failed. Its `record` is the piece at which the process ended. */
   readonly failure?: Failure | undefined;
   readonly notes: readonly string[];
-  /** Of an mrjob job that was checked. */
+  /** The steps that an mrjob job reports when it is checked. */
   readonly steps?: readonly Step[] | undefined;
 }
 
@@ -48,20 +49,29 @@ export interface Step {
   readonly sortsValues: boolean;
 }
 
+/** A line that `_splitbrain.report` writes. */
+interface Report extends Pick<Result, "failure" | "steps"> {
+  readonly note?: string;
+}
+
 /** The calls and loop iterations that a process may take without reading input. A long input adds more. */
 const STEPS = 100_000_000;
 const STEPS_PER_BYTE = 100;
-/** The time for the signal's handler to report the line. */
+/** The steps that a process gets beyond its limit, so that the signal's handler can report the line. */
 const LAST_STEPS = 500_000;
 const SIGXCPU = 24;
+/** The bytes that a process may write without reading input. A long input adds more. */
 const OUTPUT_BYTES = 16 << 20;
 const OUTPUT_PER_BYTE = 32;
-/** A JavaScript string must hold the answer. */
+/** No input raises the limit further, because a JavaScript string must hold the answer. */
 const MAX_OUTPUT_BYTES = 128 << 20;
 const MAX_NOTES = 10;
 const NEWLINE = 10;
 
-const LIMITS: Partial<Record<Failure["kind"], string>> = {
+/** Python looks for these files on its own: libraries, modules, and sources such as `<string>`. */
+const PYTHONS_OWN_PATHS = /^\/(?:lib|share)\/|\.pyc?$|>$/;
+
+const LIMIT_MESSAGES: Partial<Record<Failure["kind"], string>> = {
   fuel: "the program ran for too long without reading input: look for a loop that never ends",
   output: "the program wrote too much: look for a loop that never ends",
   memory: `the program used more than ${MAX_MEMORY_MIB} MiB of memory`,
@@ -70,9 +80,71 @@ const LIMITS: Partial<Record<Failure["kind"], string>> = {
 
 const encoder = new TextEncoder();
 
+/** Counts the steps and the output of a process, and ends it if it exceeds a limit. */
+class Limits {
+  /** The first limit that the process has exceeded. */
+  exceeded: Failure["kind"] | undefined;
+  #stepsLeft = STEPS;
+  #bytesRead = 0;
+  #bytesWritten = 0;
+
+  /** Counts bytes of input. Reading renews the steps, unless a limit is already exceeded. */
+  countInput(bytes: number): void {
+    this.#bytesRead += bytes;
+    if (bytes > 0 && !this.exceeded) this.#stepsLeft = STEPS + STEPS_PER_BYTE * this.#bytesRead;
+  }
+
+  /** Counts steps. Returns `SIGXCPU` at the moment when they run out, and otherwise 0. */
+  countSteps(steps: number): number {
+    const hadSteps = this.#stepsLeft > 0;
+    this.#stepsLeft -= steps;
+    if (this.#stepsLeft < -LAST_STEPS) throw new Exit(1);
+    if (this.#stepsLeft > 0 || !hadSteps) return 0;
+
+    this.exceeded ??= "fuel";
+    return SIGXCPU;
+  }
+
+  countOutput(bytes: number): void {
+    this.#bytesWritten += bytes;
+    const limit = Math.min(MAX_OUTPUT_BYTES, OUTPUT_BYTES + OUTPUT_PER_BYTE * this.#bytesRead);
+    if (this.#bytesWritten > limit && !this.exceeded) {
+      this.exceeded = "output";
+      // The next step sends the signal, whose handler reports the line.
+      this.#stepsLeft = 1;
+    }
+    if (this.#bytesWritten > limit + OUTPUT_BYTES) throw new Exit(1);
+  }
+}
+
+/** The standard input. No read goes past the end of one of its pieces. */
+class Input {
+  /** The index of the piece that was read last: -1 before the first, and their number after the last. */
+  piece = -1;
+  #unread = new Uint8Array();
+
+  constructor(
+    private readonly pieces: readonly string[],
+    private readonly limits: Limits,
+  ) {}
+
+  read(most: number): Uint8Array {
+    while (this.#unread.length === 0 && this.piece < this.pieces.length) {
+      this.piece++;
+      this.#unread = encoder.encode(this.pieces[this.piece] ?? "");
+    }
+
+    const bytes = this.#unread.subarray(0, most);
+    this.#unread = this.#unread.subarray(most);
+    this.limits.countInput(bytes.length);
+    return bytes;
+  }
+}
+
 /** An output stream that remembers when each part was written. A line belongs to the piece in which it ends. */
 class Output {
   readonly #file = new MemoryFile();
+  /** For each piece, the offset of the last line break that was written during it. */
   readonly #ends = new Map<number, number>();
 
   constructor(readonly piece: () => number) {}
@@ -83,101 +155,119 @@ class Output {
     this.#file.write(bytes);
   }
 
-  /** With `fatal`, throws a `TypeError` for bytes that are not UTF-8. */
+  /** Returns the lines of each piece. With `fatal`, throws a `TypeError` for bytes that are not UTF-8. */
   lines(fatal = false): Lines[] {
-    if ((this.#file.bytes.at(-1) ?? NEWLINE) !== NEWLINE) this.write(Uint8Array.of(NEWLINE));
-    const [{ bytes }, decoder] = [this.#file, new TextDecoder("utf-8", { fatal, ignoreBOM: true })];
+    const lastByte = this.#file.bytes.at(-1) ?? NEWLINE;
+    if (lastByte !== NEWLINE) this.write(Uint8Array.of(NEWLINE));
+
+    const { bytes } = this.#file;
+    const decoder = new TextDecoder("utf-8", { fatal, ignoreBOM: true });
+    const pieces: Lines[] = [];
     let start = 0;
-    return Array.from(this.#ends, ([piece, end]) => {
-      const lines = decoder.decode(bytes.subarray(start, end)).split("\n");
+    for (const [piece, end] of this.#ends) {
+      const text = decoder.decode(bytes.subarray(start, end));
+      pieces.push({ piece, lines: text.split("\n") });
       start = end + 1;
-      return { piece, lines };
-    });
+    }
+    return pieces;
   }
 }
 
-/** No read of the standard input goes past the end of one of the `pieces`. */
+/** Runs a command with `pieces` as its standard input. */
 export function runProcess(machine: Machine, { files, ...command }: Command, pieces: readonly string[]): Result {
   const { scripts, script, isMrjob, role } = command;
   const notes = new Set<string>();
-  const note = (text: string) => notes.size < MAX_NOTES && notes.add(text);
-  let [lastRead, begun, unread] = [-1, -1, new Uint8Array()];
-  let [bytesRead, written, stepsLeft] = [0, 0, STEPS];
-  let exceeded: Failure["kind"] | undefined;
+  const note = (text: string) => {
+    if (notes.size < MAX_NOTES) notes.add(text);
+  };
+
+  const limits = new Limits();
+  const stdin = new Input(pieces, limits);
   // mrjob reads ahead to find the end of a group, so it says when it begins the next.
-  const piece = () => (isMrjob && role !== "mapper" ? begun : lastRead);
-  const [stdout, stderr, reports] = [new Output(piece), new Output(piece), new Output(piece)];
+  let startOfGroup = -1;
+  const groupStarts = {
+    write() {
+      startOfGroup = stdin.piece;
+    },
+  };
+  const piece = () => (isMrjob && role !== "mapper" ? startOfGroup : stdin.piece);
+  const stdout = new Output(piece);
+  const stderr = new Output(piece);
+  const reports = new Output(piece);
 
-  function read(most: number): Uint8Array {
-    while (unread.length === 0 && lastRead < pieces.length) unread = encoder.encode(pieces[++lastRead]);
-    const bytes = unread.subarray(0, most);
-    unread = unread.subarray(most);
-    bytesRead += bytes.length;
-    if (bytes.length > 0 && !exceeded) stepsLeft = STEPS + STEPS_PER_BYTE * bytesRead;
-    return bytes;
-  }
-
-  const texts = [...Object.entries(files), ...scripts.map(({ name, text }) => [name, text] as const)];
-  const shortName = (path: string) => path.replace(`${FOLDER}/`, "");
   const system: System = {
-    files: new Map(texts.map(([name, text]) => [resolve(name), new MemoryFile(encoder.encode(text))])),
-    streams: [{ read }, stdout, stderr, reports, { write: () => (begun = lastRead) }],
-    tick(steps) {
-      stepsLeft -= steps;
-      if (stepsLeft < -LAST_STEPS) throw new Exit(1);
-      if (stepsLeft > 0 || stepsLeft + steps <= 0) return 0;
-      exceeded ??= "fuel";
-      return SIGXCPU;
+    files: filesOf(files, scripts),
+    // `_splitbrain.py` knows the last two as the descriptors `REPORTS` and `GROUP_STARTS`.
+    streams: [stdin, stdout, stderr, reports, groupStarts],
+    tick: (steps) => limits.countSteps(steps),
+    charge: (bytes) => limits.countOutput(bytes),
+    onMissing(path) {
+      if (PYTHONS_OWN_PATHS.test(path)) return;
+      note(`The program looks for the file ${shortName(path)}, which is not one of its side files.`);
     },
-    charge(bytes) {
-      written += bytes;
-      const limit = Math.min(MAX_OUTPUT_BYTES, OUTPUT_BYTES + OUTPUT_PER_BYTE * bytesRead);
-      if (written > limit && !exceeded) [exceeded, stepsLeft] = ["output", 1];
-      if (written > limit + OUTPUT_BYTES) throw new Exit(1);
-    },
-    onMissing: (path) =>
-      /^\/(?:lib|share)\/|\.pyc?$|>$/.test(path) ||
-      note(`The program looks for the file ${shortName(path)}, which is not one of its side files.`),
     onDate: () => note(`The program reads the clock, which starts on ${START} in every task.`),
   };
 
   let failure: Failure | undefined;
   try {
-    machine(modulesOf(scripts), `_splitbrain.main(${JSON.stringify(JSON.stringify(command))})`, system);
+    // The command is passed as JSON, and that text as a string literal.
+    const literal = JSON.stringify(JSON.stringify(command));
+    machine(modulesOf(scripts), `_splitbrain.main(${literal})`, system);
   } catch (error) {
     failure = failureOf(error, script.name);
   }
   for (const [path, { isWritten }] of system.files)
     if (isWritten) note(`The program writes the file ${shortName(path)}, which is deleted when the task ends.`);
 
-  let [steps, output]: [Result["steps"], Lines[]] = [undefined, []];
+  let steps: Result["steps"];
+  let output: Lines[] = [];
   try {
     for (const line of reports.lines().flatMap(({ lines }) => lines)) {
-      const report: Pick<Result, "failure" | "steps"> & { note?: string } = JSON.parse(line);
+      const report: Report = JSON.parse(line);
       if (report.note) note(report.note);
-      [failure, steps] = [report.failure ?? failure, report.steps ?? steps];
+      failure = report.failure ?? failure;
+      steps = report.steps ?? steps;
     }
     if (!failure) output = stdout.lines(true);
   } catch {
     failure = { kind: "wrong", message: `${script.name} wrote bytes that are not UTF-8 text` };
   }
-  const kind = exceeded ?? failure?.kind;
-  if (kind) failure = { ...failure, kind, message: LIMITS[kind] ?? failure?.message ?? "", record: piece() };
+
+  // An exceeded limit is the cause of any failure that follows. That failure still has the line.
+  const kind = limits.exceeded ?? failure?.kind;
+  if (kind) {
+    const message = LIMIT_MESSAGES[kind] ?? failure?.message ?? "";
+    failure = { ...failure, kind, message, record: piece() };
+  }
   return { stdout: output, stderr: stderr.lines(), failure, notes: [...notes], steps };
 }
 
-function modulesOf(scripts: readonly Script[]): string[] {
-  const names = scripts.flatMap(({ text }) => [
-    ...importsOf(text),
-    ...(text.includes("strptime") ? ["_strptime"] : []),
-  ]);
-  return [...new Set(names)].filter((module) => !scripts.some(({ name }) => name === `${module}.py`)).sort();
+/** Returns the files of the working folder: the side files and the scripts. */
+function filesOf(sideFiles: Command["files"], scripts: readonly Script[]): Map<string, MemoryFile> {
+  const files = new Map<string, MemoryFile>();
+  const add = (name: string, text: string) => files.set(resolve(name), new MemoryFile(encoder.encode(text)));
+  for (const [name, text] of Object.entries(sideFiles)) add(name, text);
+  for (const { name, text } of scripts) add(name, text);
+  return files;
 }
 
-/** No message quotes the host, because hosts word their errors differently. */
+const shortName = (path: string): string => path.replace(`${FOLDER}/`, "");
+
+/** Returns the modules that the scripts need, apart from the scripts themselves. */
+function modulesOf(scripts: readonly Script[]): string[] {
+  const modules = new Set(scripts.flatMap(({ text }) => importsOf(text)));
+  // `strptime` imports this module at its first call.
+  if (scripts.some(({ text }) => text.includes("strptime"))) modules.add("_strptime");
+
+  const isScript = (module: string) => scripts.some(({ name }) => name === `${module}.py`);
+  return [...modules].filter((module) => !isScript(module)).sort();
+}
+
+/** Translates what a process has thrown. No message quotes the host, because hosts word their errors differently. */
 function failureOf(error: unknown, name: string): Failure | undefined {
   if (error instanceof Exit)
     return error.status === 0 ? undefined : { kind: "thrown", message: `${name} exited with status ${error.status}` };
+
   if (error instanceof Unsupported) {
     const call = error.message.replace(/^_*(?:syscall_|emscripten_)?|_js$/g, "");
     return {
@@ -185,8 +275,7 @@ function failureOf(error: unknown, name: string): Failure | undefined {
       message: `${name} needs the system call “${call}”, which is not supported: a task has only its input and its side files`,
     };
   }
-  return {
-    kind: /call stack|recursion/i.test(String(error)) ? "stack" : "thrown",
-    message: `Python crashed while it ran ${name}`,
-  };
+
+  const isStackOverflow = /call stack|recursion/i.test(String(error));
+  return { kind: isStackOverflow ? "stack" : "thrown", message: `Python crashed while it ran ${name}` };
 }

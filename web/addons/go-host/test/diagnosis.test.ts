@@ -106,7 +106,9 @@ describe("a history that is not linearizable", () => {
     expect(of(put("a", 0), put("b", 1), get("a", 1))).toMatchObject({
       cause: "lost put",
       reason:
-        "At 2.001 s of the history client 3's “get k0” (shard 10) returns “a” at version 1. That lacks client 2's “put k0 b at 1”, which was confirmed at 1.001 s, before this began: the answer is stale, or the write is lost",
+        "At 2.001 s of the history client 3's “get k0” (shard 10) returns “a” at version 1. " +
+        "That lacks client 2's “put k0 b at 1”, which was confirmed at 1.001 s, before this began: " +
+        "the answer is stale, or the write is lost",
     });
   });
 
@@ -164,7 +166,9 @@ describe("single messages", () => {
     ];
     const setting = { sharded: "shardkv1", made: ["value"], page: { Partitions: [], Annotations } } as const;
     expect(diagnosed(`Fatal: ${failed}\n        /src/test.go:1`, setting).reason).toBe(
-      "At 60.000 s “get k0” (shard 10) returns ErrNoKey. That lacks “put k0 value at 0” (called at 1.000 s, and seen by an earlier get): the answer is stale, or the write is lost",
+      "At 60.000 s “get k0” (shard 10) returns ErrNoKey. " +
+        "That lacks “put k0 value at 0” (called at 1.000 s, and seen by an earlier get): " +
+        "the answer is stale, or the write is lost",
     );
   });
 
@@ -217,7 +221,9 @@ describe("a test that hangs", () => {
   test("a Release that does not return is named before the clients that wait for it", () => {
     expect(of(inLock("Acquire", 20), inLock("Release", 40), inLock("Acquire", 20))).toMatchObject({
       cause: "Release does not return",
-      reason: `${OWN}. 1 call of Lock.Release has not returned. It is at lock.go:40, called from lock_test.go:9. 2 calls of Lock.Acquire have not returned. One is at lock.go:20, called from lock_test.go:9`,
+      reason:
+        `${OWN}. 1 call of Lock.Release has not returned. It is at lock.go:40, called from lock_test.go:9. ` +
+        "2 calls of Lock.Acquire have not returned. One is at lock.go:20, called from lock_test.go:9",
     });
   });
 

@@ -43,7 +43,8 @@ export function explainHang(traces: string): Required<Finding> | null {
 /** Returns the outermost call that a test has made in one goroutine's stack; null if the goroutine is no test's. */
 function callIn(frames: readonly Frame[]): Call | null {
   const methods = frames.filter(({ call }) => METHOD.test(call));
-  const [innermost, outermost] = [methods[0], methods.at(-1)];
+  const innermost = methods[0];
+  const outermost = methods.at(-1);
   if (!innermost || !outermost) return null;
   const callers = frames.slice(frames.indexOf(outermost) + 1).filter(({ path }) => TEST_FILE.test(path));
   // The package kvtest only passes calls on, so the line in the test says more.

@@ -20,7 +20,9 @@ const MAX_STEPS = 2_000_000;
 export const pageNamedIn = (output: string): string | null =>
   /^info: wrote (?:history )?visualization to (.+)$/m.exec(output)?.[1] ?? null;
 
-/** Returns the JSON data of a page. Only that is kept, because a student's program can write any script into the page. */
+/**
+ * Returns the JSON data of a page. Only that is kept, because a student's program can write any script into the page.
+ */
 export const dataOf = (page: string): string | null => /const data = ([[{].*[\]}])/.exec(page)?.[1] ?? null;
 
 /** Reads and checks the data of a page. Returns null if the engine cannot read it. */

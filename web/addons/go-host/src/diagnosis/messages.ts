@@ -81,7 +81,9 @@ const RSM: readonly Row[] = [
     /^checkCounter: only (\d+) srvs have (\d+) instead of (\d+)$/,
     ([servers, increments, wanted]) => ({
       cause: "replicas differ",
-      why: `After ${count(Number(increments), "increment")} only ${servers} of ${wanted} servers have that count. The others have missed an increment or executed one twice`,
+      why:
+        `After ${count(Number(increments), "increment")} only ${servers} of ${wanted} servers have that count. ` +
+        "The others have missed an increment or executed one twice",
     }),
   ],
   [/^Submit didn't stop after shutdown$|^Submit after healing didn't return$/, "Submit does not return"],

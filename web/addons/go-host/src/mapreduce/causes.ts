@@ -76,7 +76,9 @@ export const mapsByName = (job: Job): boolean =>
 /** Finds a file that the coordinator has not found, although that name is right in the workers' directory. */
 export function wrongDirectory({ strayName }: Job): Found {
   if (strayName === null) return undefined;
-  const why = `The coordinator did not find ${strayName}. Since 2026 the course's tests start it in src/mr, and only the workers in the directory with the job's files.`;
+  const why =
+    `The coordinator did not find ${strayName}. ` +
+    "Since 2026 the course's tests start it in src/mr, and only the workers in the directory with the job's files.";
   return { cause: "looks for files in the wrong directory", why };
 }
 
@@ -111,7 +113,9 @@ export function finishedTwice(job: Job, phase: Phase, by?: number): Found {
   for (const { subjects } of job.history.attempts) {
     const [first, second] = finished(job, phase, subjects[0], by);
     if (!first || !second) continue;
-    const why = `Is a late report counted? Before that, ${taskOf(phase, subjects[0])} was finished twice, by ${first.worker} at ${seconds(first.to)} and by ${second.worker} at ${seconds(second.to)}.`;
+    const why =
+      `Is a late report counted? Before that, ${taskOf(phase, subjects[0])} was finished twice, ` +
+      `by ${first.worker} at ${seconds(first.to)} and by ${second.worker} at ${seconds(second.to)}.`;
     return { cause: "counts a late report", why };
   }
   return undefined;
@@ -139,7 +143,9 @@ function halfWrittenInput(job: Job, attempts: readonly Attempt[]): Found {
       if (size < writer.entry.maxSize) return describePartialRead(job, { reader, writer, at, size });
       const crash = job.history.attempts.find((other) => other.worker === writer.by && other.ending === "crashed");
       if (!crash || crash.from > writer.at || crash.to > at) continue;
-      const why = `${worker} read ${job.nameOf(reader.path)} at ${seconds(at)}, which ${writer.by} still had open for writing when it crashed at ${seconds(crash.to)}.`;
+      const why =
+        `${worker} read ${job.nameOf(reader.path)} at ${seconds(at)}, ` +
+        `which ${writer.by} still had open for writing when it crashed at ${seconds(crash.to)}.`;
       return { cause: "writes intermediate files in place", why };
     }
   return undefined;
@@ -172,7 +178,9 @@ export function removedInput(job: Job, attempts: readonly Attempt[]): Found {
     // A worker that lists the directory does not look for the file by its name.
     if (!miss && attempt.ending === "reported" && attempt.stalls.length === 0) continue;
     const later = miss ? `${miss.by} did not find it at ${seconds(miss.at)}` : "that task was handed out again";
-    const why = `${attempt.worker} removed ${job.nameOf(path)} at ${seconds(at)}, and ${later}. A reduce task can run twice, so keep its input until the job is done.`;
+    const why =
+      `${attempt.worker} removed ${job.nameOf(path)} at ${seconds(at)}, and ${later}. ` +
+      "A reduce task can run twice, so keep its input until the job is done.";
     return { cause: "removes intermediate files too early", why };
   }
   return undefined;
@@ -182,7 +190,8 @@ export function removedInput(job: Job, attempts: readonly Attempt[]): Found {
 function wrongValues(job: Job, key: string, values: readonly string[]): Found {
   const call = job.history.reductions.filter((call) => call.key === key).at(-1);
   if (call === undefined || call.values.length === values.length) return undefined;
-  const why = `${call.attempt.worker} called reduce for it with ${call.values.length} value${call.values.length === 1 ? "" : "s"}, but the maps give it ${values.length}.`;
+  const given = `${call.values.length} value${call.values.length === 1 ? "" : "s"}`;
+  const why = `${call.attempt.worker} called reduce for it with ${given}, but the maps give it ${values.length}.`;
   return { cause: "gives reduce the wrong values", why };
 }
 

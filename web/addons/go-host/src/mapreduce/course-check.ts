@@ -92,7 +92,8 @@ class CourseCheck {
     const job = this.#job;
     const output = () => outputLines(outputFiles(job, this.#names)).sort().join("\n");
     this.#run(() => job.processes.some(hasEnded));
-    const [before, hadFiles] = [output(), outputFiles(job, this.#names).size > 0];
+    const before = output();
+    const hadFiles = outputFiles(job, this.#names).size > 0;
     const early = exitedEarly(job, job.workers.find(hasEnded), this.#names) ?? wrongEnd(job, this.#names);
     if (this.#isGoTest && !hadFiles) return this.#explain(early);
     this.#runUntilOutputIsRead();
@@ -159,12 +160,15 @@ class CourseCheck {
     const cause = notEnded(job, this.#names)?.cause;
     if (cause !== undefined) {
       const unreported = " A reduce task without keys was handed out repeatedly, and never reported.";
+      const hint = cause === "never reports a task" ? unreported : "";
       warnings.push(
-        `Done() never returned true, although the output was complete.${cause === "never reports a task" ? unreported : ""} The course's script ends the coordinator at its time limit, and accepts the output.`,
+        `Done() never returned true, although the output was complete.${hint} ` +
+          "The course's script ends the coordinator at its time limit, and accepts the output.",
       );
     } else if (kind !== "exited")
       warnings.push(
-        `The coordinator ${job.coordinator.ending?.verb} ${job.coordinator.ending?.details}. The course's script accepts this, because the output was complete.`,
+        `The coordinator ${job.coordinator.ending?.verb} ${job.coordinator.ending?.details}. ` +
+          "The course's script accepts this, because the output was complete.",
       );
     if (this.#test === "map-parallelism" && notParallel(job, "map"))
       warnings.push("No two workers were in map at the same time. The course's test only counts the workers.");

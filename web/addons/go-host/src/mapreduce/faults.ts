@@ -57,7 +57,8 @@ const AGAIN_AFTER = 9 * SECOND;
 
 /** Crashes in the middle of writing and before reports, and stalls past the ten seconds: in each phase three, and up to two more. */
 export function worstMoments(rng: Rng): Faults {
-  const [map, reduce] = [plansOfPhase(rng), plansOfPhase(rng)];
+  const map = plansOfPhase(rng);
+  const reduce = plansOfPhase(rng);
   const tasks = new Map<string, { plan: FaultPlan; readonly seen: FaultPoint["kind"][] }>();
   return ({ kind, phase, worker, at }) => {
     if (kind === "start") tasks.set(worker, { plan: { map, reduce }[phase](at), seen: [] });

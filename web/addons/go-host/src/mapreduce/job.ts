@@ -156,7 +156,8 @@ export class Job implements JobContext {
   }
 
   onRecord(process: JobProcess, kind: string, fields: readonly Uint8Array[]): void {
-    const [first, second] = [textOf(fields[0]), kind === "data" ? "" : textOf(fields[1])];
+    const first = textOf(fields[0]);
+    const second = kind === "data" ? "" : textOf(fields[1]);
     if (kind === "ready") this.#welcome(process);
     else if (kind === "takes socket") this.takesSocket = true;
     else if (kind === "unsuitable") this.program.refusal = `Splitbrain cannot run this MapReduce: ${first}`;

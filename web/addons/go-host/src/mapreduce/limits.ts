@@ -15,7 +15,9 @@ export function limitReached(job: Job): Limit | null {
   if (job.events.steps >= MAX_STEPS)
     return {
       cause: "work",
-      why: `The job was stopped at ${seconds(job.events.now)}, after a million file operations, prints and messages. Put a time.Sleep in each loop that waits for something.`,
+      why:
+        `The job was stopped at ${seconds(job.events.now)}, after a million file operations, prints and messages. ` +
+        "Put a time.Sleep in each loop that waits for something.",
     };
   for (const process of job.processes) {
     const full = process.printed.find((line) => OUT_OF_MEMORY.test(line));
@@ -23,7 +25,10 @@ export function limitReached(job: Job): Limit | null {
     if (hasHiddenSocket(job, process))
       return {
         cause: "socket",
-        why: "Your code listens on a socket that the simulator cannot connect. A Unix socket works if your code removes its file before it listens, as the course's function server does. TCP works on port 1234 only.",
+        why:
+          "Your code listens on a socket that the simulator cannot connect. " +
+          "A Unix socket works if your code removes its file before it listens, as the course's function server does. " +
+          "TCP works on port 1234 only.",
       };
   }
   return null;

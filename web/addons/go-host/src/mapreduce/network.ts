@@ -135,7 +135,8 @@ export class Network {
 
   /** Counts an answered call, and returns by how much its reply is delayed. See `FREE_POLLS`. */
   #delayOf({ caller, method, args, reply }: Call): number {
-    const [text, at] = [`${method} ${args} ${reply}`, this.#events.now];
+    const text = `${method} ${args} ${reply}`;
+    const at = this.#events.now;
     const last = this.#polls.get(caller);
     const repeats = last?.text === text && at - last.at < 1.5 * POLL_DELAY ? last.repeats + 1 : 0;
     this.#polls.set(caller, { text, at, repeats });

@@ -36,7 +36,9 @@ export function exitedEarly(job: Job, worker: JobProcess | undefined, names: Out
   const isBusy = job.history.attempts.some(({ ending }) => ending === "unfinished");
   const wrong = isBusy ? null : wrongOutput(job, names);
   if (wrong) return after(`${end.why} The output must be complete then.`, wrong);
-  const why = `${worker.name} exited at ${seconds(worker.ending.at)}, before the output was complete. ${mismatch.sentence} A worker that gets no task must wait until the whole job is done.`;
+  const why =
+    `${worker.name} exited at ${seconds(worker.ending.at)}, before the output was complete. ` +
+    `${mismatch.sentence} A worker that gets no task must wait until the whole job is done.`;
   return { cause: "exits too early", why };
 }
 
@@ -86,7 +88,10 @@ export function mappedTwice(job: Job): Problem | null {
   for (const again of maps) {
     const first = maps.find(({ subjects }) => subjects[0] === again.subjects[0]);
     if (!first || first === again) continue;
-    const why = `Map was called ${maps.length} times for ${job.inputs.size} files, although no worker failed and no call took more than 5 s: for ${first.subjects[0]} by ${first.worker} at ${seconds(first.from)}, and again by ${again.worker} at ${seconds(again.from)}.`;
+    const why =
+      `Map was called ${maps.length} times for ${job.inputs.size} files, ` +
+      `although no worker failed and no call took more than 5 s: for ${first.subjects[0]} ` +
+      `by ${first.worker} at ${seconds(first.from)}, and again by ${again.worker} at ${seconds(again.from)}.`;
     return { cause: "hands a task out again too soon", why };
   }
   return null;

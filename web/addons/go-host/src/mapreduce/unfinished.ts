@@ -37,7 +37,8 @@ export function whyUnfinished(job: Job, isComplete: boolean): Problem {
     lostTask(job) ??
     noWorkers(job);
   if (found) return found;
-  const [uncalled, waiting] = [neverCalled(job), blocked(job)];
+  const uncalled = neverCalled(job);
+  const waiting = blocked(job);
   const isWorking = job.events.now - (job.calls.at(-1)?.to ?? 0) < 10 * SECOND;
   const cause = waiting?.cause ?? (isWorking ? "too slow" : (uncalled?.cause ?? "wrong output"));
   return { cause, why: joined(uncalled?.why, waiting?.why) };
@@ -46,7 +47,8 @@ export function whyUnfinished(job: Job, isComplete: boolean): Problem {
 function noSocket(job: Job): Found {
   if (job.hasListened) return undefined;
   const why =
-    "The coordinator listens on no socket that Splitbrain can find: keep the course's function server, which removes a Unix socket's file and then listens there.";
+    "The coordinator listens on no socket that Splitbrain can find: " +
+    "keep the course's function server, which removes a Unix socket's file and then listens there.";
   return { cause: "does not listen", why };
 }
 

@@ -142,7 +142,8 @@ export class BusyWaits {
 
   #onPass(now: number): boolean {
     const { loop, jump, passes } = this.#machine.named;
-    const [position, jumped] = [loop.value, jump.value];
+    const position = loop.value;
+    const jumped = jump.value;
     const pass = { position, block: jumped & 0xffff, registers: jumped >>> 16, depth: this.#machine.stackPointer() };
     const isSuspended = this.#watch ? this.#follow(this.#watch, pass, now) : this.#sample(pass, now);
     this.#state.interval = this.#watch ? 1 : this.#state.loops.size > 0 ? INTERVAL.watchful : INTERVAL.usual;

@@ -154,7 +154,8 @@ const spendInstructions = ({ work, stops }: Additions, amount: number, position:
 function readLocals(code: Reader): number[] {
   const types: number[] = [];
   for (let groups = code.number(); groups > 0; groups--) {
-    const [count, type] = [code.number(), code.number()];
+    const count = code.number();
+    const type = code.number();
     if (types.length + count > MAX_LOCALS) throw new MalformedModule("a function has too many variables");
     for (let i = 0; i < count; i++) types.push(type);
   }

@@ -160,7 +160,8 @@ export class Instance {
   }
 
   #watchSynchronization(saved: SavedSynchronization): void {
-    const [process, { lines }] = [this.#process, this.#program];
+    const process = this.#process;
+    const { lines } = this.#program;
     process.synchronization = lines && new Synchronization(process.machine, lines, process.random, saved);
   }
 

@@ -77,7 +77,8 @@ export class LineTable {
     this.#memory = new DataView(memory.buffer);
     this.#bytes = memory.subarray(header);
     this.#view = new DataView(memory.buffer, header);
-    const [count, table] = [this.#uint32At(HEADER.count), this.#uint32At(HEADER.functions)];
+    const count = this.#uint32At(HEADER.count);
+    const table = this.#uint32At(HEADER.functions);
     // Older versions of Go list positions here, and newer ones the numbers of functions.
     const shift = this.#uint32At(table + 8 * (count - 1)) > 0xffff ? 16 : 0;
     // Each entry of the list has 8 bytes: the function, then the offset of its record.
@@ -135,7 +136,8 @@ export class LineTable {
 
   /** Returns the calls that are active at a code position, the innermost first, and the size of their frame. */
   frameAt(position: number): { readonly calls: readonly Call[]; readonly size: number } | undefined {
-    const [record, block] = [this.#records.get(position >>> 16), position & 0xffff];
+    const record = this.#records.get(position >>> 16);
+    const block = position & 0xffff;
     if (record === undefined) return undefined;
     return { calls: this.#callsAt(record, block), size: this.#valueAtBlock(record + FUNCTION.frameSize, block) };
   }
@@ -165,7 +167,8 @@ export class LineTable {
     callsAt: (record: number, block: number) => Call[],
   ): string {
     const lines = ["goroutine 0 [running]:"];
-    let [position, frame] = [stoppedAt, stackPointer()];
+    let position = stoppedAt;
+    let frame = stackPointer();
     for (
       let record = this.#records.get(position >>> 16);
       record && lines.length <= maxFrames;
@@ -214,7 +217,8 @@ export class LineTable {
   /** Returns true if the trees of inlined calls begin at the address `start`: the first entry of each names a function. */
   #areTreesAt(start: number): boolean {
     const trees = [...this.#records.values()].slice(0, 200).flatMap((record) => this.#treeOf(record) ?? []);
-    const [names, end] = [this.#uint32At(HEADER.names), this.#uint32At(HEADER.units)];
+    const names = this.#uint32At(HEADER.names);
+    const end = this.#uint32At(HEADER.units);
     return trees.every((tree) => {
       const entry = start + tree;
       if (entry + INLINED.size > this.#memory.byteLength) return false;

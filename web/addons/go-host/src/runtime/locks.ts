@@ -1,5 +1,5 @@
-// Records who holds the user's locks, which Go does not. It follows the atomic operations of `sync.Mutex` and `sync.RWMutex`, because
-// their methods are mostly inlined. Recording does not change a run.
+// Records who holds the user's locks, which Go does not. It follows the atomic operations of `sync.Mutex` and
+// `sync.RWMutex`, because their methods are mostly inlined. Recording does not change a run.
 
 import { seconds } from "@splitbrain/shared/format.js";
 import { type CallSite, isOfUser } from "./call-sites.js";
@@ -11,20 +11,23 @@ export interface HeldLock {
   /** The address of a mutex's state, or of the count of readers. */
   readonly address: number;
   readonly goroutine: number;
-  /** In nanoseconds. */
+  /** When the lock was taken, in nanoseconds. */
   readonly since: number;
   readonly stack: readonly CallSite[];
 }
 
 /** Where an atomic operation has its arguments, from the stack pointer. */
 export const ARGUMENT = { address: 8, old: 16, new: 20 };
-/** A mutex's state has this bit, and the number of its waiters above `WAITER_SHIFT` bits. */
+/** The state of a locked mutex has this bit. */
 const LOCKED = 1;
+/** A mutex's state has the number of its waiters above this many bits. */
 const WAITER_SHIFT = 3;
-/** A program may leak a read lock at each call. The oldest ones tell most. */
+/**
+ * The number of locks that are recorded. A program may leak a read lock at each call, and the oldest ones tell most.
+ */
 const MAX_HELD = 64;
 /** A lock that has been held for fewer nanoseconds explains no failure. */
-const LONG = 100_000_000;
+const MIN_HELD_TIME = 100_000_000;
 
 /** Updates `held` for the atomic operation that `stack` is about to call. */
 export function follow(
@@ -33,45 +36,70 @@ export function follow(
   machine: Machine,
   { goroutine, since, stack }: Omit<HeldLock, "address">,
 ): void {
-  const { view } = machine;
-  const top = machine.stackPointer();
-  const address = view.getUint32(top + ARGUMENT.address, true);
+  const address = machine.view.getUint32(machine.stackPointer() + ARGUMENT.address, true);
   const method = stack[0]?.lockMethod ?? "";
   if (method === "Mutex.Unlock" || method === "RWMutex.RUnlock") {
-    const own = held.findLastIndex((lock) => lock.address === address && lock.goroutine === goroutine);
-    const index = own >= 0 ? own : held.findLastIndex((lock) => lock.address === address);
-    if (index >= 0) held.splice(index, 1);
-    return;
+    release(held, address, goroutine);
+  } else if (takesLock(hook, method, address, machine) && held.length < MAX_HELD && isOfUser(stack)) {
+    held.push({ address, goroutine, since, stack });
   }
-  const [old, next] = [view.getInt32(top + ARGUMENT.old, true), view.getInt32(top + ARGUMENT.new, true)];
+}
+
+/** Removes the goroutine's latest lock at an address, or else another's, because any goroutine may unlock a mutex. */
+function release(held: HeldLock[], address: number, goroutine: number): void {
+  let index = held.findLastIndex((lock) => lock.address === address && lock.goroutine === goroutine);
+  if (index < 0) index = held.findLastIndex((lock) => lock.address === address);
+  if (index >= 0) held.splice(index, 1);
+}
+
+/** Returns true if the atomic operation that `method` is about to call takes the lock at `address`. */
+function takesLock(hook: number, method: string, address: number, machine: Machine): boolean {
   // `lockSlow` adds to the state when the mutex is handed to a waiter that has starved.
-  const isTaken =
-    hook === HOOK.swap
-      ? method.startsWith("Mutex.") && view.getInt32(address, true) === old && (next & ~old & LOCKED) !== 0
-      : method === "Mutex.lockSlow" || method === "RWMutex.RLock";
-  if (isTaken && held.length < MAX_HELD && isOfUser(stack)) held.push({ address, goroutine, since, stack });
+  if (hook !== HOOK.swap) return method === "Mutex.lockSlow" || method === "RWMutex.RLock";
+  if (!method.startsWith("Mutex.")) return false;
+
+  const { view } = machine;
+  const top = machine.stackPointer();
+  const expected = view.getInt32(top + ARGUMENT.old, true);
+  const next = view.getInt32(top + ARGUMENT.new, true);
+  const willSwap = view.getInt32(address, true) === expected;
+  const setsLocked = (next & ~expected & LOCKED) !== 0;
+  return willSwap && setsLocked;
 }
 
 /** Describes the two oldest locks that other goroutines have to wait for; empty if none has been held for long. */
-export function describeHeld(held: readonly HeldLock[], { view }: Machine, lines: LineTable, now: number): string {
-  const isRead = ({ stack }: HeldLock) => stack[0]?.lockMethod === "RWMutex.RLock";
-  const isAwaited = (lock: HeldLock) => {
-    const state = view.getInt32(lock.address, true);
-    return isRead(lock) ? state < 0 : state >> WAITER_SHIFT > 0 || lock.stack.some(({ isWriteLock }) => isWriteLock);
-  };
-  const long = held.filter((lock) => now - lock.since >= LONG && isAwaited(lock));
-  // The record has a reader or a writer of an `RWMutex` from the time when it begins to wait, so only the first is certain.
-  const certain = long.filter(
-    (lock, i) => i === 0 || !(isRead(lock) || lock.stack.some(({ isWriteLock }) => isWriteLock)),
-  );
-  return certain
-    .slice(0, 2)
-    .map((lock) => {
-      const calls = lock.stack.flatMap(({ position }) => lines.frameAt(position)?.calls ?? []);
-      const places = calls
-        .filter(({ name }) => isOfLab(name) && !/wrap\d+$/.test(name))
-        .map((call) => placeOf(call, ""));
-      return `the ${isRead(lock) ? "read " : ""}lock that it took at ${seconds(lock.since / 1000)} in ${places.slice(0, 2).join(", called from ")}`;
-    })
-    .join(", and ");
+export function describeHeld(held: readonly HeldLock[], machine: Machine, lines: LineTable, now: number): string {
+  const blocking = held.filter((lock) => now - lock.since >= MIN_HELD_TIME && isAwaited(lock, machine));
+  // The record has a reader or a writer of an `RWMutex` from the time when it begins to wait, so only the first is
+  // certain.
+  const certain = blocking.filter((lock, i) => i === 0 || !(isReadLock(lock) || isWriteLock(lock)));
+  const descriptions = certain.slice(0, 2).map((lock) => describeLock(lock, lines));
+  return descriptions.join(", and ");
+}
+
+const isReadLock = ({ stack }: HeldLock): boolean => stack[0]?.lockMethod === "RWMutex.RLock";
+
+const isWriteLock = ({ stack }: HeldLock): boolean => stack.some((site) => site.isWriteLock);
+
+/**
+ * Returns true if another goroutine waits for the lock. A write lock always counts, because its mutex does not show
+ * waiting readers.
+ */
+function isAwaited(lock: HeldLock, { view }: Machine): boolean {
+  const state = view.getInt32(lock.address, true);
+  // A writer that waits makes the count of readers negative.
+  if (isReadLock(lock)) return state < 0;
+  const waiters = state >> WAITER_SHIFT;
+  return waiters > 0 || isWriteLock(lock);
+}
+
+/** Says when a lock was taken, and where in the user's code. */
+function describeLock(lock: HeldLock, lines: LineTable): string {
+  const calls = lock.stack.flatMap(({ position }) => lines.frameAt(position)?.calls ?? []);
+  // The compiler generates functions such as `gowrap1` for `go` and `defer`.
+  const usersCalls = calls.filter(({ name }) => isOfLab(name) && !/wrap\d+$/.test(name));
+  const places = usersCalls.slice(0, 2).map((call) => placeOf(call, ""));
+
+  const kind = isReadLock(lock) ? "read lock" : "lock";
+  return `the ${kind} that it took at ${seconds(lock.since / 1000)} in ${places.join(", called from ")}`;
 }

@@ -164,7 +164,8 @@ export class LoopHooks {
 
   #insertionsForUser(locals: readonly number[]): Insertions | undefined {
     const { passes, polls, loop, jump, restores } = this.#globals;
-    const [stores, loads]: [number[], number[]] = [[], []];
+    const stores: number[] = [];
+    const loads: number[] = [];
     let count = 0;
     for (const [i, type] of locals.entries()) {
       // The one variable of 32 bits is a copy of the stack pointer, which every start of the function renews.

@@ -71,7 +71,8 @@ export class Program {
       if (error instanceof UnsuitableProgram) throw error;
       if (error instanceof WebAssembly.LinkError)
         throw new UnsuitableProgram(
-          "This program was built with a Go that is newer than this page, and needs functions that the page does not have yet. Build it with Go 1.27 or an older one, from 1.21 on.",
+          "This program was built with a Go that is newer than this page, and needs functions that the page does not have yet. " +
+            "Build it with Go 1.27 or an older one, from 1.21 on.",
         );
       if (error instanceof RangeError)
         throw new UnsuitableProgram(
@@ -101,7 +102,8 @@ export class Program {
     this.sharded = (["shardkv1", "shardkv"] as const).find((name) => contains(bytes, `${name}.Test`, "T")) ?? null;
     if (!modules.has("lab") && !this.tests)
       throw new UnsuitableProgram(
-        `This Go program has neither the file “splitbrain_test.go” nor tests in it. Save that file in the directory of your Raft, and build there with ${BUILD}.`,
+        "This Go program has neither the file “splitbrain_test.go” nor tests in it. " +
+          `Save that file in the directory of your Raft, and build there with ${BUILD}.`,
       );
     const { bytes: rewritten, ...exports } = rewrite(bytes);
     this.#module = new WebAssembly.Module(rewritten);
@@ -174,7 +176,8 @@ export class Program {
  */
 function contains(bytes: Uint8Array, text: string, rarest: string): boolean {
   const wanted = new TextEncoder().encode(text);
-  const [rare, offset] = [rarest.charCodeAt(0), text.indexOf(rarest)];
+  const rare = rarest.charCodeAt(0);
+  const offset = text.indexOf(rarest);
   for (let at = bytes.indexOf(rare); at >= 0; at = bytes.indexOf(rare, at + 1))
     if (wanted.every((byte, i) => bytes[at - offset + i] === byte)) return true;
   return false;

@@ -2,8 +2,8 @@
 // - all its mutable globals are exported. With the memory, they are all that an idle Go program consists of;
 // - it counts its work (see `code.ts`), and the memory has an upper limit;
 // - its goroutines can be made to take turns (see `preemption.ts`), and can be parked in a loop (see `loop-hooks.ts`);
-// - it sees a memory size of its own. A WebAssembly memory cannot shrink, so a memory that served another process before may be larger than a
-//   new one. The program must not notice, since Go's behaviour depends on the size.
+// - it sees a memory size of its own. A WebAssembly memory cannot shrink, so a memory that served another process
+//   before may be larger than a new one. The program must not notice, since Go's behaviour depends on the size.
 
 import { gapDetours } from "../system/gaps.js";
 import { MalformedModule, Reader, SECTION, type Section, sectionsOf, Writer } from "./binary.js";
@@ -28,8 +28,9 @@ const FUNCTION = 0;
 const GLOBAL = 3;
 
 /**
- * The globals that are added to a program, with their types. `pages` is the size of the memory as the program sees it. The program is stopped at
- * once in the `positions` code positions from `from` on, and `at` says where it was stopped. `gaps.ts` explains `gap`, and `TurnGlobals` explains the others.
+ * The globals that are added to a program, with their types. `pages` is the size of the memory as the program sees it.
+ * The program is stopped at once in the `positions` code positions from `from` on, and `at` says where it was stopped.
+ * `gaps.ts` explains `gap`, and `TurnGlobals` explains the others.
  */
 const ADDED = {
   pages: I32,
@@ -66,23 +67,32 @@ export const exportName = (global: number): string => `global ${global}`;
 
 const leb128 = (value: number): Uint8Array => new Writer().number(value).written;
 
-/** Lists the module's imports, each with the name of the module that it comes from. The list ends at the first that is no function. */
+/**
+ * Lists the module's imports, each with the name of the module that it comes from. The list ends at the first that is
+ * no function.
+ */
 export function importsOf(sections: readonly Section[]): Import[] {
   const imports: Import[] = [];
   const reader = new Reader(sections.find(({ id }) => id === SECTION.import)?.body ?? new Uint8Array([0]));
   for (let count = reader.number(); count > 0; count--) {
     imports.push({ module: reader.name(), name: reader.name() });
-    // A Go program imports functions only, whatever the host. Others are refused by their module's name before this matters.
+    // A Go program imports functions only, whatever the host. Others are refused by their module's name before this
+    // matters.
     if (reader.byte() !== FUNCTION) return imports;
     reader.skipNumber();
   }
   return imports;
 }
 
-/** Returns the module with the changes listed at the top of this file, and the numbers of the globals that it exports. */
+/**
+ * Returns the module with the changes listed at the top of this file, and the numbers of the globals that it exports.
+ */
 export function rewrite(bytes: Uint8Array): Rewritten {
   const sections = sectionsOf(bytes);
-  /** Returns a new reader at the start of the section `id`. Throws `MalformedModule` unless there is exactly one such section. */
+  /**
+   * Returns a new reader at the start of the section `id`. Throws `MalformedModule` unless there is exactly one such
+   * section.
+   */
   const body = (id: number): Reader => {
     const found = sections.filter((section) => section.id === id);
     if (found.length !== 1 || found[0] === undefined) throw new MalformedModule(`there must be one section ${id}`);
@@ -156,7 +166,9 @@ function withItemsAppended(section: Reader, more: number, items: Uint8Array | re
     .append(items).written;
 }
 
-/** Returns a copy of the export section that also exports the globals with these numbers, and the function `MAIN_LOOP`. */
+/**
+ * Returns a copy of the export section that also exports the globals with these numbers, and the function `MAIN_LOOP`.
+ */
 function exportAll(section: Reader, globals: readonly number[], names: ReadonlyMap<number, string>): Uint8Array {
   const items = new Writer();
   for (const global of globals)
@@ -169,7 +181,10 @@ function exportAll(section: Reader, globals: readonly number[], names: ReadonlyM
   return withItemsAppended(section, globals.length + loops.length, items.written);
 }
 
-/** Reads the initial size of the memory, in pages, from the memory section. Throws `MalformedModule` if Go would not have made that section. */
+/**
+ * Reads the initial size of the memory, in pages, from the memory section. Throws `MalformedModule` if Go would not
+ * have made that section.
+ */
 function readInitialPages(section: Reader): number {
   const memories = section.number();
   const flags = section.byte();
@@ -206,9 +221,10 @@ function rewriteCode(section: Reader, additions: Additions, more: readonly (read
 }
 
 /**
- * Returns the body of a WebAssembly function that decides whether a program without work left stops at a code position. The parameters are
- * numbers of globals. A program with a turn left goes on. Otherwise the function stores the position in `at`, and returns true if it is among the `positions` positions from `from` on, or
- * if `EXTRA_WORK` more work is used up too. That is because a user's endless loop spends most of its time in Go's own loops.
+ * Returns the body of a WebAssembly function that decides whether a program without work left stops at a code position.
+ * The parameters are numbers of globals. A program with a turn left goes on. Otherwise the function stores the position
+ * in `at`, and returns true if it is among the `positions` positions from `from` on, or if `EXTRA_WORK` more work is
+ * used up too. That is because a user's endless loop spends most of its time in Go's own loops.
  */
 function stopsFunction(globals: Added): readonly number[] {
   const { work, from, positions, at } = globals;
@@ -225,11 +241,14 @@ function stopsFunction(globals: Added): readonly number[] {
 }
 
 /**
- * Returns the body of a WebAssembly function that replaces `memory.grow`. It raises the size that the program sees (the global `pages`),
- * and grows the real memory only if that is too small. The host has filled the memory beyond that size with zeros.
+ * Returns the body of a WebAssembly function that replaces `memory.grow`. It raises the size that the program sees (the
+ * global `pages`), and grows the real memory only if that is too small. The host has filled the memory beyond that size
+ * with zeros.
  */
 function growFunction(pages: Uint8Array): readonly number[] {
-  const [wanted, before] = [0, 1];
+  // The indexes of the function's local variables.
+  const wanted = 0;
+  const before = 1;
   const max = [OP.i32Const, ...signed(MAX_PAGES)];
   // If the condition holds, returns -1 (0x7f in signed LEB128).
   const refuse = [OP.if, EMPTY, OP.i32Const, 0x7f, OP.return, OP.end];

@@ -156,7 +156,10 @@ export class Files {
     if (!entry.isDirectory && (flags & OPEN.directory) !== 0) throw new HostError("ENOTDIR");
     if ((flags & OPEN.empty) !== 0) this.resize(entry, 0);
     const opening = { entry, path, by, at: this.#clock.now, flags, position: 0, written: 0 };
-    if (writes(flags)) [entry.writer, entry.isUnfinished] = [opening, true];
+    if (writes(flags)) {
+      entry.writer = opening;
+      entry.isUnfinished = true;
+    }
     return opening;
   }
 

@@ -115,7 +115,8 @@ export class SystemCalls {
   }
 
   rename(oldName: Value, newName: Value): void {
-    const [from, to] = [this.path(oldName), this.path(newName)];
+    const from = this.path(oldName);
+    const to = this.path(newName);
     const replaces = from !== to && this.files.has(to);
     this.files.rename(from, to);
     this.identity.note?.(

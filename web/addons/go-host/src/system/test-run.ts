@@ -169,7 +169,8 @@ export class TestRun implements Attempt, TestContext {
     const { exitCode, trap } = this;
     for (const { process } of this.#servers.values()) process.send("stacks", "");
     // The verdict is fixed, whatever a server does now.
-    [this.exitCode, this.trap] = [exitCode, trap];
+    this.exitCode = exitCode;
+    this.trap = trap;
   }
 
   #addStacks(stacks: string): void {

@@ -5,8 +5,11 @@ export const EPOCH = Date.UTC(2026, 0, 1);
 
 const FOLDER = "/usr/share/zoneinfo/";
 
-/** Where the format TZif (RFC 8536) has the number of offsets, the length of their names, and the first offset. */
-const [OFFSET_COUNT, NAMES_LENGTH, FIRST_OFFSET] = [36, 40, 44];
+// Where the format TZif (RFC 8536) has the number of offsets, the length of their names, and the first offset.
+const OFFSET_COUNT = 36;
+const NAMES_LENGTH = 40;
+const FIRST_OFFSET = 44;
+
 const OFFSET_BYTES = 6;
 
 /** Returns the content of the file at `path`; null if that is not the file of a time zone. */

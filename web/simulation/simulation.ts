@@ -33,7 +33,10 @@ const OPERATIONS = ["get", "put", "append", "cas", "delete", "put-at"] as const;
 /** An action to which a client gets one reply. */
 export type Operation = WithNames<Extract<Action, { do: (typeof OPERATIONS)[number] }>>;
 
-/** A `Playground` that can also wait. A `timeout` is in simulated microseconds: by default 30 seconds, and an hour for a job. */
+/**
+ * A `Playground` that can also wait. A `timeout` is in simulated microseconds: by default 30 seconds, and an hour for a
+ * job.
+ */
 export interface Simulation extends Playground {
   /** Runs for a duration in microseconds. */
   runFor(duration: Micros): void;
@@ -41,7 +44,10 @@ export interface Simulation extends Playground {
   until(condition: (frame: Frame) => boolean, timeout?: Micros): Frame;
   /** Runs until a leader is connected to a majority, and returns its name. */
   untilLeader(timeout?: Micros): string;
-  /** Has a client do an operation after its earlier ones, and runs until the reply. After a timeout, the client keeps retrying. */
+  /**
+   * Has a client do an operation after its earlier ones, and runs until the reply. After a timeout, the client keeps
+   * retrying.
+   */
   call(operation: Operation, timeout?: Micros): Returned;
   /** Submits a job, runs until it has ended, and returns its output. */
   runJob(job: JobInput, timeout?: Micros): JobOutput;
@@ -71,31 +77,34 @@ export async function simulate(config: WithNames<Partial<Config>> = {}): Promise
     setProtocolInterpreter(runProtocol);
     isLoaded = true;
   }
+
   const run = Playground.open(config);
   const waits: Omit<Simulation, keyof Playground> = {
     runFor: (duration) => void run.runUntil(after(run, duration)),
-    until: (condition, timeout = DEFAULT_TIMEOUT) =>
-      wait(run, after(run, timeout), "the condition", () => {
-        const frame = run.frame();
-        return condition(frame) && frame;
-      }),
-    untilLeader: (timeout = DEFAULT_TIMEOUT) =>
-      wait(run, after(run, timeout), "a leader with a majority", () => connectedLeader(run.frame())).name,
+    until: (condition, timeout = DEFAULT_TIMEOUT) => until(run, condition, after(run, timeout)),
+    untilLeader: (timeout = DEFAULT_TIMEOUT) => untilLeader(run, after(run, timeout)),
     call: (operation, timeout = DEFAULT_TIMEOUT) => call(run, operation, after(run, timeout)),
     runJob: (job, timeout = DEFAULT_JOB_TIMEOUT) => runJob(run, job, after(run, timeout)),
   };
   return Object.assign(run, waits);
 }
 
-/** Python would only get a syntax error here. `enablePython` replaces this interpreter. */
+/**
+ * Runs a job's program. One in Python would only get a syntax error, so its error names `enablePython`, which replaces
+ * this interpreter.
+ */
 function runJavaScript(request: string): string {
   const answer = runProgram(request);
   const failed: Failure | undefined = answer.startsWith('{"failed"') ? JSON.parse(answer).failed : undefined;
-  if (failed?.kind !== "program" || !/\b(sys\.stdin|mrjob)\b/.test(JSON.parse(request).code)) return answer;
+  if (failed?.kind !== "program") return answer;
+  const looksLikePython = /\b(sys\.stdin|mrjob)\b/.test(JSON.parse(request).code);
+  if (!looksLikePython) return answer;
+
   const message = "a program in Python needs `enablePython()` of splitbrain/python, in Node";
   return JSON.stringify({ failed: { ...failed, message } });
 }
 
+/** Returns the time that lies `duration` after the run's present moment. */
 function after(run: Playground, duration: Micros): Micros {
   if (typeof duration === "number" && duration >= 0) return run.frame().moment.at + Math.round(duration);
   throw new SimulationError("invalid-argument", `${duration} is not a duration: use a number of microseconds from 0`);
@@ -103,9 +112,11 @@ function after(run: Playground, duration: Micros): Micros {
 
 /** Takes steps until `find` has a result. Fails at the first step after the deadline, or if no step follows. */
 function wait<T>(run: Playground, deadline: Micros, what: string, find: () => T | false | null | undefined): T {
-  for (let previous = -1; ; ) {
+  let previous = -1;
+  for (;;) {
     const found = find();
     if (found) return found;
+
     const { at, step } = run.step();
     if (at > deadline || step === previous) throw timedOut(run, what);
     previous = step;
@@ -120,18 +131,37 @@ function timedOut(run: Playground, what: string): SimulationError {
   );
 }
 
-/** `frame.leader` is not enough: a server that is cut off or paused still takes itself to be the leader. */
-function connectedLeader({ nodes, links, members }: Frame): Node | undefined {
-  return nodes.find(({ id, status, server }) => {
-    if (status !== "up" || server?.role !== "leader") return false;
-    const follows = (voter: NodeId) =>
-      nodes[voter]?.status === "up" &&
-      nodes[voter].server?.term === server.term &&
-      !links.some(({ from, to }) => (from === id && to === voter) || (from === voter && to === id));
-    return [members.voters, members.next].every(
-      (voters) => !voters || voters.filter(follows).length > voters.length / 2,
-    );
+function until(run: Playground, condition: (frame: Frame) => boolean, deadline: Micros): Frame {
+  return wait(run, deadline, "the condition", () => {
+    const frame = run.frame();
+    return condition(frame) && frame;
   });
+}
+
+function untilLeader(run: Playground, deadline: Micros): string {
+  const leader = wait(run, deadline, "a leader with a majority", () => connectedLeader(run.frame()));
+  return leader.name;
+}
+
+/**
+ * Returns the leader that is connected to a majority. `frame.leader` is not enough: a server that is cut off or paused
+ * still takes itself to be the leader.
+ */
+function connectedLeader(frame: Frame): Node | undefined {
+  const leaders = frame.nodes.filter(({ status, server }) => status === "up" && server?.role === "leader");
+  return leaders.find((leader) => hasMajority(frame, leader));
+}
+
+/**
+ * Returns true if a majority follows the leader. During a change of members, both the old and the new voters need one.
+ */
+function hasMajority({ nodes, links, members }: Frame, { id, server }: Node): boolean {
+  const isDisturbed = (voter: NodeId) =>
+    links.some(({ from, to }) => (from === id && to === voter) || (from === voter && to === id));
+  const follows = (voter: NodeId) =>
+    nodes[voter]?.status === "up" && nodes[voter].server?.term === server?.term && !isDisturbed(voter);
+  const isMajority = (voters: readonly NodeId[]) => voters.filter(follows).length > voters.length / 2;
+  return isMajority(members.voters) && (!members.next || isMajority(members.next));
 }
 
 function call(run: Playground, operation: Operation, deadline: Micros): Returned {
@@ -140,11 +170,13 @@ function call(run: Playground, operation: Operation, deadline: Micros): Returned
       "invalid-argument",
       `\`${operation.do}\` has no reply: pass it to \`act\`, or use ${OPERATIONS.join(", ")}`,
     );
+
   const client = () => nodeOf(run, operation.client);
   const what = `the reply to ${client()?.name}'s ${operation.do}`;
   // Takes the steps that are due now, such as the start of a node.
   run.runUntil(0);
   wait(run, deadline, what, () => !isBusy(run, client()));
+
   run.act(operation);
   // The operation is last in its client's queue, so it begins in the step that empties the queue.
   const pinned = wait(run, deadline, what, () => !client()?.client?.queued && run.operations(1)[0]);
@@ -155,7 +187,10 @@ function nodeOf(run: Playground, node: NodeRef): Node | undefined {
   return run.frame().nodes.find(({ id, name }) => id === node || name.toLowerCase() === String(node).toLowerCase());
 }
 
-/** Returns true if a new operation could not be told from earlier ones. `act` refuses a node that is not a running client. */
+/**
+ * Returns true if a new operation could not be told from earlier ones. `act` refuses a node that is not a running
+ * client.
+ */
 function isBusy(run: Playground, node: Node | undefined): boolean {
   if (node?.status !== "up" || !["client", "user"].includes(node.kind)) return false;
   // A client reports no operation until it has saved its session.
@@ -170,23 +205,25 @@ function runJob(run: Playground, input: JobInput, deadline: Micros): JobOutput {
   const earlier = run.frame().job;
   if (earlier && earlier.phase !== "done" && earlier.phase !== "failed")
     throw new SimulationError("refused", `job ${earlier.id} is still running: wait for it with \`until\``);
+
   const submittedAt = run.submit(input).at;
-  for (let at = submittedAt; at < deadline; ) {
+  let at = submittedAt;
+  while (at < deadline) {
     at = Math.min(at + JOB_POLL_INTERVAL, deadline);
     run.runUntil(at);
     const { job } = run.frame();
     // Replicated coordinators show the earlier job until they have recorded this one.
     if (!job || job.submittedAt < submittedAt) continue;
-    if (job.phase === "failed" && job.failure) {
-      const { task, line, message } = job.failure;
-      throw new SimulationError(
-        "job-failed",
-        `${task} failed${line ? ` in line ${line}` : ""}: ${message}`,
-        job.failure,
-      );
-    }
+
+    if (job.phase === "failed" && job.failure) throw jobFailed(job.failure);
     const output = run.jobOutput();
     if (output) return output;
   }
   throw timedOut(run, "the job");
+}
+
+function jobFailed(failure: Failure): SimulationError {
+  const { task, line, message } = failure;
+  const place = line ? ` in line ${line}` : "";
+  return new SimulationError("job-failed", `${task} failed${place}: ${message}`, failure);
 }

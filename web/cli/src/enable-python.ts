@@ -8,6 +8,9 @@ import { loadPython } from "./python.js";
 
 export async function enablePython(): Promise<void> {
   // The first simulation loads the engine and sets its interpreter, so it must not come later.
-  (await simulate()).free();
-  setInterpreter(withPython(run, await loadPython()));
+  const first = await simulate();
+  first.free();
+
+  const python = await loadPython();
+  setInterpreter(withPython(run, python));
 }

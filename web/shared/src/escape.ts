@@ -8,5 +8,5 @@ export const printable = (text: string): string =>
 export const escapedHtml = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 
-/** The same for one line of XML. */
+/** Escapes a text for one line of XML, as an element's content or as an attribute in double quotes. */
 export const escaped = (text: string): string => escapedHtml(printable(text));

@@ -24,7 +24,7 @@ export interface Declaration {
   /** Its lines in the overview: what follows the command's name, and what that does. */
   readonly examples: readonly (readonly [operands: string, about: string])[];
   readonly usage: string;
-  /** The help before and after the options. Long lines are wrapped. */
+  /** The help before and after the options. Long lines are wrapped. A backslash at the end of a line continues it. */
   readonly description: string;
   readonly notes: string;
   readonly options: Readonly<Record<string, OptionDeclaration>>;
@@ -89,7 +89,9 @@ const records = {
 };
 const skipHeader = { about: "leave out the first line of each file" };
 const skipBadRecords = { about: "leave out and count the records on which the program fails" };
-const ABOUT_PROGRAMS = `The program is a .js file that defines map(key, value, emit) and reduce(key, values), and may define combine(key, values) and partition(key, n). Or it is an example: ${PROGRAMS.join(", ")}.`;
+const ABOUT_PROGRAMS =
+  "The program is a .js file that defines map(key, value, emit) and reduce(key, values), and may define " +
+  `combine(key, values) and partition(key, n). Or it is an example: ${PROGRAMS.join(", ")}.`;
 
 export const COMMANDS = {
   play: {
@@ -110,12 +112,15 @@ export const COMMANDS = {
       ["raft.wasm", "check a lab that you have built yourself"],
     ],
     usage: "<folder or program> [options]",
-    description: `Checks your lab in Go. Your MapReduce, Raft or key/value service runs as the nodes of a simulated cluster, in which the seed decides every delay, loss and crash. The same seed gives the same run. A lab for which we have no tests is checked by the Go tests in its folder, as with --own.
+    description: `Checks your lab in Go. Your MapReduce, Raft or key/value service runs as the nodes of a simulated \
+cluster, in which the seed decides every delay, loss and crash. The same seed gives the same run. A lab for which we \
+have no tests is checked by the Go tests in its folder, as with --own.
 
   splitbrain test src/raft           builds it with the Go on your PATH, and changes no file of it
   splitbrain test --watch src/raft   does so at each save; a failure has a link to the page
 
-Every test runs with the first seed before any runs with the second. Each verdict of the first seed is printed at once, and after that only what is new. In a folder, what failed last time runs first.
+Every test runs with the first seed before any runs with the second. Each verdict of the first seed is printed at \
+once, and after that only what is new. In a folder, what failed last time runs first.
 
   FAIL   says whether the course's test would fail too, or whether only ours finds the bug
   LIMIT  the simulator cannot run this, so it is not tested; that is no failure
@@ -157,7 +162,8 @@ The labs until 2020 have no go.mod: set GO111MODULE=off GOFLAGS=-vet=off GOPATH=
       out: { value: "folder", default: "splitbrain-failures", about: "where failed runs are saved" },
       json,
     },
-    notes: `To see a failure, type “splitbrain play”, and drop your program and the file of the failure on the page. The .log file beside it has the servers' last output, and the full stack trace of a panic, a loop or a deadlock.
+    notes: `To see a failure, type “splitbrain play”, and drop your program and the file of the failure on the page. \
+The .log file beside it has the servers' last output, and the full stack trace of a panic, a loop or a deadlock.
 
 Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, unsuitable program or nothing could be tested, 130 or 143 interrupted.`,
   },
@@ -166,7 +172,8 @@ Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, 
     examples: [["", "write splitbrain_test.go, which you need to build a lab yourself"]],
     usage: "",
     description:
-      "Writes splitbrain_test.go into this folder, which should be that of your lab: mr, kvsrv1, raft, raft1, kvraft or kvraft1. Your normal tests never see the file.",
+      "Writes splitbrain_test.go into this folder, which should be that of your lab: mr, kvsrv1, raft, raft1, " +
+      "kvraft or kvraft1. Your normal tests never see the file.",
     options: {},
     choices: [],
     notes: "Exit codes: 0 it is written, 2 usage error or the file exists.",
@@ -176,7 +183,9 @@ Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, 
     examples: [["class/", "grade the labs of a whole class"]],
     usage: "<folder> [options]",
     description:
-      "Grades a class. Each subfolder (a student's repository) and each .wasm file in the folder is a submission; all else is listed as skipped. The same submissions, options and Go version give identical files. After an interruption, run the same command to resume.",
+      "Grades a class. Each subfolder (a student's repository) and each .wasm file in the folder is a " +
+      "submission; all else is listed as skipped. The same submissions, options and Go version give identical " +
+      "files. After an interruption, run the same command to resume.",
     options: {
       lab: {
         value: "names",
@@ -188,7 +197,10 @@ Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, 
         value: "file",
         group: WHAT,
         about:
-          'your own points instead: [{ "name": "Election", "lab": "raft", "suite": "3A", "points": 20 }, …]. An item can also have "run": "<regex>", "own": true and "adversary": false, as “splitbrain test” has, and "missed": <weight>. Its points are shared equally among its tests. A test loses its share if a seed fails',
+          'your own points instead: [{ "name": "Election", "lab": "raft", "suite": "3A", "points": 20 }, …]. An ' +
+          'item can also have "run": "<regex>", "own": true and "adversary": false, as “splitbrain test” has, and ' +
+          '"missed": <weight>. Its points are shared equally among its tests. A test loses its share if a seed ' +
+          "fails",
       },
       missed: {
         value: "weight",
@@ -224,7 +236,9 @@ Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, 
       },
       json,
     },
-    notes: `A test that reaches a limit of the simulator keeps its points, and class.txt has the command that runs it natively. An item has no number if none of its tests was tested, or if one reaches --timeout, --limit or --memory. The results are:
+    notes: `A test that reaches a limit of the simulator keeps its points, and class.txt has the command that runs it \
+natively. An item has no number if none of its tests was tested, or if one reaches --timeout, --limit or --memory. The \
+results are:
 
   class.txt, class.csv              the points of each student, also by the course's tests alone
   causes.csv, rules.csv             how often each cause and each violated rule occurred
@@ -238,7 +252,9 @@ Exit codes: 0 all are graded or the shard is done, 1 a submission has no verdict
     examples: [["shards/*", "join the results of “grade --shard”"]],
     usage: "<folder>... [options]",
     description:
-      "Joins the folders that “splitbrain grade --shard” wrote. The result has the same bytes as one grading of the whole class. It refuses if a shard is missing, is there twice, or had other submissions, options or versions.",
+      "Joins the folders that “splitbrain grade --shard” wrote. The result has the same bytes as one grading " +
+      "of the whole class. It refuses if a shard is missing, is there twice, or had other submissions, options " +
+      "or versions.",
     options: { out: { ...grades, about: "where the results go; it can be the folder of the shards" }, json },
     notes: "Exit codes: 0 all are graded, 1 a submission has no verdict, 2 usage error or shards that do not match.",
   },
@@ -249,15 +265,24 @@ Exit codes: 0 all are graded or the shard is done, 1 a submission has no verdict
       ["*.log", "tell from the logs of Raft servers when there was no leader, and why"],
     ],
     usage: "<history> [options]\n       splitbrain check <log or folder>... [options]",
-    description: `Checks whether a history is linearizable: Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's operations.json or the folder of its report, or the page porcupine-*.html that a failed test of MIT 6.5840 writes.
+    description: `Checks whether a history is linearizable: Jepsen's events (EDN, JSON, CSV or its log), a line of \
+JSON for each operation, etcd's operations.json or the folder of its report, or the page porcupine-*.html that a \
+failed test of MIT 6.5840 writes.
 
-Given the logs of Raft servers, it reports who led when, each period without a leader with its cause, and whether terms, votes and leaders follow the rules of Raft. It reads the log formats of etcd, TiKV and raft-rs, hashicorp/raft (Consul, Nomad, Vault), NATS JetStream, Kafka's KRaft, ClickHouse Keeper, Zeebe, traces of etcd/raft and CCF, and dslogs: as text, as CSV or JSON from Grafana, Loki or CloudWatch, and packed as .gz. For an unknown log format, it prints a draft pattern file for you to edit.`,
+Given the logs of Raft servers, it reports who led when, each period without a leader with its cause, and whether \
+terms, votes and leaders follow the rules of Raft. It reads the log formats of etcd, TiKV and raft-rs, hashicorp/raft \
+(Consul, Nomad, Vault), NATS JetStream, Kafka's KRaft, ClickHouse Keeper, Zeebe, traces of etcd/raft and CCF, and \
+dslogs: as text, as CSV or JSON from Grafana, Loki or CloudWatch, and packed as .gz. For an unknown log format, it \
+prints a draft pattern file for you to edit.`,
     options: {
       model: {
         value: "file",
         choices: MODELS,
         group: OF_HISTORIES,
-        about: `${MODELS.join(", ")} (default: the calls in the file decide). Or your own file.js: it defines initial, and step(state, { f, input, output, pending }), which returns [whether the answer is possible, the next state]`,
+        about:
+          `${MODELS.join(", ")} (default: the calls in the file decide). Or your own file.js: it defines initial, ` +
+          "and step(state, { f, input, output, pending }), which returns [whether the answer is possible, the next " +
+          "state]",
       },
       initial: {
         value: "value",
@@ -323,14 +348,18 @@ Given the logs of Raft servers, it reports who led when, each period without a l
       json,
     },
     notes:
-      "Exit codes: 0 linearizable, or all checked properties hold; 1 not linearizable, or a property is violated; 2 undecided, or the logs cannot tell or raise an alert; 3 usage error, or neither a history nor logs in a known format; 130 or 143 interrupted.",
+      "Exit codes: 0 linearizable, or all checked properties hold; 1 not linearizable, or a property is " +
+      "violated; 2 undecided, or the logs cannot tell or raise an alert; 3 usage error, or neither a history " +
+      "nor logs in a known format; 130 or 143 interrupted.",
     usageExitCode: 3,
   },
 
   search: {
     examples: [["p.js", "search for a run that breaks your protocol in JavaScript"]],
     usage: "<file> [options]",
-    description: `Runs a protocol in JavaScript under the random faults that its assumptions allow, and checks its properties. It prints which faults it has tried. A counterexample is shrunk, and comes with a link to the page and a regression test.
+    description: `Runs a protocol in JavaScript under the random faults that its assumptions allow, and checks its \
+properties. It prints which faults it has tried. A counterexample is shrunk, and comes with a link to the page and a \
+regression test.
 
   splitbrain search paxos.js --nodes 5 --runs 10000
   splitbrain search snapshot.js --needs
@@ -351,7 +380,9 @@ Each run has its own seed. The lowest seed that fails is reported, so the result
       json,
     },
     notes:
-      "Exit codes: 0 nothing breaks, 1 a property is violated, 2 usage error or a program that cannot run, 3 cannot tell, 130 or 143 interrupted. With --needs, 1 means that it breaks although all assumptions are kept.",
+      "Exit codes: 0 nothing breaks, 1 a property is violated, 2 usage error or a program that cannot run, 3 " +
+      "cannot tell, 130 or 143 interrupted. With --needs, 1 means that it breaks although all assumptions are " +
+      "kept.",
   },
 
   story: {
@@ -374,7 +405,8 @@ Each run has its own seed. The lowest seed that fails is reported, so the result
   job: {
     examples: [["p.js *.txt", "run a MapReduce job on the simulated cluster"]],
     usage: "<program> <file or folder>... [options]",
-    description: `Runs a MapReduce job on the simulated cluster, writes its output files, and compares them with those of a sequential run. The same input, options and seed give the same run.
+    description: `Runs a MapReduce job on the simulated cluster, writes its output files, and compares them with those \
+of a sequential run. The same input, options and seed give the same run.
 
   splitbrain job word-count books/
   splitbrain job mean.js cities.csv.gz --skip-header --faults all --seed 7
@@ -382,7 +414,9 @@ Each run has its own seed. The lowest seed that fails is reported, so the result
 
 ${ABOUT_PROGRAMS}
 
-A program in Python 3 is Hadoop Streaming scripts or an mrjob class, with one reduce task and its combiner by default. Its examples are word-count-python, join-python and pagerank-python. Programs in both languages run in a sandbox, and can read only their input and side files.`,
+A program in Python 3 is Hadoop Streaming scripts or an mrjob class, with one reduce task and its combiner by default. \
+Its examples are word-count-python, join-python and pagerank-python. Programs in both languages run in a sandbox, and \
+can read only their input and side files.`,
     options: {
       pattern,
       ...sideData,
@@ -426,20 +460,26 @@ A program in Python 3 is Hadoop Streaming scripts or an mrjob class, with one re
       seed: { value: "n", default: "1", group: CLUSTER, about: "decides every delay and fault" },
     },
     choicesAfter: { job: PROGRAMS },
-    notes: `A file can be gzip, and UTF-8, UTF-16 or Windows-1252. A job takes at most ${MAX_JOB_MB} MB; “splitbrain stream” takes any size. The output is mr-out-0, mr-out-1 and so on, and _SUCCESS, which is written last. It replaces all output of an earlier job in the folder.
+    notes: `A file can be gzip, and UTF-8, UTF-16 or Windows-1252. A job takes at most ${MAX_JOB_MB} MB; “splitbrain \
+stream” takes any size. The output is mr-out-0, mr-out-1 and so on, and _SUCCESS, which is written last. It replaces \
+all output of an earlier job in the folder.
 
-Exit codes: 0 the output equals that of a sequential run, 1 the job failed or its output differs, 2 usage error or a program that does not load, 130 or 143 interrupted.`,
+Exit codes: 0 the output equals that of a sequential run, 1 the job failed or its output differs, 2 usage error or a \
+program that does not load, 130 or 143 interrupted.`,
   },
 
   stream: {
     examples: [["all p.js", "run the same program on any amount of data, also in a pipe"]],
     usage: "all|map|combine|reduce <program> [file or folder]... [options]",
-    description: `Runs a MapReduce program on an input of any size, by the contract of Hadoop Streaming: lines come in, and lines with a key, a tab and a value go out. Counters go to the standard error.
+    description: `Runs a MapReduce program on an input of any size, by the contract of Hadoop Streaming: lines come \
+in, and lines with a key, a tab and a value go out. Counters go to the standard error.
 
   splitbrain stream all p.js books/
   splitbrain stream map p.js < in | LC_ALL=C sort | splitbrain stream reduce p.js
 
-all runs that pipeline for every step and round. combine can stand anywhere between map and reduce, any number of times. A driver also uses partition, which puts its reduce task before each pair; next, which prints the state of the next round or null; and files, which lists the side files.
+all runs that pipeline for every step and round. combine can stand anywhere between map and reduce, any number of \
+times. A driver also uses partition, which puts its reduce task before each pair; next, which prints the state of the \
+next round or null; and files, which lists the side files.
 
 ${ABOUT_PROGRAMS}
 
@@ -473,9 +513,12 @@ The program runs in Node's own engine, with your rights. That is NOT A SANDBOX: 
       "reduce-tasks": { value: "n", group: OF_DRIVERS, about: "the number of partitions" },
     },
     choicesAfter: { stream: PHASES, all: PROGRAMS, map: PROGRAMS, combine: PROGRAMS, reduce: PROGRAMS },
-    notes: `Values are JSON, except that most texts need no quotes. A key with a tab or a line break is a JSON string. reduce needs its keys in the order of their bytes: it sorts a small input itself, and refuses a large one that is out of order.
+    notes: `Values are JSON, except that most texts need no quotes. A key with a tab or a line break is a JSON string. \
+reduce needs its keys in the order of their bytes: it sorts a small input itself, and refuses a large one that is out \
+of order.
 
-Exit codes: 0 done, or the reader has closed the pipe; 1 the program failed; 2 usage error, a program that does not load, or input that cannot be read or is not sorted; 130 or 143 interrupted.`,
+Exit codes: 0 done, or the reader has closed the pipe; 1 the program failed; 2 usage error, a program that does not \
+load, or input that cannot be read or is not sorted; 130 or 143 interrupted.`,
   },
 
   copy: {
@@ -485,7 +528,8 @@ Exit codes: 0 done, or the reader has closed the pipe; 1 the program failed; 2 u
 
   splitbrain copy public/splitbrain
 
-After an upgrade, run it again. It replaces or removes only the files that it wrote and that you have not changed. A part that the folder already has is kept up to date without its flag.`,
+After an upgrade, run it again. It replaces or removes only the files that it wrote and that you have not changed. A \
+part that the folder already has is kept up to date without its flag.`,
     options: {
       texts: { about: `also copy ${OPTIONAL_PARTS.texts.about}` },
       go: { about: `also copy ${OPTIONAL_PARTS.go.about}` },

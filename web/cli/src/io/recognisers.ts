@@ -46,7 +46,8 @@ export const isTestOutput: Recogniser = (contents, path) => {
 
 /** Recognises what `splitbrain grade` and `splitbrain merge` write. Feedback and tables must be exactly what their sheets give. */
 export const isGradingOutput: Recogniser = (contents, path) => {
-  const [name, folder] = [basename(path), dirname(path)];
+  const name = basename(path);
+  const folder = dirname(path);
   if (name === "sheet.json") return isJsonWith(["student", "basis", "items"], contents);
   if (/^shard-\d+-of-\d+\.json$/.test(name)) return isJsonWith(["shard", "settings", "entrants"], contents);
   // Release 286b7fbf had other words for the class `missed`.
@@ -60,7 +61,8 @@ export const isGradingOutput: Recogniser = (contents, path) => {
       classesIn(folder, releasedSheetIn).some((sheets) => text === releasedTables(sheets)[name])
     );
   if (basename(dirname(folder)) !== "students") return isOfFailure(contents, path);
-  const [gradebook, student] = [dirname(dirname(folder)), basename(folder)];
+  const gradebook = dirname(dirname(folder));
+  const student = basename(folder);
   return (
     text === feedbackFiles(sheetIn(gradebook, student).items)[name] ||
     text === releasedFeedback(releasedSheetIn(gradebook, student))[name]

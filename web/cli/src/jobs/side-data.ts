@@ -19,40 +19,46 @@ interface Options {
   readonly encoding?: string | undefined;
 }
 
-/** Reads the side files: those of `--file`, and the inputs that the code names. Also returns the other inputs. Throws `UsageError`. */
+/**
+ * Reads the side files: those of `--file`, and the inputs that the code names. Also returns the other inputs. Throws
+ * `UsageError`.
+ */
 export function sideDataOf(
   code: string | null,
   paths: readonly string[],
   { file = [], param = [], encoding }: Options,
 ): { side: SideData; inputs: string[] } {
   const params = Object.fromEntries(param.map(paramIn));
-  const [ofInput, ofOption] = [separated(code, paths, params), separated(code, file, params)];
+  const ofInput = separated(code, paths, params);
+  const ofOption = separated(code, file, params);
+
   const inputs = ofInput.inputs.map(({ name }) => name);
-  if (inputs.length < paths.length)
+  if (inputs.length < paths.length) {
+    const sideFiles = [...ofInput.side.values()];
     void printNote(
-      [...ofInput.side.values()].map(
-        ({ name }) => `${name} is a side file of the program, so map does not get its lines.`,
-      ),
+      sideFiles.map(({ name }) => `${name} is a side file of the program, so map does not get its lines.`),
     );
-  const named = new Map(file.map((path) => [basename(path), path]));
-  for (const [wanted, { name }] of [...ofInput.side, ...ofOption.side]) named.set(wanted, name);
-  const textOf = (path: string) => {
-    const bytes = readBytes(path, MAX_TEXT);
-    if (encoding && (!isUtf8(bytes) || bytes.includes(0)))
-      throw new UsageError(`--encoding does not apply to side files. Convert ${path} to UTF-8 with iconv.`);
-    return decodeText(path, bytes).normalize();
-  };
-  const files = Object.fromEntries([...named].map(([name, path]) => [name, textOf(path)]));
-  return { side: { files, params }, inputs };
+  }
+
+  // The program can read a file of `--file` by its base name, and any side file by the name that the code has for it.
+  const pathsByName = new Map(file.map((path) => [basename(path), path]));
+  for (const [wanted, { name }] of [...ofInput.side, ...ofOption.side]) pathsByName.set(wanted, name);
+  const texts = [...pathsByName].map(([name, path]) => [name, readSideFile(path, encoding)]);
+  return { side: { files: Object.fromEntries(texts), params }, inputs };
 }
 
+function readSideFile(path: string, encoding: string | undefined): string {
+  const bytes = readBytes(path, MAX_TEXT);
+  if (encoding && (!isUtf8(bytes) || bytes.includes(0)))
+    throw new UsageError(`--encoding does not apply to side files. Convert ${path} to UTF-8 with iconv.`);
+  return decodeText(path, bytes).normalize();
+}
+
+/** Takes the side files that the code names out of `paths`. Throws `UsageError`. */
 function separated(code: string | null, paths: readonly string[], params: SideData["params"]) {
+  const files = paths.map((name) => ({ name }));
   try {
-    return separate(
-      code ?? "",
-      paths.map((name) => ({ name })),
-      params,
-    );
+    return separate(code ?? "", files, params);
   } catch (error) {
     throw new UsageError(errorText(error));
   }

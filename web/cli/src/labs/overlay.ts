@@ -33,7 +33,10 @@ export interface Compiled {
   readonly errors: string | null;
 }
 
-/** What Go needs to read a recipe: the flags and the environment, and for a path in the repository the file that takes its place. */
+/**
+ * What Go needs to read a recipe: the flags and the environment, and for a path in the repository the file that takes
+ * its place.
+ */
 interface Prepared {
   /** A temporary folder. */
   readonly scratch: string;
@@ -66,7 +69,9 @@ const compileWith = (
     return { bytes: null, errors: withRepositoryPaths(output, recipe, prepared) || "Go failed, and printed nothing." };
   });
 
-/** Returns the lines that a template of `go list` gives for the folder, its tests, and the packages that they import. */
+/**
+ * Returns the lines that a template of `go list` gives for the folder, its tests, and the packages that they import.
+ */
 export const listPackages = (recipe: Recipe, template: string, signal: AbortSignal): Promise<string[]> =>
   withOverlay(recipe, [], async ({ flags, settings }) => {
     // With -e, Go lists what it can although a file has an error.
@@ -75,7 +80,10 @@ export const listPackages = (recipe: Recipe, template: string, signal: AbortSign
     return output.split(/\r?\n/).filter((line) => line !== "");
   });
 
-/** Writes the overlay of a recipe into a temporary folder, which exists while `use` runs. `stdlibFiles` are paths in Go's standard library, with their texts. */
+/**
+ * Writes the overlay of a recipe into a temporary folder, which exists while `use` runs. `stdlibFiles` are paths in
+ * Go's standard library, with their texts.
+ */
 async function withOverlay<Value>(
   recipe: Recipe,
   stdlibFiles: readonly [string, string][],
@@ -98,7 +106,9 @@ async function withOverlay<Value>(
   }
 }
 
-/** Throws `UsageError` if a write into the temporary folder fails, since that says nothing about the student's files. */
+/**
+ * Throws `UsageError` if a write into the temporary folder fails, since that says nothing about the student's files.
+ */
 function inTemporary<Value>(write: () => Value): Value {
   try {
     return write();
@@ -107,13 +117,19 @@ function inTemporary<Value>(write: () => Value): Value {
   }
 }
 
-/** Returns the settings with which Go finds the other packages. The labs until 2020 have no go.mod: their repository is a GOPATH. */
+/**
+ * Returns the settings with which Go finds the other packages. The labs until 2020 have no go.mod: their repository is
+ * a GOPATH.
+ */
 function layoutOf({ folder, repository }: Recipe): Record<string, string> {
   if (moduleOf(folder, repository) !== undefined) return { GO111MODULE: "on" };
   return { GO111MODULE: "off", GOPATH: dirname(dirname(folder)) };
 }
 
-/** Returns the files that the build reads from our copies, by their paths in the repository: sources of 2020, go.mod and the host files. */
+/**
+ * Returns the files that the build reads from our copies, by their paths in the repository: sources of 2020, go.mod and
+ * the host files.
+ */
 function textsOf({ folder, repository, hostFiles, replaced = {}, goMod, withServers }: Recipe): Map<string, string> {
   const module = moduleOf(folder, repository);
   const texts = module === undefined ? withoutLocalImports(folder, replaced) : new Map<string, string>();
@@ -132,7 +148,10 @@ function textsOf({ folder, repository, hostFiles, replaced = {}, goMod, withServ
   return texts;
 }
 
-/** Makes Go's output name each file of the overlay by its place in the repository, and the repository by no path of this computer. */
+/**
+ * Makes Go's output name each file of the overlay by its place in the repository, and the repository by no path of this
+ * computer.
+ */
 function withRepositoryPaths(output: string, { folder, repository }: Recipe, { overlay, scratch }: Prepared): string {
   let text = output;
   // Go prints the shorter of a file's two paths.

@@ -96,7 +96,8 @@ export function notesOn({ ours, lacks }: AvailableTests, selection: TestSelectio
       existsIn(suite, year) ? goName : `part ${partOf(suite, selection.year)}`;
     return [...new Set(tests.map(name))].join(", ");
   };
-  const [left, asked] = [all.filter((test) => !chosen.includes(test)), later(chosen, year)];
+  const left = all.filter((test) => !chosen.includes(test));
+  const asked = later(chosen, year);
   return [
     year < selection.year &&
       `This lab has the course's files of ${year}, so it gets the tests of that year. With --year ${year} they have the names of that year too.`,

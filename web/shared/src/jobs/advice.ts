@@ -151,7 +151,9 @@ const urls: Adviser = (files, { example }) => {
   if (example.name === "url-frequency" && logs.length > 0)
     return {
       kind: "access-log",
-      text: `The requests in ${named(logs)} are paths, such as /index.html. This program counts only full URLs, so it would count the referrers and not the requests.`,
+      text:
+        `The requests in ${named(logs)} are paths, such as /index.html. ` +
+        "This program counts only full URLs, so it would count the referrers and not the requests.",
       example: "requests-by-page",
     };
   if (files.length === 0 || files.some(({ text }) => /https?:\/\//.test(text))) return null;
@@ -194,6 +196,8 @@ const damage: Adviser = (files, { example }) => {
   const line = lineBreaksIn(file.text.slice(0, file.text.indexOf("\ufffd"))) + 1;
   return {
     kind: "damaged",
-    text: `Line ${line} of ${file.name} has the character \ufffd, a sign of damaged text. A built-in program fails at such a record, unless bad records are skipped.`,
+    text:
+      `Line ${line} of ${file.name} has the character \ufffd, a sign of damaged text. ` +
+      "A built-in program fails at such a record, unless bad records are skipped.",
   };
 };

@@ -11,7 +11,9 @@ const SIGNATURES: readonly (readonly [name: string, offset: number, bytes: strin
 
 /** Returns the error for a file that begins with these bytes; null if it is no archive. */
 export function archiveProblem(start: Uint8Array): string | null {
-  const [name] =
-    SIGNATURES.find(([, at, bytes]) => String.fromCharCode(...start.subarray(at, at + bytes.length)) === bytes) ?? [];
-  return name ? `This file is in the ${name} format, and not text. Unpack it first.` : null;
+  for (const [name, offset, signature] of SIGNATURES) {
+    const found = String.fromCharCode(...start.subarray(offset, offset + signature.length));
+    if (found === signature) return `This file is in the ${name} format, and not text. Unpack it first.`;
+  }
+  return null;
 }

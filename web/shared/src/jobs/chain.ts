@@ -8,18 +8,25 @@ export function titleOf(
   { steps }: Pick<Chain, "steps">,
 ): string {
   const { name = "", rounds } = steps[step] ?? {};
-  return rounds === 1 ? name : `${steps.length > 1 ? `${name}, ` : ""}round ${round + 1}`;
+  if (rounds === 1) return name;
+
+  const ofRound = `round ${round + 1}`;
+  return steps.length > 1 ? `${name}, ${ofRound}` : ofRound;
 }
 
 /** Names where a job has failed. In a chain that is the round, because `until` belongs to no task. */
-export const placeOfFailure = ({ failure }: Job, chain: Chain | null | undefined): string =>
-  chain ? titleOf(chain.jobs.at(-1) ?? {}, chain) : (failure?.task ?? "");
+export function placeOfFailure({ failure }: Job, chain: Chain | null | undefined): string {
+  if (!chain) return failure?.task ?? "";
+  const latest = chain.jobs.at(-1) ?? {};
+  return titleOf(latest, chain);
+}
 
 /** Returns the latest job with the start and the repeated work of its whole chain. */
 export function withTotals(job: Job, chain: Chain | null | undefined): Job {
   const [first] = chain?.jobs ?? [];
   if (!chain || !first) return job;
-  const sum = (field: "reissued" | "backups" | "lost") => chain.jobs.reduce((sum, one) => sum + one[field], 0);
+
+  const sum = (field: "reissued" | "backups" | "lost") => chain.jobs.reduce((total, one) => total + one[field], 0);
   return {
     ...job,
     submittedAt: first.submittedAt,

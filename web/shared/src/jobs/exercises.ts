@@ -2,16 +2,17 @@
 
 export interface Exercise {
   readonly title: string;
-  /** Its idea, or the task of a challenge. */
+  /** The exercise's idea, or the task of a challenge. */
   readonly about: string;
   readonly group: "tables" | "texts" | "graphs" | "challenges";
-  /** Without it, the input is the three short texts. */
+  /** The input files, each as its lines. The default is the three short texts. */
   readonly input?: { readonly title: string; readonly files: Readonly<Record<string, readonly string[]>> };
   readonly combine?: boolean;
   /** For a challenge: the program to begin with, and the right lines of output. */
   readonly challenge?: { readonly code: string; readonly expected: readonly string[] };
 }
 
+/** Returns the program with which a challenge begins. `fields` takes a line apart, and `more` follows the functions. */
 const starter = (fields: string, more = ""): string => `function map(key, line, emit) {
   const ${fields};
   // emit(…, …);
@@ -184,18 +185,25 @@ export const EXERCISES: Readonly<Record<string, Exercise>> = {
   },
 };
 
-/** Describes the first wrong record of a challenge's output; null if there is none. Tabs count as spaces, and the order is free. */
+/**
+ * Describes the first wrong record of a challenge's output; null if there is none. Tabs count as spaces, and the order
+ * is free.
+ */
 export function firstWrongRecord(output: string, expected: readonly string[]): string | null {
   const missing = [...expected];
   const extra: string[] = [];
-  for (const line of output.split("\n").slice(0, -1).sort()) {
+  const lines = output.split("\n").slice(0, -1);
+  for (const line of lines.sort()) {
     const record = line.replaceAll("\t", " ").trim();
     if (missing.includes(record)) missing.splice(missing.indexOf(record), 1);
     else extra.push(record);
   }
+
   const [wrong] = extra;
   if (wrong === undefined) return missing.length > 0 ? `The record “${missing[0]}” is missing.` : null;
   if (expected.includes(wrong)) return `The record “${wrong}” is written more than once.`;
-  const right = missing.find((record) => record.split(" ")[0] === wrong.split(" ")[0]);
+
+  const keyOf = (record: string) => record.split(" ")[0];
+  const right = missing.find((record) => keyOf(record) === keyOf(wrong));
   return right ? `Expected “${right}”, but got “${wrong}”.` : `The record “${wrong}” should not be there.`;
 }

@@ -9,26 +9,40 @@ export const shellWord = (word: string): string =>
 /** Quotes a file's name, so that it is neither expanded nor taken for an option. */
 export const shellPath = (name: string): string => shellWord(name.startsWith("-") ? `./${name}` : name);
 
-/** A flag takes no value. */
+/**
+ * Returns the words that give an option of an mrjob job its value. A flag takes no value, and is left out if it is
+ * false.
+ */
 function option(code: string, name: string, value: string): string[] {
-  const isFlag = code.split(`--${name}`).some((rest) => /^["'][^)]*store_(?:true|false)/.test(rest));
-  return isFlag ? (/^true$/i.test(value) ? [`--${name}`] : []) : [`--${name}`, value];
+  const word = `--${name}`;
+  const isFlag = code.split(word).some((rest) => /^["'][^)]*store_(?:true|false)/.test(rest));
+  if (!isFlag) return [word, value];
+  return /^true$/i.test(value) ? [word] : [];
 }
 
-/** `inputs` is already quoted. Throws if the roles of the scripts are not clear. */
+/**
+ * Returns the shell command for a program. `inputs` is already quoted. Throws if the roles of the scripts are not
+ * clear.
+ */
 export function pipeFor(code: string, inputs: string, params: Readonly<Record<string, string>> = {}): string {
   const pipeline = pipelineOf(scriptsOf(code));
-  const [options, variables]: [string[], string[]] = [[], []];
-  for (const [name, value] of Object.entries(params))
-    if (!Array.isArray(pipeline) && code.includes(`--${name}`))
-      options.push(...option(code, name, value).map(shellWord));
+  const isMrjob = !Array.isArray(pipeline);
+
+  // A parameter is an option if an mrjob job names one, and otherwise an environment variable.
+  const options: string[] = [];
+  const variables: string[] = [];
+  for (const [name, value] of Object.entries(params)) {
+    if (isMrjob && code.includes(`--${name}`)) options.push(...option(code, name, value).map(shellWord));
     else variables.push(`${shellWord(name.replaceAll(".", "_"))}=${shellWord(value)}`);
+  }
   const run = ({ name, args }: Script) =>
     [...variables, "python3", shellPath(name), ...args.map(shellWord), ...options].join(" ");
-  if (!Array.isArray(pipeline)) return `${run(pipeline)} ${inputs}`;
-  const steps = pipeline.flatMap(({ mapper, reducer }) => [
-    mapper && run(mapper),
-    reducer && `LC_ALL=C sort | ${run(reducer)}`,
-  ]);
-  return [`cat ${inputs}`, ...steps].filter(Boolean).join(" | ");
+  if (isMrjob) return `${run(pipeline)} ${inputs}`;
+
+  const commands = [`cat ${inputs}`];
+  for (const { mapper, reducer } of pipeline) {
+    if (mapper) commands.push(run(mapper));
+    if (reducer) commands.push("LC_ALL=C sort", run(reducer));
+  }
+  return commands.join(" | ");
 }

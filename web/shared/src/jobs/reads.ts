@@ -12,13 +12,20 @@ export const LOCALITIES: Readonly<Record<Read["locality"], string>> = {
   remote: "remote",
 };
 
-/** Counts the reads of all attempts. Returns null if there are none, as in the lab, where every map reads from the shared store. */
+/**
+ * Counts the reads of all attempts. Returns null if there are none, as in the lab, where every map reads from the
+ * shared store.
+ */
 export function readsOf(maps: readonly FlowTask[]): Reads | null {
   const reads = { local: 0, rack: 0, remote: 0 };
-  for (const { attempts } of maps) for (const { read } of attempts) if (read) reads[read.locality]++;
+  for (const { read } of maps.flatMap(({ attempts }) => attempts)) {
+    if (read) reads[read.locality]++;
+  }
   return Object.values(reads).some(Boolean) ? reads : null;
 }
 
 /** Returns a text such as `7 local, 1 same-rack and 0 remote`. */
-export const readsInWords = (reads: Reads): string =>
-  list(Object.entries(LOCALITIES).map(([locality, word]) => `${reads[locality as keyof Reads]} ${word}`));
+export function readsInWords(reads: Reads): string {
+  const counts = Object.entries(LOCALITIES).map(([locality, word]) => `${reads[locality as keyof Reads]} ${word}`);
+  return list(counts);
+}

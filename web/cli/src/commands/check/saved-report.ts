@@ -17,7 +17,8 @@ export function reportWriter(path: string, base: string): ReportWriter {
   if (!/\.md$/i.test(path))
     throw new UsageError(`--report needs a name that ends with .md, such as incident.md, not “${path}”.`);
   const picture = path.replace(/md$/i, "svg");
-  const [writeText, writePicture] = [outputFile(path, isReport), outputFile(picture, isReport)];
+  const writeText = outputFile(path, isReport);
+  const writePicture = outputFile(picture, isReport);
   return async (logs, report) => {
     const text = await markdownOf(report, {
       base,

@@ -80,7 +80,8 @@ export class Gradebook {
 
   /** Removes the results that were written for a student. Returns their folder for the staff. */
   clear(student: string): OutputFolder {
-    const [staff, own] = [this.#folderOf("staff", student), this.#folderOf("students", student)];
+    const staff = this.#folderOf("staff", student);
+    const own = this.#folderOf("students", student);
     const marks = this.#anySheetOf(student)?.items.flatMap(({ marks }) => marks) ?? [];
     // Without a manifest, only the sheet tells which files are ours.
     const failures = marks.flatMap(({ file }) => (file ? [file, file.replace(/json$/, "log")] : []));

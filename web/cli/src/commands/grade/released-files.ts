@@ -37,7 +37,8 @@ export function releasedTables(sheets: readonly Sheet[]): Record<string, string>
 
 /** Returns the files for a student, by their names. */
 export function releasedFeedback({ items }: Sheet): Record<string, string> {
-  const [score, max] = [totalOf(items, earned), maxOf(items)];
+  const score = totalOf(items, earned);
+  const max = maxOf(items);
   const caveat = openMark(items) ? " NOT JUDGED in full, so these points are only a lower bound. Ask the staff." : "";
   const headline = `${score} of ${count(max, "point")}.${caveat}`;
   const texts = items.map(

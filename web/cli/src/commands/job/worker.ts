@@ -166,10 +166,12 @@ function runToEnd(run: Playground, faults: Faults, stride: Micros, maxIdle: Micr
     const [maps = 0, reduces = 0] = [job.maps, job.reduces].map(
       (tasks) => tasks.filter(({ state }) => state === "done").length,
     );
+    const ofJob = job.id > 1 ? `job ${job.id}: ` : "";
+    const tasks = `${maps} of ${job.maps.length} map tasks, ${reduces} of ${job.reduces.length} reduce tasks`;
     const progress =
       job.phase === "loading"
         ? `${job.loaded} of ${job.maps.length} splits loaded`
-        : `${job.id > 1 ? `job ${job.id}: ` : ""}${maps} of ${job.maps.length} map tasks, ${reduces} of ${job.reduces.length} reduce tasks, then the sequential run`;
+        : `${ofJob}${tasks}, then the sequential run`;
     if (progress !== last.progress) {
       postToMain({ progress });
       last = { progress, at };

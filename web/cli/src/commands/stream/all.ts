@@ -21,36 +21,66 @@ export async function runAll(newTask: NewTask, files: readonly string[], values:
   let position: Position = {};
   let previous: TemporaryFile | undefined;
   for (;;) {
-    const [pairs, sorted, output] = [new TemporaryFile(), new TemporaryFile(), new TemporaryFile()];
-    const counters = new Map<string, number>();
-    const finish = (task: Task) => {
-      task.finish();
-      for (const [name, sum] of task.program.counters) counters.set(name, sum + (counters.get(name) ?? 0));
-    };
-    const reducer = newTask(position, output.write);
-    if (isChain(reducer.program.plan)) void printNote([`Running ${titleOf(position, reducer.program.plan)}`]);
-    // As on a cluster, no variable of the program survives from one file to the next.
-    for (const file of previous && readsOutput(position) ? [previous.path] : files) {
-      const mapper = newTask(position, pairs.write);
-      await mapFiles(mapper, [file], position, readsOutput(position) ? { ...values, name: undefined } : values);
-      finish(mapper);
-    }
-    sort(pairs, sorted);
-    await reducePairs(reducer, pairsIn(reducer, [sorted.path]), values.plain);
-    finish(reducer);
-    for (const file of [previous, pairs, sorted]) file?.close();
+    const inputs = previous && readsOutput(position) ? [previous.path] : files;
+    const { output, counters } = await runJob(newTask, position, inputs, values);
+    previous?.close();
     previous = output;
 
-    const { next } = newTask({ ...position, output: "", counters: [...counters], isDone: true }).program.plan;
+    const done = newTask({ ...position, output: "", counters: [...counters], isDone: true });
+    const { next } = done.program.plan;
     if (!next) break;
-    if (next.readsOriginal && files.some((file) => file === STANDARD_INPUT || !statSync(file).isFile()))
+
+    if (next.readsOriginal && !files.every(canBeReadAgain))
       throw new UsageError("This program reads its input again, so that must be files and not a pipe.");
     position = next.readsOriginal ? { ...next, output: readFileSync(output.reader, "utf8") } : next;
   }
-  for await (const block of blocksOf(previous.path, "the output")) if (!writeData(block.toString())) return;
+
+  for await (const block of blocksOf(previous.path, "the output")) {
+    if (!writeData(block.toString())) return;
+  }
 }
 
-/** The sort is stable, so the values of a key keep the order of the input. */
+const canBeReadAgain = (file: string): boolean => file !== STANDARD_INPUT && statSync(file).isFile();
+
+/** Runs map, sort and reduce for one round of one step. Returns the output, and the sums of all tasks' counters. */
+async function runJob(
+  newTask: NewTask,
+  position: Position,
+  inputs: readonly string[],
+  values: Values,
+): Promise<{ output: TemporaryFile; counters: Map<string, number> }> {
+  const pairs = new TemporaryFile();
+  const sorted = new TemporaryFile();
+  const output = new TemporaryFile();
+  const counters = new Map<string, number>();
+  const finish = (task: Task) => {
+    task.finish();
+    for (const [name, sum] of task.program.counters) counters.set(name, sum + (counters.get(name) ?? 0));
+  };
+
+  const reducer = newTask(position, output.write);
+  const { plan } = reducer.program;
+  if (isChain(plan)) void printNote([`Running ${titleOf(position, plan)}`]);
+
+  // `--name` names the user's input, and not the output of an earlier job.
+  const mapValues = readsOutput(position) ? { ...values, name: undefined } : values;
+  // As on a cluster, no variable of the program survives from one file to the next.
+  for (const file of inputs) {
+    const mapper = newTask(position, pairs.write);
+    await mapFiles(mapper, [file], position, mapValues);
+    finish(mapper);
+  }
+
+  sort(pairs, sorted);
+  await reducePairs(reducer, pairsIn(reducer, [sorted.path]), values.plain);
+  finish(reducer);
+
+  pairs.close();
+  sorted.close();
+  return { output, counters };
+}
+
+/** Sorts pairs by their keys. The sort is stable, so the values of a key keep the order of the input. */
 function sort(from: TemporaryFile, to: TemporaryFile): void {
   const { status, error, stderr } = spawnSync("sort", ["-s", "-t", "\t", "-k1,1"], {
     stdio: [from.reader, to.writer, "pipe"],
@@ -82,6 +112,7 @@ class TemporaryFile {
   }
 }
 
+/** Runs `work`, and turns its error into advice about the temporary folder. */
 function writing<Value>(work: () => Value): Value {
   try {
     return work();

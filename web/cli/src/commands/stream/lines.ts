@@ -17,7 +17,10 @@ export const MAX_RECORD = `${MAX_RECORD_BYTES / MIB} MiB`;
 /** Some whole lines, each with its line end. Only the last line of an input can lack one. */
 export type Block = Buffer;
 
-/** Yields the blocks of an input in UTF-8, and inflates gzip. A byte order mark of UTF-16 overrides `encoding`. Throws `UsageError`. */
+/**
+ * Yields the blocks of an input in UTF-8, and inflates gzip. A byte order mark of UTF-16 overrides `encoding`. Throws
+ * `UsageError`.
+ */
 export async function* blocksOf(file: string, name: string, encoding?: string): AsyncGenerator<Block> {
   let unended: Buffer[] = [];
   let length = 0;
@@ -26,7 +29,8 @@ export async function* blocksOf(file: string, name: string, encoding?: string): 
     const end = Math.max(chunk.lastIndexOf(LINE_FEED), chunk.subarray(0, -1).lastIndexOf(CARRIAGE_RETURN)) + 1;
     if (end > 0) {
       const block = Buffer.concat([...unended, chunk.subarray(0, end)]);
-      [unended, length] = [[], 0];
+      unended = [];
+      length = 0;
       yield block;
     }
     unended.push(chunk.subarray(end));
@@ -38,8 +42,8 @@ export async function* blocksOf(file: string, name: string, encoding?: string): 
 }
 
 /**
- * Returns the lines of a block without their ends: LF, CRLF or CR, as in Hadoop and the page. A line that is not UTF-8 stays a `Buffer`. With `normalize`, texts are in NFC,
- * as the page's inputs are.
+ * Returns the lines of a block without their ends: LF, CRLF or CR, as in Hadoop and the page. A line that is not UTF-8
+ * stays a `Buffer`. With `normalize`, texts are in NFC, as the page's inputs are.
  */
 export function linesIn(block: Block, normalize: boolean): (string | Buffer)[] {
   const decode = (bytes: Buffer) =>

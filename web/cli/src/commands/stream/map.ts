@@ -74,7 +74,8 @@ function mapHoldingBack(task: Task, key: string, record: QuotedRecord & { kind: 
 /** Returns all of an input as one text; null if it is skipped because it is not UTF-8. */
 async function wholeText(task: Task, input: MapInput): Promise<string | null> {
   const texts: string[] = [];
-  let [bytes, number] = [0, 0];
+  let bytes = 0;
+  let number = 0;
   for await (const block of textBlocks(input)) {
     bytes += block.length;
     if (bytes > MAX_RECORD_BYTES)

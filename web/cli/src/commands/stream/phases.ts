@@ -11,6 +11,7 @@ import type { Task } from "./task.js";
 
 export type Values = Arguments<"stream">["values"];
 
+/** Returns true if the job at this position reads the output of the job before it. */
 export const readsOutput = ({ step, round, readsOriginal }: Position): boolean =>
   Boolean(step || round) && !readsOriginal;
 
@@ -22,6 +23,7 @@ export async function mapFiles(
 ): Promise<void> {
   const { encoding, name: givenName } = values;
   if (readsOutput(position)) return mapOutput(task, givenName ?? "mr-out-0", pairsIn(task, files));
+
   checkEncoding(encoding);
   const records = recordsIn(values.records) ?? "lines";
   for (const file of files) {
@@ -39,29 +41,38 @@ export async function partitionPairs(task: Task, files: readonly string[], tasks
     for (const line of lines) {
       const key = keyField(line);
       try {
-        task.write(`${task.program.partition(key, tasks)}\t${line}\n`);
+        const reduceTask = task.program.partition(key, tasks);
+        task.write(`${reduceTask}\t${line}\n`);
       } catch (error) {
-        task.fail(error, { kind: "group", key: keyText(key), values: [line.slice(key.length + 1)], count: 1 });
+        const value = line.slice(key.length + 1);
+        task.fail(error, { kind: "group", key: keyText(key), values: [value], count: 1 });
       }
     }
     if (!task.flush()) return;
   }
 }
 
-/** Returns what Hadoop says in the environment about the split on the standard input. The shorter names are those of Hadoop 1. */
+/**
+ * Returns what Hadoop says in the environment about the split on the standard input. The shorter names are those of
+ * Hadoop 1.
+ */
 function hadoopSplit(): { file: string | undefined; isFirst: boolean } {
   const setting = (name: string) => process.env[`mapreduce_${name}`] || process.env[name] || undefined;
   return { file: setting("map_input_file"), isFirst: (setting("map_input_start") ?? "0") === "0" };
 }
 
+/** Reads files of pairs, and yields their lines block by block. A line that is not UTF-8 is skipped or refused. */
 export async function* pairsIn(task: Task, files: readonly string[]): AsyncGenerator<string[]> {
   for (const file of files) {
     let number = 0;
-    for await (const block of blocksOf(file, nameOf(file)))
-      yield linesIn(block, false).filter((line): line is string => {
+    for await (const block of blocksOf(file, nameOf(file))) {
+      const lines: string[] = [];
+      for (const line of linesIn(block, false)) {
         number++;
-        if (typeof line !== "string") task.skipOrRefuse(nameOf(file), number, line, "Convert it with iconv.");
-        return typeof line === "string";
-      });
+        if (typeof line === "string") lines.push(line);
+        else task.skipOrRefuse(nameOf(file), number, line, "Convert it with iconv.");
+      }
+      yield lines;
+    }
   }
 }

@@ -161,7 +161,8 @@ export class Program {
       this.#isRepeating = false;
     }
     throw new ProgramError(
-      `${name} gave two answers for the same input: a program must not keep anything between calls, since any of them may be made again, in another order and elsewhere`,
+      `${name} gave two answers for the same input: a program must not keep anything between calls, ` +
+        "since any of them may be made again, in another order and elsewhere",
     );
   }
 

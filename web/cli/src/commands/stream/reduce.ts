@@ -90,7 +90,8 @@ const sortedByKey = (texts: readonly string[]): string[] =>
 
 const disorder = (previous: string, key: string): UsageError =>
   new UsageError(
-    `The input is not sorted by bytes: the key “${cut(keyText(key), 60)}” comes after “${cut(keyText(previous), 60)}”, so a key could be reduced twice. ${REMEDY}`,
+    `The input is not sorted by bytes: the key “${cut(keyText(key), 60)}” ` +
+      `comes after “${cut(keyText(previous), 60)}”, so a key could be reduced twice. ${REMEDY}`,
   );
 
 const tooManyValues = (): ProgramError =>

@@ -114,7 +114,8 @@ export class Task {
     try {
       this.#isOpen &&= this.output(this.#unwritten);
     } catch (error) {
-      [this.#writeError, this.#isOpen] = [error, false];
+      this.#writeError = error;
+      this.#isOpen = false;
     }
     this.#unwritten = "";
   }

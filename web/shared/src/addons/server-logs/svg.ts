@@ -145,7 +145,9 @@ function drawLeaders(
 
 const drawWarnings = (incident: LogIncident, { x, y }: Layout): string[] =>
   allWarnings(incident).map((warning) => {
-    const [from, to, at] = [x(warning.from.at), x(warning.to.at), y(warning.server) + 14];
+    const from = x(warning.from.at);
+    const to = x(warning.to.at);
+    const at = y(warning.server) + 14;
     const shapes = box(from, at + 3, to - from, 1, COLOURS.warning) + triangle(from, at) + triangle(to, at);
     return `<g><title>${escaped(`${timesOf(warning)}: ${warning.sentence}`)}</title>${shapes}</g>`;
   });

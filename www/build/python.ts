@@ -15,7 +15,8 @@ export function pyodide(): Record<keyof typeof PYTHON_FILES, Buffer> {
   const { version } = require("pyodide/package.json");
   const files = { wasm: read("pyodide.asm.wasm"), stdlib: read("python_stdlib.zip") };
   const bytes = files.wasm.length + files.stdlib.length;
-  if (bytes !== PYTHON_BYTES || !Object.values(PYTHON_FILES).every((name) => name.includes(`-${version}.`)))
+  const areNamedForVersion = Object.values(PYTHON_FILES).every((name) => name.includes(`-${version}.`));
+  if (bytes !== PYTHON_BYTES || !areNamedForVersion)
     throw new Error(
       `Pyodide is ${version}, with ${bytes} bytes. Update web/shared/src/optional-parts.ts and tools/notices/python.txt.`,
     );

@@ -1,5 +1,5 @@
-// What Share puts into a figure's HTML file: the element and its worker, each as one classic script, and our licence. A file from disk
-// cannot import modules.
+// What Share puts into a figure's HTML file: the element and its worker, each as one classic script, and our licence. A
+// file from disk cannot import modules.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,9 @@ import { WITHOUT_PYTHON } from "./python.js";
 
 const from = (path: string) => join(import.meta.dirname, "..", path);
 
-/** The dynamic imports that no figure reaches: the laboratory, Share's own tab, the exports and the host of Go programs. */
+/**
+ * The dynamic imports that no figure reaches: the laboratory, Share's own tab, the exports and the host of Go programs.
+ */
 const UNUSED = /^\.\.\/page\.js$|\/figure-maker\.js$|\/export\.js$|^@splitbrain\/go-host\//;
 
 const prune: Plugin = {

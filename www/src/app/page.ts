@@ -158,7 +158,8 @@ export class Page extends LitElement {
 
   /** Shows what an address means. `anew` opens its link even if the place's run came from it. */
   async show(route: Route, anew: boolean): Promise<void> {
-    const [before, placeBefore] = [this.workspace, this.route?.place];
+    const before = this.workspace;
+    const placeBefore = this.route?.place;
     this.route = route;
     const { workspace } = this;
     if (before !== workspace) before?.setShown(false);

@@ -43,7 +43,8 @@ export default {
     /** Copies one setting of the widget to the cluster: the height as a style, any other as an attribute. */
     const copySetting = (trait: string) => {
       const setting = model.get(trait) ?? "";
-      const [name, value] = [trait === "from_" ? "from" : trait, setting === false ? "" : String(setting)];
+      const name = trait === "from_" ? "from" : trait;
+      const value = setting === false ? "" : String(setting);
       if (name === "height") cluster.style.height = value && `${Number.parseInt(value, 10)}px`;
       else if (value) cluster.setAttribute(name, value);
       else cluster.removeAttribute(name);

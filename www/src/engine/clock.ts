@@ -1,7 +1,7 @@
 // The page's one source of real time: timers, animation frames and readings. The run's virtual time is the engine's.
 //
-// A test replaces `clock` before the page loads (tests/page/support/test-clock.ts). It can then hold the page still, advance it frame
-// by frame, and ask whether any work is pending.
+// A test replaces `clock` before the page loads (tests/page/support/test-clock.ts). It can then hold the page still,
+// advance it frame by frame, and ask whether any work is pending.
 
 export type Timer = ReturnType<typeof setTimeout>;
 
@@ -14,15 +14,27 @@ export interface Clock {
   /** Calls `task` in the next frame of an animation, with the time of that frame. The result is never 0. */
   requestFrame(task: (at: number) => void): number;
   cancelFrame(request: number): void;
-  /** Calls `task` before the next paint, when the elements have drawn themselves. Unlike `requestFrame`, it needs no time to pass. */
+  /**
+   * Calls `task` before the next paint, when the elements have drawn themselves. Unlike `requestFrame`, it needs no
+   * time to pass.
+   */
   beforePaint(task: () => void): void;
-  /** Returns how long the engine may compute for one frame, if `ms` keeps the animation smooth. A held clock waits for the whole frame. */
+  /**
+   * Returns how long the engine may compute for one frame, if `ms` keeps the animation smooth. A held clock waits for
+   * the whole frame.
+   */
   frameBudget(ms: number): number;
-  /** Marks `work` as pending until it settles. `isLong` returns true while the user sees its progress and can act meanwhile. */
+  /**
+   * Marks `work` as pending until it settles. `isLong` returns true while the user sees its progress and can act
+   * meanwhile.
+   */
   track<T>(work: Promise<T>, isLong?: () => boolean): Promise<T>;
 }
 
-/** The browser's clock, which no test holds. Use it only to measure or limit real work, as the timeout of an engine call does. */
+/**
+ * The browser's clock, which no test holds. Use it only to measure or limit real work, as the timeout of an engine call
+ * does.
+ */
 export const realClock: Clock = {
   now: () => performance.now(),
   after: (ms, task) => setTimeout(task, ms),
@@ -34,7 +46,9 @@ export const realClock: Clock = {
   track: (work) => work,
 };
 
-export const clock: Clock = { ...realClock, ...(globalThis as { splitbrainClock?: Partial<Clock> }).splitbrainClock };
+const testClock = (globalThis as { splitbrainClock?: Partial<Clock> }).splitbrainClock;
+
+export const clock: Clock = { ...realClock, ...testClock };
 
 /** Marks work as pending until it settles. Every dynamic import goes through it. */
 export const tracked = <T>(work: Promise<T>): Promise<T> => clock.track(work);

@@ -1,4 +1,5 @@
-// The extras, the second WebAssembly module, as the page calls them. They run in a worker, and their objects stay there:
+// The extras, the second WebAssembly module, as the page calls them. They run in a worker, and their objects stay
+// there:
 //
 //     const hunt = await new extras.Hunt(await openRun(extras, start), seed);
 //     const progress = await hunt.advance(200);
@@ -24,7 +25,10 @@ import {
 const handles = new WeakMap<object, Handle>();
 let handleCount = 0;
 
-/** A worker that runs the extras. It starts at the first call. After a trap or a timeout the next call starts another one. */
+/**
+ * A worker that runs the extras. It starts at the first call. After a trap or a timeout the next call starts another
+ * one.
+ */
 export class ExtrasWorker {
   readonly engine: Engine;
   readonly extras = this.#makeProxy("extras", []) as Extras;
@@ -54,8 +58,8 @@ export class ExtrasWorker {
   }
 
   /**
-   * Calls a function of the extras in the worker. `args` are the arguments: plain data, remote objects of this worker, or callbacks that
-   * return nothing. After a trap or a timeout the worker is discarded, and the error is thrown.
+   * Calls a function of the extras in the worker. `args` are the arguments: plain data, remote objects of this worker,
+   * or callbacks that return nothing. After a trap or a timeout the worker is discarded, and the error is thrown.
    */
   async #call(call: Omit<Call, "result">, args: readonly unknown[]): Promise<unknown> {
     let hasAnswered = false;
@@ -76,7 +80,8 @@ export class ExtrasWorker {
       handles.set(object, answer);
       return object;
     } catch (error) {
-      // `Cancelled` means that the call was cancelled. The worker is not at fault then, and may have been replaced already.
+      // `Cancelled` means that the call was cancelled. The worker is not at fault then, and may have been replaced
+      // already.
       if (error instanceof EngineLost && !(error instanceof Cancelled)) this.engine.discard();
       throw error;
     } finally {
@@ -103,14 +108,20 @@ export interface Start extends SavedRun {
   readonly place: RunPosition;
 }
 
-/** Loads the user's lab in Go into the worker, and the interpreter if the run's user programs may run. Returns the bundled input texts that the run's jobs read. */
+/**
+ * Loads the user's lab in Go into the worker, and the interpreter if the run's user programs may run. Returns the
+ * bundled input texts that the run's jobs read.
+ */
 export async function prepare(extras: Extras, { script, programs }: SavedRun): Promise<string[]> {
   await extras.loadGuest();
   if (programs) await allowProgramsIn(extras, script);
   return (await textsIn(script)).map(({ text }) => text);
 }
 
-/** Opens a run in a worker, and replays it to the moment `place`. It first loads the user's own Raft (the guest), if there is one. */
+/**
+ * Opens a run in a worker, and replays it to the moment `place`. It first loads the user's own Raft (the guest), if
+ * there is one.
+ */
 export async function openRun(extras: Extras, { script, programs, place }: Start): Promise<Remote<Playground>> {
   await extras.loadGuest();
   if (programs) await allowProgramsIn(extras, script);
@@ -125,7 +136,10 @@ export async function seek(run: Remote<Playground>, { at, step }: RunPosition): 
   while (!(await run.seek(at, step, 1000)).done);
 }
 
-/** Returns the first difference between two branches, given as scripts; null if there is none. `programs`: their user programs may run. */
+/**
+ * Returns the first difference between two branches, given as scripts; null if there is none. `programs`: their user
+ * programs may run.
+ */
 export async function firstDifference(here: string, there: string, programs: boolean): Promise<Difference | null> {
   // Both scripts are passed as one JSON list, so that `prepare` finds the input texts of both.
   return extras.difference(here, there, await prepare(extras, { script: `[${here},${there}]`, programs }), programs);

@@ -1,5 +1,6 @@
-// Gets a worker the interpreters that users' programs need. A worker downloads that of JavaScript itself. Python is much larger, so the
-// page downloads it once for all workers, outside their calls: no timeout applies, and the user sees the progress.
+// Provides a worker with the interpreters that users' programs need. A worker downloads the JavaScript interpreter
+// itself. Python is much larger, so the page downloads it once for all workers, outside their calls: no timeout
+// applies, and the user sees the progress.
 
 import { isPython } from "@splitbrain/shared/jobs/language.js";
 import { PYTHON_BYTES } from "@splitbrain/shared/optional-parts.js";
@@ -14,30 +15,41 @@ const python = new SharedDownload<PythonFiles>("Python", PYTHON_BYTES, async (re
   return { wasm: await fetched("python"), stdlib: await fetched("stdlib") };
 });
 
-/** Returns Python's files for `allowPrograms`, if one of the programs needs them. Rejects with a message for the user, and with `canRetry` if only the download failed. */
+/**
+ * Returns Python's files for `allowPrograms`, if one of the programs needs them. Rejects with a message for the user,
+ * and with `canRetry` if only the download failed.
+ */
 export async function pythonFor(codes: readonly string[], watcher: Watcher = {}): Promise<PythonFiles | undefined> {
   if (!codes.some(isPython)) return undefined;
   if (import.meta.env.WITHOUT_PYTHON)
     throw new Error(
-      "This program is in Python, which the widget and the bundled element do not include. The site's author gets it with “splitbrain copy FOLDER --python”, and then loads splitbrain.js from that folder.",
+      "This program is in Python, which the widget and the bundled element do not include. " +
+        "The site's author gets it with “splitbrain copy FOLDER --python”, and then loads splitbrain.js from that folder.",
     );
-  return python.get(watcher).catch((error: Error) => Promise.reject(Object.assign(error, { canRetry: true })));
+
+  return python.get(watcher).catch((error: Error) => {
+    throw Object.assign(error, { canRetry: true });
+  });
 }
 
 /** Lets a worker run the programs of a saved run, to which the user has agreed. */
 export const allowProgramsIn = async (extras: Extras, script: string): Promise<void> =>
   extras.allowPrograms(await pythonFor(codesIn(script)));
 
-/** Within a task of the queue: lets its engine run these programs. A download has the progress bar, and can be cancelled. */
+/**
+ * Lets the queue's engine run these programs. Call it within a task of the queue. A download has the progress bar, and
+ * can be cancelled.
+ */
 export async function loadInterpreters(queue: CallQueue, codes: readonly string[]): Promise<void> {
   const { notices } = queue;
-  const before = notices.busy;
+  const busyBefore = notices.busy;
   queue.download = new AbortController();
   const files = await pythonFor(codes, {
     signal: queue.download.signal,
     progress: (fraction) => notices.setBusy({ label: "Downloading Python", fraction }),
   });
+
   if (files) notices.setBusy({ label: "Starting Python", fraction: 1 });
   await queue.engine.call((host) => host.interpret(files), LONG_CALL_MS);
-  if (files) notices.setBusy(before);
+  if (files) notices.setBusy(busyBefore);
 }

@@ -1,12 +1,15 @@
-// Chooses the WebAssembly modules of this page's workers. Most embedded clusters tell a story, so they load the player, which is the
-// first module with the stories and the diagram.
+// Chooses the WebAssembly modules of this page's workers. Most embedded clusters tell a story, so they load the player,
+// which is the first module with the stories and the diagram.
 
 import { address } from "virtual:files";
 import type { ModuleAddresses } from "./worker/contract.js";
 
 let usesPlayer = true;
 
-/** For the laboratory's own page, whose first screen should load as little as possible. Call this before a worker starts. */
+/**
+ * Makes workers load the first module in place of the player. The laboratory's own page calls this before a worker
+ * starts, because its first screen should load as little as possible.
+ */
 export function useFirstModule(): void {
   usesPlayer = false;
 }

@@ -7,7 +7,10 @@ import type { SuspendedRun } from "./session-run.js";
 import { textsIn } from "./texts.js";
 import type { ViewStore } from "./view-store.js";
 
-/** Within a task of the queue, with the first branch loaded: replays each branch to its end, and goes to the saved moment. */
+/**
+ * Replays each branch to its end, and goes to the saved moment. Call it within a task of the queue, with the first
+ * branch loaded.
+ */
 export async function replay(
   suspended: SuspendedRun,
   queue: CallQueue,
@@ -15,11 +18,15 @@ export async function replay(
   player: Player,
 ): Promise<void> {
   const { branches = [] } = suspended;
-  const change = async (act: (run: Run) => Promise<unknown>) =>
-    store.keep(await queue.after(act, store.ask(true), LONG_CALL_MS, true));
-  // After Cancel the branches still get their actions.
-  const seek = ({ at, step }: Pick<SuspendedRun, "at" | "step">) =>
-    queue.cancelled || player.seekNow(at, step, "Replaying your run");
+  const change = async (act: (run: Run) => Promise<unknown>) => {
+    const answer = await queue.after(act, store.ask(true), LONG_CALL_MS, true);
+    return store.keep(answer);
+  };
+  // After Cancel nothing is replayed, but the branches still get their actions.
+  const seek = async ({ at, step }: Pick<SuspendedRun, "at" | "step">) => {
+    if (!queue.cancelled) await player.seekNow(at, step, "Replaying your run");
+  };
+
   queue.cancelled = false;
   for (const [i, { parent, forkedAt, label, end, script = suspended.script }] of branches.entries()) {
     if (i > 0) {
@@ -27,10 +34,17 @@ export async function replay(
       const json = JSON.stringify({ ...JSON.parse(script), saved: forkedAt });
       if (suspended.programs === "run") await queue.loadInterpreters(codesIn(script));
       const texts = await textsIn(script);
-      await change((run) => run.switchBranch(parent ?? 0).then(() => run.branchAs(json, texts, label)));
+      await change(async (run) => {
+        await run.switchBranch(parent ?? 0);
+        return run.branchAs(json, texts, label);
+      });
     }
     await seek(end);
   }
-  if (branches.length > 1) await change((run) => run.switchBranch(branches.findIndex(({ current }) => current)));
+
+  if (branches.length > 1) {
+    const current = branches.findIndex((branch) => branch.current);
+    await change((run) => run.switchBranch(current));
+  }
   await seek(suspended);
 }

@@ -1,7 +1,7 @@
 // A large download for which several parts of the page may wait at once.
 
 export interface Watcher {
-  /** Gets a number from 0 to 1, unless the download was complete before. */
+  /** Receives the progress as a number from 0 to 1, unless the download was complete before. */
   readonly progress?: (fraction: number) => void;
   /** Ends this wait. The download stops when nothing waits for it. */
   readonly signal?: AbortSignal;
@@ -23,19 +23,22 @@ export class SharedDownload<Files> {
   ) {}
 
   /** Returns the files, or rejects with a message for the user. The next call then tries again. */
-  async get({ ...watcher }: Watcher): Promise<Files> {
+  async get(options: Watcher): Promise<Files> {
     if (this.#files) return this.#files;
-    const cancelled = new Promise<never>((_, reject) => {
-      const cancel = () => reject(new Error(`The download of ${this.title} was cancelled.`));
-      if (watcher.signal?.aborted) cancel();
-      watcher.signal?.addEventListener("abort", cancel);
-    });
-    const controller = this.#attempt?.controller ?? new AbortController();
-    this.#attempt ??= { controller, files: this.#download(controller.signal) };
+    // Each wait needs an entry of its own in the set, even if two callers pass the same object.
+    const watcher = { ...options };
+    const cancelled = this.#rejectOnAbort(watcher.signal);
+
+    if (!this.#attempt) {
+      const controller = new AbortController();
+      this.#attempt = { controller, files: this.#download(controller.signal) };
+    }
+    const { controller, files } = this.#attempt;
     this.#watchers.add(watcher);
     watcher.progress?.(0);
+
     try {
-      this.#files = await Promise.race([this.#attempt.files, cancelled]);
+      this.#files = await Promise.race([files, cancelled]);
       return this.#files;
     } finally {
       this.#watchers.delete(watcher);
@@ -46,20 +49,33 @@ export class SharedDownload<Files> {
     }
   }
 
+  #rejectOnAbort(signal: AbortSignal | undefined): Promise<never> {
+    return new Promise((_, reject) => {
+      const cancel = () => reject(new Error(`The download of ${this.title} was cancelled.`));
+      if (signal?.aborted) cancel();
+      signal?.addEventListener("abort", cancel);
+    });
+  }
+
   async #download(signal: AbortSignal): Promise<Files> {
     const incomplete = new Error(`The download of ${this.title} is incomplete. Check the connection, and try again.`);
     let received = 0;
-    const files = await this.load(async ({ body }) => {
+
+    const read = async ({ body }: Response): Promise<Blob> => {
       const reader = body?.getReader();
       const chunks: BlobPart[] = [];
       for (;;) {
         const next = await reader?.read().catch(() => Promise.reject(incomplete));
         if (!next?.value) return new Blob(chunks);
+
         chunks.push(next.value);
         received += next.value.length;
-        for (const { progress } of this.#watchers) progress?.(Math.min(1, received / this.bytes));
+        const fraction = Math.min(1, received / this.bytes);
+        for (const { progress } of this.#watchers) progress?.(fraction);
       }
-    }, signal);
+    };
+
+    const files = await this.load(read, signal);
     if (received !== this.bytes) throw incomplete;
     return files;
   }

@@ -30,8 +30,10 @@ export const selectionName = (frame: Frame, selection: NonNullable<Selection>): 
 
 /** Returns null if `name` is neither a node of this run nor a message. */
 export function selectionNamed(frame: Frame, name: string): Selection {
-  const [node, flight] = [nodeNamed(frame, name), /^message (\d{1,15})$/.exec(name)?.[1]];
-  return node ? { node: node.id } : flight ? { flight: Number(flight) } : null;
+  const node = nodeNamed(frame, name);
+  if (node) return { node: node.id };
+  const flight = /^message (\d{1,15})$/.exec(name)?.[1];
+  return flight ? { flight: Number(flight) } : null;
 }
 
 export const operationName = (frame: Frame, { client, number, life = 1 }: NumberedOperation): string =>
@@ -41,7 +43,6 @@ export const operationName = (frame: Frame, { client, number, life = 1 }: Number
 export function operationNamed(frame: Frame, name = ""): Required<NumberedOperation> | null {
   const [, client = "", number, life = 1] = /^(\w+) (\d{1,9})(?: life (\d{1,9}))?$/.exec(name) ?? [];
   const node = nodeNamed(frame, client);
-  return node && ["client", "user"].includes(node.kind)
-    ? { client: node.id, number: Number(number), life: Number(life) }
-    : null;
+  if (!node || !["client", "user"].includes(node.kind)) return null;
+  return { client: node.id, number: Number(number), life: Number(life) };
 }

@@ -87,6 +87,10 @@ const onLinksOfLeader = (action: (leader: NodeId, other: NodeId) => Action) => (
   return leader === null ? null : others.map((other) => action(leader, other.id));
 };
 
+const deafenLeader = onLinksOfLeader((leader, from) => ({ do: "link", from, to: leader, state: "cut" }));
+
+const holdMessagesOfLeader = onLinksOfLeader((leader, to) => ({ do: "link", from: leader, to, state: "hold" }));
+
 const onEveryLink = (change: object) => (): Action[] => [{ do: "quality", from: null, to: null, ...change }];
 
 function crashAll({ nodes }: Frame): Action[] | null {
@@ -159,8 +163,8 @@ const table = (frame: Frame): Record<string, readonly Fault[]> => ({
     fault("Cut off a group", "Its replicas reach only each other", hasShards, cutOffGroup, "shards"),
     fault("Partition…", "Choose the sides, or drag a line through the ring", hasPeers(2), () => "partition"),
     fault("Build a bridge", "Only one node reaches both sides", (one) => hasPeers(3)(one) && !one.shards, bridge),
-    fault("Deafen the leader", "It can send, but not receive", hasFollowers, onLinksOfLeader((node, from) => ({ do: "link", from, to: node, state: "cut" }))),
-    fault("Hold the leader's messages", "They wait until you heal the network", hasFollowers, onLinksOfLeader((from, other) => ({ do: "link", from, to: other, state: "hold" }))),
+    fault("Deafen the leader", "It can send, but not receive", hasFollowers, deafenLeader),
+    fault("Hold the leader's messages", "They wait until you heal the network", hasFollowers, holdMessagesOfLeader),
   ],
   Messages: [
     fault("Drop the next reply", "The client then sends its request again", (one) => hasRaft(one) && has("client")(one), () => "next-reply", "kv"),

@@ -12,7 +12,8 @@ type Times = Pick<HistoryOperation, "called" | "returned">;
 
 /** Returns the time span from the first call to the last call or answer. It is at least 1 long, and [0, 1] if there are no operations. */
 export function extentOf(operations: readonly Times[]): [from: number, to: number] {
-  let [from, to] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let from = Number.POSITIVE_INFINITY;
+  let to = Number.NEGATIVE_INFINITY;
   for (const { called, returned } of operations) {
     from = Math.min(from, called);
     to = Math.max(to, called, returned ?? called);

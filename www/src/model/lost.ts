@@ -31,7 +31,8 @@ export function describeLosses(rows: readonly LogRow[], now: number, name: (node
 
 /** Names a range of log entries: `Entry 2 of term 2`, `Entries 2 to 4 of terms 2 and 3`. */
 function entriesInWords(lost: readonly Entry[]): string {
-  const [first, last] = [lost[0]?.index, lost.at(-1)?.index];
+  const first = lost[0]?.index;
+  const last = lost.at(-1)?.index;
   const terms = [...new Set(lost.map(({ term }) => String(term)))];
   return `${first === last ? `Entry ${first}` : `Entries ${first} to ${last}`} of term${terms.length > 1 ? "s" : ""} ${list(terms)}`;
 }

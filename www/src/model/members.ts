@@ -7,8 +7,10 @@ export type Part = "member" | "joining" | "leaving" | "spare";
 
 /** Returns a server's part: member, joining, leaving or spare. `next` lists the voters after a change that is under way. */
 export function partOf({ members: { voters, next } }: Pick<Frame, "members">, server: NodeId): Part {
-  const [votesNow, votesAfterwards] = [voters.includes(server), (next ?? voters).includes(server)];
-  return votesNow ? (votesAfterwards ? "member" : "leaving") : votesAfterwards ? "joining" : "spare";
+  const votesNow = voters.includes(server);
+  const votesAfterwards = (next ?? voters).includes(server);
+  if (votesNow) return votesAfterwards ? "member" : "leaving";
+  return votesAfterwards ? "joining" : "spare";
 }
 
 /** How many servers are in one of these lists and not in the other. */

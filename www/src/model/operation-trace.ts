@@ -59,7 +59,8 @@ function fruitlessAttempts(path: readonly PathEvent[], from: number): number[] {
 
 function isImplied(path: readonly PathEvent[], i: number): boolean {
   const { kind, index, node } = path[i] as PathEvent;
-  const [before, next] = [path[i - 1], path[i + 1]];
+  const before = path[i - 1];
+  const next = path[i + 1];
   switch (kind) {
     case "sent":
       return next?.kind === "redirected" && next.node === node;

@@ -71,7 +71,8 @@ export function decisive<T extends { readonly share: { readonly seen: number } }
  */
 export function turningPoint(samples: readonly { step: number; share: { seen: number } }[]): [number, number] | null {
   const after = samples.findLastIndex(({ share }) => share.seen < 500) + 1;
-  const [before, first] = [samples[after - 1], samples[after]];
+  const before = samples[after - 1];
+  const first = samples[after];
   // The caller bisects between the two steps. Adjacent steps have none between them, so null ends its search.
   return before && first && first.step - before.step > 1 ? [before.step, first.step] : null;
 }

@@ -144,7 +144,8 @@ export function routeOf(address: string): Route | null {
   const whole = placeAt(address);
   if (whole) return { place: whole };
   const [first = "", ...more] = address.split("/");
-  const [place, rest] = [placeAt(first), more.join("/")];
+  const place = placeAt(first);
+  const rest = more.join("/");
   const inner = placeAt(`${first}/${more[0]}`);
   if (inner === "drawing" || inner === "practice") return { place: inner, section: more.slice(1).join("/") };
   if (place === "learn" || place === "experiments" || (place === "mapreduce" && more[0] === "example"))

@@ -3,32 +3,41 @@
 /** A quoted stretch or an escaped character. Phones type curly quotes for straight ones. */
 export const QUOTED = String.raw`"(?:[^"\\]|\\.)*"|'[^']*'|“[^”]*”|\\.`;
 
+const QUOTED_PARTS = new RegExp(QUOTED, "gs");
+/** A command, which ends at a semicolon that is not quoted. */
+const COMMANDS = new RegExp(`(?:${QUOTED}|[^;])+`, "gs");
+/** A word, after the white space before it. */
+const WORDS = new RegExp(String.raw`(\s*)((?:${QUOTED}|\S)+)`, "gsy");
+
 export interface Word {
   /** The word as it was typed. A keyword is compared with this, so that quotes make it an ordinary value. */
   readonly typed: string;
   readonly text: string;
-  /** The white space before it. */
+  /** The white space before the word. */
   readonly gap: string;
 }
 
 /** Returns the commands between the semicolons of a line. */
 export function splitCommands(line: string): string[] | { error: string } {
-  const [open] = /["'“\\]/.exec(line.replace(new RegExp(QUOTED, "gs"), "")) ?? [];
+  const unquoted = line.replace(QUOTED_PARTS, "");
+  const [open] = /["'“\\]/.exec(unquoted) ?? [];
   if (open === "\\") return { error: "The line ends with a backslash. Type \\\\ for a literal one." };
   if (open) return { error: `The quote ${open} is never closed. Close it, or type \\${open} for a literal one.` };
-  return (line.match(new RegExp(`(?:${QUOTED}|[^;])+`, "gs")) ?? []).filter((command) => command.trim() !== "");
+
+  const commands = line.match(COMMANDS) ?? [];
+  return commands.filter((command) => command.trim() !== "");
 }
 
-export const splitWords = (command: string): Word[] =>
-  [...command.matchAll(new RegExp(String.raw`(\s*)((?:${QUOTED}|\S)+)`, "gsy"))].map(([, gap = "", typed = ""]) => ({
-    typed,
-    gap,
-    text: typed.replace(new RegExp(QUOTED, "gs"), unquote),
-  }));
+export function splitWords(command: string): Word[] {
+  const matches = [...command.matchAll(WORDS)];
+  return matches.map(([, gap = "", typed = ""]) => ({ typed, gap, text: typed.replace(QUOTED_PARTS, unquote) }));
+}
 
 function unquote(part: string): string {
   if (part[0] === "\\") return part.slice(1);
-  return part[0] === '"' ? part.slice(1, -1).replace(/\\(["\\$`])/g, "$1") : part.slice(1, -1);
+  const inner = part.slice(1, -1);
+  // Only double quotes have escapes, and only for these four characters.
+  return part[0] === '"' ? inner.replace(/\\(["\\$`])/g, "$1") : inner;
 }
 
 /** Returns `text` as one word. */

@@ -15,10 +15,23 @@ export const siteOf = ({ nodes }: Pick<Frame, "nodes">, { site }: Node): string 
 
 /** Returns the partition that cuts a site off, and leaves other sites cut off; null if this one already is. */
 export function cutOffSite(frame: Frame, site: string): Action[] | null {
-  const inside = (name: string): NodeId[] => frame.nodes.filter((node) => node.site === name).map(({ id }) => id);
-  const outside = (ids: NodeId[]): NodeId[] => frame.nodes.map(({ id }) => id).filter((id) => !ids.includes(id));
-  const isCutOff = (ids: NodeId[]) => outside(ids).every((to) => ids.every((id) => stateOf(frame, id, to) === "cut"));
-  if (isCutOff(inside(site))) return null;
-  const groups = [inside(site), ...sitesOf(frame).map(inside).filter(isCutOff)];
-  return [{ do: "partition", groups: [...groups, outside(groups.flat())] }];
+  const group = nodesAt(frame, site);
+  if (isCutOff(frame, group)) return null;
+
+  const allGroups = sitesOf(frame).map((name) => nodesAt(frame, name));
+  const groups = [group, ...allGroups.filter((other) => isCutOff(frame, other))];
+  const rest = nodesOutside(frame, groups.flat());
+  return [{ do: "partition", groups: [...groups, rest] }];
+}
+
+const nodesAt = ({ nodes }: Frame, site: string): NodeId[] =>
+  nodes.filter((node) => node.site === site).map(({ id }) => id);
+
+const nodesOutside = ({ nodes }: Frame, group: NodeId[]): NodeId[] =>
+  nodes.map(({ id }) => id).filter((id) => !group.includes(id));
+
+/** Returns true if every link that leaves the group is cut. */
+function isCutOff(frame: Frame, group: NodeId[]): boolean {
+  const others = nodesOutside(frame, group);
+  return others.every((to) => group.every((from) => stateOf(frame, from, to) === "cut"));
 }

@@ -33,7 +33,8 @@ function drawTestButton(
 ) {
   // A run outside the assumptions shows no bug, so there is no fix for a regression test to guard.
   if (!regression || breached.length > 0)
-    return html`<button title="A scenario that fails when the property holds" @click=${() => copyOrShow(test, "Test to copy").then(show)}>Copy as a test</button>`;
+    return html`<button title="A scenario that fails when the property holds"
+      @click=${() => copyOrShow(test, "Test to copy").then(show)}>Copy as a test</button>`;
   const story = file.replace(/\.js$/, ".story.txt");
   const saveCode = () => download(file, [protocolIn(script)?.script.code ?? ""], "text/javascript");
   const save = () => {

@@ -8,7 +8,7 @@ export interface LogCell {
   readonly term: number;
   /** The command. Without one the cell shows just its term. */
   readonly text?: string;
-  /** Replaces the term's number, such as the client's request. The colour still shows the term. */
+  /** A text in place of the term's number, such as the client's request. The colour still shows the term. */
   readonly label?: string;
   /** A committed entry is solid, and any other dashed. */
   readonly committed?: boolean;
@@ -22,9 +22,9 @@ export interface LogCell {
 
 export function logCell({ term, text, label = String(term), committed, conflicts, stacked, mark }: LogCell) {
   const looks = [!committed && "open", conflicts && "conflicts", stacked && "stacked", mark].filter(Boolean);
-  return html`<span class="log-cell h${hue(term)} ${looks.join(" ")}">${label ? html`<b>${label}</b>` : nothing} ${
-    text ? html`<span>${text}</span>` : nothing
-  }</span>`;
+  const heading = label ? html`<b>${label}</b>` : nothing;
+  const command = text ? html`<span>${text}</span>` : nothing;
+  return html`<span class="log-cell h${hue(term)} ${looks.join(" ")}">${heading} ${command}</span>`;
 }
 
 export const logCellStyle = css`

@@ -9,6 +9,9 @@ export type ManualLink = (name: string, text: string) => TemplateResult;
 export async function manualLink(): Promise<ManualLink | null> {
   const list = await address("manuals");
   if (!list) return null;
-  return (name, text) =>
-    html`<a href=${list.replace(/manuals(?=\.html$)/, name)} target="_blank" title="Opens this manual in a new tab">${text}</a>`;
+
+  return (name, text) => {
+    const href = list.replace(/manuals(?=\.html$)/, name);
+    return html`<a href=${href} target="_blank" title="Opens this manual in a new tab">${text}</a>`;
+  };
 }

@@ -13,9 +13,11 @@ function pathFromRoot(node: Node): Node[] {
 
 /** Whether `b` comes after `a` in the page. */
 export function follows(a: Node, b: Node): boolean {
-  const [one, other] = [pathFromRoot(a), pathFromRoot(b)];
+  const one = pathFromRoot(a);
+  const other = pathFromRoot(b);
   const firstDifference = one.findIndex((node, i) => node !== other[i]);
-  const [left, right] = [one[firstDifference], other[firstDifference]];
+  const left = one[firstDifference];
+  const right = other[firstDifference];
   return !!left && !!right && (left.compareDocumentPosition(right) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
 }
 

@@ -33,7 +33,8 @@ function coveredShare(text: Element, cluster: Element | null): number {
   for (let cover = cluster; cover && !cover.contains(text); cover = cover.parentElement) {
     const { position, top } = getComputedStyle(cover);
     if (position !== "sticky" || top === "auto") continue;
-    const [box, { left, right }] = [cover.getBoundingClientRect(), text.getBoundingClientRect()];
+    const box = cover.getBoundingClientRect();
+    const { left, right } = text.getBoundingClientRect();
     const middle = (left + right) / 2;
     const isInSameColumn = box.left < middle && middle < box.right;
     return isInSameColumn ? (100 * (Number.parseFloat(top) + box.height)) / window.innerHeight : 0;

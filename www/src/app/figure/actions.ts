@@ -7,11 +7,16 @@ export interface FigureAction {
   readonly command: string;
 }
 
+/** An item of the list, which ends at the first comma outside double quotes. */
+const ITEM = /(?:"[^"]*"|[^,])+/g;
+/** An item with a label of its own: `Label: command`. */
+const LABELLED = /^([^":]+):\s+(.+)$/s;
+
 /** Parses `crash leader, Repair the network: heal`. A comma or a colon between double quotes belongs to its command. */
 export function actionsOf(text: string): FigureAction[] {
-  const items = (text.match(/(?:"[^"]*"|[^,])+/g) ?? []).map((item) => item.trim()).filter(Boolean);
+  const items = (text.match(ITEM) ?? []).map((item) => item.trim()).filter(Boolean);
   return items.map((item) => {
-    const [, label = capital(item), command = item] = /^([^":]+):\s+(.+)$/s.exec(item) ?? [];
+    const [, label = capital(item), command = item] = LABELLED.exec(item) ?? [];
     return { label, command };
   });
 }

@@ -1,10 +1,12 @@
-// A figure: an embedded cluster that shows one range of its run. An action leaves that range, and the run then plays freely until Reset.
+// A figure: an embedded cluster that shows one range of its run. An action leaves that range, and the run then plays
+// freely until Reset.
 
 import { PREFIX } from "@splitbrain/shared/link.js";
 import type { PendingRun } from "../../engine/consent.js";
 import type { SuspendedRun } from "../../engine/session-run.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
 import type { Clip } from "../../features/run/export/export.js";
+import type { FigurePicture } from "../../model/emphasis.js";
 import { type RunPosition, type Scene, sceneAt } from "../../model/narration.js";
 import { placeFor, routeOf } from "../../model/places.js";
 import { isAboutService } from "../../model/sections.js";
@@ -17,13 +19,15 @@ import type { SplitBrain } from "../embed/split-brain.js";
 import { emphasize } from "../shell/emphasis.js";
 import { eventsOf, Pacing } from "./pacing.js";
 import { Playback } from "./playback.js";
-import { isBefore, momentOf, rangeOf } from "./range.js";
+import { isBefore, momentOf, type Range, rangeOf } from "./range.js";
 import { FigureView } from "./view.js";
 
 /** Autoplay starts when this much of the figure is visible. */
-const VISIBLE = 0.4;
+const MIN_VISIBLE = 0.4;
 /** The number of the clients' latest operations that playback slows down for, and that the diagram names. */
 const MAX_OPERATIONS = 20;
+/** A change of one of these attributes needs only a new drawing. */
+const DRAWN_ATTRIBUTES = ["theme", "loop", "actions"];
 
 const prefersStillness = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
@@ -31,21 +35,27 @@ export const embed = (element: Element, emit: Emit, states: CustomStateSet): Fig
   new Figure(element, new FigureView(), emit, states);
 
 export class Figure extends Embedded<FigureView> {
-  /** Null while the figure loads, and after an action. */
+  /** The playback of the range. It is null while the figure loads, and after an action. */
   playback: Playback | null = null;
   /** Whether an action has changed the run. */
   isChanged = false;
   /** A run whose code the reader has yet to accept. */
   unconfirmed: PendingRun | null = null;
   #story: OpenStory | null = null;
+  /** The end of the story, or the moment at which a linked run was saved. */
   #end: RunPosition | null = null;
+  /** The author's run, which Reset restores. */
   #original: SuspendedRun | null = null;
-  #opened: number | undefined;
+  /** The view's `opened` when the figure began to load. Another value means that the figure's run has opened. */
+  #openedBefore: number | undefined;
   /** The work that waits in the queue, so that several changed attributes cause it once. */
   #due: "open" | "prepare" | null = null;
   readonly #autoplay = new IntersectionObserver(
-    (seen) => (seen.at(-1)?.intersectionRatio ?? 0) >= VISIBLE && this.#take()?.play(),
-    { threshold: VISIBLE },
+    (entries) => {
+      const visible = entries.at(-1)?.intersectionRatio ?? 0;
+      if (visible >= MIN_VISIBLE) this.#takePlayback()?.play();
+    },
+    { threshold: MIN_VISIBLE },
   );
 
   constructor(element: Element, workspace: FigureView, emit: Emit, states: CustomStateSet) {
@@ -66,17 +76,21 @@ export class Figure extends Embedded<FigureView> {
     return { beat: sceneAt(this.beats, view.frame.moment) + 1, of: this.beats.length };
   }
 
-  /** React 18 writes `loop={false}` as `loop="false"`. */
+  /** Returns true if the author asks for this motion, and the reader allows motion. */
   #isOn(name: "autoplay" | "loop"): boolean {
-    return (this.element.getAttribute(name) ?? "false") !== "false" && !prefersStillness();
+    // React 18 writes `loop={false}` as `loop="false"`.
+    const value = this.element.getAttribute(name) ?? "false";
+    return value !== "false" && !prefersStillness();
   }
 
   protected override async start(): Promise<void> {
     const { connection, workspace, element } = this;
     this.#release();
     workspace.ready = false;
-    this.#original = this.unconfirmed = null;
-    this.#opened = connection.view?.opened;
+    this.#original = null;
+    this.unconfirmed = null;
+    this.#openedBefore = connection.view?.opened;
+
     await open(this, workspace.link);
     const pending = connection.awaitingConsent;
     if (pending && !(element as SplitBrain).isTrusted) {
@@ -85,6 +99,7 @@ export class Figure extends Embedded<FigureView> {
       return connection.dismissConsent(pending);
     }
     if (pending) await (pending.open?.() ?? connection.openScript(pending.json, "run"));
+
     await workspace.opener.startDefault();
     await this.#adopt();
   }
@@ -94,11 +109,13 @@ export class Figure extends Embedded<FigureView> {
     const { connection, workspace } = this;
     connection.pause();
     await Promise.all([connection.refresh(), workspace.selection.storyApplied]);
+
+    const savedMoment = workspace.link.startsWith(PREFIX) ? connection.view?.frame.moment : null;
     this.#story = connection.story;
     this.#original = connection.suspend();
-    this.#end =
-      this.#story?.end ?? (workspace.link.startsWith(PREFIX) ? (connection.view?.frame.moment ?? null) : null);
+    this.#end = this.#story?.end ?? savedMoment ?? null;
     this.isChanged = false;
+
     // A figure asks no questions and sets no task.
     connection.endStory();
     connection.acted = () => {
@@ -108,52 +125,77 @@ export class Figure extends Embedded<FigureView> {
     await this.#prepare();
   }
 
-  /** Applies the attributes to the author's run, and shows the end of the range. If the range stays the same, so does the moment. */
+  /**
+   * Applies the attributes to the author's run, and shows the end of the range. If the range stays the same, so does
+   * the moment.
+   */
   async #prepare(): Promise<void> {
     const { connection, workspace, element, beats } = this;
     if (!this.#original) return;
-    const [earlierRange, earlierMoment] = [
-      this.playback?.isAtEnd === false && this.playback.pacing.range,
-      connection.view?.frame.moment,
-    ];
+
+    // Only a playback that has not ended keeps its moment.
+    const earlierRange = this.playback && !this.playback.isAtEnd ? this.playback.pacing.range : null;
+    const earlierMoment = connection.view?.frame.moment;
+
     this.#release();
     connection.pause();
     if (this.isChanged) await connection.restore(this.#original);
     this.isChanged = false;
+
+    // The picture's height, the pacing and the poster are all taken from the end of the range.
     const range = rangeOf({ from: element.getAttribute("from"), to: element.getAttribute("to") }, beats, this.#end);
     const { picture, ...emphasis } = { ...this.#story?.shows, ...choicesOf(this) };
     connection.flow = Boolean(connection.view?.config.workers);
     await connection.seek(range.to.at, range.to.step);
+
     this.#showPicture(picture);
     workspace.selection.clear();
+    // `follow` without a key clears the key that the earlier attributes have followed.
     if (workspace.ready && connection.flow) await command(this, "follow");
     await emphasize(workspace, emphasis);
     await workspace.fit(range);
-    const narrated = element.hasAttribute("caption") ? beats.map((beat) => ({ ...beat, paragraphs: [] })) : beats;
-    const pacing = new Pacing(range, connection.view ? eventsOf(connection.view) : [], narrated);
+
+    const pacing = this.#pacingOf(range, beats);
     this.playback = new Playback(connection, pacing, () => this.#isOn("loop"));
     workspace.poster.take();
+
     if (this.#isOn("autoplay")) {
       await this.playback.seek(0);
       this.#autoplay.observe(element);
-    } else if (earlierMoment && JSON.stringify(earlierRange) === JSON.stringify(range))
+    } else if (earlierMoment && JSON.stringify(earlierRange) === JSON.stringify(range)) {
       await this.playback.seek(pacing.msAt(earlierMoment), earlierMoment);
-    else await this.playback.seek(pacing.duration);
+    } else {
+      await this.playback.seek(pacing.duration);
+    }
     workspace.ready = true;
     this.changed();
   }
 
-  /** Without a name it shows the picture that suits the story or the run. */
+  /** Returns the pacing of a range. The run must be at the end of that range. */
+  #pacingOf(range: Range, beats: readonly Scene[]): Pacing {
+    const { view } = this.connection;
+    // The attribute `caption` replaces the story's paragraphs, so playback need not wait until they are read.
+    const narrated = this.element.hasAttribute("caption") ? beats.map((beat) => ({ ...beat, paragraphs: [] })) : beats;
+    return new Pacing(range, view ? eventsOf(view) : [], narrated);
+  }
+
+  /** Shows the picture with this name, or else the default one. */
   #showPicture(name?: string): void {
-    const { workspace } = this;
-    const { isAboutJob, offered } = workspace.scenes;
+    showPicture(this.workspace, name || this.#defaultPicture());
+    checkPicture(this.workspace);
+  }
+
+  /** Returns the picture that suits the story or the run. */
+  #defaultPicture(): FigurePicture {
+    const { scenes, link } = this.workspace;
+    if (scenes.isAboutJob) return "flow";
+
     const panel = this.#story?.panel ?? null;
     const isService = this.#story
       ? isAboutService(panel)
-      : placeFor(this.#original?.script ?? "", routeOf(workspace.link)?.origin) === "kv";
-    const ofServers = isService && offered.includes("service") ? "service" : panel === "logs" ? "logs" : "ring";
-    showPicture(workspace, name || (isAboutJob ? "flow" : ofServers));
-    checkPicture(workspace);
+      : placeFor(this.#original?.script ?? "", routeOf(link)?.origin) === "kv";
+    if (isService && scenes.offered.includes("service")) return "service";
+    return panel === "logs" ? "logs" : "ring";
   }
 
   override end(): void {
@@ -162,18 +204,24 @@ export class Figure extends Embedded<FigureView> {
   }
 
   #release(): void {
-    this.#take()?.release();
+    this.#takePlayback()?.release();
     this.playback = null;
   }
 
   /** Returns the playback for the reader or a command, after which autoplay no longer starts it. */
-  #take(): Playback | null {
+  #takePlayback(): Playback | null {
     this.#autoplay.disconnect();
     return this.playback;
   }
 
+  /** Returns true if the figure's run has opened, and may run its programs. */
+  #isAccepted(): boolean {
+    const { view, programs } = this.connection;
+    return view?.opened !== this.#openedBefore && programs !== "refuse";
+  }
+
   override changed(): void {
-    if (this.unconfirmed && this.connection.view?.opened !== this.#opened && this.connection.programs !== "refuse") {
+    if (this.unconfirmed && this.#isAccepted()) {
       this.unconfirmed = null;
       this.schedule(() => this.#adopt());
     }
@@ -184,12 +232,15 @@ export class Figure extends Embedded<FigureView> {
   override attributeChanged(name: string): void {
     this.workspace.read(this.element);
     this.workspace.requestUpdate();
-    if (["theme", "loop", "actions"].includes(name)) return;
+    if (DRAWN_ATTRIBUTES.includes(name)) return;
+
     this.connection.pause();
     if (!this.#due) this.schedule(() => this.#catchUp());
-    this.#due = RUN_ATTRIBUTES.includes(name) || !this.#original ? "open" : (this.#due ?? "prepare");
+    if (RUN_ATTRIBUTES.includes(name) || !this.#original) this.#due = "open";
+    else this.#due ??= "prepare";
   }
 
+  /** Does the work that the changed attributes have made due. */
   #catchUp(): Promise<void> {
     const due = this.#due;
     this.#due = null;
@@ -198,13 +249,13 @@ export class Figure extends Embedded<FigureView> {
   }
 
   toggle(): void {
-    const playback = this.#take();
+    const playback = this.#takePlayback();
     if (playback && !this.connection.playing) playback.play();
     else if (playback || this.isChanged) this.connection.toggle();
   }
 
   scrub(ms: number): void {
-    void this.#take()?.seek(ms);
+    void this.#takePlayback()?.seek(ms);
   }
 
   reset(): void {
@@ -221,6 +272,7 @@ export class Figure extends Embedded<FigureView> {
     if (PROGRAM_COMMANDS.includes(word) || word === "run")
       throw new Error(`“${word}” needs an editor, and a figure has none. Remove the attribute “figure”.`);
     if (!this.playback && !this.isChanged) throw this.#whyNotReady();
+
     connection.dismiss();
     if (word === "play") return connection.playing ? undefined : this.toggle();
     if (word === "beat") return this.#goToBeat(text);
@@ -228,9 +280,10 @@ export class Figure extends Embedded<FigureView> {
       this.#showPicture(rest);
       return workspace.fit();
     }
+
     await command(this, text);
     if (word === "follow") return;
-    const playback = this.#take();
+    const playback = this.#takePlayback();
     if (!playback || !connection.view || word === "pause") return;
     // `step`, `back` and `skip` stop at the ends of the range.
     playback.ms = playback.pacing.msAt(connection.view.frame.moment);
@@ -241,13 +294,17 @@ export class Figure extends Embedded<FigureView> {
   async #goToBeat(text: string): Promise<void> {
     const beat = momentOf(text, this.beats);
     if (this.isChanged) await this.#prepare();
-    const playback = this.#take();
+    const playback = this.#takePlayback();
     if (!playback) return;
+
     const { from, to } = playback.pacing.range;
     if (isBefore(beat, from) || isBefore(to, beat))
       throw new Error(`This figure does not include ${text}. Change its “from” or “to”.`);
+
+    // Beats are numbered from 1, so the number of the current beat is the index of the next.
+    const nextBeat = this.beats[this.beat?.beat ?? 0];
     const ms = playback.pacing.msAt(beat);
-    if (beat === this.beats[this.beat?.beat ?? 0] && !prefersStillness()) playback.play(ms);
+    if (beat === nextBeat && !prefersStillness()) playback.play(ms);
     else await playback.seek(ms);
   }
 
@@ -255,12 +312,14 @@ export class Figure extends Embedded<FigureView> {
     return new Error(this.connection.notice?.text ?? "This figure waits until the reader accepts its code.");
   }
 
+  /** Returns the author's range as a clip that can be exported. The reader's actions are undone first. */
   async source(): Promise<Clip> {
     if (this.isChanged) this.reset();
     await this.idle();
     const { workspace, playback } = this;
     const { picture } = workspace;
     if (!playback || !picture) throw this.#whyNotReady();
+
     const { pacing } = playback;
     return {
       picture,
@@ -270,7 +329,7 @@ export class Figure extends Embedded<FigureView> {
       duration: pacing.duration,
       momentAt: (ms) => pacing.momentAt(ms),
       show: async (moment) => {
-        if (this.#take() !== playback)
+        if (this.#takePlayback() !== playback)
           throw new Error("The figure was changed while it was being saved. Save it again.");
         await playback.seek(pacing.msAt(moment), moment);
         await workspace.drawn();

@@ -9,7 +9,9 @@ import type { Moment } from "./range.js";
 const REST_MS = 3_000;
 /** A longer gap between two animation frames is a pause, and does not count as playback. */
 const MAX_FRAME_MS = 200;
+/** The time for which the engine may compute in one animation frame. */
 const BUDGET_MS = 12;
+/** The queries that a picture needs beside the frame are answered at this interval. */
 const PANELS_EVERY_MS = 100;
 
 export class Playback {
@@ -18,6 +20,7 @@ export class Playback {
   #stopAt: number | null = null;
   #tickedAt = 0;
   #panelsAt = 0;
+  /** The moment that is shown completely, with its panels, and need not be sought again. */
   #shown: Moment | null = null;
 
   /** The run must be at the end of the range. */
@@ -57,12 +60,16 @@ export class Playback {
     this.connection.setAuto(true);
   }
 
-  /** Returns 0, because the player can only advance by a time, and a beat may lie between two steps with the same time. */
+  /**
+   * Advances the playback by one animation frame. It seeks by itself and returns 0 as the player's pace, because the
+   * player can only advance by a time, and a beat may lie between two steps with the same time.
+   */
   readonly #tick = (): number => {
     const now = clock.now();
     const { duration } = this.pacing;
     this.ms += Math.min(MAX_FRAME_MS, now - this.#tickedAt);
     this.#tickedAt = now;
+
     const stopAt = this.#stopAt ?? (this.loops() ? Number.POSITIVE_INFINITY : duration);
     if (this.ms >= stopAt) void this.seek(stopAt);
     else if (this.ms >= duration + REST_MS) this.ms = 0;
@@ -74,6 +81,7 @@ export class Playback {
     if (moment === this.#shown) return;
     const withPanels = now - this.#panelsAt >= PANELS_EVERY_MS;
     if (withPanels) this.#panelsAt = now;
+
     const budget = clock.frameBudget(BUDGET_MS);
     const hasArrived = await this.connection.seekWithin("playing", budget, moment.at, moment.step, withPanels);
     this.#shown = hasArrived && withPanels ? moment : null;

@@ -3,19 +3,24 @@
 import { address } from "virtual:files";
 import { encode } from "@splitbrain/shared/link.js";
 import { html, render } from "lit";
-import { sharedAddress } from "../../model/places.js";
+import { type Scene, sharedAddress } from "../../model/places.js";
 import { emphasisOf } from "../shell/emphasis.js";
 import type { Workspace } from "../workspace.js";
 
-/** Opens a new tab at `site`, or where the element came from. A bundle and a notebook have no page for that, so there the playground covers the window. */
+/**
+ * Opens a new tab at `site`, or where the element came from. A bundle and a notebook have no page for that, so there
+ * the playground covers the window.
+ */
 export async function openPlayground(workspace: Workspace, site: string | null): Promise<void> {
   if (site && !/^https?:$/.test(new URL(site, document.baseURI).protocol))
     throw new Error("The attribute “playground” must be an HTTP or HTTPS address.");
+
   const { connection, scenes } = workspace;
   connection.pause();
   const script = await connection.script();
-  const system = scenes.shown === "service" ? "kv" : scenes.shown === "flow" ? "mapreduce" : "raft";
-  const link = sharedAddress(script, await encode(script), system, scenes.shown, await emphasisOf(workspace));
+  const place = placeShowing(scenes.shown);
+  const link = sharedAddress(script, await encode(script), place, scenes.shown, await emphasisOf(workspace));
+
   const url = site ? site + link : await urlOf(link);
   const tab = url && window.open(url);
   if (tab) tab.opener = null;
@@ -24,17 +29,38 @@ export async function openPlayground(workspace: Workspace, site: string | null):
   else cover(workspace, link);
 }
 
+function placeShowing(scene: Scene): "kv" | "mapreduce" | "raft" {
+  if (scene === "service") return "kv";
+  return scene === "flow" ? "mapreduce" : "raft";
+}
+
+/** Returns the address that opens `link` on the site that the element came from; null if it came from no site. */
 async function urlOf(link: string): Promise<string | null> {
   // Only the site and its copies have the manuals, one folder below their root.
   const manuals = await address("manuals");
   if (!manuals) return null;
   const root = new URL("..", new URL(manuals, location.href));
-  // `splitbrain copy` leaves out the front page and its service worker, but a frame can show the whole playground too.
-  const response = await fetch(`${root}offline.js`, { method: "HEAD" }).catch(() => null);
-  const isCopy = response && !(response.ok && response.headers.get("content-type")?.includes("javascript"));
-  return isCopy ? `${root}embed.html${link}&controls=all` : root + link;
+
+  // A frame with all controls shows the whole playground too.
+  return (await lacksFrontPage(root)) ? `${root}embed.html${link}&controls=all` : root + link;
 }
 
+/**
+ * Returns true if `root` is a folder that `splitbrain copy` wrote. Such a folder has the site's scripts byte for byte,
+ * so the code cannot know which of the two it runs in, and must ask the server.
+ *
+ * The copy leaves out the front page together with its service worker, `offline.js`. The front page itself is no
+ * evidence, because a server may answer with a listing or a page of its own. For the same reason the service worker
+ * counts only if it is served as JavaScript. If the request fails, as it may across origins, the whole site is assumed.
+ */
+async function lacksFrontPage(root: URL): Promise<boolean> {
+  const response = await fetch(`${root}offline.js`, { method: "HEAD" }).catch(() => null);
+  if (!response) return false;
+  const isScript = response.headers.get("content-type")?.includes("javascript");
+  return !(response.ok && isScript);
+}
+
+/** Shows the playground in a dialog that covers the window. */
 function cover({ renderRoot, shownTheme }: Workspace, link: string): void {
   const dialog = document.createElement("dialog");
   dialog.ariaLabel = "Playground";

@@ -1,5 +1,5 @@
-// The picture that a figure prints. While a browser prints, it waits for no worker and reports no new size, so a view cannot draw itself
-// then. A copy of the figure's last moment is therefore made in advance, and scaled to the paper.
+// The picture that a figure prints. While a browser prints, it waits for no worker and reports no new size, so a view
+// cannot draw itself then. A copy of the figure's last moment is therefore made in advance, and scaled to the paper.
 
 import type { ReactiveController } from "lit";
 import type { FigureView } from "./view.js";
@@ -40,21 +40,30 @@ export class Poster implements ReactiveController {
   readonly #hide = (): void => this.#copy?.remove();
 }
 
-/** Copies a node with its shadow roots and canvases. A custom element becomes a `div`, so that it does not draw itself again. */
+/**
+ * Copies a node with its shadow roots and canvases. A custom element becomes a `div`, so that it does not draw itself
+ * again.
+ */
 function frozen(node: Node): Node {
-  if (node instanceof HTMLElement && node.shadowRoot) {
-    const copy = document.createElement("div");
-    for (const { name, value } of node.attributes) if (name !== "style") copy.setAttribute(name, value);
-    const { position, inset, width, height } = getComputedStyle(node);
-    Object.assign(copy.style, { position, inset, width, height });
-    const root = copy.attachShadow({ mode: "open" });
-    root.adoptedStyleSheets = [...node.shadowRoot.adoptedStyleSheets];
-    root.append(...[...node.shadowRoot.childNodes].map(frozen));
-    return copy;
-  }
+  if (node instanceof HTMLElement && node.shadowRoot) return frozenHost(node, node.shadowRoot);
+
   const copy = node.cloneNode();
   if (node instanceof HTMLCanvasElement && node.width * node.height > 0)
     (copy as HTMLCanvasElement).getContext("2d")?.drawImage(node, 0, 0);
   for (const child of node.childNodes) copy.appendChild(frozen(child));
+  return copy;
+}
+
+/** Returns a `div` with the attributes, the box and the shadow tree of a custom element. */
+function frozenHost(host: HTMLElement, shadowRoot: ShadowRoot): HTMLElement {
+  const copy = document.createElement("div");
+  // The content security policy forbids setting the attribute `style`.
+  for (const { name, value } of host.attributes) if (name !== "style") copy.setAttribute(name, value);
+  const { position, inset, width, height } = getComputedStyle(host);
+  Object.assign(copy.style, { position, inset, width, height });
+
+  const root = copy.attachShadow({ mode: "open" });
+  root.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets];
+  for (const child of shadowRoot.childNodes) root.append(frozen(child));
   return copy;
 }

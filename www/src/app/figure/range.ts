@@ -17,21 +17,30 @@ export interface Range {
 /** The length of a figure whose run has no end of its own, in microseconds. */
 const DEFAULT_LENGTH = 1_000_000;
 
-export const isBefore = (a: Moment, b: Moment): boolean =>
-  a.at < b.at || (a.at === b.at && (a.step ?? Number.POSITIVE_INFINITY) < (b.step ?? Number.POSITIVE_INFINITY));
+/** A moment as an author writes it: the number of a beat, or an amount with its unit. */
+const MOMENT = /^(?:beat[\s-]*(\d+)|(\d{1,9}(?:\.\d+)?)\s*(ms|s))$/;
+
+export function isBefore(a: Moment, b: Moment): boolean {
+  if (a.at !== b.at) return a.at < b.at;
+  return (a.step ?? Number.POSITIVE_INFINITY) < (b.step ?? Number.POSITIVE_INFINITY);
+}
 
 /** Parses `beat 2`, `1.5 s` or `200ms`. */
 export function momentOf(text: string, beats: readonly RunPosition[]): Moment {
-  const [, beat, amount, unit] = /^(?:beat[\s-]*(\d+)|(\d{1,9}(?:\.\d+)?)\s*(ms|s))$/.exec(text.trim()) ?? [];
+  const [, beat, amount, unit] = MOMENT.exec(text.trim()) ?? [];
   if (amount) return { at: Math.round(Number(amount) * (unit === "s" ? 1e6 : 1e3)) };
   if (!beat) throw new Error(`“${cut(text, 40)}” is not a moment. Write “beat 2”, “1.5 s” or “200 ms”.`);
+
   if (beats.length === 0) throw new Error("Only a story has beats. Write a time, such as “1.5 s”.");
   const found = beats[Number(beat) - 1];
   if (!found) throw new Error(`This story has no beat ${cut(beat, 10)}. Choose one from 1 to ${beats.length}.`);
   return found;
 }
 
-/** `end` is the end of the story, or the moment at which the run was saved. Throws if an attribute is wrong. */
+/**
+ * Returns the range that the attributes name, and throws if one is wrong. `end` is the end of the story, or the moment
+ * at which the run was saved.
+ */
 export function rangeOf(
   attributes: { readonly from?: string | null; readonly to?: string | null },
   beats: readonly RunPosition[],
@@ -40,11 +49,15 @@ export function rangeOf(
   const parse = (text?: string | null): Moment | null => {
     const moment = text ? momentOf(text, beats) : null;
     // A run may have been saved between two steps that have the same time.
-    return moment?.step === undefined && moment?.at === end?.at ? end : moment;
+    const isTimeOfEnd = moment?.step === undefined && moment?.at === end?.at;
+    return isTimeOfEnd ? end : moment;
   };
   const start = parse(attributes.from);
   const to = parse(attributes.to) ?? end ?? { at: (start?.at ?? 0) + DEFAULT_LENGTH };
-  const from = start ?? (beats[0] && isBefore(beats[0], to) ? beats[0] : { at: 0, step: 0 });
+
+  const [firstBeat] = beats;
+  const defaultStart = firstBeat && isBefore(firstBeat, to) ? firstBeat : { at: 0, step: 0 };
+  const from = start ?? defaultStart;
   if (isBefore(to, from))
     throw new Error(`This figure starts at ${span(from.at)}, after its end at ${span(to.at)}. Change “from” or “to”.`);
   return { from, to };

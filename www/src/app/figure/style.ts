@@ -11,7 +11,8 @@ export const figureStyle = css`
     overflow: clip;
     border-radius: var(--radius, 10px);
   }
-  /* It keeps the room that the element had before it loaded, so the text below stays where it is. A very low picture gives room back. */
+  /* This box keeps the room that the element had before it loaded, so the text below stays where it is. A very low
+     picture gives room back. */
   :host::before {
     content: "";
     grid-area: 1 / 1;

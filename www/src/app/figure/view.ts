@@ -24,24 +24,41 @@ import { figureStyle } from "./style.js";
 
 /** What a view can tell the figure around it. */
 interface Picture extends HTMLElement {
-  /** The height in pixels that it needs at its present width. */
+  /** The height in pixels that the picture needs at its present width. */
   readonly wantedHeight?: number;
-  /** Whether it waits for a worker of its own. */
+  /** Whether the picture waits for a worker of its own. */
   readonly isLoading?: boolean;
 }
 
-/** The number of positions of the scrubber, and the number by which an arrow key moves it. */
+/** The number of positions of the scrubber. */
 const POSITIONS = 1_000;
+/** The number of positions by which each arrow key moves the scrubber. */
 const ARROWS: Readonly<Record<string, number>> = { ArrowLeft: -25, ArrowDown: -25, ArrowRight: 25, ArrowUp: 25 };
 const ICONS = { Play: "M2.5 1 11 6 2.5 11z", Pause: "M2 1h3v10H2zM7 1h3v10H7z" };
 
-const ringHeight = (nodes: number): number => (nodes <= 5 ? 280 : nodes <= 9 ? 340 : 440);
+/**
+ * A picture counts as drawn after this many animation frames in a row without work. No picture can report that it is
+ * complete: the browser tells each of its elements a new size only after layout, and the element may then draw further
+ * elements or ask the engine. The figure assumes that each such step begins within these frames of the one before.
+ */
+const QUIET_FRAMES = 3;
+/** The time after which an embedded frame stops waiting for an animation frame. */
+const FRAME_TIMEOUT_MS = 200;
 
-/** Resolves to false if no animation frame comes. A frame of another site gets none while it is out of sight, but it may be printed. */
+/** Returns the height in pixels of a ring with this many nodes. */
+function ringHeight(nodes: number): number {
+  if (nodes <= 5) return 280;
+  return nodes <= 9 ? 340 : 440;
+}
+
+/**
+ * Resolves to false if no animation frame comes. A frame of another site gets none while it is out of sight, but it may
+ * be printed.
+ */
 const nextFrame = (): Promise<boolean> =>
   new Promise((resolve) => {
     clock.beforePaint(() => resolve(true));
-    if (window.parent !== window) realClock.after(200, () => resolve(false));
+    if (window.parent !== window) realClock.after(FRAME_TIMEOUT_MS, () => resolve(false));
   });
 
 @customElement("sb-figure")
@@ -72,13 +89,15 @@ export class FigureView extends Workspace {
   get caption(): string {
     const { view, subject } = this.connection;
     if (!view) return "";
-    return (this.figure.isChanged ? null : this.#captionAt(view.frame.moment)) ?? subject?.text ?? view.frame.headline;
+    const authored = this.figure.isChanged ? null : this.#captionAt(view.frame.moment);
+    return authored ?? subject?.text ?? view.frame.headline;
   }
 
   /** Returns the author's words for a moment; null if there are none, and the run's headline takes their place. */
   #captionAt({ at, step = Number.POSITIVE_INFINITY }: Moment): string | null {
     const { element, beats } = this.figure;
-    return element.getAttribute("caption") ?? (beats[sceneAt(beats, { at, step })]?.paragraphs.join(" ") || null);
+    const beat = beats[sceneAt(beats, { at, step })];
+    return element.getAttribute("caption") ?? (beat?.paragraphs.join(" ") || null);
   }
 
   /** Draws the picture, and gives it the height that it needs. With a new `range`, the run must be at its end. */
@@ -89,24 +108,33 @@ export class FigureView extends Workspace {
       this.#lastCaption = this.caption;
       this.scenes.figure = { from: range.from.at, to: range.to.at };
     }
+
     const nodes = ringOf(this.connection.view?.frame ?? { nodes: [] });
     if (this.scenes.showsLogsOnly) await downloaded(tracked(import("../../features/raft/ring/log-grid.js")));
     if (nodes.some(({ kind }) => kind !== "server"))
       await downloaded(tracked(import("../../features/raft/ring/other.js")));
     this.requestUpdate();
     await this.drawn();
-    this.style.setProperty("--wanted", `${Math.ceil(this.picture?.wantedHeight ?? ringHeight(nodes.length))}px`);
+
+    const height = this.picture?.wantedHeight ?? ringHeight(nodes.length);
+    this.style.setProperty("--wanted", `${Math.ceil(height)}px`);
     await this.drawn();
   }
 
   /** Resolves when the picture has measured itself, has all answers of the engine, and is drawn. */
   async drawn(): Promise<void> {
     const { connection } = this;
-    for (let quietFrames = 0; quietFrames < 3; ) {
-      const { view } = connection;
+    let quietFrames = 0;
+    while (quietFrames < QUIET_FRAMES) {
+      const viewBefore = connection.view;
       const isRendered = await nextFrame();
-      const isQuiet = connection.isIdle && connection.view === view && this.picture && !this.picture.isLoading;
-      quietFrames = isQuiet || connection.playing || !this.isConnected ? quietFrames + 1 : 0;
+
+      const isQuiet = connection.isIdle && connection.view === viewBefore && this.picture && !this.picture.isLoading;
+      // A figure that plays, or that has left the document, may never become quiet.
+      const cannotSettle = connection.playing || !this.isConnected;
+      quietFrames = isQuiet || cannotSettle ? quietFrames + 1 : 0;
+
+      // Without animation frames the browser reports no sizes either.
       if (!isRendered) Resized.measureAll();
     }
   }
@@ -136,67 +164,85 @@ export class FigureView extends Workspace {
         () => connection.askConsent(unconfirmed),
         connection.showError,
       );
-    return html`<div class="starting">${
-      unconfirmed
-        ? html`<p>This figure runs a program that its author wrote.</p><button class="primary" @click=${ask}>Review the code</button>`
-        : html`<p><slot></slot></p>${connection.notice ? "" : "Loading the figure…"}`
-    }</div>`;
+    const content = unconfirmed
+      ? html`<p>This figure runs a program that its author wrote.</p><button class="primary" @click=${ask}>Review the code</button>`
+      : html`<p><slot></slot></p>${connection.notice ? "" : "Loading the figure…"}`;
+    return html`<div class="starting">${content}</div>`;
   }
 
   #drawControls() {
     const { connection, figure, ready } = this;
-    const { playback, isChanged } = figure;
+    const site = figure.element.getAttribute("playground");
+    const label = connection.playing ? "Pause" : "Play";
+    const seconds = (connection.view?.now ?? 0) / 1e6;
+    const time = ready ? `${seconds.toFixed(3)} s` : "";
+    const isStill = !ready || (!figure.playback?.pacing.duration && !figure.isChanged);
+    return html`<div class="controls" part="controls">
+      <button class="play" aria-label=${label} title=${label} ?disabled=${isStill} @click=${() => figure.toggle()}>
+        <svg viewBox="0 0 12 12" aria-hidden="true"><path d=${ICONS[label]} /></svg></button>
+      ${figure.isChanged ? this.#drawReset() : this.#drawScrubber(time, isStill)}
+      <span class="time" title="Simulated time">${time}</span>
+      <button class="open" aria-label="Open in the playground" title="Open in the playground"
+        ?hidden=${site === "none"} ?disabled=${!ready}
+        @click=${() => openPlayground(this, site).catch(connection.showError)}><span>Open in the playground</span>
+        <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M5 2H1v9h9V7M7 1h4v4M11 1 5.5 6.5" /></svg></button>
+    </div>`;
+  }
+
+  #drawReset() {
+    const reset = () => {
+      // The button is about to disappear, and must not take the focus with it.
+      this.renderRoot.querySelector<HTMLElement>(".play")?.focus();
+      this.figure.reset();
+    };
+    return html`<button class="reset" title="Undo your actions" @click=${reset}>Reset</button>`;
+  }
+
+  #drawScrubber(time: string, isStill: boolean) {
+    const { figure } = this;
+    const { playback } = figure;
     const duration = playback?.pacing.duration ?? 0;
-    const position = playback && duration ? Math.round(Math.min(1, playback.ms / duration) * POSITIONS) : 0;
-    const scrub = (to: number) => figure.scrub(Math.max(0, Math.min(1, to / POSITIONS)) * duration);
+    const played = playback && duration ? Math.min(1, playback.ms / duration) : 0;
+    const position = Math.round(played * POSITIONS);
+
+    const scrub = (to: number) => {
+      const fraction = Math.max(0, Math.min(1, to / POSITIONS));
+      figure.scrub(fraction * duration);
+    };
+    const onInput = (event: Event) => scrub(Number(textOf(event)));
     const onKey = (event: KeyboardEvent) => {
       const by = ARROWS[event.key];
       if (by) consume(event, () => scrub(position + by));
       else if (event.key === " ") consume(event, () => figure.toggle());
     };
-    const reset = () => {
-      this.renderRoot.querySelector<HTMLElement>(".play")?.focus();
-      figure.reset();
-    };
-    const site = figure.element.getAttribute("playground");
-    const label = connection.playing ? "Pause" : "Play";
-    const time = ready ? `${((connection.view?.now ?? 0) / 1e6).toFixed(3)} s` : "";
-    const isStill = !ready || (duration === 0 && !isChanged);
-    return html`<div class="controls" part="controls">
-      <button class="play" aria-label=${label} title=${label} ?disabled=${isStill} @click=${() => figure.toggle()}>
-        <svg viewBox="0 0 12 12" aria-hidden="true"><path d=${ICONS[label]} /></svg></button>
-      ${
-        isChanged
-          ? html`<button class="reset" title="Undo your actions" @click=${reset}>Reset</button>`
-          : html`<input type="range" max=${POSITIONS} .value=${live(String(position))} aria-label="Time" aria-valuetext=${time || nothing}
-              ?disabled=${isStill} @input=${(event: Event) => scrub(Number(textOf(event)))} @keydown=${onKey} />`
-      }
-      <span class="time" title="Simulated time">${time}</span>
-      <button class="open" aria-label="Open in the playground" title="Open in the playground" ?hidden=${site === "none"} ?disabled=${!ready}
-        @click=${() => openPlayground(this, site).catch(connection.showError)}><span>Open in the playground</span>
-        <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M5 2H1v9h9V7M7 1h4v4M11 1 5.5 6.5" /></svg></button>
-    </div>`;
+    return html`<input type="range" max=${POSITIONS} .value=${live(String(position))} aria-label="Time"
+      aria-valuetext=${time || nothing} ?disabled=${isStill} @input=${onInput} @keydown=${onKey} />`;
   }
 
   #drawActions() {
     const { figure } = this;
     const actions = actionsOf(figure.element.getAttribute("actions") ?? "");
     if (actions.length === 0) return nothing;
+
     // A notice shows why a command has failed.
-    return html`<div class="actions" part="controls" role="group" aria-label="Actions">${actions.map(
-      ({ label, command }) =>
-        html`<button ?disabled=${!this.ready} @click=${() => figure.do(command).catch(() => {})}>${label}</button>`,
-    )}</div>`;
+    const perform = (command: string) => figure.do(command).catch(() => {});
+    const buttons = actions.map(
+      ({ label, command }) => html`<button ?disabled=${!this.ready} @click=${() => perform(command)}>${label}</button>`,
+    );
+    return html`<div class="actions" part="controls" role="group" aria-label="Actions">${buttons}</div>`;
   }
 
   #drawCaption() {
     const { figure, connection } = this;
     if (figure.element.getAttribute("caption") === "") return nothing;
+
     const isHeadline = this.#captions.length === 0 || figure.isChanged;
     const needsRoom = this.#captions.length === 0 || figure.element.hasAttribute("actions");
+    const announced = connection.playing || !this.ready ? "off" : "polite";
+    const spacers = this.#captions.map((text) => html`<span data-text=${text}></span>`);
     return html`<figcaption part="story" class=${needsRoom ? "roomy" : ""}>
-      <p class=${isHeadline ? "headline" : ""} aria-live=${connection.playing || !this.ready ? "off" : "polite"}>${this.ready ? this.caption : ""}</p>
-      ${this.#captions.map((text) => html`<span data-text=${text}></span>`)}<span class="printed" data-text=${this.#lastCaption}></span>
+      <p class=${isHeadline ? "headline" : ""} aria-live=${announced}>${this.ready ? this.caption : ""}</p>
+      ${spacers}<span class="printed" data-text=${this.#lastCaption}></span>
     </figcaption>`;
   }
 }

@@ -20,12 +20,13 @@ export async function openFiles(
   entries: (FileSystemEntry | null)[],
 ): Promise<void> {
   const isAtJobs = page.route?.place === "mapreduce";
-  if (await (isAtJobs ? isJobInput(files) : hasScripts(page, files, entries))) {
+  const isForJob = isAtJobs ? await isJobInput(files) : await hasScripts(page, files, entries);
+  if (isForJob) {
     const { connection } = isAtJobs ? page : await page.visit("mapreduce");
-    return (await tracked(import("../../features/mapreduce/input/intake.js")))
-      .intakeOf(connection)
-      .drop(files, entries);
+    const intake = await tracked(import("../../features/mapreduce/input/intake.js"));
+    return intake.intakeOf(connection).drop(files, entries);
   }
+
   const kinds = await Promise.all(files.map(kindOf));
   const [first] = files;
   if (first && files.length === 1) {
@@ -33,37 +34,47 @@ export async function openFiles(
     if (kinds[0] === "story") return openStory(page, first);
     if (kinds[0] === "protocol") return openProgram(page, first);
   }
+
   const forLabs = files.filter((_, i) => kinds[i] === "lab" || kinds[i] === "run");
   if (forLabs.length > 0) {
     await deliver(page, forLabs, dropped, "labs");
     if (forLabs.length < files.length)
       page.connection.say("Only programs and saved runs were opened. To open the other files, drop them alone.");
-  } else if (kinds.includes("history") && !kinds.includes("log"))
+  } else if (kinds.includes("history") && !kinds.includes("log")) {
     await deliver(page, files, droppedHistories, "histories");
-  else {
+  } else {
     await page.router.go(PLACES.logs.address);
-    await (await loadLogs())?.receive(files, "", entries);
+    const logs = await loadLogs();
+    await logs?.receive(files, "", entries);
   }
 }
 
-/** A job can read any file. Only a single saved run or program is meant for something else. */
+/** Returns true unless the files are a single saved run or program. A job can read any other file. */
 async function isJobInput([first, second]: readonly File[]): Promise<boolean> {
   if (!first || second) return true;
   const head = await first
     .slice(0, 64)
     .text()
     .catch(() => "");
-  return !/\.m?js$/i.test(first.name) && !/^\W*"splitbrain"\s*:/.test(head.replaceAll("\0", ""));
+  const isProgram = /\.m?js$/i.test(first.name);
+  // In UTF-16, every other byte of these characters is zero.
+  const isSavedRun = /^\W*"splitbrain"\s*:/.test(head.replaceAll("\0", ""));
+  return !isProgram && !isSavedRun;
 }
 
-/** A folder of logs or of a lab often has a script too, so a place that reads such folders keeps them. */
+/**
+ * Returns true if a job's scripts are among the files. A folder of logs or of a lab often has a script too, so a place
+ * that reads such folders does not look into them.
+ */
 async function hasScripts(
   { route }: Page,
   files: readonly File[],
   entries: (FileSystemEntry | null)[],
 ): Promise<boolean> {
   const keepsFolders = ["logs", "histories", "labs"].includes(route?.place ?? "");
-  return (await programAmong(keepsFolders ? files : (await listDropped(files, entries)).sources)).length > 0;
+  const candidates = keepsFolders ? files : (await listDropped(files, entries)).sources;
+  const scripts = await programAmong(candidates);
+  return scripts.length > 0;
 }
 
 async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: "labs" | "histories"): Promise<void> {
@@ -72,7 +83,10 @@ async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: 
   inbox.arrived();
 }
 
-/** Opens a saved run in the place that fits it. A run of a user's program goes to the Go labs, which ask for that program. */
+/**
+ * Opens a saved run in the place that fits it. A run of a user's program goes to the Go labs, which ask for that
+ * program.
+ */
 export async function openRunFile(page: Page, { file, text, note }: RunFile): Promise<void> {
   if (raftIn(text) || jobIn(text)) return deliver(page, [file], dropped, "labs");
   const { connection } = await page.visit(placeFor(text));
@@ -89,14 +103,17 @@ async function openStory(page: Page, file: File): Promise<void> {
 async function openProgram(page: Page, file: File): Promise<void> {
   if (page.route?.place === "mapreduce") {
     const { connection } = page;
-    await (await tracked(import("../../features/mapreduce/program/file.js"))).openProgramFile(connection, file);
+    const programFile = await tracked(import("../../features/mapreduce/program/file.js"));
+    await programFile.openProgramFile(connection, file);
     return page.router.go(addressOf({ place: "mapreduce", scene: "program" }));
   }
-  // Here a JavaScript file is more likely a model.
+
+  // At the histories, a JavaScript file is more likely a model.
   if (page.route?.place === "histories")
     return page.connection.say(
       `To use ${file.name} here, open it from the editor. To run it as a protocol, drop it on another place.`,
     );
+
   const [{ connection }, workshop] = await Promise.all([page.visit("protocol"), loadWorkshop()]);
   await workshop.openFile(connection, file);
 }

@@ -113,12 +113,13 @@ export class TopBar extends Styled {
   }
 
   #drawSettings() {
-    const { page } = this;
+    const choices = THEMES.map((theme) => {
+      const name = theme.charAt(0).toUpperCase() + theme.slice(1);
+      return html`<label><input type="radio" name="theme" .checked=${theme === this.theme}
+        @change=${() => this.page.setTheme(theme)} />${name}</label>`;
+    });
     return html`<div class="list">
-      <div class="themes" role="radiogroup" aria-label="Theme"><span aria-hidden="true">Theme</span>${THEMES.map(
-        (theme) =>
-          html`<label><input type="radio" name="theme" .checked=${theme === this.theme} @change=${() => page.setTheme(theme)} />${theme[0]?.toUpperCase()}${theme.slice(1)}</label>`,
-      )}</div>
+      <div class="themes" role="radiogroup" aria-label="Theme"><span aria-hidden="true">Theme</span>${choices}</div>
       <button class="present" title="Fill the screen, for a projector (e)" ?disabled=${!this.hasRun} @click=${this.#present}>Present</button></div>`;
   }
 

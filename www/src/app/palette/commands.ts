@@ -8,20 +8,21 @@ import { isolated, toggles } from "../../model/toggles.js";
 import type { Page } from "../page.js";
 import type { Entry } from "./entries.js";
 
-const plain =
-  (verb: "crash" | "restart" | "isolate" | "pause" | "resume") =>
-  (_: Frame, node: NodeId): Action[] => [{ do: verb, node }];
+/** Returns the actions of a command for a node; none if the command is not possible now. */
+type ActionsOn = (frame: Frame, node: NodeId) => Action[];
 
-/** Each command has its title, the words that ask for it, and its actions. */
-const NODE_COMMANDS: readonly [string, RegExp, (frame: Frame, node: NodeId) => Action[]][] = [
+/** Makes a command that is one action on its node. */
+function plain(verb: "crash" | "restart" | "isolate" | "pause" | "resume"): ActionsOn {
+  return (_frame, node) => [{ do: verb, node }];
+}
+
+const reconnect: ActionsOn = (frame, node) => (isolated(frame, node) ? toggles(frame, node).isolate : []);
+
+const NODE_COMMANDS: readonly [title: string, words: RegExp, actionsOn: ActionsOn][] = [
   ["Crash", /^(crash|kill|stop|fail)$/, plain("crash")],
   ["Restart", /^(restart|start|reboot|revive|recover)$/, plain("restart")],
   ["Isolate", /^(isolate|cut|cut off|disconnect|partition)$/, plain("isolate")],
-  [
-    "Reconnect",
-    /^(reconnect|connect|heal)$/,
-    (frame, node) => (isolated(frame, node) ? toggles(frame, node).isolate : []),
-  ],
+  ["Reconnect", /^(reconnect|connect|heal)$/, reconnect],
   ["Pause", /^(pause|freeze|suspend)$/, plain("pause")],
   ["Resume", /^(resume|unpause)$/, plain("resume")],
   ["Force a timeout on", /^(force a )?(time ?out|fire|elect)( on)?$/, (frame, node) => toggles(frame, node).fire],
@@ -32,36 +33,44 @@ export const typedEntries = (page: Page, text: string): Entry[] => [
   ...consoleEntries(page, text),
 ];
 
-/** A name alone lists all commands. A page without a cluster sends them to Raft. */
+/** Returns the commands for the node that the text names. A node's name alone lists all of them. */
 function nodeEntries(page: Page, text: string): Entry[] {
   const words = text.toLowerCase().trim().split(/\s+/);
-  const names =
-    page.workspace?.connection.view?.frame.nodes.map(({ name }) => name) ?? text.toUpperCase().match(/\bS\d\b/g);
+  const nodes = page.workspace?.connection.view?.frame.nodes;
+  const names = nodes?.map(({ name }) => name) ?? text.toUpperCase().match(/\bS\d\b/g);
   const name = names?.find((one) => words.includes(one.toLowerCase()));
   if (!name) return [];
+
   const verb = words.filter((word) => word !== name.toLowerCase()).join(" ");
   // A name such as “store” is more likely a search.
   const isAlone = verb === "" && /\d/.test(name);
-  return NODE_COMMANDS.filter(([, pattern]) => isAlone || pattern.test(verb)).map(([title, , actionsOn]) => ({
+  const commands = NODE_COMMANDS.filter(([, pattern]) => isAlone || pattern.test(verb));
+  return commands.map(([title, , actionsOn]) => ({
     group: "Commands",
     title: `${title} ${name}`,
     note: page.workspace ? "" : "in Raft",
-    async run() {
-      const { connection } = page.workspace ?? (await page.visit("raft"));
-      const frame = connection.view?.frame;
-      const node = frame?.nodes.find((one) => one.name === name);
-      const actions = frame && node ? actionsOn(frame, node.id) : [];
-      if (actions.length > 0) await connection.act(...actions);
-      else connection.say(`“${title} ${name}” is not possible right now.`);
-    },
+    run: () => runOnNode(page, title, name, actionsOn),
   }));
 }
 
+/** Runs a command on the node with this name. A page without a cluster sends it to Raft. */
+async function runOnNode(page: Page, title: string, name: string, actionsOn: ActionsOn): Promise<void> {
+  const { connection } = page.workspace ?? (await page.visit("raft"));
+  const frame = connection.view?.frame;
+  const node = frame?.nodes.find((one) => one.name === name);
+  const actions = frame && node ? actionsOn(frame, node.id) : [];
+  if (actions.length > 0) await connection.act(...actions);
+  else connection.say(`“${title} ${name}” is not possible right now.`);
+}
+
+/** Returns an entry that sends the text from the console, if it is a line of requests. */
 function consoleEntries(page: Page, text: string): Entry[] {
   const open = page.workspace?.connection.view;
   const view = open && hasClients(open.config) ? open : null;
-  const line = parseLine(text, view?.frame.nodes.map(({ name }) => name) ?? [], view?.config.service);
+  const names = view?.frame.nodes.map(({ name }) => name) ?? [];
+  const line = parseLine(text, names, view?.config.service);
   if (!("requests" in line)) return [];
+
   const run = async () => {
     const workspace = (view && page.workspace) ?? (await page.visit("kv"));
     await workspace.panels.open("kv", { focus: false });

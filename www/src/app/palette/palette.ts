@@ -125,7 +125,8 @@ export class Palette extends Styled {
   }
 
   #search(text: string): void {
-    [this.text, this.marked] = [text, null];
+    this.text = text;
+    this.marked = null;
     this.renderRoot.querySelector("input")?.focus();
     this.renderRoot.querySelector("#results")?.scrollTo(0, 0);
   }

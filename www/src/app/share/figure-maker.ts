@@ -1,4 +1,5 @@
-// The tab Figure of the Share dialog: the real figure as a preview, its settings, and the buttons that copy and save it.
+// The tab Figure of the Share dialog: the real figure as a preview, its settings, and the buttons that copy and save
+// it.
 
 import { bytes, errorText } from "@splitbrain/shared/format.js";
 import { isReachable } from "@splitbrain/shared/link.js";
@@ -23,6 +24,7 @@ export interface SharedRun {
   readonly view: StoryView;
 }
 
+/** The formats in which a figure can be saved, each with the title of its button. */
 const FORMATS = {
   SVG: "The moment in the preview, as a vector image",
   PNG: "The moment in the preview, as a bitmap",
@@ -32,6 +34,8 @@ const FORMATS = {
 type Format = keyof typeof FORMATS;
 
 const SECOND = 1_000_000;
+
+const LOCAL_SNIPPET = "This snippet works only on this computer. To publish the figure, host the page or save a file.";
 
 @customElement("sb-figure-maker")
 export class FigureMaker extends Styled {
@@ -84,12 +88,12 @@ export class FigureMaker extends Styled {
   @property({ attribute: false }) run!: SharedRun;
   @state() private picture: FigurePicture | undefined;
   @state() private from = 0;
-  /** Null for the shared moment, which also names a step among those at its time. */
+  /** The end of the range. It is null for the shared moment, which also names a step among those at its time. */
   @state() private to: number | null = null;
   @state() private caption = "";
   @state() private loops = false;
   @state() private saving: AbortController | null = null;
-  /** From 0 to 1; null if it is not known. */
+  /** The progress of saving, from 0 to 1; null if it is not known. */
   @state() private progress: number | null = null;
   @state() private status: string | TemplateResult = "";
   @query("split-brain") private preview!: SplitBrain;
@@ -107,10 +111,11 @@ export class FigureMaker extends Styled {
   get #settings() {
     const { view } = this.run;
     const loop = this.loops ? "" : undefined;
+    const defaultPicture = this.workspace.scenes.isAboutJob ? "flow" : "ring";
     return {
       figure: "",
       ...view,
-      picture: this.picture ?? view.picture ?? (this.workspace.scenes.isAboutJob ? "flow" : "ring"),
+      picture: this.picture ?? view.picture ?? defaultPicture,
       from: this.from > 0 ? `${this.from / 1000}ms` : undefined,
       to: this.to === null ? undefined : `${this.to / 1000}ms`,
       caption: this.caption.trim() || undefined,
@@ -126,68 +131,81 @@ export class FigureMaker extends Styled {
   override render() {
     const { workspace, saving } = this;
     const { picture, from, to, caption, select, follow } = this.#settings;
+    const isTrusted = workspace.connection.programs === "run";
+    const saveButtons = Object.entries(FORMATS).map(
+      ([format, title]) => html`<button title=${title} @click=${() => this.#save(format as Format)}>${format}</button>`,
+    );
     return html`<div class="preview" role="group" aria-label="Preview" ?inert=${saving !== null}>
-        <split-brain figure story=${this.run.link} .isTrusted=${workspace.connection.programs === "run"} theme=${workspace.theme}
-          picture=${picture} from=${from ?? nothing} to=${to ?? nothing} caption=${caption ?? nothing} select=${select ?? nothing}
+        <split-brain figure story=${this.run.link} .isTrusted=${isTrusted} theme=${workspace.theme} picture=${picture}
+          from=${from ?? nothing} to=${to ?? nothing} caption=${caption ?? nothing} select=${select ?? nothing}
           follow=${follow ?? nothing} ?autoplay=${this.loops} ?loop=${this.loops}></split-brain>
       </div>
       <div class="side">
         <fieldset ?disabled=${saving !== null}>${this.#drawSettings()}</fieldset>
-        <button class="primary" title="HTML that shows this figure in your own page" @click=${this.#copySnippet}>Copy snippet</button>
-        ${isReachable(location) ? nothing : html`<p class="hold">This snippet works only on this computer. To publish the figure, host the page or save a file.</p>`}
-        <div class="field" role="group" aria-label="Save as">Save as<div class="row">${Object.entries(FORMATS).map(
-          ([format, title]) =>
-            html`<button title=${title} @click=${() => this.#save(format as Format)}>${format}</button>`,
-        )}</div></div>
-        ${
-          saving
-            ? html`<div class="row"><progress aria-label="Saving" value=${this.progress ?? nothing}></progress>
-                <button @click=${() => saving.abort()}>Cancel</button></div>`
-            : nothing
-        }
+        <button class="primary" title="HTML that shows this figure in your own page"
+          @click=${this.#copySnippet}>Copy snippet</button>
+        ${isReachable(location) ? nothing : html`<p class="hold">${LOCAL_SNIPPET}</p>`}
+        <div class="field" role="group" aria-label="Save as">Save as<div class="row">${saveButtons}</div></div>
+        ${saving ? this.#drawProgress(saving) : nothing}
         <p class="soft" role="status">${this.status}</p>
       </div>`;
   }
 
+  #drawProgress(saving: AbortController) {
+    return html`<div class="row"><progress aria-label="Saving" value=${this.progress ?? nothing}></progress>
+                <button @click=${() => saving.abort()}>Cancel</button></div>`;
+  }
+
   #drawSettings() {
     const to = this.to ?? this.#end;
+    const options = picturesOf(this.workspace).map((name) => this.#drawPictureOption(name));
+    const setPicture = (event: Event) => {
+      this.picture = textOf(event) as FigurePicture;
+    };
+    const setFrom = (time: number) => {
+      this.from = time;
+    };
+    const setTo = (time: number) => {
+      this.to = time < this.#end ? time : null;
+    };
+    const setCaption = (event: Event) => {
+      this.caption = textOf(event);
+    };
+    const setLoops = (event: Event) => {
+      this.loops = isChecked(event);
+    };
+
     return html`<label class="field">Picture
-        <select @change=${(event: Event) => {
-          this.picture = textOf(event) as FigurePicture;
-        }}>${picturesOf(this.workspace).map(
-          (name) =>
-            html`<option value=${name} .selected=${name === this.#settings.picture}>${name === "logs" ? "Logs" : this.workspace.scenes.nameOf(name)}</option>`,
-        )}</select></label>
+        <select @change=${setPicture}>${options}</select></label>
       <div class="fields">
-        ${this.#drawTime("Start", this.from, [0, to], (time) => {
-          this.from = time;
-        })}
-        ${this.#drawTime("End", to, [this.from, this.#end], (time) => {
-          this.to = time < this.#end ? time : null;
-        })}
+        ${this.#drawTime("Start", this.from, [0, to], setFrom)}
+        ${this.#drawTime("End", to, [this.from, this.#end], setTo)}
       </div>
-      <label class="field">Caption<input placeholder="Optional" @input=${(event: Event) => {
-        this.caption = textOf(event);
-      }} /></label>
-      <label class="switch"><input type="checkbox" @change=${(event: Event) => {
-        this.loops = isChecked(event);
-      }} />Play in a loop</label>`;
+      <label class="field">Caption<input placeholder="Optional" @input=${setCaption} /></label>
+      <label class="switch"><input type="checkbox" @change=${setLoops} />Play in a loop</label>`;
+  }
+
+  #drawPictureOption(name: FigurePicture) {
+    const label = name === "logs" ? "Logs" : this.workspace.scenes.nameOf(name);
+    return html`<option value=${name} .selected=${name === this.#settings.picture}>${label}</option>`;
   }
 
   #drawTime(name: string, time: number, [min, max]: readonly [number, number], set: (time: number) => void) {
     const onChange = (event: Event) => {
       const typed = Math.round(Number.parseFloat(textOf(event)) * SECOND);
-      this.status =
-        min <= typed && typed <= max ? "" : `${name} must be between ${min / SECOND} and ${max / SECOND} s.`;
+      const isAllowed = min <= typed && typed <= max;
+      this.status = isAllowed ? "" : `${name} must be between ${min / SECOND} and ${max / SECOND} s.`;
       if (!Number.isNaN(typed)) set(Math.min(max, Math.max(min, typed)));
       this.requestUpdate();
     };
-    return html`<label>${name} (s)<input type="number" step="any" .value=${live(String(time / SECOND))} @change=${onChange} /></label>`;
+    return html`<label>${name} (s)<input type="number" step="any" .value=${live(String(time / SECOND))}
+      @change=${onChange} /></label>`;
   }
 
   async #copySnippet() {
     const fragment = withOptions(this.run.link, this.#settings);
-    this.status = await copyOrShow(snippet(fragment, this.#title, this.preview.offsetHeight), "Snippet");
+    const text = snippet(fragment, this.#title, this.preview.offsetHeight);
+    this.status = await copyOrShow(text, "Snippet");
   }
 
   async #save(format: Format) {
@@ -196,6 +214,7 @@ export class FigureMaker extends Styled {
     const { signal } = this.saving;
     this.progress = null;
     this.status = `Making the ${format} file…`;
+
     try {
       // A download cannot be stopped, so Cancel does not wait for it.
       const cancelled = new Promise<never>((_, reject) => signal.addEventListener("abort", reject));
@@ -213,6 +232,7 @@ export class FigureMaker extends Styled {
     const { script, link } = this.run;
     const playground = isReachable(location) ? new URL(".", location.href).href : "none";
     if (format === "HTML") return singleFile(script, this.#title, { story: link, ...this.#settings, playground });
+
     const progress = (fraction: number) => {
       this.progress = fraction;
     };

@@ -115,10 +115,12 @@ export class Share extends Dialog {
   }
 
   protected body() {
-    return html`<div class="tabs" role="tablist" aria-label="Ways to share" @keydown=${this.#onTabKey}>${TABS.map(
-      ([tab, title]) =>
-        html`<button role="tab" title=${title} aria-selected=${tab === this.tab} tabindex=${tab === this.tab ? 0 : -1} @click=${() => this.#choose(tab)}>${tab}</button>`,
-    )}</div>
+    const tabs = TABS.map(([tab, title]) => {
+      const isOpen = tab === this.tab;
+      return html`<button role="tab" title=${title} aria-selected=${isOpen} tabindex=${isOpen ? 0 : -1}
+        @click=${() => this.#choose(tab)}>${tab}</button>`;
+    });
+    return html`<div class="tabs" role="tablist" aria-label="Ways to share" @keydown=${this.#onTabKey}>${tabs}</div>
       <div role="tabpanel" aria-label=${this.tab}>${this.tab === "Link" ? this.#drawLinkTab() : this.#drawFigureTab()}</div>`;
   }
 

@@ -1,4 +1,5 @@
-// A figure as one HTML file that needs no network. It holds the code that build/single-file.ts has bundled, and the files that its run needs.
+// A figure as one HTML file that needs no network. It holds the code that build/single-file.ts has bundled, and the
+// files that its run needs.
 
 import type { Name } from "virtual:files";
 import noticesAddress from "virtual:notices";
@@ -9,16 +10,23 @@ import { download } from "../../engine/download.js";
 import { needsExtras } from "../../engine/worker/contract.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 
-const POLICY =
-  "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; style-src 'unsafe-inline'; img-src data:; connect-src blob: data:; worker-src blob:";
+/** The content security policy of the file, which allows no request to a network. */
+const POLICY = [
+  "default-src 'none'",
+  "script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:",
+  "style-src 'unsafe-inline'",
+  "img-src data:",
+  "connect-src blob: data:",
+  "worker-src blob:",
+].join("; ");
 
 const STYLE = `body { max-width: 960px; margin: 0 auto; padding: 8px; font: 12px system-ui, sans-serif }
 details { margin-top: 8px; opacity: 0.7 }
 pre { white-space: pre-wrap; overflow-wrap: anywhere }`;
 
 /**
- * Unpacks each file, leaves its address in its element, and starts the code. The modules get data URLs, because in Chromium and WebKit a
- * worker cannot fetch the blobs of a page from disk.
+ * Unpacks each file, leaves its address in its element, and starts the code. The modules get data URLs, because in
+ * Chromium and WebKit a worker cannot fetch the blobs of a page from disk.
  */
 const LOADER = `for (const file of document.querySelectorAll("[data-type]")) {
   const packed = await fetch(file.text);
@@ -29,7 +37,10 @@ const LOADER = `for (const file of document.querySelectorAll("[data-type]")) {
 }
 document.head.appendChild(document.createElement("script")).src = document.getElementById("code").address;`;
 
-/** Returns a page with the figure that has these attributes. `script` is its saved run. Rejects with a message for the user. */
+/**
+ * Returns a page with the figure that has these attributes. `script` is its saved run. Rejects with a message for the
+ * user.
+ */
 export async function singleFile(
   script: string,
   title: string,
@@ -39,22 +50,22 @@ export async function singleFile(
     throw new Error("An HTML file cannot hold your Go program. Save this run as a GIF instead.");
   if (codesIn(script).some(isPython))
     throw new Error("An HTML file cannot hold Python. Share this run as a link, or save it as a GIF.");
-  const fetched = (name: Name) => download(name, "a part of the HTML file");
-  const { code, worker, licence }: Record<"code" | "worker" | "licence", string> = await (
-    await fetched("single-file")
-  ).json();
+
+  const parts = await downloadPart("single-file");
+  const { code, worker, licence }: Record<"code" | "worker" | "licence", string> = await parts.json();
   const notices = await fetch(noticesAddress()).catch(() => null);
   if (!notices?.ok) throw new Error(DOWNLOAD_FAILED);
+
   const files = await Promise.all([
     packed("code", "text/javascript", code),
     packed("worker", "text/javascript", worker),
-    ...filesFor(script, attributes.picture).map(async ([name, type]) =>
-      packed(name, type, await (await fetched(name)).blob()),
-    ),
+    ...filesFor(script, attributes.picture).map(downloadAndPack),
   ]);
   const written = Object.entries(attributes).flatMap(([name, value]) =>
     value === undefined ? [] : `${name}="${escapedHtml(value)}"`,
   );
+  const licences = `${licence}\n${await notices.text()}`;
+
   const page = `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -65,40 +76,56 @@ export async function singleFile(
 <style>${STYLE}</style>
 <split-brain ${written.join(" ")}></split-brain>
 <noscript>This figure needs JavaScript and WebAssembly.</noscript>
-<details><summary>Licences</summary><pre>${escapedHtml(`${licence}\n${await notices.text()}`)}</pre></details>
+<details><summary>Licences</summary><pre>${escapedHtml(licences)}</pre></details>
 ${files.join("\n")}
 <script type="module">${LOADER}</script>
 `;
   return new Blob([page], { type: "text/html" });
 }
 
-/** Lists the files that the engine loads for a saved run, with their media types. */
-function filesFor(script: string, picture?: string): (readonly [Name, string])[] {
+interface NeededFile {
+  readonly name: Name;
+  readonly mediaType: string;
+}
+
+/** Lists the files that the engine loads for a saved run. */
+function filesFor(script: string, picture?: string): NeededFile[] {
   const config = configIn(script);
   const usesPlayer = picture === "diagram" && !needsExtras(config);
   const hasPrograms = programsIn(script).length > 0;
+  const modules: Name[] = [usesPlayer ? "player" : "splitbrain"];
+  if (needsExtras(config) || hasPrograms) modules.push("labs");
+  if (hasPrograms) modules.push("script");
+
   const texts = collectionsIn(script);
-  const needed = (type: string, files: Partial<Record<Name, unknown>>) =>
-    (Object.keys(files) as Name[]).filter((name) => files[name]).map((name) => [name, type] as const);
+  const data: Name[] = [];
+  if (config.protocol) data.push("shelf");
+  if (texts.includes("chapters") || texts.includes("eighths")) data.push("moby-dick");
+  if (texts.includes("addresses")) data.push("addresses");
+
   return [
-    ...needed("application/wasm", {
-      splitbrain: !usesPlayer,
-      player: usesPlayer,
-      labs: needsExtras(config) || hasPrograms,
-      script: hasPrograms,
-    }),
-    ...needed("application/json", {
-      shelf: config.protocol,
-      "moby-dick": texts.includes("chapters") || texts.includes("eighths"),
-      addresses: texts.includes("addresses"),
-    }),
+    ...modules.map((name) => ({ name, mediaType: "application/wasm" })),
+    ...data.map((name) => ({ name, mediaType: "application/json" })),
   ];
+}
+
+const downloadPart = (name: Name): Promise<Response> => download(name, "a part of the HTML file");
+
+async function downloadAndPack({ name, mediaType }: NeededFile): Promise<string> {
+  const response = await downloadPart(name);
+  return packed(name, mediaType, await response.blob());
 }
 
 /** Returns an element that holds a compressed file as a data URL. */
 async function packed(name: string, type: string, content: BlobPart): Promise<string> {
-  const compressed = await new Response(new Blob([content]).stream().pipeThrough(new CompressionStream("gzip"))).blob();
+  const stream = new Blob([content]).stream().pipeThrough(new CompressionStream("gzip"));
+  const compressed = await new Response(stream).blob();
+
   const reader = new FileReader();
-  await new Promise((onload, onerror) => Object.assign(reader, { onload, onerror }).readAsDataURL(compressed));
+  await new Promise((resolve, reject) => {
+    reader.onload = resolve;
+    reader.onerror = reject;
+    reader.readAsDataURL(compressed);
+  });
   return `<script type="text/plain" id="${name}" data-type="${type}">${reader.result}</script>`;
 }

@@ -21,7 +21,8 @@ export function drawColumn(workspace: Workspace, theme: Theme) {
     ? html`<sb-narrator part="story" .connection=${connection} .view=${connection.view} ?embedded=${!place}></sb-narrator>`
     : nothing;
   const inspector = selection.selected
-    ? html`<sb-inspector part=${place ? nothing : "panel"} .connection=${connection} .view=${view} .selected=${selection.selected} .playing=${connection.playing}
+    ? html`<sb-inspector part=${place ? nothing : "panel"} .connection=${connection} .view=${view}
+        .selected=${selection.selected} .playing=${connection.playing}
         .scene=${place && !workspace.presenter.isOn ? workspace.scenes.shown : null} ?readonly=${workspace.asks}></sb-inspector>`
     : nothing;
   const editor = workshop.layout?.tools(view) ?? nothing;
@@ -42,11 +43,11 @@ function drawHead(workspace: Workspace, place: RunPlace) {
   const { connection, system } = workspace;
   const left = connection.replacedRuns.at(-1);
   const size = connection.view ? sizeOf(connection.view) : "";
+  const linkTo = (id: (typeof SIBLINGS)[number]) =>
+    html`<a href=${PLACES[id].address} title=${PLACES[id].about}
+      aria-current=${id === place ? "page" : nothing}>${id === "kv" ? "Single cluster" : PLACES[id].name}</a>`;
   const name = SIBLINGS.includes(place)
-    ? html`<nav aria-label="Key/value services">${SIBLINGS.map(
-        (id) =>
-          html`<a href=${PLACES[id].address} title=${PLACES[id].about} aria-current=${id === place ? "page" : nothing}>${id === "kv" ? "Single cluster" : PLACES[id].name}</a>`,
-      )}</nav>`
+    ? html`<nav aria-label="Key/value services">${SIBLINGS.map(linkTo)}</nav>`
     : html`<h2>${place === "lesson" ? "Free play" : PLACES[place].name}</h2>`;
   return html`<div class="head small">${name}
     ${
@@ -58,7 +59,8 @@ function drawHead(workspace: Workspace, place: RunPlace) {
     ${
       system === "protocol"
         ? nothing
-        : html`<button class="new-run" aria-description=${size || nothing} title="Start over with different nodes, network or disks (n)" ?disabled=${!connection.view}
+        : html`<button class="new-run" aria-description=${size || nothing}
+            title="Start over with different nodes, network or disks (n)" ?disabled=${!connection.view}
             @click=${() => workspace.openDialog("sb-new-run")}>${size ? html`<small aria-hidden="true">${size}</small>` : nothing}New run</button>`
     }</div>`;
 }
@@ -80,7 +82,12 @@ function drawDetails(workspace: Workspace, view: View, theme: Theme) {
       html`<button aria-expanded=${id === open?.id} title=${about} @click=${() => void panels.open(id)}>${name}</button>`,
   )}<button aria-label="Details" aria-expanded=${!!open} title=${open ? "Close (Escape)" : details.map(({ name }) => name).join(", ")}
       @click=${() => panels.toggle(open?.id ?? "steps")}>${open ? "✕" : "▴ Details"}</button></div>
-    ${open ? html`<div class="detail" part="panel" id="section-${open.id}" role="group" aria-label=${open.name} tabindex="0">${drawSection(open.id, workspace, view, theme)}</div>` : nothing}`;
+    ${
+      open
+        ? html`<div class="detail" part="panel" id="section-${open.id}" role="group" aria-label=${open.name}
+            tabindex="0">${drawSection(open.id, workspace, view, theme)}</div>`
+        : nothing
+    }`;
 }
 
 /** Draws the panels of an embedded cluster: those of its author, and one that a link such as “Why?” has opened. */

@@ -8,14 +8,20 @@ import type { Workspace } from "../workspace.js";
 
 export type { Emphasis };
 
-const jobStateIn = async ({ connection }: Workspace) =>
-  (await tracked(import("../../features/mapreduce/state.js"))).jobStateOf(connection);
+async function jobStateIn({ connection }: Workspace) {
+  const { jobStateOf } = await tracked(import("../../features/mapreduce/state.js"));
+  return jobStateOf(connection);
+}
 
+/** Returns what the workspace has selected and followed. */
 export async function emphasisOf(workspace: Workspace): Promise<Emphasis> {
   const { view } = workspace.connection;
   if (!view) return {};
+
   const { selected, followed } = workspace.selection;
-  const operation = followed && (followedWay(view.operations, followed) ?? ("client" in followed ? followed : null));
+  // An operation that the view no longer lists can be named only if it was followed by its client and number.
+  const numbered = followed && "client" in followed ? followed : null;
+  const operation = followed && (followedWay(view.operations, followed) ?? numbered);
   const key = view.config.workers > 0 ? (await jobStateIn(workspace)).followedKey : null;
   const followsKey = !operation || workspace.scenes.shown === "flow";
   return {
@@ -25,8 +31,8 @@ export async function emphasisOf(workspace: Workspace): Promise<Emphasis> {
 }
 
 /**
- * Selects and follows what `emphasis` names, in the run that was just opened. A part that it leaves out stays as it is. Throws if the run
- * has no such thing. If the run waits for consent, this happens only once the user has agreed.
+ * Selects and follows what `emphasis` names, in the run that was just opened. A part that it leaves out stays as it is.
+ * Throws if the run has no such thing. If the run waits for consent, this happens only once the user has agreed.
  */
 export async function emphasize(workspace: Workspace, emphasis: Emphasis): Promise<void> {
   const { connection, selection } = workspace;
@@ -42,13 +48,15 @@ export async function emphasize(workspace: Workspace, emphasis: Emphasis): Promi
 /** Applies a story's lines. A job's key is left to `openStory`, which follows it before any command can. */
 export function emphasizeStory(workspace: Workspace, { select, follow }: Emphasis): Promise<void> {
   const { view } = workspace.connection;
-  return apply(workspace, view && operationNamed(view.frame, follow) ? { select, follow } : { select });
+  const followsOperation = view && operationNamed(view.frame, follow);
+  return apply(workspace, followsOperation ? { select, follow } : { select });
 }
 
 async function apply(workspace: Workspace, { select, follow }: Emphasis): Promise<void> {
   const { connection, selection, place } = workspace;
   const { view } = connection;
   if (!view) return;
+
   if (select) {
     const selected = selectionNamed(view.frame, select);
     const names = view.frame.nodes.map(({ name }) => name).join(", ");
@@ -57,6 +65,7 @@ async function apply(workspace: Workspace, { select, follow }: Emphasis): Promis
     if (place) selection.select(selected);
     else selection.selected = selected;
   }
+
   if (follow === undefined) return;
   const operation = operationNamed(view.frame, follow);
   if (operation) {
@@ -66,8 +75,9 @@ async function apply(workspace: Workspace, { select, follow }: Emphasis): Promis
   } else if (view.config.workers > 0) {
     const job = await jobStateIn(workspace);
     if (connection.view?.opened === view.opened) job.follow(follow);
-  } else if (follow !== "")
+  } else if (follow !== "") {
     throw new Error(
       `There is no operation “${cut(follow, 40)}” to follow. Name its client and its number, as in “C1 2”.`,
     );
+  }
 }

@@ -13,7 +13,9 @@ const hasBar = ({ controls }: Parts) => controls.has("crash") || controls.has("b
 export function drawFaults({ connection, panels, parts, scenes, system }: Workspace) {
   const { controls } = parts;
   if (!hasBar(parts)) return nothing;
-  return html`<sb-fault-bar .connection=${connection} .view=${panels.view} .system=${scenes.shown === "flow" ? "mapreduce" : system} ?brief=${!controls.has("break")}></sb-fault-bar>`;
+  const shownSystem = scenes.shown === "flow" ? "mapreduce" : system;
+  return html`<sb-fault-bar .connection=${connection} .view=${panels.view} .system=${shownSystem}
+    ?brief=${!controls.has("break")}></sb-fault-bar>`;
 }
 
 /** A reader can cut links in any picture. So an embedded cluster without a fault bar gets this button while a link is cut. */

@@ -114,11 +114,12 @@ export class Keys extends Dialog {
   }
 
   protected body() {
+    const row = ([key, what]: Rows[number]) => html`<tr><th scope="row" class="mono">${key}</th><td>${what}</td></tr>`;
     const table = (label: string, rows: Rows) =>
-      html`<h3>${label}</h3><table aria-label=${label}>${rows.map(([key, what]) => html`<tr><th scope="row" class="mono">${key}</th><td>${what}</td></tr>`)}</table>`;
+      html`<h3>${label}</h3><table aria-label=${label}>${rows.map(row)}</table>`;
     const { link } = this;
     return html`<sb-help-legend></sb-help-legend>
-      ${link ? html`<nav aria-label="Manuals"><b>Manuals</b>${MANUALS.map((row) => link(...row))}</nav>` : ""}
+      ${link ? html`<nav aria-label="Manuals"><b>Manuals</b>${MANUALS.map((manual) => link(...manual))}</nav>` : ""}
       <p class="soft">Click a link or a message to see its actions. Drag a message along its path to hurry it, or off the path to drop it.
         Drag a fault on the timeline to move it.</p>
       ${table("Messages and labels", SIGNS)}

@@ -157,9 +157,10 @@ export class Scenes extends Controller {
         html`<a href=${this.#addressOf(scene)} aria-current=${scene === shown ? "true" : nothing}
           title="${PICTURES[scene].title} (d)">${this.nameOf(scene)}</a>`,
     )}</nav>
-      <select class="scene-choice" aria-label="View" title="How the run is pictured" @change=${(event: Event) => this.choose(textOf(event) as Scene)}>${this.offered.map(
-        (scene) => html`<option value=${scene} .selected=${scene === shown}>${this.nameOf(scene)}</option>`,
-      )}</select>`;
+      <select class="scene-choice" aria-label="View" title="How the run is pictured"
+        @change=${(event: Event) => this.choose(textOf(event) as Scene)}>${this.offered.map(
+          (scene) => html`<option value=${scene} .selected=${scene === shown}>${this.nameOf(scene)}</option>`,
+        )}</select>`;
   }
 
   drawPicture(theme: Theme) {

@@ -17,7 +17,8 @@ export function drawSection(section: Section, { connection, selection, scenes }:
     case "history":
       return html`<sb-history .connection=${connection} .view=${view} .theme=${theme}></sb-history>`;
     case "mapreduce":
-      return html`<sb-mapreduce .connection=${connection} .view=${view} .latest=${connection.view?.frame.job ?? null} ?editing=${scenes.shown === "program"}></sb-mapreduce>`;
+      return html`<sb-mapreduce .connection=${connection} .view=${view} .latest=${connection.view?.frame.job ?? null}
+        ?editing=${scenes.shown === "program"}></sb-mapreduce>`;
     case "checks":
       return html`<sb-checks .connection=${connection} .view=${view}></sb-checks>`;
     case "steps":

@@ -14,7 +14,8 @@ const ONLY_PLAY: ReadonlySet<Control> = new Set();
 export function drawTime(workspace: Workspace, theme: Theme) {
   const { connection, parts, panels, selection, isHome, system } = workspace;
   const lanes = system === "kv" ? "clients" : "servers";
-  return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls} .lanes=${lanes}>${drawHeal(workspace)}${drawAchievement(workspace, "bar")}</sb-time-bar>
+  return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls}
+      .lanes=${lanes}>${drawHeal(workspace)}${drawAchievement(workspace, "bar")}</sb-time-bar>
     ${
       parts.controls.has("timeline")
         ? html`<sb-timeline role=${workspace.place ? "region" : "group"} aria-label="Timeline" .connection=${connection} .view=${panels.view} .theme=${theme}

@@ -1,5 +1,6 @@
-// The preview of a mapper in Python. The engine calls `map` for each record alone, but a script may skip a header or need earlier lines.
-// So the script runs once on the first lines of a file, and each of the engine's calls gets its share of that run.
+// The preview of a mapper in Python. The engine calls `map` for each record alone, but a script may skip a header or
+// need earlier lines. So the script runs once on the first lines of a file, and each of the engine's calls gets its
+// share of that run.
 
 import type { JobInput } from "splitbrain";
 import type { JobPreview } from "splitbrain/extras";
@@ -7,12 +8,19 @@ import { allowPrograms, type ExtrasModule, loadExtras, startedPython } from "./m
 
 type Run = (request: string) => string;
 type Pair = [key: string, value: string];
+type Mapper = (records: Pair[]) => Response;
 
+/** The interpreter's answer to a call of `map`. */
 interface Response {
   readonly ok?: { readonly pairs: Pair[] };
   readonly failed?: { readonly kind: string; readonly record?: number | null };
   readonly details?: { readonly emitted?: number[]; readonly notes?: string[] };
-  readonly printed?: { readonly lines: { readonly record?: number | null }[]; readonly omitted: number };
+  readonly printed?: Printed;
+}
+
+interface Printed {
+  readonly lines: { readonly record?: number | null }[];
+  readonly omitted: number;
 }
 
 const NO_PAIRS = { combine: false, partition: false, pairs: [], texts: [], numbers: [], skipped: [], counters: [] };
@@ -26,60 +34,97 @@ export async function previewPython(job: JobInput, limit: number): Promise<JobPr
   }
 }
 
-/** Leaves the extras with an interpreter that serves only this preview. */
+/** Makes the preview. It leaves the extras with an interpreter that serves only this preview. */
 function previewWith(extras: ExtrasModule, run: Run, job: JobInput, limit: number): JobPreview {
-  const files = new Map<string, Pair[]>();
-  for (const { name, text, firstLine = 1 } of job.inputs.filter(({ text }) => text !== "")) {
-    const lines = text.replace(/\r?\n$/, "").split(/\r?\n/);
-    files.set(name, (files.get(name) ?? []).concat(lines.map((line, i): Pair => [`${name}:${firstLine + i}`, line])));
-  }
-  const waiting = [...files.values()];
+  const waitingFiles = recordsByFile(job);
   const shares: Response[] = [];
   let calls = 0;
   extras.setInterpreter((text) => {
     const request = JSON.parse(text);
     if (!request.call.map) return run(text);
-    const map = (records: Pair[]) =>
-      JSON.parse(run(JSON.stringify({ ...request, call: { map: { records, skipping: false } } })));
-    if (calls === shares.length) shares.push(...sharesOf(waiting.shift() ?? [], limit - calls, map));
+
+    // When the shares of one file are used up, the engine has come to the next file.
+    if (calls === shares.length) {
+      const file = waitingFiles.shift() ?? [];
+      shares.push(...sharesOf(file, limit - calls, mapperOf(run, request)));
+    }
     return JSON.stringify(shares[calls++]);
   });
   const preview = extras.previewJob(job, limit);
+
   // A script ends at its first error.
-  const records = preview.records.slice(0, preview.records.findIndex(({ problem }) => problem) + 1 || limit);
+  const failedAt = preview.records.findIndex(({ problem }) => problem);
+  const records = preview.records.slice(0, failedAt < 0 ? limit : failedAt + 1);
   const isOfRecord = typeof shares[records.length - 1]?.failed?.record === "number";
-  return preview.problem && !isOfRecord
-    ? {
-        ...preview,
-        records: [],
-        logs: [...preview.logs, ...records.flatMap(({ logs }) => logs)],
-        problem: { ...preview.problem, record: null },
-      }
-    : { ...preview, records };
+  if (!preview.problem || isOfRecord) return { ...preview, records };
+
+  // An error that belongs to no record is shown for the whole program, with all that the script has printed.
+  return {
+    ...preview,
+    records: [],
+    logs: [...preview.logs, ...records.flatMap(({ logs }) => logs)],
+    problem: { ...preview.problem, record: null },
+  };
+}
+
+/** Returns the records of each input file. The splits of a file are joined. */
+function recordsByFile({ inputs }: JobInput): Pair[][] {
+  const files = new Map<string, Pair[]>();
+  for (const { name, text, firstLine = 1 } of inputs) {
+    if (text === "") continue;
+    const lines = text.replace(/\r?\n$/, "").split(/\r?\n/);
+    const records = lines.map((line, i): Pair => [`${name}:${firstLine + i}`, line]);
+    const earlier = files.get(name) ?? [];
+    files.set(name, earlier.concat(records));
+  }
+  return [...files.values()];
+}
+
+/** Returns a function that makes the engine's request with other records. */
+function mapperOf(run: Run, request: object): Mapper {
+  return (records) => {
+    const call = { map: { records, skipping: false } };
+    return JSON.parse(run(JSON.stringify({ ...request, call })));
+  };
 }
 
 /** Returns a response for each of the first `limit` records of a file. */
-function sharesOf(file: Pair[], limit: number, map: (records: Pair[]) => Response): Response[] {
+function sharesOf(file: Pair[], limit: number, map: Mapper): Response[] {
   const records = file.slice(0, limit);
   const last = records.length - 1;
-  const first = map(records);
+  let response = map(records);
   // A script that parses a whole document fails on its first lines.
-  const { failed, printed, ...result } = first.failed?.kind === "thrown" && file.length > limit ? map(file) : first;
+  if (response.failed?.kind === "thrown" && file.length > limit) response = map(file);
+
+  const { failed, printed } = response;
   const failedAt = failed && (failed.record ?? last);
-  // A failed run has no pairs.
-  const { ok, details: { emitted = [], notes = [] } = {} } = failed?.record ? map(records.slice(0, failedAt)) : result;
-  let end = 0;
-  const pairs = emitted.map((count) => {
-    end += count;
-    return ok?.pairs.slice(end - count, end);
+  // A failed run has no pairs, so the records before the failure run again.
+  const { ok, details } = failed?.record ? map(records.slice(0, failedAt)) : response;
+  const { byRecord, late } = dividePairs(ok?.pairs ?? [], details?.emitted ?? []);
+  const notes = [...(details?.notes ?? [])];
+  if (late.length > 0 && !failed) notes.push(LATE_PAIRS);
+
+  return records.map((_, i) => {
+    const pairs = (byRecord[i] ?? []).concat(i === last ? late : []);
+    const result = i === failedAt ? { failed } : { ok: { ...NO_PAIRS, pairs } };
+    return { ...result, details: { notes }, printed: printed && printedFor(printed, i) };
   });
-  const late = ok?.pairs.slice(end) ?? [];
-  return records.map((_, i) => ({
-    ...(i === failedAt ? { failed } : { ok: { ...NO_PAIRS, pairs: (pairs[i] ?? []).concat(i === last ? late : []) } }),
-    details: { notes: late.length > 0 && !failed ? [...notes, LATE_PAIRS] : notes },
-    printed: printed && {
-      lines: printed.lines.filter(({ record }) => (record ?? 0) === i).map((line) => ({ ...line, record: 0 })),
-      omitted: i === (printed.lines.at(-1)?.record ?? 0) ? printed.omitted : 0,
-    },
-  }));
+}
+
+/** Divides pairs by the number that each record has emitted. The `late` ones came after the end of the input. */
+function dividePairs(pairs: Pair[], emitted: number[]): { byRecord: Pair[][]; late: Pair[] } {
+  const byRecord: Pair[][] = [];
+  let start = 0;
+  for (const count of emitted) {
+    byRecord.push(pairs.slice(start, start + count));
+    start += count;
+  }
+  return { byRecord, late: pairs.slice(start) };
+}
+
+/** Returns what was printed for one record, as if it had been the only one. The omitted lines follow the last line. */
+function printedFor({ lines, omitted }: Printed, index: number): Printed {
+  const own = lines.filter(({ record }) => (record ?? 0) === index);
+  const hasLastLine = index === (lines.at(-1)?.record ?? 0);
+  return { lines: own.map((line) => ({ ...line, record: 0 })), omitted: hasLastLine ? omitted : 0 };
 }

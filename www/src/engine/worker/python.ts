@@ -12,10 +12,14 @@ export interface Started {
 
 let starting: Promise<Python> | undefined;
 
-export async function start({ wasm, stdlib }: PythonFiles, runJavaScript: Python["run"]): Promise<Started> {
-  starting ??= Promise.all([wasm.arrayBuffer(), stdlib.arrayBuffer()]).then(([module, archive]) =>
-    startPython(module, new Uint8Array(archive)),
-  );
+async function startFrom({ wasm, stdlib }: PythonFiles): Promise<Python> {
+  const [module, archive] = await Promise.all([wasm.arrayBuffer(), stdlib.arrayBuffer()]);
+  return startPython(module, new Uint8Array(archive));
+}
+
+/** Starts Python, unless that is done. After a failure, the next call tries again. */
+export async function start(files: PythonFiles, runJavaScript: Python["run"]): Promise<Started> {
+  starting ??= startFrom(files);
   try {
     const python = await starting;
     return { python, runEither: withPython(runJavaScript, python) };

@@ -3,15 +3,20 @@
 import type { History, HistoryOptions } from "splitbrain/extras";
 import { loadExtras, loadInterpreter } from "./modules.js";
 
-/** Reads a history from a file. `code` is the user's own model, if the history is checked against that. The model is freed with the history. */
+/**
+ * Reads a history from a file. `code` is the user's own model, if the history is checked against that. The model is
+ * freed with the history.
+ */
 export async function readHistory(file: Blob, options: HistoryOptions, code: string | null): Promise<History> {
   const { History } = await loadExtras();
   const bytes = await file.arrayBuffer().catch(() => {
     throw new Error("It could not be read. If it has changed, open it again; a folder is opened under Options.");
   });
   if (code === null) return History.open(new Uint8Array(bytes), options);
+
   await loadInterpreter();
-  const model = new (await import("splitbrain/script")).Model(code);
+  const { Model } = await import("splitbrain/script");
+  const model = new Model(code);
   try {
     const history = History.open(new Uint8Array(bytes), options, model);
     history.free = () => {

@@ -4,7 +4,7 @@ import { measure, record } from "../../model/trials/play.js";
 import type { Setup, Trial } from "../../model/trials/setup.js";
 import { loadExtras } from "./modules.js";
 
-/** Several seeds are one call, because an election takes only about a millisecond. */
+/** Plays a trial for each seed. Several seeds are one call, because an election takes only about a millisecond. */
 export async function measureTrials(setup: Setup, seeds: readonly number[]): Promise<Trial[]> {
   const engine = await loadExtras();
   return seeds.map((seed) => measure(engine, setup, seed));

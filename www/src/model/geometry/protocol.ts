@@ -95,7 +95,8 @@ export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number):
   };
   const own = anchorOf(at.get(id) as Point);
   // The free pixels on each side of the anchor.
-  let [left, right] = [own.x - 4, width - own.x - 4];
+  let left = own.x - 4;
+  let right = width - own.x - 4;
   /** Limits the label to `room` pixels on the side where an obstacle at `x` is. */
   const avoidObstacle = (x: number, room: number) => {
     if (x < own.x) left = Math.min(left, room);

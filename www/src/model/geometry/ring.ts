@@ -134,6 +134,7 @@ export function labelsAround(box: Box, ring: Ring, cards: readonly Box[], withTe
 
 /** Returns the box that touches `point` and lies beyond it in the direction `angle`. */
 function boxBeside(point: Point, angle: number, size: Size): Box {
-  const [across, down] = [Math.round(Math.sin(angle)), Math.round(-Math.cos(angle))];
+  const across = Math.round(Math.sin(angle));
+  const down = Math.round(-Math.cos(angle));
   return { x: point.x + ((across - 1) * size.width) / 2, y: point.y + ((down - 1) * size.height) / 2, ...size };
 }

@@ -88,7 +88,8 @@ function place(width: number, spare: number, cast: ShardNodes, sizes: Sizes): Sh
   const boxes = grid(cast.groups.length, width, bottomOf(cardBoxes) + between, sizes.group, heightOf, sizes);
   const groups = boxes.map((box, i) => {
     const [first, second, third] = cast.groups[i] ?? [];
-    const [centre, y] = [box.x + box.width / 2, box.y + PADDING + r + 2];
+    const centre = box.x + box.width / 2;
+    const y = box.y + PADDING + r + 2;
     const reach = Math.min(box.width / 2 - r - PADDING, 84);
     putCircle(first, centre, y);
     putCircle(second, centre - reach, y + sizes.rise);

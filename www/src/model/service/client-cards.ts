@@ -37,7 +37,8 @@ export function clientCards(ids: readonly NodeId[], room: number, followed: Node
 function placed(ids: readonly NodeId[], widthOf: (id: NodeId) => number): ClientCard[] {
   let next = 0;
   return ids.map((id) => {
-    const [x, width] = [next, widthOf(id)];
+    const x = next;
+    const width = widthOf(id);
     next += width + CARD_GAP;
     return { id, x, width, isWide: width >= MIN_WIDE_CARD };
   });

@@ -111,7 +111,8 @@ export function layoutOfService(boxWidth: number, boxHeight: number, contents: C
   const margin = isPhone ? 9 : 14;
   const beside = (has: boolean, tight: number, part: number) =>
     !has || isStacked ? 0 : isTight ? tight : clamp(Math.round(width * part), 92, 190);
-  const [store, table] = [beside(hasStore, 48, 0.125), beside(hasTable, 76, 0.14)];
+  const store = beside(hasStore, 48, 0.125);
+  const table = beside(hasTable, 76, 0.14);
   const log = width - gutter - server - snapshot - 2 * margin - store - table - ROW_END;
 
   const density = isCard ? "card" : log >= 280 ? "line" : "narrow";

@@ -22,7 +22,9 @@ export const portY = (layout: ServiceLayout, row: number): number =>
 export function routeOf(layout: ServiceLayout, from: Port, to: Port): Point[] {
   if ("row" in from) return "row" in to ? arc(layout, from.row, to.row) : routeOf(layout, to, from).reverse();
   if (!("row" in to)) return [];
-  const [x, y, laneY] = [trunkX(layout), portY(layout, to.row), layout.clients + layout.lane / 2 + 1];
+  const x = trunkX(layout);
+  const y = portY(layout, to.row);
+  const laneY = layout.clients + layout.lane / 2 + 1;
   const start = { x: from.x, y: laneY };
   const corners =
     from.x === x
@@ -51,7 +53,8 @@ export function along(route: readonly Point[], part: number): { at: Point; headi
 function arc(layout: ServiceLayout, from: number, to: number): Point[] {
   const end = layout.gutter - PORT_GAP;
   const bulge = (end - trunkX(layout) - 4) * (1 - 0.55 ** Math.abs(to - from));
-  const [top, bottom] = [portY(layout, from), portY(layout, to)];
+  const top = portY(layout, from);
+  const bottom = portY(layout, to);
   return Array.from({ length: ARC_POINTS + 1 }, (_, i) => {
     const angle = (Math.PI * i) / ARC_POINTS;
     return { x: end - bulge * Math.sin(angle), y: top + ((bottom - top) * (1 - Math.cos(angle))) / 2 };
@@ -61,10 +64,12 @@ function arc(layout: ServiceLayout, from: number, to: number): Point[] {
 /** Replaces each corner of a line by a short curve. */
 function rounded(points: readonly Point[]): Point[] {
   return points.flatMap((corner, i) => {
-    const [before, after] = [points[i - 1], points[i + 1]];
+    const before = points[i - 1];
+    const after = points[i + 1];
     if (!before || !after) return [corner];
     const towards = (other: Point) => between(corner, other, Math.min(0.5, 10 / (distance(corner, other) || 1)));
-    const [start, end] = [towards(before), towards(after)];
+    const start = towards(before);
+    const end = towards(after);
     return Array.from({ length: CORNER_POINTS + 1 }, (_, k) => {
       const t = k / CORNER_POINTS;
       return between(between(start, corner, t), between(corner, end, t), t);

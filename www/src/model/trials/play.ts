@@ -1,4 +1,5 @@
-// Plays a trial of any kind. The same set-up and seed always give the same run, so no run is kept: it is played again to be opened.
+// Plays a trial of any kind. The same set-up and seed always give the same run, so no run is kept: it is played again
+// to be opened.
 
 import { errorText, inWords } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
@@ -8,7 +9,10 @@ import { jobConfig, playJob } from "./job.js";
 import { playService } from "./service.js";
 import type { Outcome, Setup, Trial } from "./setup.js";
 
-/** A set-up that the engine refuses is a failed trial, because the other points of its curve may be valid. */
+/**
+ * Plays a trial, and returns its figures. A set-up that the engine refuses is a failed trial, because the other points
+ * of its curve may be valid.
+ */
 export function measure(engine: typeof Extras, setup: Setup, seed: number): Trial {
   try {
     return play(engine, setup, seed, (outcome, run) => {
@@ -29,24 +33,36 @@ export function record(engine: typeof Extras, setup: Setup, seed: number): strin
   });
 }
 
+/** Plays a trial in a new run, and returns what `read` makes of it before the run is freed. */
 function play<T>(
   engine: typeof Extras,
   setup: Setup,
   seed: number,
   read: (outcome: Outcome, run: Extras.Playground) => T,
 ): T {
-  const run = engine.Playground.open({ ...(setup.kind === "job" ? jobConfig(engine, setup) : setup.config), seed });
+  const config = setup.kind === "job" ? jobConfig(engine, setup) : setup.config;
+  const run = engine.Playground.open({ ...config, seed });
   let hasTrapped = false;
   try {
     // The nodes boot in the first steps.
     run.runUntil(1);
-    if (setup.kind === "job") return read(playJob(engine, run, setup), run);
-    return read(setup.kind === "service" ? playService(run, setup) : playElection(run, setup), run);
+    return read(outcomeOf(engine, run, setup), run);
   } catch (error) {
     hasTrapped = isTrap(error);
     throw error;
   } finally {
     // After a trap `free` throws another error, which would hide the trap.
     if (!hasTrapped) run.free();
+  }
+}
+
+function outcomeOf(engine: typeof Extras, run: Extras.Playground, setup: Setup): Outcome {
+  switch (setup.kind) {
+    case "election":
+      return playElection(run, setup);
+    case "service":
+      return playService(run, setup);
+    case "job":
+      return playJob(engine, run, setup);
   }
 }

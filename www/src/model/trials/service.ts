@@ -1,4 +1,5 @@
-// A trial of the key/value service under a closed load. Its length is a number of answers, so it suits a rack as well as five continents.
+// A trial of the key/value service under a closed load. Its length is a number of answers, so it suits a rack as well
+// as five continents.
 
 import { span } from "@splitbrain/shared/format.js";
 import type { Micros, NodeId, Playground } from "splitbrain/extras";
@@ -6,7 +7,9 @@ import { type Outcome, type ServiceSetup, SLOW_WRITE } from "./setup.js";
 
 /** A trial fails if it has no leader, or no answer, for this long. */
 const MAX_SILENCE: Micros = 20_000_000;
-/** In a round each client gets one answer. The first rounds are not measured, because the clients look for the leader. */
+/**
+ * In a round each client gets one answer. The first rounds are not measured, because the clients look for the leader.
+ */
 const WARM_UP_ROUNDS = 2;
 /** The measured rounds hold about this many answers, but are never more than `MAX_ROUNDS`. */
 const ANSWERS = 3_000;
@@ -20,36 +23,43 @@ export function playService(run: Playground, setup: ServiceSetup): Outcome {
   const { clients, writes, valueBytes, leaderSite, slowFollowers = 0 } = setup;
   if (run.config().latency[1] < MIN_LATENCY)
     return { failure: `the network is too fast to measure: use a latency of ${MIN_LATENCY} µs or more` };
-  const servers = run
-    .frame()
-    .nodes.filter(({ kind }) => kind === "server")
-    .slice(0, run.config().servers);
+
+  const allServers = run.frame().nodes.filter(({ kind }) => kind === "server");
+  const servers = allServers.slice(0, run.config().servers);
   const leader = servers.find(({ site }) => !leaderSite || site === leaderSite);
   if (!leader)
     return { failure: `no server is in ${leaderSite}: add servers, or choose another region for the leader` };
+
   const startedAt = leaderSite === null ? 1 : elect(run, leader.id);
-  for (const { id } of servers.filter((server) => server !== leader).slice(0, slowFollowers))
+  const followers = servers.filter((server) => server !== leader);
+  for (const { id } of followers.slice(0, slowFollowers))
     run.act({ do: "disk", node: id, latency: [SLOW_WRITE, SLOW_WRITE] });
   run.act({ do: "concurrent", client: "C1", requests: clients, writes, valueBytes });
 
   const answers = new Answers(run, startedAt);
   const silence = { failure: `no request was answered for ${span(MAX_SILENCE)}` };
   if (!answers.awaitCount(WARM_UP_ROUNDS * clients)) return silence;
-  // The engine keeps latencies by period.
+
+  // The engine keeps latencies by period, so the measurement begins with one.
   const { period } = run.service();
   const from = Math.ceil(answers.now / period) * period;
   answers.runUntil(from);
   const first = answers.times.length;
-  const last = first + clients * Math.min(MAX_ROUNDS, Math.ceil(ANSWERS / clients));
+  const rounds = Math.min(MAX_ROUNDS, Math.ceil(ANSWERS / clients));
+  const last = first + clients * rounds;
   if (!answers.awaitCount(last + clients)) return silence;
-  // Answers come in batches, so an interval may hold a batch too many or too few. The mean times of two whole rounds have no such error.
-  const timeOfRound = (start: number) =>
-    answers.times.slice(start, start + clients).reduce((sum, at) => sum + at) / clients;
-  const throughput = Math.round((1e8 * (last - first)) / (timeOfRound(last) - timeOfRound(first))) / 100;
+
+  // Answers come in batches, so an interval may hold a batch too many or too few. The mean times of two whole rounds
+  // have no such error.
+  const elapsed = answers.meanTime(last, clients) - answers.meanTime(first, clients);
+  // The throughput is in answers per second, with two decimals.
+  const throughput = Math.round((1e8 * (last - first)) / elapsed) / 100;
 
   const frame = run.frame();
-  if (leaderSite !== null && frame.nodes[frame.leader ?? leader.id]?.site !== leader.site)
+  const lastLeader = frame.nodes[frame.leader ?? leader.id];
+  if (leaderSite !== null && lastLeader?.site !== leader.site)
     return { failure: `the leader did not stay in ${leader.site}: use a longer election timeout` };
+
   const { median, p99 } = run.serviceBetween(from, answers.now);
   const terms = Math.max(...frame.nodes.map(({ server }) => server?.term ?? 0));
   return { figures: { throughput, median, p99, firstAnswer: answers.times[0], terms } };
@@ -82,10 +92,18 @@ class Answers {
   awaitCount(count: number): boolean {
     const start = this.now;
     while (this.times.length < count) {
-      if (this.now - (this.times.at(-1) ?? start) > MAX_SILENCE) return false;
-      this.runUntil(this.now + Math.max(MIN_STRIDE, Math.floor((this.now - start) / 100)));
+      const silence = this.now - (this.times.at(-1) ?? start);
+      if (silence > MAX_SILENCE) return false;
+      const stride = Math.max(MIN_STRIDE, Math.floor((this.now - start) / 100));
+      this.runUntil(this.now + stride);
     }
     return true;
+  }
+
+  /** Returns the mean time of `count` answers, beginning with the one at index `first`. */
+  meanTime(first: number, count: number): number {
+    const times = this.times.slice(first, first + count);
+    return times.reduce((sum, at) => sum + at) / count;
   }
 
   runUntil(at: Micros): void {

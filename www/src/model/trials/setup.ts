@@ -21,7 +21,10 @@ export interface ServiceSetup {
   /** The puts among a thousand operations. The others are gets. */
   readonly writes: number;
   readonly valueBytes: number;
-  /** The first server of this site stands for election at once. Without a site S1 does, and with null the timeouts decide. */
+  /**
+   * The first server of this site stands for election at once. Without a site S1 does, and with null the timeouts
+   * decide.
+   */
   readonly leaderSite?: string | null;
   readonly slowFollowers?: number;
 }
@@ -34,7 +37,10 @@ export interface JobSetup {
   readonly stragglerSpeed?: number;
   /** The number of workers that are killed when half of the maps are done. */
   readonly killed?: number;
-  /** Whether the trial records its `course`. It is then timed from its first map task, because the paper's input is already stored. */
+  /**
+   * Whether the trial records its `course`. It is then timed from its first map task, because the paper's input is
+   * already stored.
+   */
   readonly isSampled?: boolean;
 }
 
@@ -50,7 +56,7 @@ export type Metric =
   | "localMaps";
 
 export interface Outcome {
-  /** Absent if the trial has failed. */
+  /** The measured figures. A trial that has failed has none. */
   readonly figures?: Partial<Record<Metric, number>>;
   /** Why there are no figures. */
   readonly failure?: string;
@@ -74,7 +80,10 @@ export interface JobCourse {
   readonly samples: readonly JobBytes[];
 }
 
-/** A map of the sort takes about this long. The workers end theirs together, so a shorter interval would draw a comb. */
+/**
+ * The interval between a job's samples, which is about the time of one map task of the sort. The workers end their
+ * tasks together, so with a shorter interval the rates would jump up and down.
+ */
 export const SAMPLE_EVERY: Micros = 220_000;
 /** The time that a write takes on a slow follower. */
 export const SLOW_WRITE: Micros = 100_000;

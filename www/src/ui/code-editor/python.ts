@@ -1,4 +1,5 @@
-// Python in the editor. A program's files stand in one text, and each counts its lines from 1, as in the user's own editor.
+// Python in the editor. A program's files stand in one text, and each counts its lines from 1, as in the user's own
+// editor.
 
 import { pythonLanguage } from "@codemirror/lang-python";
 import { indentUnit } from "@codemirror/language";
@@ -17,21 +18,27 @@ const headers = StateField.define({
 
 function formatNumber(line: number, state: EditorState): string {
   // The gutter measures its width with a number beyond the last line.
-  const header = line > state.doc.lines ? 0 : (state.field(headers).findLast((one) => one <= line) ?? 0);
+  if (line > state.doc.lines) return String(line);
+  const header = state.field(headers).findLast((one) => one <= line) ?? 0;
   return line === header ? "" : String(line - header);
 }
 
+/** Returns the indentation of the first block, because Python refuses a mixture of tabs and spaces. */
+const indentationIn = ({ doc }: EditorState): string => /:\n(\t| +)\S/.exec(doc.toString())?.[1] ?? "    ";
+
 const HEADER = Decoration.line({ class: "cm-file" });
+
+function decorateHeaders(state: EditorState) {
+  const starts = state.field(headers).map((line) => state.doc.line(line).from);
+  return Decoration.set(starts.map((start) => HEADER.range(start)));
+}
 
 export const python: Extension = [
   pythonLanguage,
-  // Python refuses a mixture of tabs and spaces.
-  indentUnit.compute(["doc"], ({ doc }) => /:\n(\t| +)\S/.exec(doc.toString())?.[1] ?? "    "),
+  indentUnit.compute(["doc"], indentationIn),
   headers,
   lineNumbers({ formatNumber }),
-  EditorView.decorations.compute([headers], (state) =>
-    Decoration.set(state.field(headers).map((line) => HEADER.range(state.doc.line(line).from))),
-  ),
+  EditorView.decorations.compute([headers], decorateHeaders),
   EditorView.theme({
     ".cm-file": { boxShadow: "inset 0 -1px var(--line)" },
     ".cm-file span": { color: "var(--ink)", fontStyle: "normal", fontWeight: "600" },

@@ -18,7 +18,8 @@ export function blank(
   const redirect = redirected.get(canvas);
   if (redirect) return redirect(width);
   const scale = Math.min(window.devicePixelRatio || 1, 2.5) * zoom;
-  const [columns, rows] = [Math.round(width * scale), Math.round(height * scale)];
+  const columns = Math.round(width * scale);
+  const rows = Math.round(height * scale);
   // Setting the size clears the canvas as well, but costs more than `clearRect`.
   if (canvas.width !== columns || canvas.height !== rows) {
     canvas.width = columns;

@@ -114,8 +114,9 @@ export class DraftStatus extends Styled {
 
   #drawFailure() {
     const { draft } = this;
+    const advice = "The browser's storage is full or blocked. Download the text before you reload or leave.";
     return html`<div class="note warning row" role="group" aria-label="Not saved">
-      <p role="alert"><b><span aria-hidden="true">⚠</span> This text is not saved.</b> The browser's storage is full or blocked. Download the text before you reload or leave.</p>
+      <p role="alert"><b><span aria-hidden="true">⚠</span> This text is not saved.</b> ${advice}</p>
       <div class="row">
         <button title="Save the text in the editor as a file" @click=${() => download(this.file, [draft.text])}>Download</button>
         <button title="Write the text to the browser's storage again" @click=${() => this.#act(() => draft.retry())}>Try again</button>
@@ -141,7 +142,8 @@ export class DraftStatus extends Styled {
   #drawAside(aside: Aside) {
     const { id, text, cause, at } = aside;
     const when = new Date(at).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" });
-    const [isShown, isDiscarding] = [id === this.shownId, id === this.discardingId];
+    const isShown = id === this.shownId;
+    const isDiscarding = id === this.discardingId;
     const toggle = () => {
       this.shownId = isShown ? null : id;
     };

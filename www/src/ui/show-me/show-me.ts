@@ -72,8 +72,11 @@ export abstract class ShowMe<S extends Staging> extends Panel {
   #cleanRunNote() {
     const { runner, view } = this;
     if (!runner.cleanRun) return nothing;
-    return html`<p class="warning">The last run had a violation, so this is a new one${view.rules.every(({ on }) => on) ? " with all rules on" : ""}.
-      ${runner.cleanRun.canGoBack ? html`<button class="link" title="Return to the previous run" @click=${() => void runner.goBack()}>Go back</button>` : nothing}</p>`;
+    const rules = view.rules.every(({ on }) => on) ? " with all rules on" : "";
+    const goBack = html`<button class="link" title="Return to the previous run"
+      @click=${() => void runner.goBack()}>Go back</button>`;
+    return html`<p class="warning">The last run had a violation, so this is a new one${rules}.
+      ${runner.cleanRun.canGoBack ? goBack : nothing}</p>`;
   }
 
   #card({ demonstration, doneAt }: S) {

@@ -80,7 +80,8 @@ const pageRank = (rounds) => () => {
   assert.match(code, /rounds:/);
   runJob({ module: { code } }, { inputs: graph, records: "lines" });
 };
-const [one, ten] = [seconds(3, pageRank(1)), seconds(2, pageRank(10))];
+const one = seconds(3, pageRank(1));
+const ten = seconds(2, pageRank(10));
 const peers = `one round: ${one.toFixed(2)} s`;
 console.log(
   JSON.stringify({ name: "ten rounds of PageRank", value: ten / one, unit: "rounds", aim: "at most 11", peers }),

@@ -1,5 +1,5 @@
-// Measures the CPU time of `splitbrain job` for a word count of 5 MB in Python, as a multiple of the same scripts in a pipe. The time of a job on
-// one line is the start-up, and is subtracted.
+// Measures the CPU time of `splitbrain job` for a word count of 5 MB in Python, as a multiple of the same scripts in a
+// pipe. The time of a job on one line is the start-up, and is subtracted.
 //
 //   node tools/bench-python.mjs
 
@@ -27,7 +27,8 @@ function measure(command, input) {
 }
 
 const pipe = measure(`python3 ${MAPPER} | LC_ALL=C sort | python3 ${REDUCER}`, text);
-const [start, job] = [measure(JOB, "a\n"), measure(JOB, text)];
+const start = measure(JOB, "a\n");
+const job = measure(JOB, text);
 assert.ok(job.stdout === pipe.stdout, "the job's output differs from the pipe's");
 console.log(
   JSON.stringify({

@@ -1,4 +1,5 @@
-// Measures the CPU time of all three answers about a drawing of logs, from the first call, so that compiling the WebAssembly counts too.
+// Measures the CPU time of all three answers about a drawing of logs, from the first call, so that compiling the
+// WebAssembly counts too.
 
 import start, { askAboutLogs, canArise } from "../web/pkg/labs.node.js";
 

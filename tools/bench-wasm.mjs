@@ -175,7 +175,8 @@ async function words() {
 async function protocols() {
   const page = await open();
   await page.run(async () => {
-    const [extras, script] = [await import("/labs.js"), await import("/script.js")];
+    const extras = await import("/labs.js");
+    const script = await import("/script.js");
     await Promise.all([extras.default(), script.default()]);
     extras.setProtocolInterpreter(script.runProtocol);
     const open = (code) =>

@@ -11,7 +11,8 @@ const MODULES = ["splitbrain", "player", "labs", "script"];
 const MODULES_FOR_NODE = ["splitbrain", "labs", "script"];
 
 /**
- * The glue copies an ASCII string one character at a time. Its other path is quicker for the pairs of a task, but needs thrice the memory.
+ * The glue copies an ASCII string one character at a time. Its other path is quicker for the pairs of a task, but needs
+ * thrice the memory.
  * @type {(glue: string) => string}
  */
 function withQuickStrings(glue) {

@@ -1,4 +1,5 @@
-// Edits generated code. A new version of the generator may write other code, and the build must then fail instead of skipping the edit.
+// Edits generated code. A new version of the generator may write other code, and the build must then fail instead of
+// skipping the edit.
 
 /**
  * Returns `code` with each match of `pattern` replaced, and throws if there is none.
@@ -14,7 +15,8 @@ export function patched(code, pattern, replacement) {
 }
 
 /**
- * Throws if a chunk of a bundle still has a placeholder that a plugin should have replaced, as when a minifier changed its quotes.
+ * Throws if a chunk of a bundle still has a placeholder that a plugin should have replaced, as when a minifier changed
+ * its quotes.
  * @param {Record<string, { type: string, code?: string }>} bundle
  * @param {string} placeholder
  * @returns {void}

@@ -1,4 +1,5 @@
-// Lints our Python and checks its format. It uses Ruff's WebAssembly build, which has no command, so that the checks need no Python.
+// Lints our Python and checks its format. It uses Ruff's WebAssembly build, which has no command, so that the checks
+// need no Python.
 //
 //   node tools/ruff.mjs [--write]
 
@@ -13,17 +14,18 @@ const { default: ruff } = await import("@astral-sh/ruff-wasm-nodejs");
 const SETTINGS = { "line-length": 120, lint: { select: ["E4", "E7", "E9", "F", "W", "B"] } };
 
 const workspace = new ruff.Workspace(SETTINGS, ruff.PositionEncoding.Utf32);
-const files = JSON.parse(readFileSync("pyrightconfig.json", "utf8"))
-  .include.flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => join(folder, name)))
-  .filter((file) => file.endsWith(".py"));
+const folders = JSON.parse(readFileSync("pyrightconfig.json", "utf8")).include;
+const filesIn = (folder) => readdirSync(folder, { recursive: true }).map((name) => join(folder, name));
+const files = folders.flatMap(filesIn).filter((file) => file.endsWith(".py"));
 
 const problems = [];
 for (const file of files) {
   const text = readFileSync(file, "utf8");
   const found = workspace.check(text);
-  problems.push(
-    ...found.map(({ code, message, start_location }) => `${file}:${start_location.row}: ${code} ${message}`),
-  );
+  for (const { code, message, start_location } of found) {
+    problems.push(`${file}:${start_location.row}: ${code} ${message}`);
+  }
+
   // The formatter throws on a syntax error.
   const formatted = found.length > 0 ? text : workspace.format(text);
   if (formatted === text) continue;

@@ -1,5 +1,5 @@
-// Prints the result of a test run from the files that tools/stage.sh wrote: a line for each build and each stage, the failures, and
-// the totals. It fails if a count is over its budget.
+// Prints the result of a test run from the files that tools/stage.sh wrote: a line for each build and each stage, the
+// failures, and the totals. It fails if a count is over its budget.
 //
 //   node tools/summary.mjs [--budgets FILE] [--compilations MAX] STAGE...
 

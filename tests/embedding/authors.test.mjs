@@ -17,7 +17,8 @@ const write = (name, text) => writeFileSync(join(place, name), text);
 
 const SCRIPT = '<script type="module" src="./splitbrain/element/element.js"></script>';
 const page = (body, head = "") =>
-  `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>A text</title><link rel="icon" href="data:,">${head}</head><body>${body}${SCRIPT}</body></html>`;
+  `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>A text</title>` +
+  `<link rel="icon" href="data:,">${head}</head><body>${body}${SCRIPT}</body></html>`;
 
 const address = await served(place);
 
@@ -43,8 +44,9 @@ function isInside(inner, outer, what) {
 }
 
 test("a cluster fills its column, and what is opened in it stays inside, in a transformed slide too", async () => {
+  const scaled = ";transform:scale(1.2);transform-origin:0 0;margin-bottom:200px";
   const column = (width) =>
-    `<div style="width:${width}px${width === 500 ? ";transform:scale(1.2);transform-origin:0 0;margin-bottom:200px" : ""}"><split-brain controls="break timeline"></split-brain></div>`;
+    `<div style="width:${width}px${width === 500 ? scaled : ""}"><split-brain controls="break timeline"></split-brain></div>`;
   const { tab, wrong } = await visit("columns.html", [380, 500, 620, 800].map(column).join(""));
   for (const cluster of await tab.locator("split-brain").all()) {
     await cluster.scrollIntoViewIfNeeded();

@@ -288,7 +288,10 @@ fn malformed_saved_runs_are_refused_with_the_place_and_the_reason() {
         (good.replace(r#""servers":5"#, r#""servers":-5"#), "`config.servers`: invalid value: integer `-5`"),
         (good.replace(r#""servers":5"#, r#""servers":5,"servers":5"#), "duplicate field"),
         (good.replace(r#""at":5000000"#, r#""at":1"#), "actions must be in order of time"),
-(r#"{"splitbrain":2,"config":{},"acts":[{"at":1,"after":9,"act":{"do":"heal"}},{"at":2,"after":8,"act":{"do":"heal"}}]}"#.into(), "action 2 is after step 8, but the previous one is after step 9"),
+        (
+            r#"{"splitbrain":2,"config":{},"acts":[{"at":1,"after":9,"act":{"do":"heal"}},{"at":2,"after":8,"act":{"do":"heal"}}]}"#.into(),
+            "action 2 is after step 8, but the previous one is after step 9",
+        ),
         (good.replace(r#""at":8000000"#, r#""at":99999999999999"#), "at most"),
         ("[".repeat(100_000), "recursion limit exceeded"),
         (deep, "recursion limit exceeded"),

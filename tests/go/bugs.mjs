@@ -74,7 +74,8 @@ export const bugs = {
       ["ConflictIndex int //", "ConflictTerm int\n\tConflictIndex int //"],
       [
         "if reply.ConflictIndex > rf.matchIndex",
-        "if reply.ConflictTerm > 0 && reply.ConflictTerm == args.PrevLogTerm {\n\t\t\trf.nextIndex[peer] = previous + 1\n\t\t\treturn\n\t\t}\n\t\tif reply.ConflictIndex > rf.matchIndex",
+        "if reply.ConflictTerm > 0 && reply.ConflictTerm == args.PrevLogTerm {\n" +
+          "\t\t\trf.nextIndex[peer] = previous + 1\n\t\t\treturn\n\t\t}\n\t\tif reply.ConflictIndex > rf.matchIndex",
       ],
     ],
     says: /S\d is behind.* the same request \d+ times, and it has refused \d+ of them: AppendEntries .*PrevLogIndex/,

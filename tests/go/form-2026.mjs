@@ -79,7 +79,10 @@ export const bugs = {
   "frozen-writes": {
     ...shardBugs["frozen-writes"],
     cause: "lost put",
-    says: /“(?:get|put) key (?:0.*” \(shard 4|1.*” \(shard 3|2.*” \(shard 2)\) returns .* lacks client \d's “put key \d value \d+ at \d+”, which was confirmed at/,
+    says: new RegExp(
+      /“(?:get|put) key (?:0.*” \(shard 4|1.*” \(shard 3|2.*” \(shard 2)\) returns .* /.source +
+        /lacks client \d's “put key \d value \d+ at \d+”, which was confirmed at/.source,
+    ),
   },
   "lost-numbers": {
     ...shardBugs["lost-numbers"],

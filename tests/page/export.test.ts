@@ -14,9 +14,14 @@ const MAX_WRONG = 0.04;
 const KEY = "<a>&";
 const CAPTION = '</text><script>alert("&amp;")</script>]]>';
 /** The last request arrives within a range of 4 µs, so that a GIF has few frames. */
-const SERVICE = `title Keys\nservers 3\nclients 1\nlatency 10 ms\nuntil a leader\nput C1 ${KEY} 1\nuntil not C1 waits\nput C1 x 2\nwait 9998 us\n> Sent.\nwait 4 us\n> Logged.`;
-const job = (texts: number) =>
-  `title Words\nservers 0\nclients 0\nworkers 3\n${Array.from({ length: texts }, (_, i) => `text ${KEY}${i}: rain ${KEY} and sun\n`).join("")}submit word-count into 2\nwait 20 s\n> Done.`;
+const SERVICE =
+  `title Keys\nservers 3\nclients 1\nlatency 10 ms\nuntil a leader\nput C1 ${KEY} 1\nuntil not C1 waits\n` +
+  "put C1 x 2\nwait 9998 us\n> Sent.\nwait 4 us\n> Logged.";
+
+function job(texts: number): string {
+  const inputs = Array.from({ length: texts }, (_, i) => `text ${KEY}${i}: rain ${KEY} and sun\n`).join("");
+  return `title Words\nservers 0\nclients 0\nworkers 3\n${inputs}submit word-count into 2\nwait 20 s\n> Done.`;
+}
 
 async function figureOf(arrive: Arrive, size: Size, story: string, options: Record<string, string>): Promise<Locator> {
   const hash = `embed.html${STORY}${await encode(story)}&figure&${new URLSearchParams(options)}`;

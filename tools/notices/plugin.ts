@@ -1,5 +1,5 @@
-// The Vite plugins for the third-party notices. Vite's own `build.license` sees neither workers nor crates, and writes a file for each
-// bundle. So one list is made from the lock files, and every bundle is checked against it.
+// The Vite plugins for the third-party notices. Vite's own `build.license` sees neither workers nor crates, and writes
+// a file for each bundle. So one list is made from the lock files, and every bundle is checked against it.
 
 import { realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -19,7 +19,8 @@ export function checkNotices(): Plugin {
     name: "check-notices",
     generateBundle(_options, bundle) {
       const listed = new Set(npmPackages().map(({ folder }) => normalizePath(realpathSync(folder))));
-      for (const id of Object.values(bundle).flatMap((file) => (file.type === "chunk" ? file.moduleIds : []))) {
+      const bundled = Object.values(bundle).flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
+      for (const id of bundled) {
         const [folder, name] = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(normalizePath(id)) ?? [];
         if (folder && !listed.has(folder))
           this.error(`${name} is bundled, but has no notice. List it under "dependencies" in package.json.`);
@@ -29,8 +30,9 @@ export function checkNotices(): Plugin {
 }
 
 /**
- * Provides `virtual:notices`, the address of the file. It is written into `folder`, which is relative to the build's output and must
- * be one level above the scripts. Without `folder`, and in the development server, the module holds the text itself.
+ * Provides `virtual:notices`, the address of the file. It is written into `folder`, which is relative to the build's
+ * output and must be one level above the scripts. Without `folder`, and in the development server, the module holds the
+ * text itself.
  */
 export function notices(folder?: string): Plugin {
   const text = () => noticesOf([...npmPackages(), ...crates()]);

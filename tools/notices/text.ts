@@ -1,4 +1,5 @@
-// Writes the third-party notices: the licence files of the dependencies, and then others.txt, which has what no package declares.
+// Writes the third-party notices: the licence files of the dependencies, and then others.txt, which has what no package
+// declares.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -16,17 +17,28 @@ export function noticesOf(dependencies: readonly Dependency[]): string {
   const others = readFileSync(join(import.meta.dirname, "others.txt"), "utf8");
   const headings = new Map<string, string[]>();
   for (const dependency of dependencies) {
-    const { name, version, license, authors = [] } = dependency;
+    const { name, version } = dependency;
     const text = licenceOf(dependency);
-    if (!text && !others.split("\n").includes(name))
+    if (text) {
+      const earlier = headings.get(text) ?? [];
+      headings.set(text, [...earlier, headingOf(dependency)]);
+    } else if (!others.split("\n").includes(name)) {
       throw new Error(`${name} ${version} has no licence file. Add its notice to tools/notices/others.txt.`);
-    // Some licence files name no copyright holder.
-    const by = authors.length > 0 ? `, by ${authors.map((author) => author.replace(/ *<.*/, "")).join(", ")}` : "";
-    if (text) headings.set(text, [...(headings.get(text) ?? []), `${name} ${version} (${license})${by}`]);
+    }
   }
+
   const sections = [...headings].map(([text, lines]) => `${RULE}\n${lines.join("\n")}\n\n${text}`);
   // With the byte order mark, browsers read the file as UTF-8 on hosts that name no encoding.
   return `\uFEFF${[INTRODUCTION, ...sections, others].join("\n\n")}`;
+}
+
+/**
+ * Returns the line that names a dependency. It has the authors, because some licence files name no copyright holder.
+ */
+function headingOf({ name, version, license, authors = [] }: Dependency): string {
+  const withoutAddresses = authors.map((author) => author.replace(/ *<.*/, ""));
+  const by = authors.length > 0 ? `, by ${withoutAddresses.join(", ")}` : "";
+  return `${name} ${version} (${license})${by}`;
 }
 
 /** Returns the licence files of a dependency as one text, also those of code that it contains, such as QuickJS. */

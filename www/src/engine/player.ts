@@ -19,7 +19,7 @@ const SEEK_BUDGET_MS = 40;
 const AHEAD_BUDGET_MS = 100;
 /** While playing, panels are refreshed this often. */
 const PANELS_EVERY_MS = 120;
-/** The same while running ahead. */
+/** While running ahead, panels are refreshed this often. */
 const AHEAD_PANELS_EVERY_MS = 400;
 /** The limits for the virtual time of a call while running ahead, in microseconds. */
 const MIN_STRIDE = 10_000;

@@ -19,7 +19,7 @@ import type { Answer } from "./worker/contract.js";
 
 /** The real time that a newly opened protocol may replay before anything of it is shown. */
 const FIRST_SEEK_BUDGET_MS = 100;
-/** The same for a story, whose text fits only the moment at which it opens. */
+/** The real time that a story may replay before it is shown. Its text fits only the moment at which it opens. */
 const STORY_SEEK_BUDGET_MS = 1_000;
 
 /** The visitor can go back to at most this many replaced runs. */

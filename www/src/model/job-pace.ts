@@ -5,11 +5,11 @@ import { isClaiming, isInCharge, type View } from "./view.js";
 
 /** Virtual seconds for each real second at which a step of a task, such as a rename, takes more than half a second. */
 const WATCHED = 1 / 30;
-/** The same for a job whose size is not known, because no picture shows its data. */
+/** The pace of a job whose size is not known, because no picture shows its data. */
 const UNSEEN = 1 / 10;
-/** The same while the workers wait for a task. */
+/** The pace while the workers wait for a task. */
 const WAITING = 1;
-/** The same while a job only waits for the timeout of a task, which is ten seconds long. */
+/** The pace while a job only waits for the timeout of a task, which is ten seconds long. */
 const STALLED = 3;
 const FASTEST = 10;
 /** A large job should play for about this many real seconds. */

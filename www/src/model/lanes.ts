@@ -17,7 +17,7 @@ type Change = Pick<Mark, "at" | "node" | "role" | "term"> & { readonly kind: str
 
 const cache = new WeakMap<readonly Change[], Stretch[][]>();
 
-/** The same as `lanes`, computed once for each list of marks: lanes are drawn far more often than marks are added. */
+/** Returns `lanes`, computed once for each list of marks: lanes are drawn far more often than marks are added. */
 export function lanesOf(marks: readonly Change[], servers: number): Stretch[][] {
   const known = cache.get(marks);
   if (known?.length === servers) return known;

@@ -14,9 +14,9 @@ export interface SlowStretch {
 
 /** Virtual seconds for each real second while something is followed: a message travels for about half a second. */
 export const SLOW = 1 / 45;
-/** The same between two events. */
+/** Virtual seconds for each real second between two events. */
 export const QUICK = 1 / 2;
-/** The same while nothing is expected: a heartbeat follows every second. */
+/** Virtual seconds for each real second while nothing is expected: a heartbeat follows every second. */
 const CALM = 1 / 10;
 
 /** Near a slow stretch the pace is `SLOW` plus the speed that would cover the distance to it in this many real seconds. */

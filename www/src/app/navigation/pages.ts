@@ -13,7 +13,7 @@ interface Context {
   readonly connection: Connection;
   /** The run that was shown last, other than a lesson's. */
   readonly visited: Connection | null;
-  /** The same with lessons. */
+  /** The run that was shown last, even if it is a lesson's. */
   readonly shownLast: Connection | null;
   readonly theme: Theme;
   /** What follows the place's own address, such as `museum`. */

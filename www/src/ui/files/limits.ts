@@ -7,7 +7,7 @@ export const LIMITS = {
   /** The engine's own limits. */
   run: { bytes: 32 << 20, of: "a saved run" },
   history: { bytes: 512 << 20, of: "a history" },
-  /** The same as in a link. */
+  /** A story may be as large in a file as in a link. */
   story: { bytes: MAX_INFLATED_BYTES, of: "a story" },
   pattern: { bytes: MAX_INFLATED_BYTES, of: "a log pattern file" },
   /** More than the interpreter accepts, so that a program that is a little too long can be shortened in the editor. */

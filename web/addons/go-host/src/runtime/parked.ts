@@ -23,7 +23,7 @@ export interface Waiter {
 /** Plain data, so that a snapshot can copy it. */
 export interface Parked {
   waiters: Waiter[];
-  /** Those whose turn in the current round has not come yet. */
+  /** The waiters whose turn in the current round has not come yet. */
   round: Waiter[];
   roundAt: number;
   /** The rounds since the process was last idle. */

@@ -25,7 +25,7 @@ const HAS_SERVERS = ".splitbrainProcesses";
 /** A function that only our file for a key/value service has. */
 const OF_A_SERVICE = ".splitbrainForm";
 
-/** The same for our file for MapReduce. */
+/** A function that only our file for MapReduce has. */
 const OF_MAPREDUCE = "splitbrainMapReduce";
 
 /** A machine with a larger memory is not kept for the next process, since a memory cannot shrink. */

@@ -1,4 +1,5 @@
-//! The contents of [`Message::Guest`](super::Message::Guest): a call between two servers that run a user's own Raft, or its reply.
+//! The contents of [`Message::Guest`](super::Message::Guest): a call between two servers that run a user's
+//! own Raft, or its reply.
 //!
 //! Our Raft neither sends nor reads these messages. The add-on `go` creates them.
 
@@ -11,7 +12,8 @@ use serde::{Deserialize, Serialize};
 /// A call of a method of another server, or its reply.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Call {
-    /// Identifies the calling process, so that a restarted server ignores replies to its calls from before the crash.
+    /// Identifies the calling process, so that a restarted server ignores replies to its calls from before
+    /// the crash.
     pub caller: u64,
     /// The number of the call in that process.
     pub number: u64,

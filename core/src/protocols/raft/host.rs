@@ -1,5 +1,5 @@
-//! The interface between a Raft server and its host: the configuration, the host's requests, the server's outputs, and
-//! the state that the server keeps on the host's disk.
+//! The interface between a Raft server and its host: the configuration, the host's requests, the server's
+//! outputs, and the state that the server keeps on the host's disk.
 
 use super::log::{Command, Index, Log, Term};
 use super::members::Members;
@@ -21,8 +21,8 @@ pub struct Config {
     pub peers: Rc<[NodeId]>,
     /// The interval between a leader's heartbeats. It must be well below the election timeout (§5.6).
     pub heartbeat: Span,
-    /// The shortest and the longest election timeout. A server that hears no leader for a random time in this range
-    /// starts an election (§5.2).
+    /// The shortest and the longest election timeout. A server that hears no leader for a random time in this
+    /// range starts an election (§5.2).
     pub election_timeout: (Span, Span),
     /// The largest number of snapshot bytes in one message; none if a snapshot is sent whole (§7).
     pub snapshot_chunk: Option<u32>,
@@ -30,35 +30,40 @@ pub struct Config {
     pub pre_vote: bool,
     /// True if a leader steps down when no majority answers it (dissertation §6.2).
     pub check_quorum: bool,
-    /// Turns on leader leases for reads, and bounds the clock drift: by how many parts in a million one server's clock
-    /// may run faster than another's (dissertation §6.4.1). All servers of a cluster must have equal values.
+    /// Turns on leader leases for reads, and bounds the clock drift: by how many parts in a million one
+    /// server's clock may run faster than another's (dissertation §6.4.1). All servers of a cluster must have
+    /// equal values.
     pub lease_drift: Option<u32>,
     /// The rules of Raft that are switched on.
     pub rules: Rules,
     /// The largest number of entries in one message; none if a follower is sent all that it lacks at once.
     #[serde(serialize_with = "if_set")]
     pub entries_per_message: Option<u32>,
-    /// The interval at which a leader looks whether its lease has ended; none if it looks at every read.
+    /// The interval at which a leader checks whether its lease has ended; none if it checks at every read.
     #[serde(serialize_with = "if_set")]
     pub lease_look: Option<Span>,
     /// True if a new leader appends a no-op entry at once (§8).
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub no_op: bool,
-    /// True if entries that arrive during a write share the next write and one message (dissertation §10.2.2). Fixed at boot.
+    /// True if entries that arrive during a write share the next write and one message
+    /// (dissertation §10.2.2). Fixed at boot.
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub batching: bool,
-    /// True if a leader sends entries while it writes them (dissertation §10.2.1). It must not change while the server runs.
+    /// True if a leader sends entries while it writes them (dissertation §10.2.1). It must not change while
+    /// the server runs.
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub parallel_write: bool,
-    /// Only for the first boot of a simulation that starts from a given state. After a real restart this would be unsafe.
+    /// True if the server boots as the leader. It is only for the first boot of a simulation that starts from
+    /// a given state. After a real restart it would be unsafe.
     #[cfg(splitbrain_unstable)]
     #[doc(hidden)]
     #[serde(skip)]
     pub boots_as_leader: bool,
-    /// Likewise.
+    /// The commit index with which the server boots. Like `boots_as_leader`, it is only for the first boot of
+    /// such a simulation.
     #[cfg(splitbrain_unstable)]
     #[doc(hidden)]
     #[serde(skip)]
@@ -70,8 +75,8 @@ pub struct Config {
 }
 
 impl Config {
-    /// Returns a configuration with all rules on and with the course's times: a heartbeat every 100 ms, and an election
-    /// timeout of 300 to 600 ms.
+    /// Returns a configuration with all rules on and with the course's times: a heartbeat every 100 ms, and
+    /// an election timeout of 300 to 600 ms.
     pub fn new(id: NodeId, peers: Rc<[NodeId]>) -> Config {
         Config {
             id,
@@ -101,7 +106,8 @@ impl Config {
     }
 }
 
-/// Serialises a setting, or a unit if it is not set. A unit adds nothing to a fingerprint, so runs without the setting keep theirs.
+/// Serialises a setting, or a unit if it is not set. A unit adds nothing to a fingerprint, so runs without
+/// the setting keep theirs.
 fn if_set<T: Serialize, S: Serializer>(setting: &Option<T>, serializer: S) -> Result<S::Ok, S::Error> {
     match setting {
         Some(value) => serializer.serialize_some(value),
@@ -128,19 +134,20 @@ pub struct HardState<C: Command> {
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(splitbrain_unstable, non_exhaustive)]
 pub enum Timer {
-    /// Runs on followers and candidates. When it runs out, no leader has been heard for too long, and the server starts
-    /// an election.
+    /// Runs on followers and candidates. When it runs out, no leader has been heard for too long, and the
+    /// server starts an election.
     Election,
     /// Runs on a leader. When it runs out, the leader sends the next heartbeat.
     Heartbeat,
-    /// Runs on a leader if `check_quorum` is on. When it runs out, the leader checks that a majority has answered.
+    /// Runs on a leader if `check_quorum` is on. When it runs out, the leader checks that a majority has
+    /// answered.
     Quorum,
     /// Runs on a leader that hands over leadership. When it runs out, the transfer has failed.
     Transfer,
     /// Runs on a guest. When it runs out, the guest's program goes on.
     Wake,
-    /// Set after a write, with `batching` or `parallel_write`. It runs out when that write is durable, once for each write: see
-    /// [`Node::waits_for_writes`](node::Node::waits_for_writes).
+    /// Set after a write, with `batching` or `parallel_write`. It runs out when that write is durable, once
+    /// for each write: see [`Node::waits_for_writes`](node::Node::waits_for_writes).
     #[cfg(splitbrain_unstable)]
     Saved,
 }
@@ -151,16 +158,17 @@ pub enum Timer {
 pub enum Request<C: Command> {
     /// Replicate this command. Answered at once by [`Output::Accepted`] or [`Output::NotLeader`].
     Propose(C),
-    /// The host has taken a snapshot of its state machine, so the log entries up to `index` can be dropped (§7). A
-    /// snapshot beyond the applied entries, or an outdated one, is ignored with a note.
+    /// The host has taken a snapshot of its state machine, so the log entries up to `index` can be dropped
+    /// (§7). A snapshot beyond the applied entries, or an outdated one, is ignored with a note.
     Snapshot {
         /// The last index that the snapshot includes.
         index: Index,
         /// The state machine, in the host's own encoding.
         data: Bytes,
     },
-    /// Asks whether the host may answer a read from its state machine, with a result as fresh as that of a command in
-    /// the log. Answered by [`Output::Read`], at once or later, by [`Output::ReadLost`] or by [`Output::NotLeader`].
+    /// Asks whether the host may answer a read from its state machine, with a result as fresh as that of a
+    /// command in the log. Answered by [`Output::Read`], at once or later, by [`Output::ReadLost`] or by
+    /// [`Output::NotLeader`].
     Read {
         /// The host's number for this read. The answer repeats it.
         read: u64,
@@ -170,11 +178,13 @@ pub enum Request<C: Command> {
         /// The server that should become the leader.
         to: NodeId,
     },
-    /// Replace the voters of the cluster by these (§6). Answered by [`Output::NotLeader`] if this server does not lead.
+    /// Replace the voters of the cluster by these (§6). Answered by [`Output::NotLeader`] if this server does
+    /// not lead.
     Change {
         /// The servers that vote after the change.
         voters: Rc<[NodeId]>,
-        /// True for joint consensus, with which any change is possible. Without it one server can be added or removed.
+        /// True for joint consensus, with which any change is possible. Without it one server can be added or
+        /// removed.
         joint: bool,
     },
     /// Asks whether the host may still install a snapshot that this server handed to it. Answered by
@@ -191,8 +201,8 @@ pub enum Request<C: Command> {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(splitbrain_unstable, non_exhaustive)]
 pub enum Output<C: Command> {
-    /// The leader has added the proposed command to its log, but the command is not committed yet. Another command may
-    /// still replace it: only the command that is applied at that index counts.
+    /// The leader has added the proposed command to its log, but the command is not committed yet. Another
+    /// command may still replace it: only the command that is applied at that index counts.
     Accepted {
         /// The index of the command.
         index: Index,
@@ -204,8 +214,9 @@ pub enum Output<C: Command> {
         /// The server to ask instead, if this server knows it.
         leader: Option<NodeId>,
     },
-    /// The host must execute this committed command on its state machine. Each index comes once and in order. After
-    /// every boot the first one is the index after the snapshot in [`Raft::snapshot`](super::Raft::snapshot).
+    /// The host must execute this committed command on its state machine. Each index comes once and in order.
+    /// After every boot the first one is the index after the snapshot in
+    /// [`Raft::snapshot`](super::Raft::snapshot).
     Apply {
         /// The index of the command.
         index: Index,
@@ -214,15 +225,16 @@ pub enum Output<C: Command> {
         /// The command.
         command: C,
     },
-    /// The members of the cluster have changed, and this is committed. It takes the place of a command at this index.
+    /// The members of the cluster have changed, and this is committed. It takes the place of a command at
+    /// this index.
     Members {
         /// The index of the entry.
         index: Index,
         /// The members.
         members: Rc<Members>,
     },
-    /// The host must replace its state machine with this snapshot from the leader. It takes the place of all commands
-    /// up to its index.
+    /// The host must replace its state machine with this snapshot from the leader. It takes the place of all
+    /// commands up to its index.
     Snapshot {
         /// The last index that the snapshot includes.
         index: Index,
@@ -231,7 +243,8 @@ pub enum Output<C: Command> {
         /// The state machine, in the host's own encoding.
         data: Bytes,
     },
-    /// The host may answer the read now. Its state machine is fresh enough once it has executed all earlier outputs.
+    /// The host may answer the read now. Its state machine is fresh enough once it has executed all earlier
+    /// outputs.
     Read {
         /// The host's number for the read.
         read: u64,
@@ -264,8 +277,8 @@ pub enum Output<C: Command> {
 pub enum File {
     /// The persistent state, snapshot included.
     State,
-    /// The snapshot alone, in a [`HardState`] that is otherwise empty. Used only while the rule `snapshot-with-state`
-    /// is off.
+    /// The snapshot alone, in a [`HardState`] that is otherwise empty. Used only while the rule
+    /// `snapshot-with-state` is off.
     Snapshot,
 }
 
@@ -273,8 +286,8 @@ pub enum File {
 pub(crate) const SAVED_BY_GUEST: u64 = u64::MAX;
 
 impl<C: Command> HardState<C> {
-    /// Returns true if a user's program saved this state. Only the program can read what it saved, so the other fields are what it
-    /// had in memory then.
+    /// Returns true if a user's program saved this state. Only the program can read what it saved, so the
+    /// other fields are what it had in memory then.
     pub fn is_saved_by_guest(&self) -> bool {
         self.snapshot.as_ref().is_some_and(|snapshot| snapshot.chain == SAVED_BY_GUEST)
     }
@@ -290,8 +303,8 @@ impl<C: Command> Default for HardState<C> {
 impl<C: Command> node::Content for HardState<C> {
     /// A real log is appended to, so only new entries and a new snapshot count.
     fn written_bytes(&self, before: Option<&Self>) -> u64 {
-        let (kept, base) =
-            before.map_or((0, 0), |old| (self.log.last_common_index(&old.log), old.log.base_index()));
+        let kept = before.map_or(0, |old| self.log.last_common_index(&old.log));
+        let base = before.map_or(0, |old| old.log.base_index());
         let snapshot = self.snapshot.as_ref().filter(|snapshot| snapshot.index != base);
         HEADER_BYTES + self.log.bytes_after(kept) + snapshot.map_or(0, |snapshot| snapshot.data.len())
     }

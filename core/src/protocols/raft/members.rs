@@ -1,6 +1,7 @@
 //! The members of a cluster: who votes, and how many of them decide (§6).
 //!
-//! The members are part of the log: an entry replaces them, and a server uses the latest such entry that it holds, committed or not.
+//! The members are part of the log: an entry replaces them, and a server uses the latest such entry that it
+//! holds, committed or not.
 
 use crate::node::NodeId;
 use alloc::rc::Rc;
@@ -12,7 +13,8 @@ use serde::{Deserialize, Serialize, Serializer};
 pub struct Members {
     /// The voters, in the order of their ids.
     pub voters: Rc<[NodeId]>,
-    /// With joint consensus, while a change is under way: those that vote after it. Until then a decision needs a majority of both.
+    /// With joint consensus, while a change is under way: those that vote after it. Until then a decision
+    /// needs a majority of both.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next: Option<Rc<[NodeId]>>,
 }
@@ -36,29 +38,31 @@ impl Members {
         4 + 2 * ids as u64
     }
 
-    /// Returns true if `agreeing`, without duplicates, is a majority. A joint change needs a majority of both the old and the new voters.
+    /// Returns true if `agreeing`, without duplicates, is a majority. A joint change needs a majority of both
+    /// the old and the new voters.
     pub fn is_majority(&self, agreeing: &mut dyn Iterator<Item = NodeId>) -> bool {
         let next = self.next.as_deref().unwrap_or(&self.voters);
         let (mut old, mut new) = (0, 0);
         for server in agreeing {
-            old += usize::from(votes(&self.voters, server));
-            new += usize::from(votes(next, server));
+            old += usize::from(is_voter(&self.voters, server));
+            new += usize::from(is_voter(next, server));
         }
         2 * old > self.voters.len() && 2 * new > next.len()
     }
 
     /// Returns true if the server votes, now or after the change.
     pub fn contains(&self, server: NodeId) -> bool {
-        votes(&self.voters, server) || self.next.as_ref().is_some_and(|next| votes(next, server))
+        is_voter(&self.voters, server) || self.next.as_ref().is_some_and(|next| is_voter(next, server))
     }
 
-    /// Every server that votes now or after the change, once.
+    /// Returns every server that votes now or after the change, once.
     pub fn all(&self) -> Vec<NodeId> {
         merged(self.voters.to_vec(), self.next.iter().flat_map(|next| next.iter().copied()))
     }
 }
 
-/// Returns the sorted `list` with the servers of `more` inserted, without duplicates. A general sort would enlarge the page's download.
+/// Returns the sorted `list` with the servers of `more` inserted, without duplicates. A general sort would
+/// enlarge the page's download.
 pub(super) fn merged(mut list: Vec<NodeId>, more: impl IntoIterator<Item = NodeId>) -> Vec<NodeId> {
     for server in more {
         if let Err(index) = list.binary_search(&server) {
@@ -68,7 +72,8 @@ pub(super) fn merged(mut list: Vec<NodeId>, more: impl IntoIterator<Item = NodeI
     list
 }
 
-/// Serialises the members, or a unit if they never changed. A unit adds nothing to a fingerprint, so old saved runs keep theirs.
+/// Serialises the members, or a unit if they never changed. A unit adds nothing to a fingerprint, so old
+/// saved runs keep theirs.
 pub(super) fn if_changed<S: Serializer>(
     members: &Option<Rc<Members>>,
     serializer: S,
@@ -79,7 +84,7 @@ pub(super) fn if_changed<S: Serializer>(
     }
 }
 
-fn votes(voters: &[NodeId], server: NodeId) -> bool {
+fn is_voter(voters: &[NodeId], server: NodeId) -> bool {
     voters.binary_search(&server).is_ok()
 }
 

@@ -1,13 +1,16 @@
-//! Changes of the members (§6; dissertation §4): how a cluster gets other servers while it goes on working.
+//! Cluster membership changes (§6; dissertation §4): how a cluster gets other servers while it goes on
+//! working.
 //!
-//! If each server simply switched to the new members at its own time, the old ones and the new ones could each elect a leader for one
-//! term. Joint consensus prevents this. The leader first adds an entry with both sets of voters. From then on each decision needs a
-//! majority of the old and one of the new. When that entry is committed, the leader adds a second one with the new voters alone.
+//! If each server simply switched to the new members at its own time, the old ones and the new ones could
+//! each elect a leader for one term. Joint consensus prevents this. The leader first adds an entry with both
+//! sets of voters. From then on each decision needs a majority of the old and one of the new. When that entry
+//! is committed, the leader adds a second one with the new voters alone.
 //!
-//! If the change adds or removes one server only, every old majority shares a server with every new one, so a single entry is enough
-//! (dissertation §4.1).
+//! If the change adds or removes one server only, every old majority shares a server with every new one, so a
+//! single entry is enough (dissertation §4.1).
 //!
-//! New servers have empty logs. They first receive the log and do not vote, so that commands need not wait for them (dissertation §4.2.1).
+//! New servers have empty logs. They first receive the log and do not vote, so that commands need not wait
+//! for them (dissertation §4.2.1).
 
 use super::host::Output;
 use super::log::{Command, Content, Entry};
@@ -18,37 +21,42 @@ use super::rules::Rule;
 use super::view::{Progress, Role, Sending};
 use crate::node::{NodeId, Outbox};
 use alloc::rc::Rc;
-use alloc::vec::Vec;
 
 impl<C: Command> Raft<C> {
-    /// Handles the host's request to replace the voters, by joint consensus if `joint` is true. A leader records the change and begins to
-    /// send its log to the new servers; the entry is appended at a later heartbeat. A refused request leaves a note with the reason.
+    /// Handles the host's request to replace the voters, by joint consensus if `joint` is true. A leader
+    /// records the change and begins to send its log to the new servers; the entry is appended at a later
+    /// heartbeat. A refused request leaves a note with the reason.
     pub(super) fn change_membership(&mut self, voters: &[NodeId], joint: bool, out: &mut impl Outbox<Self>) {
         let Role::Leader { .. } = self.role else {
             out.note(Note::ChangeWithoutLeading);
             return out.output(Output::NotLeader { leader: self.leader });
         };
+
         let old = &self.members.voters;
-        let differ = old.iter().filter(|server| !voters.contains(server)).count()
-            + voters.iter().filter(|server| !old.contains(server)).count();
-        if voters.is_empty() || differ == 0 {
+        let removed = old.iter().filter(|server| !voters.contains(server)).count();
+        let added = voters.iter().filter(|server| !old.contains(server)).count();
+        if voters.is_empty() || removed + added == 0 {
             return out.note(Note::ChangeOfNothing);
         }
         // "At most one change at a time" (dissertation §4.1).
         if !self.is_membership_settled() && self.obeys(Rule::OneChangeAtATime) {
             return out.note(Note::ChangeUnderWay);
         }
-        if !joint && differ > 1 {
+        if !joint && removed + added > 1 {
             return out.note(Note::ChangeTooLarge);
         }
         if self.must_commit_own_entry_first() {
             out.note(Note::ChangeWaitsForCommit);
         }
-        // An earlier change that still waits for its new servers gives way to this one.
+
         let voters = voters.iter().copied();
-        let joint = joint && self.obeys(Rule::BothMajorities);
-        self.leader_state.change =
-            Some(if joint { self.members.joint(voters) } else { Members::new(voters) });
+        let members = if joint && self.obeys(Rule::BothMajorities) {
+            self.members.joint(voters)
+        } else {
+            Members::new(voters)
+        };
+        // An earlier change that still waits for its new servers gives way to this one.
+        self.leader_state.requested_members = Some(members);
         self.rebuild_progress();
         // Sends every follower, and so each new server, an AppendEntries request at once.
         self.broadcast_append(out);
@@ -60,24 +68,25 @@ impl<C: Command> Raft<C> {
         log.members_at(self.commit_index) == log.members() && self.members.next.is_none()
     }
 
-    /// Returns true if this server knows that it is no member. As long as its removal may not be committed, it stands for election like a
-    /// member, because its vote may be needed (dissertation §4.2.2).
+    /// Returns true if this server knows that it is no member. As long as its removal may not be committed,
+    /// it stands for election like a member, because its vote may be needed (dissertation §4.2.2).
     pub(super) fn is_non_member(&self) -> bool {
         !self.members.contains(self.config.id) && self.is_membership_settled()
     }
 
-    /// Returns true if a change must wait because this leader has committed nothing in its term, and so may not know of a change that is
-    /// under way. The published algorithm lacked this rule (Ongaro, raft-dev, 2015).
+    /// Returns true if a change must wait because this leader has committed nothing in its term, and so may
+    /// not know of a change that is under way. The published algorithm lacked this rule (Ongaro, raft-dev,
+    /// 2015).
     fn must_commit_own_entry_first(&self) -> bool {
-        let committed = self.persistent.log.term_at(self.commit_index);
-        committed != Some(self.persistent.current_term) && self.obeys(Rule::ChangeAfterOwnCommit)
+        !self.has_committed_in_current_term() && self.obeys(Rule::ChangeAfterOwnCommit)
     }
 
-    /// Appends and saves the next membership entry of a change, if everything is ready for it. A leader does this before each heartbeat.
+    /// Appends and saves the next membership entry of a change, if everything is ready for it. A leader does
+    /// this before each heartbeat.
     pub(super) fn advance_membership_change(&mut self, out: &mut impl Outbox<Self>) {
         let log = &self.persistent.log;
         let is_committed = log.members_at(self.commit_index) == log.members();
-        let next = match (&self.leader_state.change, &self.members.next) {
+        let next = match (&self.leader_state.requested_members, &self.members.next) {
             // The joint entry is committed, so the entry with the new voters alone follows.
             (None, Some(next)) if is_committed && self.obeys(Rule::JointChangeEnds) => {
                 Members::new(next.iter().copied())
@@ -90,15 +99,17 @@ impl<C: Command> Raft<C> {
                     return;
                 }
                 let new = new.clone();
-                self.leader_state.change = None;
+                self.leader_state.requested_members = None;
                 new
             }
-            // A requested change waits for a commit, or the last membership entry is uncommitted, and the log has no entry of this term.
-            // Something of this term must be committed first. Clients may have no command for it, so it is an entry with the same members.
+            // A requested change waits for a commit, or the last membership entry is uncommitted, and the log
+            // has no entry of this term. Something of this term must be committed first. Clients may have no
+            // command for it, so it is an entry with the same members.
             _ if log.last_term() < self.persistent.current_term => (*self.members).clone(),
             // The log has an entry of this term, and the leader waits until it is committed.
             _ => return,
         };
+
         let term = self.persistent.current_term;
         self.persistent.log.push(Entry { term, content: Content::Members(Rc::new(next)) });
         // A membership entry takes effect as soon as it is in the log, before it is committed (§6).
@@ -106,8 +117,9 @@ impl<C: Command> Raft<C> {
         self.persist_entries(out);
     }
 
-    /// If a change is committed, stops sending the log to the removed servers, and steps down if this server is one of them. A leader does
-    /// this after each heartbeat, so the removed servers have just been told, unless the network lost the message.
+    /// If a change is committed, stops sending the log to the removed servers, and steps down if this server
+    /// is one of them. A leader does this after each heartbeat, so the removed servers have just been told,
+    /// unless the network lost the message.
     pub(super) fn finish_membership_change(&mut self, out: &mut impl Outbox<Self>) {
         // `log.members()` is none if the members have never changed.
         if self.persistent.log.members().is_none() || !self.is_membership_settled() {
@@ -115,7 +127,8 @@ impl<C: Command> Raft<C> {
         }
         self.rebuild_progress();
         if !self.members.contains(self.config.id) {
-            // "The leader steps down (returns to follower state) once it has committed the C-new log entry" (§6).
+            // "The leader steps down (returns to follower state) once it has committed the C-new log entry"
+            // (§6).
             out.note(Note::RemovedFromCluster);
             self.leader = None;
             self.become_follower(out);
@@ -124,40 +137,59 @@ impl<C: Command> Raft<C> {
 
     /// Returns true if each server that the new members add holds everything that is committed.
     fn new_servers_caught_up(&self, new: &Members) -> bool {
-        let Role::Leader { progress } = &self.role else { return false };
-        // True if this server is known to have every committed entry.
-        let holds = |&server: &NodeId| {
-            let found = progress.iter().find(|(peer, _)| *peer == server);
-            found.is_some_and(|(_, known)| known.match_index >= self.commit_index)
-        };
-        new.all()
-            .iter()
-            .filter(|&&server| !self.members.contains(server) && server != self.config.id)
-            .all(holds)
+        let mut added = new.all();
+        added.retain(|&server| !self.members.contains(server) && server != self.config.id);
+        added.into_iter().all(|server| self.has_caught_up(server))
     }
 
-    /// On a leader, rebuilds `progress`, the list of servers that get its log: every member, the servers that a change is about to add, and
-    /// removed servers until their removal is committed. Does nothing on other servers.
-    pub(super) fn rebuild_progress(&mut self) {
-        let mut servers = self.replication_targets();
-        let itself = self.config.id;
-        // Adds these servers, except this one, to `servers`.
-        let mut add = |more: Vec<NodeId>| {
-            let others = more.into_iter().filter(|&server| server != itself);
-            servers = merged(core::mem::take(&mut servers), others);
-        };
-        add(self.leader_state.change.as_ref().map(Members::all).unwrap_or_default());
-        let next_index = self.persistent.log.last_index() + 1;
-        let settled = self.is_membership_settled();
-        let Role::Leader { progress } = &mut self.role else { return };
-        if !settled {
-            add(progress.iter().map(|&(peer, _)| peer).collect());
-        }
-        // The server's present entry in `progress`; none if it is new.
-        let known = |server: NodeId| progress.iter().find(|&&(peer, _)| peer == server).copied();
-        // As after an election, a new server is first assumed to hold the whole log. Its refusal corrects that.
-        let new = Progress { next_index, match_index: 0, sending: Sending::Replicating };
-        let all: Vec<_> = servers.into_iter().map(|server| known(server).unwrap_or((server, new))).collect();
-        *progress = Rc::new(all);
+    /// Returns true if this leader knows that `server` holds every committed entry.
+    fn has_caught_up(&self, server: NodeId) -> bool {
+        let Role::Leader { progress } = &self.role else { return false };
+        progress_of(progress, server).is_some_and(|known| known.match_index >= self.commit_index)
     }
+
+    /// On a leader, rebuilds `progress`, the list of servers that get its log: every member, the servers that
+    /// a change is about to add, and removed servers until their removal is committed. Does nothing on other
+    /// servers.
+    pub(super) fn rebuild_progress(&mut self) {
+        let Role::Leader { progress } = &self.role else { return };
+
+        let is_other = |server: &NodeId| *server != self.config.id;
+        let mut servers = self.replication_targets();
+        if let Some(requested) = &self.leader_state.requested_members {
+            servers = merged(servers, requested.all().into_iter().filter(is_other));
+        }
+        if !self.is_membership_settled() {
+            servers = merged(servers, progress.iter().map(|&(server, _)| server).filter(is_other));
+        }
+
+        // As after an election, a new server is first assumed to hold the whole log. Its refusal corrects
+        // that.
+        let next_index = self.persistent.log.last_index() + 1;
+        let initial = Progress { next_index, match_index: 0, sending: Sending::Replicating };
+        let with_progress = |server| (server, progress_of(progress, server).unwrap_or(initial));
+        let progress = Rc::new(servers.into_iter().map(with_progress).collect());
+        self.role = Role::Leader { progress };
+    }
+
+    /// Returns true if `candidate` may not be a member, and a leader was active recently. A removed server
+    /// may not know of its removal, and a new one may not know that its change was never committed. Both keep
+    /// starting elections, which must not depose a leader that a majority hears (§6).
+    pub(super) fn could_disrupt_leader(&self, candidate: NodeId) -> bool {
+        // While the members have never changed, every one of them is known to all.
+        let is_certainly_member = self.persistent.log.members().is_none() && self.members.contains(candidate);
+        if is_certainly_member || !self.obeys(Rule::RemovedDisturbNobody) {
+            return false;
+        }
+
+        match self.role {
+            Role::Leader { .. } => self.has_recent_quorum(),
+            _ => self.leader_heard_at.is_some_and(|at| self.is_recent(at)),
+        }
+    }
+}
+
+/// Returns the entry of `server` in a leader's `progress` list; none if it has none.
+fn progress_of(progress: &[(NodeId, Progress)], server: NodeId) -> Option<Progress> {
+    progress.iter().find(|&&(peer, _)| peer == server).map(|&(_, known)| known)
 }

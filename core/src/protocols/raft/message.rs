@@ -1,5 +1,5 @@
-//! The messages between Raft servers (Figure 2). Messages are one-way. A reply repeats the parts of its request that
-//! the reader needs, so the reader can use it without remembering the request.
+//! The messages between Raft servers (Figure 2). Messages are one-way. A reply repeats the parts of its
+//! request that the reader needs, so the reader can use it without remembering the request.
 
 pub use super::guest_call::{Call, Sort};
 use super::log::{Command, Index, Log, Term};
@@ -21,8 +21,8 @@ pub enum Message<C: Command> {
         last_log_index: Index,
         /// Term of the candidate's last log entry (§5.4.1).
         last_log_term: Term,
-        /// True if the current leader told the candidate to stand for election. A voter then does not refuse for the
-        /// sake of that leader's lease.
+        /// True if the current leader told the candidate to stand for election. A voter then does not refuse
+        /// for the sake of that leader's lease.
         transfer: bool,
     },
     /// The answer to [`Message::RequestVote`].
@@ -44,8 +44,8 @@ pub enum Message<C: Command> {
         entries: Log<C>,
         /// The leader's commit index.
         leader_commit: Index,
-        /// The number of the leader's latest heartbeat round. Each reply repeats it. Replies from a majority prove that
-        /// the sender was still the leader when it began this round (§8).
+        /// The number of the leader's latest heartbeat round. Each reply repeats it. Replies from a majority
+        /// prove that the sender was still the leader when it began this round (§8).
         round: u64,
     },
     /// The answer to [`Message::AppendEntries`].
@@ -59,8 +59,8 @@ pub enum Message<C: Command> {
         /// The `round` of the request that this answers.
         round: u64,
     },
-    /// A leader sends a snapshot, or one chunk of it, because it no longer has the entries that the follower needs (§7,
-    /// Figure 13).
+    /// A leader sends a snapshot, or one chunk of it, because it no longer has the entries that the follower
+    /// needs (§7, Figure 13).
     InstallSnapshot {
         /// The leader's term.
         term: Term,
@@ -118,15 +118,15 @@ pub enum Message<C: Command> {
         /// The leader's term.
         term: Term,
     },
-    /// What guests say to each other, in their own words.
+    /// A call between two servers that run a user's own Raft, or its reply.
     Guest(Rc<Call>),
 }
 
 /// What a follower did with a chunk of a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Received {
-    /// The follower has the whole state of the snapshot: it installed this snapshot, or it had these entries committed
-    /// already.
+    /// The follower has the whole state of the snapshot: it installed this snapshot, or it had these entries
+    /// committed already.
     Installed,
     /// The follower holds this many bytes from the start of the snapshot, and waits for more.
     Upto(u64),
@@ -144,8 +144,8 @@ pub enum Appended {
         /// The follower's last index.
         last_index: Index,
     },
-    /// The follower's entry at `prev_log_index` has another term. The leader uses the details to skip that whole term
-    /// (§5.3).
+    /// The follower's entry at `prev_log_index` has another term. The leader uses the details to skip that
+    /// whole term (§5.3).
     Conflict {
         /// The term of the follower's entry.
         term: Term,
@@ -174,7 +174,8 @@ impl<C: Command> Message<C> {
     }
 }
 
-/// A heartbeat is an AppendEntries request without entries. The page draws a heartbeat and its acknowledgement without a letter.
+/// A heartbeat is an AppendEntries request without entries. The page draws a heartbeat and its
+/// acknowledgement without a letter.
 impl<C: Command> node::Message for Message<C> {
     fn payload_bytes(&self) -> u64 {
         match self {
@@ -184,8 +185,8 @@ impl<C: Command> node::Message for Message<C> {
         }
     }
 
-    // Each row gives a class, a name and the letter that the page draws on the message. The network draws random delays and losses for each
-    // class separately.
+    // Each row gives a class, a name and the letter that the page draws on the message. The network draws
+    // random delays and losses for each class separately.
     node::kinds! {
         Message::RequestVote { .. } => request(0, "vote request", "V");
         Message::VoteReply { granted: true, .. } => reply(1, "vote", "+");
@@ -204,7 +205,8 @@ impl<C: Command> node::Message for Message<C> {
         Message::PreVoteReply { granted: true, .. } => reply(7, "pre-vote", "+");
         Message::PreVoteReply { .. } => reply(7, "refused pre-vote", "–");
         Message::TimeoutNow { .. } => request(8, "take-over", "V");
-        // A guest is a user's own Raft program. `sort` is the kind of its message, guessed from the names of the method and the fields.
+        // A guest is a user's own Raft program. `sort` is the kind of its message, guessed from the names of
+        // the method and the fields.
         Message::Guest(call) if call.sort == Sort::VoteRequest => request(0, "vote request", "V");
         Message::Guest(call) if call.sort == Sort::Vote => reply(1, "vote", "+");
         Message::Guest(call) if call.sort == Sort::RefusedVote => reply(1, "refused vote", "–");

@@ -1,7 +1,8 @@
-//! The Raft server: its state (Figure 2), and the dispatch of each input to the rule that answers it. The rules
-//! themselves are in the neighbouring modules, such as `election` and `replication`.
+//! The Raft server: its state (Figure 2), and the dispatch of each input to the rule that answers it. The
+//! rules themselves are in the neighbouring modules, such as `election` and `replication`.
 
 use super::dissertation::{LeaderState, Writes};
+use super::election::LogEnd;
 use super::host::{Config, File, HardState, Output, Request, Timer};
 use super::log::{Command, Index, Term};
 use super::members::Members;
@@ -10,7 +11,7 @@ use super::note::Note;
 use super::replication::AppendEntriesArgs;
 use super::rules::Rule;
 use super::snapshot::{IncomingSnapshot, InstallSnapshotArgs, Snapshot};
-use super::view::{Progress, Receiving, Role, View, Vote};
+use super::view::{Progress, Role, View, Vote};
 use crate::base::bytes::Bytes;
 use crate::base::time::Time;
 use crate::node::{FileOp, Files, Input, Node, NodeId, Outbox};
@@ -23,37 +24,45 @@ use core::iter::once;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Raft<C: Command> {
     pub(super) config: Config,
-    /// The members that the cluster began with.
-    initial_members: Rc<Members>,
-    /// The members now: those of the latest entry about them in the log, or else the first.
-    pub(super) members: Rc<Members>,
-    /// The persistent state, as it will be on the disk once all writes under way are done.
+
+    // The box "State" of Figure 2.
+    /// `currentTerm`, `votedFor` and the log, as they will be on the disk once all writes under way are done.
     pub(super) persistent: HardState<C>,
-    pub(super) writes: Writes<C>,
+    pub(super) commit_index: Index,
+    pub(super) last_applied: Index,
+    /// Follower, candidate or leader. A leader's role holds `nextIndex` and `matchIndex` for each follower.
     pub(super) role: Role,
     /// The server that this server believes to be the leader of the current term.
     pub(super) leader: Option<NodeId>,
-    pub(super) commit_index: Index,
-    pub(super) last_applied: Index,
-    /// An index that the host's state machine has certainly reached: that of the last snapshot that the host has taken.
+    /// The progress of the followers when this server last led. Used only while the rule
+    /// `progress-reset-at-election` is off.
+    pub(super) previous_progress: Option<Rc<Vec<(NodeId, Progress)>>>,
+
+    // Membership changes (§6).
+    /// The members that the cluster began with.
+    initial_members: Rc<Members>,
+    /// The members now: those of the latest membership entry in the log, or else the initial ones.
+    pub(super) members: Rc<Members>,
+    /// The time at which this server last heard a leader, on its own clock. Pre-votes and leases use it too.
+    pub(super) leader_heard_at: Option<Time>,
+    /// This server's clock at the current input. The rules of Figure 2 do not use it.
+    pub(super) now: Time,
+
+    // Log compaction (§7).
+    /// An index that the host's state machine has certainly reached: that of the host's last snapshot.
     pub(super) host_applied: Index,
     /// The snapshot that arrives from the leader in chunks.
     pub(super) incoming_snapshot: Option<IncomingSnapshot>,
     /// On a leader: the snapshots that it is sending, each with its follower.
     pub(super) outgoing_snapshots: Vec<(NodeId, Rc<Snapshot>)>,
+
+    // The extensions in `dissertation`.
     /// On a leader: the number of its latest heartbeat round.
     pub(super) round: u64,
-    /// On a leader: its evidence that it still leads.
     pub(super) leader_state: LeaderState,
-    /// The progress of the followers when this server last led. Used only while the rule `progress-reset-at-election`
-    /// is off.
-    pub(super) previous_progress: Option<Rc<Vec<(NodeId, Progress)>>>,
     /// During a pre-vote: the servers that were asked, and their answers.
     pub(super) pre_votes: Option<Rc<Vec<(NodeId, Vote)>>>,
-    /// The time at which this server last heard a leader, on its own clock. Only pre-votes and leases use it.
-    pub(super) leader_heard_at: Option<Time>,
-    /// This server's clock at the current input. Only pre-votes and leases use it.
-    pub(super) now: Time,
+    pub(super) writes: Writes,
 }
 
 impl<C: Command> Node for Raft<C> {
@@ -67,60 +76,58 @@ impl<C: Command> Node for Raft<C> {
     type View = View<C>;
     type Note = Note;
 
-    /// Creates a follower from the saved state. The entries that its snapshot replaces count as committed and applied. The server has to
-    /// learn again which later entries are committed.
+    /// Creates a follower from the saved state. The entries that its snapshot replaces count as committed and
+    /// applied. The server has to learn again which later entries are committed.
     fn boot(config: &Config, durable: &Files<Self>) -> Self {
         let mut persistent = durable.get(&File::State).cloned().unwrap_or_default();
         persistent.snapshot = restore_snapshot(&persistent, durable.get(&File::Snapshot));
-        let base = persistent.log.base_index();
+        let snapshot_index = persistent.log.base_index();
+
         let initial_members = Rc::new(Members::new(config.peers.iter().copied()));
-        let (role, commit_index) = (Role::Follower, base);
-        #[cfg(splitbrain_unstable)]
-        let (role, commit_index) = (
-            if config.boots_as_leader { Role::Leader { progress: Rc::default() } } else { role },
-            commit_index.max(config.boots_with_commit),
-        );
+        let members = persistent.log.members().unwrap_or(&initial_members).clone();
+
+        // Only a simulation that starts from given logs can boot a leader, or commit more than the snapshot.
+        let role =
+            if config.starts_as_leader() { Role::Leader { progress: Rc::default() } } else { Role::Follower };
+        let commit_index = snapshot_index.max(config.initial_commit_index());
+
         Raft {
-            members: persistent.log.members().unwrap_or(&initial_members).clone(),
-            initial_members,
             config: config.clone(),
             persistent,
-            writes: Writes::new(),
+            commit_index,
+            last_applied: snapshot_index,
             role,
             leader: None,
-            commit_index,
-            last_applied: base,
-            host_applied: base,
+            previous_progress: None,
+            initial_members,
+            members,
+            leader_heard_at: None,
+            now: Time::ZERO,
+            host_applied: snapshot_index,
             incoming_snapshot: None,
             outgoing_snapshots: Vec::new(),
             round: 0,
             leader_state: LeaderState::default(),
-            previous_progress: None,
             pre_votes: None,
-            leader_heard_at: None,
-            now: Time::ZERO,
+            writes: Writes::default(),
         }
     }
 
-    /// Passes one input (the start, a message, a timer or a request of the host) to its handler. `at` is this server's clock.
+    /// Passes one input (the start, a message, a timer or a request of the host) to its handler. `at` is this
+    /// server's clock.
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         self.now = at;
+
         // With this rule off, the server makes a common mistake: every input restarts its election timer.
         if !matches!(self.role, Role::Leader { .. }) && !self.obeys(Rule::ResetTimerOnlyWhen) {
             self.reset_election_timer(out);
         }
+
         match input {
             Input::Start => self.handle_start(out),
             Input::Message { from, body } => self.handle_message(from, body, out),
-            Input::Timer(Timer::Election) => self.handle_election_timeout(out),
-            Input::Timer(Timer::Heartbeat) => self.send_heartbeats(out),
-            // The leader checks that a majority still answers it, and steps down if not.
-            Input::Timer(Timer::Quorum) => self.check_quorum(out),
-            Input::Timer(Timer::Transfer) => self.handle_transfer_timeout(out),
-            // Only a guest sets this timer.
-            Input::Timer(Timer::Wake) => {}
-            #[cfg(splitbrain_unstable)]
-            Input::Timer(Timer::Saved) => self.handle_write_done(out),
+            // The election timer calls `handle_election_timeout`, and the heartbeat timer `send_heartbeats`.
+            Input::Timer(timer) => self.handle_timer(timer, out),
             Input::Call { request, .. } => match request {
                 Request::Propose(command) => self.propose(command, out),
                 Request::Snapshot { index, data } => self.take_snapshot(index, data, out),
@@ -136,10 +143,11 @@ impl<C: Command> Node for Raft<C> {
 
     fn leaves_early(config: &Config, message: &Message<C>) -> bool {
         match *message {
-            // A leader's term was durable before it asked for votes, and its snapshot holds only committed entries.
+            // A leader's term was durable before it asked for votes, and its snapshot holds only committed
+            // entries.
             Message::AppendEntries { .. } | Message::InstallSnapshot { .. } => config.writes_in_parallel(),
-            // The answer to a heartbeat confirms the log up to the leader's last entry, so it must wait like any other, although the
-            // heartbeat itself gave the follower nothing to save.
+            // The answer to a heartbeat confirms the log up to the leader's last entry, so it must wait like
+            // any other, although the heartbeat itself gave the follower nothing to save.
             Message::AppendReply { prev_log_index, outcome: Appended::Match(index), .. } => {
                 index <= prev_log_index && !config.rules.has(Rule::HeartbeatAnswerDurable)
             }
@@ -147,54 +155,55 @@ impl<C: Command> Node for Raft<C> {
         }
     }
 
-    #[cfg(splitbrain_unstable)]
     fn waits_for_writes(timer: Timer) -> bool {
-        timer == Timer::Saved
+        timer.reports_write()
     }
 
     /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> View<C> {
-        // Sums up a partly received snapshot for the view: its index and the number of bytes so far.
-        let receiving = |incoming: &IncomingSnapshot| Receiving {
-            index: incoming.index,
-            bytes: incoming.data.len() as u64,
-        };
         View {
             role: self.role.clone(),
             current_term: self.persistent.current_term,
             voted_for: self.persistent.voted_for,
             log: self.persistent.log.clone(),
             snapshot: self.persistent.snapshot.clone(),
-            receiving: self.incoming_snapshot.as_ref().map(receiving),
+            receiving: self.incoming_snapshot.as_ref().map(IncomingSnapshot::progress),
             commit_index: self.commit_index,
             last_applied: self.last_applied,
             leader: self.leader,
             // The answers in a running pre-vote.
             canvassed: self.pre_votes.clone(),
-            transfer: self.leader_state.transfer,
-            lease: self.leader_state.lease,
+            transfer: self.leader_state.transfer_target,
+            lease: self.leader_state.lease_end,
             // Only a guest's view lists the delivered commands.
             delivered: None,
         }
     }
 }
 
-/// Returns the snapshot that belongs to a saved log; none if it has none. Normally both are in one file, `hard`. While the rule
-/// `snapshot-with-state` is off, the snapshot is written separately, to `apart`. A crash between the two writes then leaves the log with an
-/// older snapshot or with none, and the server cannot detect this from the bytes.
-fn restore_snapshot<C: Command>(hard: &HardState<C>, apart: Option<&HardState<C>>) -> Option<Rc<Snapshot>> {
-    let (index, term, chain) = (hard.log.base_index(), hard.log.base_term(), hard.log.base_chain());
-    let fits = hard.snapshot.as_ref().is_some_and(|snapshot| snapshot.index == index);
-    if fits || index == 0 {
-        return hard.snapshot.clone();
+/// Returns the snapshot that belongs to a saved log; none if it has none. Normally both are in one file,
+/// `state`. While the rule `snapshot-with-state` is off, the snapshot is written to a `separate` file. A
+/// crash between the two writes then leaves the log with an older snapshot or with none, and the server
+/// cannot detect this from the bytes.
+fn restore_snapshot<C: Command>(
+    state: &HardState<C>,
+    separate: Option<&HardState<C>>,
+) -> Option<Rc<Snapshot>> {
+    let log = &state.log;
+    let index = log.base_index();
+    let fits_log = state.snapshot.as_ref().is_some_and(|snapshot| snapshot.index == index);
+    if fits_log || index == 0 {
+        return state.snapshot.clone();
     }
-    let found = apart.and_then(|apart| apart.snapshot.as_ref());
+
+    let found = separate.and_then(|file| file.snapshot.as_ref());
     let data = found.map_or_else(Bytes::default, |snapshot| snapshot.data.clone());
-    Some(Rc::new(Snapshot { index, term, chain, members: hard.log.members_at(index).cloned(), data }))
+    let members = log.members_at(index).cloned();
+    Some(Rc::new(Snapshot { index, term: log.base_term(), chain: log.base_chain(), members, data }))
 }
 
-/// The encoded size of the term, of the vote with its presence flag, and of the log's base (index, term and hash), in
-/// bytes.
+/// The encoded size of the term, of the vote with its presence flag, and of the log's base (index, term and
+/// hash), in bytes.
 pub(super) const HEADER_BYTES: u64 = 8 + 3 + 24;
 
 /// Queries that the host can make between two inputs.
@@ -214,8 +223,8 @@ impl<C: Command> Raft<C> {
         self.persistent.snapshot.as_deref()
     }
 
-    /// Returns the encoded size of the persistent state without the snapshot, in bytes. It grows with the log. A host
-    /// that finds it too large takes a snapshot ([`Request::Snapshot`]). This call is cheap.
+    /// Returns the encoded size of the persistent state without the snapshot, in bytes. It grows with the
+    /// log. A host that finds it too large takes a snapshot ([`Request::Snapshot`]). This call is cheap.
     pub fn state_size(&self) -> u64 {
         HEADER_BYTES + self.persistent.log.bytes()
     }
@@ -227,8 +236,9 @@ impl<C: Command> Raft<C> {
 }
 
 impl<C: Command> Raft<C> {
-    /// Handles the first input after a boot: starts the election timer and, with leases, assumes that a leader was just heard. While the
-    /// rule `snapshot-with-state` is off, it also saves the snapshot in its own file.
+    /// Handles the first input after a boot: starts the election timer and, with leases, assumes that a
+    /// leader was just heard. While the rule `snapshot-with-state` is off, it also saves the snapshot in its
+    /// own file.
     fn handle_start(&mut self, out: &mut impl Outbox<Self>) {
         // Only a run that starts from given logs has a leader or committed entries at this point.
         match self.role {
@@ -238,20 +248,23 @@ impl<C: Command> Raft<C> {
         if self.commit_index > self.last_applied {
             self.commit_and_apply(self.commit_index, out);
         }
-        if self.config.lease_drift.is_some() {
-            // This server may have heard a leader just before it crashed. That leader's lease still depends on this
-            // server.
+
+        if self.config.uses_leases() {
+            // This server may have heard a leader just before it crashed. That leader's lease still depends
+            // on this server.
             self.leader_heard_at = Some(self.now);
         }
+
         if !self.obeys(Rule::SnapshotWithState) {
             self.persist_snapshot_separately(out);
         }
     }
 
-    /// Handles a message from another server: adopts a later term (§5.1), then calls the handler for that kind of message.
+    /// Handles a message from another server: adopts a later term (§5.1), then calls the handler for that
+    /// kind of message.
     fn handle_message(&mut self, from: NodeId, body: Message<C>, out: &mut impl Outbox<Self>) {
-        // `must_ignore_candidate` is true if this server has recently heard a leader, and either that leader's lease depends on this server or the
-        // candidate may not be a member. An election that the leader asked for (`transfer`) is exempt.
+        // A server that hears a leader may have to ignore a candidate (§6), unless that leader has asked for
+        // the election.
         if let Message::RequestVote { transfer: false, .. } = body
             && self.must_ignore_candidate(from)
         {
@@ -259,27 +272,32 @@ impl<C: Command> Raft<C> {
             // (dissertation §4.2.3).
             return out.note(Note::VoteRefusedLeaderHeard);
         }
-        // With this rule off, a server that is behind never learns the newer term from a refusal, and its own consent does not count.
+
+        // With this rule off, a server that is behind never learns the newer term from a refusal, and its own
+        // consent does not count.
         if let Message::PreVoteReply { term, .. } = body
             && term != self.persistent.current_term
             && !self.obeys(Rule::PreVoteAcrossTerms)
         {
             return out.note(Note::PreVoteReplyOfOtherTerm);
         }
+
         // A pre-vote request must not change this server's term.
-        let asks = matches!(body, Message::RequestPreVote { .. });
-        let term_changed = !asks && body.term() > self.persistent.current_term;
+        let is_pre_vote_request = matches!(body, Message::RequestPreVote { .. });
+        let term_changed = !is_pre_vote_request && body.term() > self.persistent.current_term;
         if term_changed {
             self.adopt_term(body.term(), out);
         }
+
         match body {
             Message::RequestVote { term, last_log_index, last_log_term, .. } => {
-                self.handle_request_vote(from, term, (last_log_term, last_log_index), term_changed, out);
+                let log_end = LogEnd { term: last_log_term, index: last_log_index };
+                self.handle_request_vote(from, term, log_end, term_changed, out);
             }
             Message::AppendEntries { term, prev_log_index, prev_log_term, entries, leader_commit, round } => {
                 let request =
-                    AppendEntriesArgs { prev_log_index, prev_log_term, entries, leader_commit, round };
-                self.handle_append_entries(from, term, &request, term_changed, out);
+                    AppendEntriesArgs { term, prev_log_index, prev_log_term, entries, leader_commit, round };
+                self.handle_append_entries(from, &request, term_changed, out);
             }
             Message::InstallSnapshot {
                 term,
@@ -293,26 +311,27 @@ impl<C: Command> Raft<C> {
                 round,
             } => {
                 let chunk = InstallSnapshotArgs {
-                    members,
+                    term,
                     last_included_index,
                     last_included_term,
                     last_included_chain,
+                    members,
                     offset,
                     data,
                     done,
                     round,
                 };
-                self.handle_install_snapshot(from, term, chunk, term_changed, out);
+                self.handle_install_snapshot(from, &chunk, term_changed, out);
             }
             Message::RequestPreVote { term, last_log_index, last_log_term } => {
-                self.handle_request_pre_vote(from, term, (last_log_term, last_log_index), out);
+                let log_end = LogEnd { term: last_log_term, index: last_log_index };
+                self.handle_request_pre_vote(from, term, log_end, out);
             }
-            // The leader hands over leadership, and tells this server to start an election at once.
             Message::TimeoutNow { term } => self.handle_timeout_now(term, term_changed, out),
             // A guest is never in a cluster with servers of ours.
             Message::Guest(_) => {}
-            // A reply from a later term tells this server only that the term exists. The term is saved now, so that it
-            // is durable before the next message leaves.
+            // A reply from a later term tells this server only that the term exists. The term is saved now,
+            // so that it is durable before the next message leaves.
             Message::VoteReply { .. }
             | Message::AppendReply { .. }
             | Message::SnapshotReply { .. }
@@ -334,8 +353,8 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (§5.1). The
-    /// caller saves the new term, in one write with the other changes that the message causes.
+    /// "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower"
+    /// (§5.1). The caller saves the new term, in one write with the other changes that the message causes.
     fn adopt_term(&mut self, term: Term, out: &mut impl Outbox<Self>) {
         self.persistent.current_term = term;
         if self.obeys(Rule::NewTermNewVote) {
@@ -348,16 +367,18 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// Becomes a follower. A leader has no election timer running, so a former leader starts one. On other servers the
-    /// timer continues, because a new term alone is no reason to wait longer.
+    /// Becomes a follower. A leader has no election timer running, so a former leader starts one. On other
+    /// servers the timer continues, because a new term alone is no reason to wait longer.
     pub(super) fn become_follower(&mut self, out: &mut impl Outbox<Self>) {
-        // With this rule off, a server that gives up an election, a pre-vote or its leadership acts as if a new term had begun.
+        // With this rule off, a server that gives up an election, a pre-vote or its leadership acts as if a
+        // new term had begun.
         if !self.obeys(Rule::VoteOutlivesStepDown)
             && (self.pre_votes.is_some() || self.role != Role::Follower)
         {
             self.persistent.voted_for = None;
         }
         self.pre_votes = None;
+
         if let Role::Leader { progress } = core::mem::replace(&mut self.role, Role::Follower) {
             self.previous_progress = Some(progress);
             self.outgoing_snapshots.clear();
@@ -382,12 +403,25 @@ impl<C: Command> Raft<C> {
             saved.snapshot = None;
         }
         out.write(vec![FileOp::Put(File::State, saved)]);
+
+        // Only the settings `batching` and `parallel_write` need to know when the write is done.
         if self.tracks_writes() {
             self.track_write(out);
         }
     }
 
-    /// Saves the snapshot in a separate write after the log's. Used only while the rule `snapshot-with-state` is off.
+    /// Saves the persistent state after a change of the log. With the setting `batching`, the change may
+    /// share a later write instead.
+    pub(super) fn persist_or_batch(&mut self, out: &mut impl Outbox<Self>) {
+        if self.must_batch() {
+            self.writes.has_batch = true;
+        } else {
+            self.persist(out);
+        }
+    }
+
+    /// Saves the snapshot in a separate write after the log's. Used only while the rule `snapshot-with-state`
+    /// is off.
     pub(super) fn persist_snapshot_separately(&self, out: &mut impl Outbox<Self>) {
         if let Some(snapshot) = &self.persistent.snapshot {
             let alone = HardState { snapshot: Some(snapshot.clone()), ..HardState::default() };
@@ -395,11 +429,13 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// Applies new rules and times from the next decision on. The members of the cluster cannot be changed this way.
+    /// Applies new rules and times from the next decision on. The members of the cluster cannot be changed
+    /// this way.
     fn configure(&mut self, config: Config, out: &mut impl Outbox<Self>) {
         if config.id != self.config.id || config.peers != self.config.peers {
             out.note(Note::MembershipIsFixed);
         }
+
         self.config.heartbeat = config.heartbeat;
         self.config.election_timeout = config.election_timeout;
         self.config.snapshot_chunk = config.snapshot_chunk;
@@ -407,33 +443,49 @@ impl<C: Command> Raft<C> {
         self.config.lease_drift = config.lease_drift;
         self.config.entries_per_message = config.entries_per_message;
         self.config.lease_look = config.lease_look;
-        #[cfg(splitbrain_unstable)]
-        {
-            self.config.no_op = config.no_op;
-        }
-        // This is the old setting. A leader that did not check its quorum has no such timer yet, and starts one if the check is now on.
-        let checks_quorum = core::mem::replace(&mut self.config.check_quorum, config.check_quorum);
-        if matches!(self.role, Role::Leader { .. }) && !checks_quorum {
+        self.config.update_newer_settings(&config);
+
+        // A leader that did not check its quorum has no such timer yet, and starts one if the check is now
+        // on.
+        let was_checking_quorum = core::mem::replace(&mut self.config.check_quorum, config.check_quorum);
+        if matches!(self.role, Role::Leader { .. }) && !was_checking_quorum {
             self.set_quorum_timer(out);
         }
+
         let had_own_match_index = self.has_own_match_index();
         self.config.rules = config.rules;
         if self.has_own_match_index() != had_own_match_index {
             self.rebuild_progress();
         }
+
         if !self.obeys(Rule::SnapshotWithState) {
             self.persist_snapshot_separately(out);
         }
     }
 
-    /// Returns true if this rule of the protocol is switched on. Users can switch rules off to see what breaks.
+    /// Returns true if this rule of the protocol is switched on. Users can switch rules off to see what
+    /// breaks.
     pub(super) fn obeys(&self, rule: Rule) -> bool {
         self.config.rules.has(rule)
     }
 
-    /// The servers to which this server sends the log if it leads, and this server itself if it has a `match_index` of its own.
+    /// Returns the servers to which this server sends the log if it leads, and this server itself if it has a
+    /// `match_index` of its own.
     pub(super) fn replication_targets(&self) -> Vec<NodeId> {
         if self.has_own_match_index() { self.members.all() } else { self.other_members() }
+    }
+
+    /// Returns true if this server, when it leads, is in its own `progress` list and counts itself only
+    /// through that. No follower's reply proves that its own write is done if it has no followers or writes
+    /// in parallel with them.
+    pub(super) fn has_own_match_index(&self) -> bool {
+        self.is_only_member() || self.config.commit_waits_for_own_write()
+    }
+
+    /// Returns true if `at` is less than the shortest election timeout ago, on this server's clock.
+    pub(super) fn is_recent(&self, at: Time) -> bool {
+        let (shortest, _) = self.config.election_timeout;
+        self.now.since(at) < shortest
     }
 
     /// Returns all members of the cluster except this server.
@@ -443,7 +495,8 @@ impl<C: Command> Raft<C> {
         others
     }
 
-    /// Updates `members` from the log, after entries were added or removed. A leader also updates the list of servers that get its log.
+    /// Updates `members` from the log, after entries were added or removed. A leader also updates the list of
+    /// servers that get its log.
     pub(super) fn update_members(&mut self) {
         let latest = self.persistent.log.members().unwrap_or(&self.initial_members);
         if !Rc::ptr_eq(latest, &self.members) {
@@ -452,13 +505,14 @@ impl<C: Command> Raft<C> {
         }
     }
 
-    /// Returns true if this server together with `others`, which has no duplicates, is a majority of the cluster's members.
+    /// Returns true if this server together with `others`, which has no duplicates, is a majority of the
+    /// cluster's members.
     pub(super) fn is_majority_with(&self, others: impl Iterator<Item = NodeId>) -> bool {
         self.members.is_majority(&mut once(self.config.id).chain(others))
     }
 
-    /// Returns true if this server is the only one in the cluster. Then no other server's answer can prove that its
-    /// writes are done, so it sends a message to itself, which waits for the writes.
+    /// Returns true if this server is the only one in the cluster. Then no other server's answer can prove
+    /// that its writes are done, so it sends a message to itself, which waits for the writes.
     pub(super) fn is_only_member(&self) -> bool {
         self.members.next.is_none() && matches!(*self.members.voters, [only] if only == self.config.id)
     }

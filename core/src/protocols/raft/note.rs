@@ -1,5 +1,5 @@
-//! Notes: the reasons for a server's decisions, mostly why it refused or ignored an input. Many of these decisions
-//! change no state and send no message, so the note is their only trace.
+//! Notes: the reasons for a server's decisions, mostly why it refused or ignored an input. Many of these
+//! decisions change no state and send no message, so the note is their only trace.
 
 crate::base::notes::notes! {
     VoteRefusedStaleTerm "No vote: the candidate's term is over (§5.1).";

@@ -1,8 +1,8 @@
 //! The rules of Raft that can be switched off, to show which failure each rule prevents.
 //!
-//! The code checks each rule at one line, next to the paragraph of the paper that it comes from. With a rule off, a
-//! server behaves like a common faulty implementation. It may then break every guarantee of Raft, but it never panics
-//! and never loops for ever.
+//! The code checks each rule wherever it applies, which for most rules is one line. Search for its variant of
+//! [`Rule`] to find them. With a rule off, a server behaves like a common faulty implementation. It may then
+//! break every guarantee of Raft, but it never panics and never loops for ever.
 
 pub use crate::base::rules::{Promise, Rule as Named};
 

@@ -1,9 +1,9 @@
 //! Log compaction (§7): a snapshot of the state machine replaces the first part of the log.
 //!
-//! Every server compacts its own log independently. Its host takes the snapshot and says up to which index it goes. The
-//! server then drops the entries up to that index, which are committed and applied. If a follower needs entries that
-//! its leader has dropped, the leader sends the snapshot instead (Figure 13), whole or in chunks. It sends the next
-//! chunk only after the answer to the one before.
+//! Every server compacts its own log independently. Its host takes the snapshot and says up to which index it
+//! goes. The server then drops the entries up to that index, which are committed and applied. If a follower
+//! needs entries that its leader has dropped, the leader sends the snapshot instead (Figure 13), whole or in
+//! chunks. It sends the next chunk only after the answer to the one before.
 //!
 //! A parameter `position` is the index of a follower in the leader's `progress` list.
 
@@ -14,15 +14,15 @@ use super::message::{Message, Received};
 use super::node::Raft;
 use super::note::Note;
 use super::rules::Rule;
-use super::view::{Progress, Role, Sending};
+use super::view::{Progress, Receiving, Role, Sending};
 use crate::base::bytes::Bytes;
 use crate::node::{NodeId, Outbox};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
-/// A snapshot: the state machine after all entries up to an index, and the facts that the log still needs about the
-/// last of these entries.
+/// A snapshot: the state machine after all entries up to an index, and the facts that the log still needs
+/// about the last of these entries.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Snapshot {
     /// The index of the last entry that it includes.
@@ -38,25 +38,34 @@ pub struct Snapshot {
     pub data: Bytes,
 }
 
-/// A snapshot that is arriving in chunks. It is not saved: after a crash of the follower the leader starts again.
+/// A snapshot that is arriving in chunks. It is not saved: after a crash of the follower the leader starts
+/// again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct IncomingSnapshot {
     from: NodeId,
-    pub(super) index: Index,
+    index: Index,
     chain: u64,
-    pub(super) data: Rc<Vec<u8>>,
+    data: Rc<Vec<u8>>,
+}
+
+impl IncomingSnapshot {
+    /// Returns the snapshot's index and the number of bytes that have arrived.
+    pub(super) fn progress(&self) -> Receiving {
+        Receiving { index: self.index, bytes: self.data.len() as u64 }
+    }
 }
 
 /// Snapshots that the host takes.
 impl<C: Command> Raft<C> {
-    /// Handles a snapshot that the host has taken after `index`. The server ignores it if it goes beyond the applied
-    /// entries, or if the current snapshot is at least as recent.
+    /// Handles a snapshot that the host has taken after `index`. The server ignores it if it goes beyond the
+    /// applied entries, or if the current snapshot is at least as recent.
     pub(super) fn take_snapshot(&mut self, index: Index, data: Bytes, out: &mut impl Outbox<Self>) {
         let log = &self.persistent.log;
         // The log's base is the last entry that the current snapshot replaces.
         if index <= log.base_index() {
             return out.note(Note::SnapshotOutdated);
         }
+
         // With this rule off, the server wrongly drops its whole log, although the snapshot ends at `index`.
         let upto = if self.obeys(Rule::SnapshotOnlyApplied) { index } else { log.last_index() };
         let (Some(term), Some(chain)) = (log.term_at(upto), log.chain_at(upto)) else {
@@ -65,6 +74,7 @@ impl<C: Command> Raft<C> {
         if upto > self.last_applied && self.obeys(Rule::SnapshotOnlyApplied) {
             return out.note(Note::SnapshotOfUnapplied);
         }
+
         let members = log.members_at(upto).cloned();
         // `cond_install_snapshot` uses this to refuse snapshots that the host's state has passed.
         self.host_applied = index;
@@ -72,9 +82,10 @@ impl<C: Command> Raft<C> {
         self.replace_snapshot(Snapshot { index: upto, term, chain, members, data }, out);
     }
 
-    /// Sends the host `Output::CondInstall`, which says whether it may still install a snapshot that waits in its queue. The 2020 and 2021
-    /// editions of MIT's course have this call (`CondInstallSnapshot`). This server hands out snapshots in order, so the answer is yes,
-    /// unless the host has since taken a snapshot at that index or a later one.
+    /// Sends the host `Output::CondInstall`, which says whether it may still install a snapshot that waits in
+    /// its queue. The 2020 and 2021 editions of MIT's course have this call (`CondInstallSnapshot`). This
+    /// server hands out snapshots in order, so the answer is yes, unless the host has since taken a snapshot
+    /// at that index or a later one.
     pub(super) fn cond_install_snapshot(&self, term: Term, index: Index, out: &mut impl Outbox<Self>) {
         let log = &self.persistent.log;
         // True if the snapshot is this server's current one, which ends at the log's base, or an older one.
@@ -82,13 +93,15 @@ impl<C: Command> Raft<C> {
         out.output(Output::CondInstall { index, install: handed_out && index > self.host_applied });
     }
 
-    /// Stores a new snapshot after the log has been shortened to match it. Both are saved in one write (Figure 13).
+    /// Stores a new snapshot after the log has been shortened to match it. Both are saved in one write
+    /// (Figure 13).
     fn replace_snapshot(&mut self, snapshot: Snapshot, out: &mut impl Outbox<Self>) {
         self.commit_index = self.commit_index.max(snapshot.index);
         self.last_applied = self.last_applied.max(snapshot.index);
         self.persistent.snapshot = Some(Rc::new(snapshot));
+
         if self.obeys(Rule::SnapshotWithState) {
-            self.persist_in_batch(out);
+            self.persist_or_batch(out);
         } else {
             self.persist(out);
             self.persist_snapshot_separately(out);
@@ -98,21 +111,26 @@ impl<C: Command> Raft<C> {
 
 /// The leader's side of sending a snapshot.
 impl<C: Command> Raft<C> {
-    /// Sends the next chunk of a snapshot to a follower that needs entries that the log no longer has. A transfer
-    /// continues with the snapshot with which it began, even if this server has taken a newer one since.
+    /// Sends the next chunk of a snapshot to a follower that needs entries that the log no longer has. A
+    /// transfer continues with the snapshot with which it began, even if this server has taken a newer one
+    /// since.
     pub(super) fn send_snapshot(&mut self, position: usize, out: &mut impl Outbox<Self>) {
         let (Role::Leader { progress }, Some(latest)) = (&mut self.role, &self.persistent.snapshot) else {
             return;
         };
         let (follower, Progress { sending, .. }) = progress[position];
-        // `outgoing_snapshots` has the snapshot that each follower is being sent. If no byte has arrived yet, the latest snapshot replaces it.
+
+        // `outgoing_snapshots` has the snapshot that each follower is being sent. If no byte has arrived yet,
+        // the latest snapshot replaces it.
         let begun = self.outgoing_snapshots.iter().position(|&(to, _)| to == follower);
         let (snapshot, offset) = match (sending, begun) {
             (Sending::Installing { offset }, Some(begun)) if offset > 0 => {
                 (self.outgoing_snapshots[begun].1.clone(), offset)
             }
             _ => {
-                begun.map(|begun| self.outgoing_snapshots.swap_remove(begun));
+                if let Some(begun) = begun {
+                    self.outgoing_snapshots.swap_remove(begun);
+                }
                 self.outgoing_snapshots.push((follower, latest.clone()));
                 (latest.clone(), 0)
             }
@@ -120,10 +138,11 @@ impl<C: Command> Raft<C> {
         if sending != (Sending::Installing { offset }) {
             Rc::make_mut(progress)[position].1.sending = Sending::Installing { offset };
         }
+
         let len = snapshot.data.len();
         // Without a chunk size, the snapshot is sent whole.
-        let chunk = self.config.snapshot_chunk.map_or(len, |chunk| u64::from(chunk.max(1)));
-        let end = offset.saturating_add(chunk).min(len);
+        let chunk_size = self.config.snapshot_chunk.map_or(len, |size| u64::from(size.max(1)));
+        let end = offset.saturating_add(chunk_size).min(len);
         out.send(
             follower,
             Message::InstallSnapshot {
@@ -140,8 +159,9 @@ impl<C: Command> Raft<C> {
         );
     }
 
-    /// Handles a reply to InstallSnapshot: records that the follower has installed the snapshot, or continues with the next chunk.
-    /// `last_included_index`, the byte `offset` and `round`, the number of the heartbeat round, are repeated from the request.
+    /// Handles a reply to InstallSnapshot: records that the follower has installed the snapshot, or continues
+    /// with the next chunk. `last_included_index`, the byte `offset` and `round`, the number of the heartbeat
+    /// round, are repeated from the request.
     pub(super) fn handle_snapshot_reply(
         &mut self,
         follower: NodeId,
@@ -160,20 +180,23 @@ impl<C: Command> Raft<C> {
         let Some(position) = progress.iter().position(|&(peer, _)| peer == follower) else {
             return out.note(Note::SnapshotReplyFromStranger);
         };
+
         match outcome {
-            // The follower holds the leader's log up to this index, even if the leader has sent more since (§7).
+            // The follower holds the leader's log up to this index, even if the leader has sent more since
+            // (§7).
             Received::Installed => self.advance_match_index(position, last_included_index, out),
-            // The follower has the first `held` bytes. The reply counts only if it is about the snapshot and the chunk that were sent last.
+            // The follower has the first `held` bytes. The reply counts only if it is about the snapshot and
+            // the chunk that were sent last.
             Received::Upto(held) => {
                 let sent = self.outgoing_snapshots.iter().find(|&&(to, _)| to == follower);
-                let known = sent
+                let is_same_snapshot = sent
                     .is_some_and(|(_, sent)| sent.index == last_included_index && held <= sent.data.len());
-                let asked = progress[position].1.sending == Sending::Installing { offset };
-                if !known || !asked {
+                let is_last_chunk_sent = progress[position].1.sending == Sending::Installing { offset };
+                if !is_same_snapshot || !is_last_chunk_sent {
                     return out.note(Note::SnapshotReplySettled);
                 }
-                // If the follower has made no progress, wait for the heartbeat to send the chunk again. An immediate
-                // answer to each answer could go on for ever.
+                // If the follower has made no progress, wait for the heartbeat to send the chunk again. An
+                // immediate answer to each answer could go on for ever.
                 if held != offset {
                     Rc::make_mut(progress)[position].1.sending = Sending::Installing { offset: held };
                     self.send_snapshot(position, out);
@@ -181,13 +204,16 @@ impl<C: Command> Raft<C> {
             }
             Received::Stale => return out.note(Note::SnapshotReplyOfOtherTerm),
         }
-        // The reply shows that the follower accepts this leader, so it counts for reads, leases and the quorum check.
+
+        // The reply shows that the follower accepts this leader, so it counts for reads, leases and the
+        // quorum check.
         self.record_round_reply(follower, round, out);
     }
 }
 
-/// The content of an InstallSnapshot request, without the leader's term.
+/// The arguments of InstallSnapshot (Figure 13). [`Message::InstallSnapshot`] describes the fields.
 pub(super) struct InstallSnapshotArgs {
+    pub(super) term: Term,
     pub(super) last_included_index: Index,
     pub(super) last_included_term: Term,
     pub(super) last_included_chain: u64,
@@ -200,52 +226,69 @@ pub(super) struct InstallSnapshotArgs {
 
 /// The follower's side of receiving a snapshot.
 impl<C: Command> Raft<C> {
-    /// Handles an InstallSnapshot request (Figure 13). `term_changed` is true if this server has just adopted the leader's
-    /// term and has not saved it yet.
+    /// Handles an InstallSnapshot request. The numbers are the steps of the "Receiver implementation" in
+    /// Figure 13. `term_changed` is true if this server has just adopted the leader's term and has not saved
+    /// it.
     pub(super) fn handle_install_snapshot(
         &mut self,
         leader: NodeId,
-        term: Term,
-        chunk: InstallSnapshotArgs,
+        chunk: &InstallSnapshotArgs,
         term_changed: bool,
         out: &mut impl Outbox<Self>,
     ) {
-        if term < self.persistent.current_term && self.obeys(Rule::StaleRequestsRefused) {
+        // 1. Refuse a request of an earlier term.
+        if chunk.term < self.persistent.current_term && self.obeys(Rule::StaleRequestsRefused) {
             out.note(Note::SnapshotRefusedStaleTerm);
-            return self.reply_to_snapshot(leader, &chunk, Received::Stale, out);
+            return self.reply_to_snapshot(leader, chunk, Received::Stale, out);
         }
+
         if term_changed {
             self.persist(out);
         }
-        // In a correct run no leader gets here: it takes two leaders in one term, or a leader that did not step down for a later term.
+        // In a correct run no leader gets here: it takes two leaders in one term, or a leader that did not
+        // step down for a later term.
         if let Role::Leader { .. } = self.role {
             return out.note(Note::EntriesFromSecondLeader);
         }
         self.accept_leader(leader, out);
+
         // An index above `MAX_INDEX` could overflow when entries are added after it.
-        if chunk.last_included_index > MAX_INDEX {
+        let index = chunk.last_included_index;
+        if index > MAX_INDEX {
             return out.note(Note::SnapshotBeyondCounting);
         }
-        // The follower knows already that these entries are committed, so the snapshot is old or arrived twice.
-        if chunk.last_included_index <= self.commit_index && self.obeys(Rule::SnapshotMonotone) {
+        // The follower knows already that these entries are committed, so the snapshot is old or arrived
+        // twice.
+        if index <= self.commit_index && self.obeys(Rule::SnapshotMonotone) {
             out.note(Note::SnapshotAlreadyHeld);
-            return self.reply_to_snapshot(leader, &chunk, Received::Installed, out);
+            return self.reply_to_snapshot(leader, chunk, Received::Installed, out);
         }
-        let held = self.write_chunk(leader, &chunk, out);
-        if !(held && chunk.done) {
-            let held = self.incoming_snapshot.as_ref().map_or(0, |incoming| incoming.data.len() as u64);
-            return self.reply_to_snapshot(leader, &chunk, Received::Upto(held), out);
+
+        // 2. to 4. Write the chunk at its offset, and wait for more unless it is the last one.
+        let is_written = self.write_chunk(leader, chunk, out);
+        if !is_written || !chunk.done {
+            let bytes = self.incoming_snapshot.as_ref().map_or(0, |incoming| incoming.progress().bytes);
+            return self.reply_to_snapshot(leader, chunk, Received::Upto(bytes), out);
         }
-        let data =
-            self.incoming_snapshot.take().map_or_else(Bytes::default, |incoming| Bytes::new(&incoming.data));
-        let (index, term, chain) =
-            (chunk.last_included_index, chunk.last_included_term, chunk.last_included_chain);
-        let members = chunk.members.clone();
-        self.install_snapshot(Snapshot { index, term, chain, members, data: data.clone() }, out);
-        self.reply_to_snapshot(leader, &chunk, Received::Installed, out);
-        out.output(Output::Snapshot { index, term, data });
+
+        // 5. to 7. Save the snapshot, and discard the entries that it replaces.
+        let complete = self.incoming_snapshot.take();
+        let data = complete.map_or_else(Bytes::default, |incoming| Bytes::new(&incoming.data));
+        let snapshot = Snapshot {
+            index,
+            term: chunk.last_included_term,
+            chain: chunk.last_included_chain,
+            members: chunk.members.clone(),
+            data: data.clone(),
+        };
+        self.install_snapshot(snapshot, out);
+        self.reply_to_snapshot(leader, chunk, Received::Installed, out);
+
+        // 8. Reset the state machine, which the host has.
+        out.output(Output::Snapshot { index, term: chunk.last_included_term, data });
     }
 
+    /// Sends the result of an InstallSnapshot request to the leader.
     fn reply_to_snapshot(
         &mut self,
         leader: NodeId,
@@ -253,7 +296,7 @@ impl<C: Command> Raft<C> {
         outcome: Received,
         out: &mut impl Outbox<Self>,
     ) {
-        // The leader counts this answer as an acknowledgement, so the write must come before it.
+        // The leader counts this reply as an acknowledgement, so with `batching` the write must begin now.
         if outcome == Received::Installed && self.writes.has_batch {
             self.persist(out);
         }
@@ -269,21 +312,23 @@ impl<C: Command> Raft<C> {
         );
     }
 
-    /// Adds a chunk from the leader `from` to the snapshot that is arriving, or begins a new snapshot (Figure 13). Returns true if the
-    /// chunk was added. If it does not start where the received bytes end, it is dropped, and the reply tells the leader where to continue.
+    /// Adds a chunk from the leader `from` to the snapshot that is arriving, or begins a new snapshot
+    /// (Figure 13). Returns true if the chunk was added. If it does not start where the received bytes end,
+    /// it is dropped, and the reply tells the leader where to continue.
     fn write_chunk(
         &mut self,
         from: NodeId,
         chunk: &InstallSnapshotArgs,
         out: &mut impl Outbox<Self>,
     ) -> bool {
-        let (index, chain) = (chunk.last_included_index, chunk.last_included_chain);
+        let &InstallSnapshotArgs { last_included_index: index, last_included_chain: chain, .. } = chunk;
         // True if the chunks received so far belong to the same snapshot from the same leader.
         let same = |known: &IncomingSnapshot| (known.from, known.index, known.chain) == (from, index, chain);
         let incoming = match &mut self.incoming_snapshot {
             Some(known) if same(known) => known,
             other => other.insert(IncomingSnapshot { from, index, chain, data: Rc::default() }),
         };
+
         if chunk.offset != incoming.data.len() as u64 && self.config.rules.has(Rule::ChunkAtItsOffset) {
             out.note(Note::ChunkOutOfPlace);
             return false;
@@ -292,25 +337,29 @@ impl<C: Command> Raft<C> {
         true
     }
 
-    /// Makes a fully received snapshot this follower's own, and saves it. If the log holds the snapshot's last entry, the entries after it
-    /// stay; otherwise the whole log is discarded (Figure 13). They must stay because the follower may have acknowledged them, and the
-    /// leader may have counted them towards a majority.
+    /// Makes a fully received snapshot this follower's own, and saves it. If the log holds the snapshot's
+    /// last entry, the entries after it stay; otherwise the whole log is discarded (Figure 13). They must
+    /// stay because the follower may have acknowledged them, and the leader may have counted them towards a
+    /// majority.
     fn install_snapshot(&mut self, snapshot: Snapshot, out: &mut impl Outbox<Self>) {
         let members = self.members_after_snapshot(&snapshot);
         let log = &mut self.persistent.log;
-        let held = log.term_at(snapshot.index) == Some(snapshot.term);
-        if held && self.config.rules.has(Rule::KeepTailAfterSnapshot) {
+        let has_last_entry = log.term_at(snapshot.index) == Some(snapshot.term);
+        if has_last_entry && self.config.rules.has(Rule::KeepTailAfterSnapshot) {
             log.compact(snapshot.index);
         } else {
             *log = Log::starting_after(snapshot.index, snapshot.term, snapshot.chain).with_members(members);
         }
         // The cluster's members come from the log, which has just changed.
         self.update_members();
-        (self.commit_index, self.last_applied) = (snapshot.index, snapshot.index);
+
+        self.commit_index = snapshot.index;
+        self.last_applied = snapshot.index;
         self.replace_snapshot(snapshot, out);
     }
 
-    /// Returns the members with which a log begins anew after this snapshot; none for those that the cluster began with.
+    /// Returns the members with which a log begins anew after this snapshot; none for those that the cluster
+    /// began with.
     fn members_after_snapshot(&self, snapshot: &Snapshot) -> Option<Rc<Members>> {
         let log = &self.persistent.log;
         // With this rule off, a change that was never committed outlives the entry that made it.

@@ -1,5 +1,5 @@
-//! The visible state of a Raft server, for the page, the tests and the checkers. The names are those of Figure 2 in the
-//! paper.
+//! The visible state of a Raft server, for the page, the tests and the checkers. The names are those of
+//! Figure 2 in the paper.
 
 use super::log::{Command, Index, Log, Term};
 use super::snapshot::Snapshot;
@@ -9,7 +9,8 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 use serde::Serialize;
 
-/// A server's state. It is cheap to clone and compare, because the log and the tables are shared persistent values.
+/// A server's state. It is cheap to clone and compare, because the log and the tables are shared persistent
+/// values.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct View<C: Command> {
     /// Follower, candidate or leader, with the state that only this role has.
@@ -36,7 +37,8 @@ pub struct View<C: Command> {
     pub transfer: Option<NodeId>,
     /// On a leader: the end of its read lease, on its own clock.
     pub lease: Option<Time>,
-    /// On a guest: the commands that it has delivered, at least those after its last snapshot. What its memory holds may differ.
+    /// On a guest: the commands that it has delivered, at least those after its last snapshot. What its
+    /// memory holds may differ.
     #[serde(skip)]
     pub delivered: Option<Log<C>>,
 }
@@ -74,8 +76,8 @@ pub enum Role {
     },
     /// Replicates its log to the followers.
     Leader {
-        /// The leader's knowledge of each follower, in the order of the configuration. A leader that is alone or writes in
-        /// parallel is listed too, with what is on its disk.
+        /// The leader's knowledge of each follower, in the order of the configuration. A leader that is alone
+        /// or writes in parallel is listed too, with what is on its disk.
         progress: Rc<Vec<(NodeId, Progress)>>,
     },
 }
@@ -110,7 +112,8 @@ pub enum Sending {
     Replicating,
     /// The leader looks for the index up to which the logs agree, with one request at a time.
     Probing,
-    /// The leader sends a snapshot because it no longer has the entries that the follower needs, one chunk at a time.
+    /// The leader sends a snapshot because it no longer has the entries that the follower needs, one chunk at
+    /// a time.
     Installing {
         /// The first byte of the chunk that was sent last, as an offset in the snapshot.
         offset: u64,

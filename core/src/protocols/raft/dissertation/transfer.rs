@@ -1,12 +1,13 @@
-//! LeaderState transfer (dissertation §3.10): a leader hands leadership to a server that the host chooses.
+//! Leadership transfer (dissertation §3.10): a leader hands leadership to a server that the host chooses.
 //!
-//! The leader refuses new commands and sends the chosen server all missing entries. Then it tells that server to start
-//! an election at once. If the server has not taken over within an election timeout, the leader accepts commands
-//! again.
+//! The leader refuses new commands and sends the chosen server all missing entries. Then it tells that server
+//! to start an election at once. If the server has not taken over within an election timeout, the leader
+//! accepts commands again.
 //!
 //! A parameter `position` is the index of a follower in the leader's `progress` list.
 
 use crate::node::{NodeId, Outbox};
+use crate::protocols::raft::election::Cause;
 use crate::protocols::raft::host::{Output, Timer};
 use crate::protocols::raft::log::{Command, Term};
 use crate::protocols::raft::message::Message;
@@ -16,8 +17,8 @@ use crate::protocols::raft::rules::Rule;
 use crate::protocols::raft::view::Role;
 
 impl<C: Command> Raft<C> {
-    /// Begins to hand leadership to the server `to`, at the host's request: sends it the missing entries, and limits the time for this. A
-    /// server that does not lead answers `NotLeader`.
+    /// Begins to hand leadership to the server `to`, at the host's request: sends it the missing entries, and
+    /// limits the time for this. A server that does not lead answers `NotLeader`.
     pub(in crate::protocols::raft) fn transfer_leadership(
         &mut self,
         to: NodeId,
@@ -31,18 +32,22 @@ impl<C: Command> Raft<C> {
         else {
             return out.note(Note::TransferToNobody);
         };
-        self.leader_state.transfer = Some(to);
+
+        self.leader_state.transfer_target = Some(to);
         let (_, longest) = self.config.election_timeout;
         if self.obeys(Rule::HandOverEnds) {
             out.set_timer(Timer::Transfer, (longest, longest));
         }
-        // Sends the missing entries, unless the leader is still looking for the point where the logs agree, or is sending a snapshot.
+
+        // Sends the missing entries, unless the leader is still looking for the point where the logs agree,
+        // or is sending a snapshot.
         self.send_unless_probing(position, out);
         self.send_timeout_now_if_ready(position, out);
     }
 
-    /// Tells the chosen server to start an election once it holds the leader's whole log. Before that it could lose the
-    /// election, because its log must be at least as up to date as those of its voters (§5.4.1).
+    /// Tells the chosen server to start an election once it holds the leader's whole log. Before that it
+    /// could lose the election, because its log must be at least as up to date as those of its voters
+    /// (§5.4.1).
     pub(in crate::protocols::raft) fn send_timeout_now_if_ready(
         &mut self,
         position: usize,
@@ -50,10 +55,11 @@ impl<C: Command> Raft<C> {
     ) {
         let Role::Leader { progress } = &self.role else { return };
         let (follower, known) = progress[position];
-        if self.leader_state.transfer == Some(follower)
+        if self.leader_state.transfer_target == Some(follower)
             && known.match_index == self.persistent.log.last_index()
         {
-            // From now on this leader trusts no read lease, even if the transfer times out: the message may still arrive.
+            // From now on this leader trusts no read lease, even if the transfer times out: the message may
+            // still arrive.
             self.leader_state.sent_timeout_now = true;
             out.send(follower, Message::TimeoutNow { term: self.persistent.current_term });
         }
@@ -61,14 +67,15 @@ impl<C: Command> Raft<C> {
 
     /// Ends a transfer that took too long, so that this leader accepts commands again.
     pub(in crate::protocols::raft) fn handle_transfer_timeout(&mut self, out: &mut impl Outbox<Self>) {
-        match self.leader_state.transfer.take() {
+        match self.leader_state.transfer_target.take() {
             Some(_) => out.note(Note::TransferAbandoned),
             None => out.note(Note::TimerOutOfPlace),
         }
     }
 
-    /// Handles the leader's TimeoutNow message: starts an election at once, without waiting for the election timer.
-    /// `term_changed` is true if this server has just adopted the message's term and has not saved it yet.
+    /// Handles the leader's TimeoutNow message: starts an election at once, without waiting for the election
+    /// timer. `term_changed` is true if this server has just adopted the message's term and has not saved it
+    /// yet.
     pub(in crate::protocols::raft) fn handle_timeout_now(
         &mut self,
         term: Term,
@@ -78,15 +85,17 @@ impl<C: Command> Raft<C> {
         if term_changed {
             self.persist(out);
         }
-        let next = self.persistent.current_term.0.checked_add(1);
-        match (&self.role, next) {
-            _ if term < self.persistent.current_term => out.note(Note::TimeoutNowOutlived),
-            (Role::Leader { .. }, _) => out.note(Note::TimeoutNowOutlived),
-            // This server is no member of the cluster, and knows that for certain.
-            _ if self.is_non_member() => out.note(Note::StandsNotOutside),
-            // `true` marks the vote requests as a transfer, so that voters answer although they have just heard the leader.
-            (_, Some(next)) => self.become_candidate(Term(next), true, out),
-            (_, None) => out.note(Note::NoTermLeft),
+
+        if term < self.persistent.current_term || matches!(self.role, Role::Leader { .. }) {
+            return out.note(Note::TimeoutNowOutlived);
         }
+        if self.is_non_member() {
+            return out.note(Note::StandsNotOutside);
+        }
+        let Some(next_term) = self.next_term() else {
+            return out.note(Note::NoTermLeft);
+        };
+
+        self.become_candidate(next_term, Cause::Transfer, out);
     }
 }

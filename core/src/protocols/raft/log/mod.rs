@@ -1,10 +1,11 @@
-//! The replicated log as a persistent data structure. However long the log is, it takes constant time to clone it, to
-//! compare it, and to save it to a simulated disk.
+//! The replicated log as a persistent data structure. However long the log is, it takes constant time to
+//! clone it, to compare it, and to save it to a simulated disk.
 //!
-//! Each entry is linked to the one before it and carries a hash of all entries up to itself. So two logs with equal
-//! hashes at one index agree up to there, and one comparison checks the Log Matching Property (§5.3). A server that
-//! appends entries from the leader shares the leader's links. Each link also points to an ancestor further back (Myers,
-//! "An applicative random-access stack", 1983), so any entry is found in a logarithmic number of steps.
+//! Each entry is linked to the one before it and carries a hash of all entries up to itself. So two logs with
+//! equal hashes at one index agree up to there, and one comparison checks the Log Matching Property (§5.3). A
+//! server that appends entries from the leader shares the leader's links. Each link also points to an
+//! ancestor further back (Myers, "An applicative random-access stack", 1983), so any entry is found in a
+//! logarithmic number of steps.
 
 use super::members::Members;
 use crate::base::fingerprint::Fingerprint;
@@ -38,7 +39,7 @@ pub trait Command: Clone + Debug + Eq + Serialize + DeserializeOwned + 'static {
     /// Returns the encoded size of the command in bytes. [`Log::bytes`] adds it up.
     fn size(&self) -> u64;
 
-    /// Returns the command as a text, which a [`guest`](super::guest) gets instead of it.
+    /// Returns the command as a text, which a [guest](crate::addons::go) gets instead of it.
     fn text(&self) -> String {
         serde_json::to_string(self).unwrap_or_default()
     }
@@ -64,16 +65,16 @@ impl Command for String {
     }
 }
 
-/// A log entry: what it is about, and the term in which the leader received it.
+/// A log entry: its content, and the term in which the leader received it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry<C> {
     /// The term of the leader that appended it.
     pub term: Term,
-    /// What it is about.
+    /// The entry's content.
     pub content: Content<C>,
 }
 
-/// What an entry is about.
+/// The content of a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(splitbrain_unstable, non_exhaustive)]
@@ -82,13 +83,19 @@ pub enum Content<C> {
     Command(C),
     /// From this entry on the cluster has these members (§6).
     Members(Rc<Members>),
-    /// Nothing. A new leader appends this to have an entry of its own term to commit (§8).
+    /// An empty entry. A new leader appends it to have an entry of its own term to commit (§8).
     #[cfg(splitbrain_unstable)]
     NoOp,
 }
 
+/// The data that an entry carries, if it carries any.
+pub(super) enum Payload<'a, C> {
+    Command(&'a C),
+    Members(&'a Rc<Members>),
+}
+
 impl<C> Entry<C> {
-    /// An entry with a command.
+    /// Creates an entry with a command.
     pub const fn of(term: Term, command: C) -> Entry<C> {
         Entry { term, content: Content::Command(command) }
     }
@@ -113,21 +120,23 @@ pub struct Link<C> {
     bytes: u64,
     /// The members since this entry or one before it; none if the cluster still has its first ones.
     members: Option<Rc<Members>>,
-    // The order of these two fields matters. Rust drops `before` first, while `jump` still keeps the ancestor further
-    // back alive, so the recursion stops there. Dropping a long chain thus recurses as deep as there are jumps, and not
-    // as there are links.
+    // The order of these two fields matters. Rust drops `before` first, while `jump` still keeps the ancestor
+    // further back alive, so the recursion stops there. Dropping a long chain thus recurses as deep as there
+    // are jumps, and not as there are links.
     before: Option<Rc<Link<C>>>,
     jump: Option<Rc<Link<C>>>,
 }
 
-/// A log: a pointer to its last link, and the facts that it keeps about the entries that a snapshot has replaced (§7).
+/// A log: a pointer to its last link, and the facts that it keeps about the entries that a snapshot has
+/// replaced (§7).
 ///
-/// The *base* is the last replaced entry. Of the entries up to it, the log knows only the base's index, term and chain
-/// hash. The chain continues from that hash, so it covers the whole history, however much has been dropped.
+/// The *base* is the last replaced entry. Of the entries up to it, the log knows only the base's index, term
+/// and chain hash. The chain continues from that hash, so it covers the whole history, however much has been
+/// dropped.
 pub struct Log<C> {
     base: Base,
-    /// The index before the first link that is still in memory. It may be less than the base's index: the links of
-    /// replaced entries are freed only once they are at least as many as the remaining ones.
+    /// The index before the first link that is still in memory. It may be less than the base's index: the
+    /// links of replaced entries are freed only once they are at least as many as the remaining ones.
     root: Index,
     /// The last link; none if there is no entry after the base.
     last: Option<Rc<Link<C>>>,
@@ -150,11 +159,10 @@ pub fn chain_hash<C: Command>(before: u64, entry: &Entry<C>) -> u64 {
     let mut hash = Fingerprint::default();
     hash.word(before);
     hash.word(entry.term.0);
-    match &entry.content {
-        Content::Command(command) => hash.absorb(command),
-        Content::Members(members) => hash.absorb(members),
-        #[cfg(splitbrain_unstable)]
-        Content::NoOp => {}
+    match entry.content.payload() {
+        Some(Payload::Command(command)) => hash.absorb(command),
+        Some(Payload::Members(members)) => hash.absorb(members),
+        None => {}
     }
     hash.value()
 }
@@ -165,8 +173,8 @@ impl<C> Log<C> {
         Log::starting_after(0, Term(0), 0)
     }
 
-    /// Returns an empty log that continues after a snapshot. `index` and `term` are those of the snapshot's last entry,
-    /// and `chain` is the hash of all entries up to it.
+    /// Returns an empty log that continues after a snapshot. `index` and `term` are those of the snapshot's
+    /// last entry, and `chain` is the hash of all entries up to it.
     pub const fn starting_after(index: Index, term: Term, chain: u64) -> Log<C> {
         Log { base: Base { index, term, chain, bytes: 0, members: None }, root: index, last: None }
     }
@@ -178,13 +186,14 @@ impl<C> Log<C> {
         self
     }
 
-    /// Returns the cluster's members according to the latest membership entry; none if they have never changed.
+    /// Returns the cluster's members according to the latest membership entry; none if they have never
+    /// changed.
     pub fn members(&self) -> Option<&Rc<Members>> {
         self.last.as_ref().map_or(&self.base.members, |last| &last.members).as_ref()
     }
 
-    /// Returns the cluster's members as of the entry at `index`; those of the base if the log has no entry there. Returns none if the
-    /// cluster still had its first members.
+    /// Returns the cluster's members as of the entry at `index`; those of the base if the log has no entry
+    /// there. Returns none if the cluster still had its first members.
     pub fn members_at(&self, index: Index) -> Option<&Rc<Members>> {
         self.link(index).map_or(&self.base.members, |link| &link.members).as_ref()
     }
@@ -204,12 +213,14 @@ impl<C> Log<C> {
         self.base.chain
     }
 
-    /// Returns the index of the last entry, even if a snapshot has replaced it; 0 if there never was an entry.
+    /// Returns the index of the last entry, even if a snapshot has replaced it; 0 if there never was an
+    /// entry.
     pub fn last_index(&self) -> Index {
         self.last.as_ref().map_or(self.base.index, |last| last.index)
     }
 
-    /// Returns the term of the last entry, even if a snapshot has replaced it; term 0 if there never was an entry.
+    /// Returns the term of the last entry, even if a snapshot has replaced it; term 0 if there never was an
+    /// entry.
     pub fn last_term(&self) -> Term {
         self.last.as_ref().map_or(self.base.term, |last| last.entry.term)
     }
@@ -224,8 +235,8 @@ impl<C> Log<C> {
         self.last.as_ref().map_or(0, |last| last.bytes - self.base.bytes)
     }
 
-    /// Returns the encoded size of the entries after the base and up to `index`, in bytes. A snapshot at `index` would
-    /// save this much.
+    /// Returns the encoded size of the entries after the base and up to `index`, in bytes. A snapshot at
+    /// `index` would save this much.
     pub fn bytes_upto(&self, index: Index) -> u64 {
         self.link(index).map_or(0, |link| link.bytes - self.base.bytes)
     }
@@ -245,8 +256,8 @@ impl<C> Log<C> {
         self.link(index).map(|link| &link.entry)
     }
 
-    /// Returns the term of the entry at an index, including the base; none before the base or beyond the end. Index 0 of a log without a
-    /// snapshot has term 0.
+    /// Returns the term of the entry at an index, including the base; none before the base or beyond the end.
+    /// Index 0 of a log without a snapshot has term 0.
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index == self.base.index {
             Some(self.base.term)
@@ -255,19 +266,20 @@ impl<C> Log<C> {
         }
     }
 
-    /// Returns the hash of all entries up to an index, which may be the base; none before the base or beyond the end. Index 0 of a log
-    /// without a snapshot has the hash 0.
+    /// Returns the hash of all entries up to an index, which may be the base; none before the base or beyond
+    /// the end. Index 0 of a log without a snapshot has the hash 0.
     pub fn chain_at(&self, index: Index) -> Option<u64> {
         if index == self.base.index { Some(self.base.chain) } else { self.link(index).map(|link| link.chain) }
     }
 
-    /// Returns the last index up to `upto` whose entry has an earlier term than `term`; the base's index if there is
-    /// none. Terms never decrease along a log, so this takes a logarithmic number of steps.
+    /// Returns the last index up to `upto` whose entry has an earlier term than `term`; the base's index if
+    /// there is none. Terms never decrease along a log, so this takes a logarithmic number of steps.
     pub fn last_before_term(&self, term: Term, upto: Index) -> Index {
         self.last_with(upto, |entry| entry < term)
     }
 
-    /// Returns the last index up to `upto` whose entry has the term `term`; none if there is none. The base counts, earlier entries do not.
+    /// Returns the last index up to `upto` whose entry has the term `term`; none if there is none. The base
+    /// counts, earlier entries do not.
     pub fn last_of_term(&self, term: Term, upto: Index) -> Option<Index> {
         let index = self.last_with(upto, |entry| entry <= term);
         (self.term_at(index) == Some(term)).then_some(index)
@@ -309,16 +321,18 @@ impl<C> Log<C> {
         self.chain_at(other.last_index()) == Some(other.chain())
     }
 
-    /// Returns the last index up to which this log and `other` have the same entries. If two logs have the same entry at an index, all
-    /// entries before it are the same too (the Log Matching property). Entries that a snapshot has replaced are committed, so they count
-    /// as the same.
+    /// Returns the last index up to which this log and `other` have the same entries. If two logs have the
+    /// same entry at an index, all entries before it are the same too (the Log Matching property). Entries
+    /// that a snapshot has replaced are committed, so they count as the same.
     pub fn last_common_index(&self, other: &Log<C>) -> Index {
-        let (shorter, base) =
-            (self.last_index().min(other.last_index()), self.base_index().max(other.base_index()));
-        // Nearly always one log continues the other. The search below would visit old entries, which have left the processor's cache.
+        let shorter = self.last_index().min(other.last_index());
+        let base = self.base_index().max(other.base_index());
+        // Nearly always one log continues the other. The search below would visit old entries, which have
+        // left the processor's cache.
         if shorter <= base || self.chain_at(shorter) == other.chain_at(shorter) {
             return shorter;
         }
+
         let (mut same, mut differ) = (base, shorter);
         while differ - same > 1 {
             let middle = same + (differ - same) / 2;
@@ -327,8 +341,8 @@ impl<C> Log<C> {
         same
     }
 
-    /// Returns the last index up to `upto` whose term satisfies `early_enough`; the base's index if there is none. If `early_enough`
-    /// accepts a term, it must accept all earlier ones.
+    /// Returns the last index up to `upto` whose term satisfies `early_enough`; the base's index if there is
+    /// none. If `early_enough` accepts a term, it must accept all earlier ones.
     fn last_with(&self, upto: Index, early_enough: impl Fn(Term) -> bool) -> Index {
         let mut link = self.find(upto.min(self.last_index()));
         while let Some(this) = link.filter(|this| !early_enough(this.entry.term)) {
@@ -338,7 +352,8 @@ impl<C> Log<C> {
         link.map_or(0, |link| link.index).max(self.base.index)
     }
 
-    /// Finds the link at `index` in logarithmic time, along the jump pointers; none at or before the base, or beyond the end.
+    /// Finds the link at `index` in logarithmic time, along the jump pointers; none at or before the base, or
+    /// beyond the end.
     fn find(&self, index: Index) -> Option<&Rc<Link<C>>> {
         let mut link = self.last.as_ref()?;
         if index <= self.base.index || index > link.index {
@@ -346,7 +361,8 @@ impl<C> Log<C> {
         }
         while link.index > index {
             link = match &link.jump {
-                // A jump goes 1, 3, 7 or more entries back, so a nearer entry is found without reading an old link from slow memory.
+                // A jump goes 1, 3, 7 or more entries back, so a nearer entry is found without reading an old
+                // link from slow memory.
                 Some(jump) if link.index - index >= 3 && jump.index >= index => jump,
                 _ => link.before.as_ref()?,
             };
@@ -362,17 +378,17 @@ impl<C: Command> Log<C> {
         self.push_with_chain(entry, chain)
     }
 
-    /// Appends an entry and returns its index. `chain` is the hash of all entries up to and including the new one.
+    /// Appends an entry and returns its index. `chain` is the hash of all entries up to and including the new
+    /// one.
     fn push_with_chain(&mut self, entry: Entry<C>, chain: u64) -> Index {
         let index = self.last_index() + 1;
         let before = self.last.take();
         let bytes = before.as_ref().map_or(self.base.bytes, |link| link.bytes);
         let unchanged = || before.as_ref().map_or(&self.base.members, |link| &link.members).clone();
-        let (size, members) = match &entry.content {
-            Content::Command(command) => (command.size(), unchanged()),
-            Content::Members(members) => (members.size(), Some(members.clone())),
-            #[cfg(splitbrain_unstable)]
-            Content::NoOp => (0, unchanged()),
+        let (size, members) = match entry.content.payload() {
+            Some(Payload::Command(command)) => (command.size(), unchanged()),
+            Some(Payload::Members(members)) => (members.size(), Some(members.clone())),
+            None => (0, unchanged()),
         };
         let bytes = bytes.saturating_add(TERM_BYTES).saturating_add(size);
         let jump = before.as_ref().and_then(|before| jump_target(before, self.root));
@@ -380,12 +396,13 @@ impl<C: Command> Log<C> {
         index
     }
 
-    /// Appends the entries of `tail` that come after this log's last index. If both logs agree so far, this log shares
-    /// the links of `tail`.
+    /// Appends the entries of `tail` that come after this log's last index. If both logs agree so far, this
+    /// log shares the links of `tail`.
     pub fn extend(&mut self, tail: &Log<C>) {
         let last = self.last_index();
-        // Logs with different roots cannot share links: the links of `tail` could keep entries in memory that this log
-        // has dropped, or lack entries that this log still has. A link also has the members so far, which this log may have lost.
+        // Logs with different roots cannot share links: the links of `tail` could keep entries in memory that
+        // this log has dropped, or lack entries that this log still has. A link also has the members so far,
+        // which this log may have lost.
         let agree = tail.root == self.root && tail.chain_at(last) == Some(self.chain());
         if agree
             && tail.last.is_some()
@@ -399,17 +416,20 @@ impl<C: Command> Log<C> {
         }
     }
 
-    /// Drops the entries up to `upto`, which a snapshot has replaced. Does nothing if `upto` is not an index after the
-    /// base and within the log.
+    /// Drops the entries up to `upto`, which a snapshot has replaced. Does nothing if `upto` is not an index
+    /// after the base and within the log.
     ///
-    /// Other copies of the log keep their entries. This log frees the links of dropped entries only once they are at
-    /// least as many as the remaining ones, because it must then build the remaining links again. So the cost is in
-    /// proportion to the number of dropped entries, and the memory for dropped entries stays bounded.
+    /// Other copies of the log keep their entries. This log frees the links of dropped entries only once they
+    /// are at least as many as the remaining ones, because it must then build the remaining links again. So
+    /// the cost is in proportion to the number of dropped entries, and the memory for dropped entries stays
+    /// bounded.
     pub fn compact(&mut self, upto: Index) {
         let Some(link) = self.find(upto) else { return };
-        let (term, members) = (link.entry.term, link.members.clone());
+        let term = link.entry.term;
+        let members = link.members.clone();
         self.base =
             Base { index: upto, term, chain: link.chain, bytes: link.bytes, members: members.clone() };
+
         // Fewer links are dropped than remain, so they stay in memory for now.
         if upto - self.root < self.last_index() - upto {
             return;
@@ -422,8 +442,9 @@ impl<C: Command> Log<C> {
     }
 }
 
-/// Returns the target of the `jump` pointer for a new link after `before`. If the last two jumps are equally long, the new one covers both.
-/// Otherwise it goes only to `before` itself. None stands for `root`, the index before the first link.
+/// Returns the target of the `jump` pointer for a new link after `before`. If the last two jumps are equally
+/// long, the new one covers both. Otherwise it goes only to `before` itself. None stands for `root`, the
+/// index before the first link.
 fn jump_target<C>(before: &Rc<Link<C>>, root: Index) -> Option<Rc<Link<C>>> {
     let over = before.jump.as_ref();
     let over_twice = over.and_then(|over| over.jump.as_ref());
@@ -470,7 +491,8 @@ impl<C: Debug> Debug for Log<C> {
     }
 }
 
-/// A fingerprint uses only the log's first and last index and its hash. A human-readable format gets the base and all entries.
+/// A fingerprint uses only the log's first and last index and its hash. A human-readable format gets the base
+/// and all entries.
 impl<C: Serialize> Serialize for Log<C> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if serializer.is_human_readable() {
@@ -483,7 +505,8 @@ impl<C: Serialize> Serialize for Log<C> {
     }
 }
 
-/// Reads the human-readable form of a log, which may be untrusted. Fails if its terms decrease, or if its base index exceeds `MAX_INDEX`.
+/// Reads the human-readable form of a log, which may be untrusted. Fails if its terms decrease, or if its
+/// base index exceeds `MAX_INDEX`.
 impl<'de, C: Command> Deserialize<'de> for Log<C> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         type Parts<C> = (Index, Term, u64, Option<Rc<Members>>, Vec<Entry<C>>);
@@ -493,7 +516,9 @@ impl<'de, C: Command> Deserialize<'de> for Log<C> {
             return Err(D::Error::custom("no log begins or goes on like this"));
         }
         let mut log = Log::starting_after(index, term, chain).with_members(members);
-        entries.into_iter().for_each(|entry| _ = log.push(entry));
+        for entry in entries {
+            log.push(entry);
+        }
         Ok(log)
     }
 }

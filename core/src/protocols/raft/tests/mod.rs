@@ -9,8 +9,6 @@ mod elections;
 mod replication;
 mod commitment;
 mod persistence;
-#[cfg(splitbrain_unstable)]
-mod writes;
 mod membership_changes;
 mod snapshots;
 mod pre_votes;
@@ -19,6 +17,8 @@ mod transfers;
 mod notes;
 mod switches;
 mod storm;
+#[cfg(splitbrain_unstable)]
+mod unstable;
 
 use super::*;
 use crate::base::time::{Span, Time};

@@ -1,7 +1,8 @@
-//! Checks of servers that run a user's program: what must hold of any Raft, checked only by what shows outside.
+//! Checks of servers that run a user's program: what must hold of any Raft, checked only by what shows
+//! outside.
 //!
-//! Such a server says whether it leads, and in which term. It sends messages, whose votes and terms can be read. And it delivers
-//! commands. How it gets there is its own affair: nothing is asked of its log, its timers or its indexes.
+//! Such a server says whether it leads, and in which term. It sends messages, whose votes and terms can be
+//! read. And it delivers commands. Its log, its timers and its indexes are not checked.
 
 use crate::base::tree::Tree;
 use crate::check::{Property, Server, Verdicts};
@@ -14,8 +15,8 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The properties that are checked when the servers run a user's program: those of this module and those of the service. The others
-/// are about what happens inside a server of ours.
+/// The properties that are checked when the servers run a user's program: those of this module and those of
+/// the service. The others are about what happens inside a server of ours.
 pub const CHECKED: [Property; 11] = [
     Property::ElectionSafety,
     Property::RoleChanges,
@@ -30,7 +31,8 @@ pub const CHECKED: [Property; 11] = [
     Property::FreshReads,
 ];
 
-/// The properties that are checked step by step when the program is a whole key/value service. What its Raft delivers is then not visible.
+/// The properties that are checked step by step when the program is a whole key/value service. What its Raft
+/// delivers is then not visible.
 pub const CHECKED_IN_A_SERVICE: [Property; 5] = [
     Property::ElectionSafety,
     Property::RoleChanges,
@@ -39,43 +41,46 @@ pub const CHECKED_IN_A_SERVICE: [Property; 5] = [
     Property::KeepsRunning,
 ];
 
-/// The checker of one group of such servers. Start it at the beginning of a run. It is cheap to clone at any time.
+/// The checker of one group of such servers. Start it at the beginning of a run. It is cheap to clone at any
+/// time.
 #[derive(Clone, Debug)]
 pub struct Checker<C> {
     /// The leaders of all terms that had one.
     leaders: Rc<Vec<(Term, NodeId)>>,
     votes: Tree<(Term, NodeId), NodeId>,
     /// The highest term in each server's messages, by the server's number.
-    spoken: Vec<Term>,
-    /// What was delivered first at each index.
+    highest_sent_terms: Vec<Term>,
+    /// The command that was delivered first at each index.
     delivered: Log<C>,
-    /// The server that did so, from index 1 on.
-    first: Rc<Vec<NodeId>>,
+    /// The server that delivered each of these commands first, from index 1 on.
+    first_deliverers: Rc<Vec<NodeId>>,
     /// The number of servers.
     voters: u16,
-    /// Whether any vote was seen. A program may have names for its messages that say nothing to us.
+    /// True if any vote was recognised. A program may give its messages names that the engine does not know.
     knows_votes: bool,
-    /// A command in words.
+    /// Formats a command for the message of a violation.
     describe: fn(&C) -> String,
 }
 
 impl<C: Command> Checker<C> {
-    /// Creates a checker for a cluster of `voters` servers. `describe` formats a command for the message of a violation.
+    /// Creates a checker for a cluster of `voters` servers. `describe` formats a command for the message of a
+    /// violation.
     pub fn new(voters: u16, describe: fn(&C) -> String) -> Checker<C> {
         Checker {
             leaders: Rc::default(),
             votes: Tree::new(),
-            spoken: Vec::new(),
+            highest_sent_terms: Vec::new(),
             delivered: Log::new(),
-            first: Rc::default(),
+            first_deliverers: Rc::default(),
             voters,
             knows_votes: false,
             describe,
         }
     }
 
-    /// Checks a change of a server's state: its term does not fall, a term has one leader, and commands are delivered in order and agree
-    /// with those of other servers. Records new leaders and commands. `before` and `after` are none while the server is down.
+    /// Checks a change of a server's state: its term does not fall, a term has one leader, and commands are
+    /// delivered in order and agree with those of other servers. Records new leaders and commands. `before`
+    /// and `after` are none while the server is down.
     pub fn observe(
         &mut self,
         server: NodeId,
@@ -85,12 +90,13 @@ impl<C: Command> Checker<C> {
     ) {
         let Some(after) = after else { return };
         let term = after.current_term;
-        // The term that the server must not fall below. A server that has not started yet shows term 0, which is not checked.
-        // Once it has started, it must be at least in the highest term of its earlier messages.
+        // The term that the server must not fall below. A server that has not started yet shows term 0, which
+        // is not checked. Once it has started, it must be at least in the highest term of its earlier
+        // messages.
         let was = match before {
             Some(before) if before.current_term > Term(0) => before.current_term,
             _ if term == Term(0) => Term(0),
-            _ => self.spoken.get(server.index()).copied().unwrap_or_default(),
+            _ => self.highest_sent_terms.get(server.index()).copied().unwrap_or_default(),
         };
         if term < was {
             verdicts.broken(Property::OnlyForward, &[server], || {
@@ -110,7 +116,7 @@ impl<C: Command> Checker<C> {
                 }
                 Some(_) => {}
                 None => {
-                    self.won(server, term, verdicts);
+                    self.check_majority(server, term, verdicts);
                     Rc::make_mut(&mut self.leaders).push((term, server));
                 }
             }
@@ -128,8 +134,8 @@ impl<C: Command> Checker<C> {
                 format!("{name} gave its service a snapshot up to index {index} after it had delivered index {known}.")
             });
         }
-        // `last_applied` is the index that the program delivered last. A command out of order is not added to `delivered`, so the two
-        // then differ.
+        // `last_applied` is the index that the program delivered last. A command out of order is not added to
+        // `delivered`, so the two then differ.
         if after.last_applied != last {
             verdicts.broken(Property::InOrder, &[server], || {
                 let (name, index) = (Server(server), after.last_applied);
@@ -137,20 +143,21 @@ impl<C: Command> Checker<C> {
                 format!("{name} delivered index {index} after index {last}: each must come once and in order.{hint}")
             });
         }
-        // Check the commands that are new in this step: those after `known`, up to `last`. After a restart, and after a snapshot,
-        // everything that the server delivers counts anew.
+        // Check the commands that are new in this step: those after `known`, up to `last`. After a restart,
+        // and after a snapshot, everything that the server delivers counts anew.
         let entries =
             after.delivered.iter().flat_map(|log| log.range(if known < last { known } else { last }, last));
         for link in entries {
             if let Some(command) = link.entry.command() {
-                self.delivers(server, link.index, command, verdicts);
+                self.check_delivery(server, link.index, command, verdicts);
             }
         }
     }
 
-    /// Checks that a majority has voted for `server`, the new leader of `term` (§5.2 of the Raft paper). A vote counts once its message is
-    /// sent. Reports nothing until some vote has been recognised, because a program may use unknown names for its messages.
-    fn won(&self, server: NodeId, term: Term, verdicts: &mut Verdicts) {
+    /// Checks that a majority has voted for `server`, the new leader of `term` (§5.2 of the Raft paper). A
+    /// vote counts once its message is sent. Reports nothing until some vote has been recognised, because a
+    /// program may use unknown names for its messages.
+    fn check_majority(&self, server: NodeId, term: Term, verdicts: &mut Verdicts) {
         // True if `voter` has voted for the new leader, or is that leader.
         let of = |&voter: &NodeId| voter == server || self.votes.get(&(term, voter)) == Some(&server);
         let votes = (0..self.voters).map(NodeId).filter(of).count();
@@ -164,13 +171,14 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Checks that no server has delivered another command at this index, and records the command if it is the first.
-    fn delivers(&mut self, server: NodeId, index: Index, command: &C, verdicts: &mut Verdicts) {
+    /// Checks that no server has delivered another command at this index, and records the command if it is
+    /// the first.
+    fn check_delivery(&mut self, server: NodeId, index: Index, command: &C, verdicts: &mut Verdicts) {
         match self.delivered.entry(index).and_then(Entry::command) {
             Some(known) if known == command => {}
             Some(known) => {
                 let position = usize::try_from(index - 1).unwrap_or(usize::MAX);
-                let other = self.first.get(position).copied().unwrap_or(server);
+                let other = self.first_deliverers.get(position).copied().unwrap_or(server);
                 verdicts.broken(Property::StateMachineSafety, &[server, other], || {
                     let (here, there) = ((self.describe)(command), (self.describe)(known));
                     format!(
@@ -183,7 +191,7 @@ impl<C: Command> Checker<C> {
             None if index == self.delivered.last_index() + 1 => {
                 // The term of a delivered command is not known, and is not compared.
                 self.delivered.push(Entry::of(Term(0), command.clone()));
-                Rc::make_mut(&mut self.first).push(server);
+                Rc::make_mut(&mut self.first_deliverers).push(server);
             }
             // The server skipped an index. That has already been reported.
             None => {}
@@ -195,13 +203,14 @@ impl<C: Command> Checker<C> {
         &self.delivered
     }
 
-    /// Records the term and any vote in a message that leaves the server `from`, and checks that the server votes only once in a term.
-    /// `call` is what could be read from the message. A vote counts for `asked_in`, the term of the request that it answers.
+    /// Records the term and any vote in a message that leaves the server `from`, and checks that the server
+    /// votes only once in a term. `call` is what could be read from the message. A vote counts for
+    /// `asked_in`, the term of the request that it answers.
     pub fn departed(&mut self, from: NodeId, to: NodeId, call: &Call, verdicts: &mut Verdicts) {
-        if self.spoken.len() <= from.index() {
-            self.spoken.resize(from.index() + 1, Term(0));
+        if self.highest_sent_terms.len() <= from.index() {
+            self.highest_sent_terms.resize(from.index() + 1, Term(0));
         }
-        self.spoken[from.index()] = self.spoken[from.index()].max(call.term);
+        self.highest_sent_terms[from.index()] = self.highest_sent_terms[from.index()].max(call.term);
         let (term, candidate) = match call.sort {
             // A candidate votes for itself (§5.2).
             Sort::VoteRequest => (call.term, from),

@@ -109,14 +109,14 @@ impl Program {
         let mut cache = self.cache.borrow_mut();
         if self.rewinds {
             cache.add_answer(event.chain, &answer);
-            let before = process.past.last().map_or(Time::ZERO, |last| last.at);
-            let is_alive = !answer.iter().any(Record::is_the_end);
+            let before = process.events.last().map_or(Time::ZERO, |last| last.at);
+            let is_alive = !answer.iter().any(Record::ends_process);
             let is_copy_due = before.0 / SAVE_EVERY.0 != event.at.0 / SAVE_EVERY.0;
             if is_alive && is_copy_due {
                 cache.add_copy(event.chain, instance.save());
             }
         }
-        if !answer.iter().any(Record::is_the_end) {
+        if !answer.iter().any(Record::ends_process) {
             cache.add_running(event.chain, instance);
         }
         answer
@@ -137,7 +137,7 @@ impl Program {
         if let Some(instance) = found {
             return instance;
         }
-        let chains = (0..process.past.len()).rev().map(|index| (index + 1, process.past[index].chain));
+        let chains = (0..process.events.len()).rev().map(|index| (index + 1, process.events[index].chain));
         let latest_copy = chains
             .into_iter()
             .find_map(|(events_done, chain)| Some((events_done, self.cache.borrow().find_copy(chain)?)));
@@ -145,7 +145,7 @@ impl Program {
             Some((events_done, saved)) => (events_done, saved.restore()),
             None => (0, self.machine.boot(process.seed)),
         };
-        for event in process.past.iter().skip(events_done) {
+        for event in process.events.iter().skip(events_done) {
             instance.feed(event.at, event.bytes.as_slice());
         }
         instance

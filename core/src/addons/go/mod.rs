@@ -1,25 +1,30 @@
-//! A guest: a Raft server whose code is not ours. A user's program, compiled to WebAssembly, takes the place of [`Raft`] in a
-//! server of the cluster, with the same messages to its host: commands in, committed commands out.
+//! Runs a user's Go program as a *guest*: a Raft server whose code is not ours. The program, compiled to
+//! WebAssembly, takes the place of [`Raft`] in a server of the cluster, with the same messages to its host:
+//! commands in, committed commands out.
 //!
-//! The application that embeds the engine runs the program ([`machines`]); a world holds only its `process`. The program exchanges
-//! `record`s with the engine, through a Go file of ours that is compiled into it. Its calls of other servers are [`Call`]s on the
-//! simulated network, so they can be delayed, lost, held and read. A message leaves only when all that the guest saved before is on
-//! the simulated disk.
+//! The application that embeds the engine runs the program ([`machines`]); a world holds only its `process`.
+//! The program exchanges `record`s with the engine, through a Go file of ours that is compiled into it. Its
+//! calls of other servers are [`Call`]s on the simulated network, so they can be delayed, lost, held and
+//! read. A message leaves only when all that the guest saved before is on the simulated disk.
 //!
-//! Some of a guest's state is known exactly: its term, whether it leads, and what it sends, saves and delivers. Its messages show
-//! whether it is a candidate, and which servers vote for it. Its log, its vote and its indexes are read from its memory by the names
-//! of its fields, and are missing in the [`View`] if those names are not recognised.
+//! Some of a guest's state is known exactly: its term, whether it leads, and what it sends, saves and
+//! delivers. Its messages show whether it is a candidate, and which servers vote for it. Its log, its vote
+//! and its indexes are read from its memory by the names of its fields, and are missing in the [`View`] if
+//! those names are not recognised.
+//!
+//! [`check`] checks such servers from outside, and [`goroutines`] reads their stack traces. The key/value
+//! service calls a guest only through the traits of [`kv::guest`](crate::protocols::kv::guest).
 //!
 //! [`Raft`]: crate::protocols::raft::Raft
 
+mod wasm_guest;
+mod process;
+pub mod machines;
+mod record;
 mod call;
 mod gob;
-pub mod machines;
-mod process;
-mod record;
 mod view;
 mod service;
-mod wasm_guest;
 pub mod check;
 pub mod goroutines;
 
@@ -65,10 +70,11 @@ pub struct WasmGuest<C: Command> {
     started: Vec<(Index, Term)>,
     started_at: Option<i64>,
     options: GuestOptions,
-    /// The last two texts that it printed, each with the hash of the process after it. A step has at most two events.
+    /// The last two texts that it printed, each with the hash of the process after it. A step has at most two
+    /// events.
     printed: Vec<(u64, Rc<str>)>,
     /// What the user's `Clerk` has returned, until the client takes it.
-    returned: Option<service::Returned>,
+    returned: Option<service::ClerkResult>,
 }
 
 /// The bytes that a guest has given to the `Persister` of MIT's labs.
@@ -80,7 +86,8 @@ struct Saved {
 }
 
 impl Saved {
-    /// Encodes both parts as one file, because a guest saves them atomically: the length of the state, the state, the snapshot.
+    /// Encodes both parts as one file, because a guest saves them atomically: the length of the state, the
+    /// state, the snapshot.
     fn to_file(&self) -> Bytes {
         let length = self.state.len().to_le_bytes();
         Bytes::new(&[&length, self.state.as_slice(), self.snapshot.as_slice()].concat())
@@ -99,7 +106,8 @@ impl Saved {
     }
 }
 
-/// Puts a snapshot's index before its data, so that the index is known wherever the guest hands the bytes back.
+/// Puts a snapshot's index before its data, so that the index is known wherever the guest hands the bytes
+/// back.
 fn encode_snapshot(index: Index, data: &Bytes) -> Vec<u8> {
     [&index.to_le_bytes(), data.as_slice()].concat()
 }
@@ -112,15 +120,16 @@ fn decode_snapshot(bytes: &Bytes) -> Option<Snapshot> {
 }
 
 impl<C: Command> WasmGuest<C> {
-    /// Creates the instance from `durable`, the state on its disk, which is none if it has saved nothing yet. `seed` is the seed of the
-    /// run. The program begins to run at [`Input::Start`].
+    /// Creates the instance from `durable`, the state on its disk, which is none if it has saved nothing yet.
+    /// `seed` is the seed of the run. The program begins to run at [`Input::Start`].
     fn boot(config: &Config, program: &Program, seed: u64, durable: Option<&HardState<C>>) -> WasmGuest<C> {
         // All that the guest saved, its state included, is stored in the `snapshot` field of the `HardState`.
         let file = durable.and_then(|state| state.snapshot.as_ref());
         let saved = file.map(|file| Saved::from_file(&file.data)).unwrap_or_default();
         let snapshot = saved.snapshot();
         let base = snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
-        // The view's log is empty until the guest reports its entries. The term and the hash at the snapshot are unknown, and left at 0.
+        // The view's log is empty until the guest reports its entries. The term and the hash at the snapshot
+        // are unknown, and left at 0.
         let log = Log::starting_after(base, Term(0), 0);
         let view = View {
             delivered: Some(log.clone()),
@@ -154,7 +163,8 @@ impl<C: Command> WasmGuest<C> {
         &self.view
     }
 
-    /// Returns a hash of the program and of all its inputs so far. The program is deterministic, so the hash identifies its state.
+    /// Returns a hash of the program and of all its inputs so far. The program is deterministic, so the hash
+    /// identifies its state.
     fn chain(&self) -> u64 {
         self.process.chain()
     }
@@ -164,7 +174,8 @@ impl<C: Command> WasmGuest<C> {
         self.saved.state.len()
     }
 
-    /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not change.
+    /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not
+    /// change.
     fn tell(&self, at: Time) -> [String; 2] {
         let mut texts = [String::new(), String::new()];
         // The guest answers `TELL` with two `TOLD` records: its state (`a` is 0) and its stacks (`a` is 1).
@@ -183,7 +194,8 @@ impl<C: Command> WasmGuest<C> {
         Some(locks.data.text().into_owned())
     }
 
-    /// Passes an input to the program, and turns the records of its answer into a new view and effects. `at` is this server's clock.
+    /// Passes an input to the program, and turns the records of its answer into a new view and effects. `at`
+    /// is this server's clock.
     fn handle(&mut self, at: Time, input: Input<Raft<C>>, out: &mut impl Outbox<Raft<C>>) {
         let event = match input {
             Input::Start => self.start(at),
@@ -194,7 +206,8 @@ impl<C: Command> WasmGuest<C> {
             // An event without bytes tells the program that its timer is due.
             Input::Timer(Timer::Wake) => Bytes::default(),
             Input::Call { request, .. } => match request {
-                // `START` calls the guest's `Start(command)`, as in MIT's labs. It does not start the process.
+                // `START` calls the guest's `Start(command)`, as in MIT's labs. It does not start the
+                // process.
                 Request::Propose(command) => encode(event::START, [0; 3], &[command.text().as_bytes()]),
                 Request::Snapshot { index, data } => {
                     let event =
@@ -203,16 +216,19 @@ impl<C: Command> WasmGuest<C> {
                     self.compact(Snapshot { index, term: Term(0), chain: 0, members: None, data });
                     event
                 }
-                // A guest supports no reads outside the log, no leadership transfer and no membership changes.
+                // A guest supports no reads outside the log, no leadership transfer and no membership
+                // changes.
                 Request::Read { .. } | Request::Transfer { .. } | Request::Change { .. } => {
                     return out.output(Output::NotLeader { leader: self.view.leader });
                 }
-                // The host asks whether it may still install a delivered snapshot. The guest is not asked, and the answer is always yes.
+                // The host asks whether it may still install a delivered snapshot. The guest is not asked,
+                // and the answer is always yes.
                 Request::CondInstall { index, .. } => {
                     return out.output(Output::CondInstall { index, install: true });
                 }
             },
-            // A guest has its timeouts and rules in its own code, and does not understand the messages of our Raft.
+            // A guest has its timeouts and rules in its own code, and does not understand the messages of our
+            // Raft.
             Input::Configure(_) | Input::Timer(_) | Input::Message { .. } => return,
         };
         self.feed(at, event, out);
@@ -231,12 +247,12 @@ impl<C: Command> WasmGuest<C> {
     /// Runs the program on an encoded event, and carries out its answer.
     fn feed(&mut self, at: Time, event: Bytes, out: &mut impl Outbox<Raft<C>>) {
         let answer = self.process.feed(at, event);
-        self.carry_out(at, &answer, out);
+        self.apply_answer(at, &answer, out);
     }
 
-    /// Applies the guest's answer to an event: updates the view, emits the effects, and sets or cancels the wake-up timer. Halts the server
-    /// if the program has ended, and otherwise stores what it printed.
-    fn carry_out(&mut self, at: Time, answer: &[Record], out: &mut impl Outbox<Raft<C>>) {
+    /// Applies the guest's answer to an event: updates the view, emits the effects, and sets or cancels the
+    /// wake-up timer. Halts the server if the program has ended, and otherwise stores what it printed.
+    fn apply_answer(&mut self, at: Time, answer: &[Record], out: &mut impl Outbox<Raft<C>>) {
         answer.iter().for_each(|record| self.update_view(record));
         let mut has_timer = false;
         for record in answer {
@@ -270,16 +286,19 @@ impl<C: Command> WasmGuest<C> {
             return self.boot_event_of_service();
         }
         let Saved { state, snapshot } = &self.saved;
-        let (id, servers, state_length) = (i64::from(self.id.0), self.peers.len() as i64, state.len() as i64);
-        encode(event::BOOT, [id, servers, state_length], &[state.as_slice(), snapshot.as_slice()])
+        let numbers = [i64::from(self.id.0), self.peers.len() as i64, state.len() as i64];
+        encode(event::BOOT, numbers, &[state.as_slice(), snapshot.as_slice()])
     }
 
     /// Replaces the process with a new one, which has its options but has run no code yet.
     fn start_process(&mut self, at: Time) {
         self.process.program().make_room_for(self.id);
         let seed = fingerprint(&(self.seed, self.id, at)) as u32;
-        (self.process, self.boot_id) = (Process::new(self.process.program(), seed), seed.into());
-        // With the default options no `OPTIONS` event is sent, so that saved runs without options replay as before.
+        self.process = Process::new(self.process.program(), seed);
+        self.boot_id = seed.into();
+
+        // With the default options no `OPTIONS` event is sent, so that saved runs without options replay as
+        // before.
         if !self.options.is_default() {
             // The date of server n is n hours and up to half an hour more ahead, in microseconds.
             const HOUR: u64 = 3_600_000_000;
@@ -292,8 +311,9 @@ impl<C: Command> WasmGuest<C> {
         }
     }
 
-    /// Updates the view from an incoming call or reply, and returns the event for the program. A call is remembered in `unanswered_calls`
-    /// until the guest answers it. Returns none for the reply to a call from before a crash.
+    /// Updates the view from an incoming call or reply, and returns the event for the program. A call is
+    /// remembered in `unanswered_calls` until the guest answers it. Returns none for the reply to a call from
+    /// before a crash.
     fn event_of_call(&mut self, from: NodeId, call: &Rc<Call>) -> Option<Bytes> {
         self.update_view_on_receive(from, call);
         if call.sort.is_reply() {
@@ -303,25 +323,29 @@ impl<C: Command> WasmGuest<C> {
                 .then(|| encode(event::REPLY, numbers, &[call.body.as_slice()]));
         }
         self.last_handle += 1;
-        // `a` is the caller, and `b` a handle that the guest's reply repeats. The data is the method, a zero byte and the arguments.
+        // `a` is the caller, and `b` a handle that the guest's reply repeats. The data is the method, a zero
+        // byte and the arguments.
         let numbers = [i64::from(from.0), self.last_handle, 0];
         let event = encode(event::REQUEST, numbers, &[call.method.as_bytes(), &[0], call.body.as_slice()]);
         self.unanswered_calls.push((self.last_handle, from, call.clone()));
         Some(event)
     }
 
-    /// Converts a record of the guest into an effect, and updates the open calls, the started commands and the saved state to match.
-    /// Returns none if the record asks for no message, write or output, or if it is malformed.
+    /// Converts a record of the guest into an effect, and updates the open calls, the started commands and
+    /// the saved state to match. Returns none if the record asks for no message, write or output, or if it is
+    /// malformed.
     fn effect_of_record(&mut self, record: &Record) -> Option<Effect<Raft<C>>> {
         let index = record.a.unsigned_abs();
         Some(match record.op {
-            // The guest calls the server `a`, with the call number `b`. The data is the method, a zero byte and the arguments.
+            // The guest calls the server `a`, with the call number `b`. The data is the method, a zero byte
+            // and the arguments.
             report::REQUEST => {
                 let method_end = record.data.as_slice().iter().position(|byte| *byte == 0)? as u64;
                 let method = record.data.slice(0, method_end).text().as_ref().into();
                 let body = record.data.slice(method_end + 1, record.data.len());
                 let mut call = Call::new(self.boot_id, record.b as u64, method, body);
-                // A client is not among the peers. Its calls are no part of Raft, even if their names sound so, as `PutAppend` does.
+                // A client is not among the peers. Its calls are no part of Raft, even if their names sound
+                // so, as `PutAppend` does.
                 if self.options.service
                     && (!self.peers.contains(&self.id) || call.method.starts_with("KVServer."))
                 {
@@ -348,7 +372,8 @@ impl<C: Command> WasmGuest<C> {
             report::STARTED => Effect::Output(Output::NotLeader { leader: self.view.leader }),
             // The guest delivers the command in the data at the index `a`.
             report::APPLIED => {
-                // The record has no term. Use the one that `Start` returned for this index, or else the one in the view's log, or else 0.
+                // The record has no term. Use the one that `Start` returned for this index, or else the one
+                // in the view's log, or else 0.
                 let known = self.started.iter().position(|(other, _)| *other == index);
                 let term = known.map(|position| self.started.remove(position).1);
                 let term = term.or_else(|| self.view.log.term_at(index)).unwrap_or_default();
@@ -363,11 +388,12 @@ impl<C: Command> WasmGuest<C> {
             report::SAVED_SNAPSHOT => {
                 self.saved.snapshot = record.data.clone();
                 if self.options.service {
-                    self.show_saved_snapshot();
+                    self.update_view_of_snapshot();
                 }
                 return None;
             }
-            // The guest's own bytes go to the disk in the `snapshot` field of a `HardState`, marked by `SAVED_BY_GUEST`.
+            // The guest's own bytes go to the disk in the `snapshot` field of a `HardState`, marked by
+            // `SAVED_BY_GUEST`.
             report::SAVED => {
                 self.saved.state = record.data.clone();
                 let View { current_term, voted_for, log, .. } = self.view.clone();
@@ -382,7 +408,7 @@ impl<C: Command> WasmGuest<C> {
                 Effect::Write(vec![FileOp::Put(File::State, state)])
             }
             report::RETURNED => {
-                self.returned = service::Returned::of(record);
+                self.returned = service::ClerkResult::of(record);
                 return None;
             }
             _ => return None,
@@ -390,9 +416,10 @@ impl<C: Command> WasmGuest<C> {
     }
 }
 
-/// Returns the reason why the process ended, if this answer ends it: what it printed, or where it was stopped.
+/// Returns the reason why the process ended, if this answer ends it: what it printed, or where it was
+/// stopped.
 fn exit_reason(answer: &[Record], printed: &str) -> Option<String> {
-    let end = answer.iter().find(|record| record.is_the_end())?;
+    let end = answer.iter().find(|record| record.ends_process())?;
     Some(match end.op {
         // `EXIT`: the program ended itself, with the code `a`.
         report::EXIT if printed.trim().is_empty() => alloc::format!("the program ended with code {}", end.a),

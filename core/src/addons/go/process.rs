@@ -20,7 +20,7 @@ pub(super) struct Process {
     program: Program,
     /// The seed of all random numbers in the process.
     pub(super) seed: u32,
-    pub(super) past: Vector<Event>,
+    pub(super) events: Vector<Event>,
 }
 
 /// An input that a process received.
@@ -39,15 +39,15 @@ impl Process {
     }
 
     pub(super) fn new(program: Program, seed: u32) -> Process {
-        Process { program, seed, past: Vector::new() }
+        Process { program, seed, events: Vector::new() }
     }
 
     /// Returns the hash of the process: of its program, its seed and its events.
     pub(super) fn chain(&self) -> u64 {
-        self.past.last().map_or_else(|| self.program.origin(self.seed), |event| event.chain)
+        self.events.last().map_or_else(|| self.program.origin(self.seed), |event| event.chain)
     }
 
-    /// Runs the process on the event `bytes` at the time `at`, and adds the event to its past. Returns the program's answer: a record for
+    /// Runs the process on the event `bytes` at the time `at`, and adds the event to its list. Returns the program's answer: a record for
     /// each thing that it did, such as a message or a write. No bytes mean that a timer is due.
     pub(super) fn feed(&mut self, at: Time, bytes: Bytes) -> Rc<Vec<Record>> {
         let mut chain = Fingerprint::default();
@@ -56,7 +56,7 @@ impl Process {
         chain.absorb(&bytes);
         let event = Event { at, bytes, chain: chain.value() };
         let answer = self.program.run(self, &event);
-        self.past.push_back_mut(event);
+        self.events.push_back_mut(event);
         answer
     }
 
@@ -77,6 +77,6 @@ impl Eq for Process {}
 
 impl Debug for Process {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a process after {} events #{:016x}", self.past.len(), self.chain())
+        write!(f, "a process after {} events #{:016x}", self.events.len(), self.chain())
     }
 }

@@ -16,7 +16,7 @@ pub(super) struct Record {
 }
 
 impl Record {
-    pub(super) fn is_the_end(&self) -> bool {
+    pub(super) fn ends_process(&self) -> bool {
         matches!(self.op, report::EXIT | report::SPENT | report::BROKEN)
     }
 }

@@ -1,4 +1,5 @@
-//! Builds a guest's view from its answers to `GetState`, from its messages, and from the fields of its memory.
+//! Builds a guest's view from its answers to `GetState`, from its messages, and from the fields of its
+//! memory.
 
 use super::WasmGuest;
 use super::record::{Record, report};
@@ -54,7 +55,8 @@ impl<C: Command> WasmGuest<C> {
         }
         if !matches!(self.view.role, Role::Candidate { .. }) {
             let votes = Rc::new(Vec::from([(self.id, Vote::Granted)]));
-            (self.view.role, self.view.leader) = (Role::Candidate { votes }, None);
+            self.view.role = Role::Candidate { votes };
+            self.view.leader = None;
         }
         if let Role::Candidate { votes } = &mut self.view.role
             && !votes.iter().any(|(voter, _)| *voter == to)
@@ -63,21 +65,25 @@ impl<C: Command> WasmGuest<C> {
         }
     }
 
-    /// Updates the view from a record about the guest's state, its log, or a delivered command or snapshot. Ignores other records.
+    /// Updates the view from a record about the guest's state, its log, or a delivered command or snapshot.
+    /// Ignores other records.
     pub(super) fn update_view(&mut self, record: &Record) {
         match record.op {
             report::STATE => self.update_state(record),
             report::LOG => self.update_log(record),
-            // The guest delivered the command in the data at the index `a`. `view.delivered` lists such commands, without terms.
+            // The guest delivered the command in the data at the index `a`. `view.delivered` lists such
+            // commands, without terms.
             report::APPLIED => {
                 let index = record.a.unsigned_abs();
                 let delivered = self.view.delivered.get_or_insert_default();
-                // A command out of order is not added, so `last_applied` then differs from the end of `delivered`.
+                // A command out of order is not added, so `last_applied` then differs from the end of
+                // `delivered`.
                 if index == delivered.last_index() + 1
                     && let Some(command) = C::of_text(&record.data.text())
                 {
                     let log = &mut self.view.log;
-                    // If the guest's own log cannot be read from its memory, the view shows the delivered commands in its place.
+                    // If the guest's own log cannot be read from its memory, the view shows the delivered
+                    // commands in its place.
                     if !self.is_log_readable && log.last_index() + 1 == index {
                         log.push(Entry::of(self.view.current_term, command.clone()));
                     }
@@ -85,7 +91,8 @@ impl<C: Command> WasmGuest<C> {
                 }
                 self.mark_applied(index);
             }
-            // The guest delivered a snapshot, so the list of delivered commands begins again after the snapshot's index.
+            // The guest delivered a snapshot, so the list of delivered commands begins again after the
+            // snapshot's index.
             report::INSTALLED => {
                 if let Some(snapshot) = super::decode_snapshot(&record.data) {
                     self.view.delivered = Some(Log::starting_after(snapshot.index, Term(0), 0));
@@ -103,8 +110,9 @@ impl<C: Command> WasmGuest<C> {
         self.view.commit_index = self.view.commit_index.max(index);
     }
 
-    /// Puts a snapshot that the host gives to the guest into the view, and drops the delivered commands that the previous snapshot covers.
-    /// Later commands stay, so that checkers also see those that were delivered in the same step.
+    /// Puts a snapshot that the host gives to the guest into the view, and drops the delivered commands that
+    /// the previous snapshot covers. Later commands stay, so that checkers also see those that were delivered
+    /// in the same step.
     pub(super) fn compact(&mut self, snapshot: Snapshot) {
         if let (Some(delivered), Some(last)) = (&mut self.view.delivered, &self.view.snapshot) {
             delivered.compact(last.index);
@@ -112,13 +120,16 @@ impl<C: Command> WasmGuest<C> {
         self.view.snapshot = Some(Rc::new(snapshot));
     }
 
-    /// Updates the term, role, vote and indexes in the view from a `STATE` record. Its `a` is the term, its `b` is 1 if the guest leads,
-    /// and its data has a line `name=value` for each field that could be read from the guest's memory.
+    /// Updates the term, role, vote and indexes in the view from a `STATE` record. Its `a` is the term, its
+    /// `b` is 1 if the guest leads, and its data has a line `name=value` for each field that could be read
+    /// from the guest's memory.
     fn update_state(&mut self, record: &Record) {
         let term = Term(record.a.unsigned_abs());
         if term != self.view.current_term {
             self.view.current_term = term;
-            (self.view.role, self.view.voted_for, self.view.leader) = (Role::Follower, None, None);
+            self.view.role = Role::Follower;
+            self.view.voted_for = None;
+            self.view.leader = None;
         }
         let text = record.data.text();
         // Returns the value in the record's line `name=value`; none if the guest has not reported that field.
@@ -158,14 +169,17 @@ impl<C: Command> WasmGuest<C> {
                 (peer, known)
             });
             let progress = Rc::new(progress.collect::<Vec<_>>());
-            (self.view.role, self.view.leader) = (Role::Leader { progress }, Some(self.id));
+            self.view.role = Role::Leader { progress };
+            self.view.leader = Some(self.id);
         } else if matches!(self.view.role, Role::Leader { .. }) {
-            (self.view.role, self.view.leader) = (Role::Follower, None);
+            self.view.role = Role::Follower;
+            self.view.leader = None;
         }
     }
 
-    /// Updates the log in the view from a `LOG` record: replaces the entries from index `a` on, and drops those up to index `b`. If `a` is
-    /// 0, the guest's log cannot be read, and the view shows the delivered commands instead.
+    /// Updates the log in the view from a `LOG` record: replaces the entries from index `a` on, and drops
+    /// those up to index `b`. If `a` is 0, the guest's log cannot be read, and the view shows the delivered
+    /// commands instead.
     fn update_log(&mut self, record: &Record) {
         let (first, base) = (record.a.unsigned_abs(), record.b.unsigned_abs());
         self.is_log_readable = first > 0;
@@ -174,7 +188,8 @@ impl<C: Command> WasmGuest<C> {
             *log = self.view.delivered.clone().unwrap_or_default();
             return;
         }
-        // If the new entries do not connect to the view's log, it begins again just before them, with an unknown term and hash.
+        // If the new entries do not connect to the view's log, it begins again just before them, with an
+        // unknown term and hash.
         if (log.base_index()..=log.last_index()).contains(&(first - 1)) {
             log.truncate(first - 1);
         } else {

@@ -1,6 +1,6 @@
 //! Implements the traits of [`kv::guest`](crate::protocols::kv::guest) for a guest that is compiled to WebAssembly.
 
-use super::service::{Asked, Method, Returned};
+use super::service::{ClerkCall, ClerkResult, Method};
 use super::{WasmGuest, machines};
 use crate::base::time::Time;
 use crate::node::{Effect, Input};
@@ -68,18 +68,18 @@ impl Guest for WasmGuest<Command> {
             Op::Cas { .. } | Op::Delete { .. } => return,
         };
         let (key, value) = (op.key().as_str(), op.value().map_or("", Text::as_str));
-        self.ask(at, boots, &Asked { method, key, value, version }, out);
+        self.ask(at, boots, &ClerkCall { method, key, value, version }, out);
     }
 
     /// Converts what the user's `Clerk` has returned. A clerk without versions gives version 0, and reads a missing key as an empty text.
     fn take_reply(&mut self, op: &Op) -> Option<Reply> {
         Some(match self.returned.take()? {
-            Returned::Ok(..) if !op.is_read() => Reply::Done,
-            Returned::Ok(value, 0) => Reply::Value(Some(value.into())),
-            Returned::Ok(value, version) => Reply::Versioned(value.into(), version),
-            Returned::NoKey => Reply::Value(None),
-            Returned::OtherVersion => Reply::NotEqual,
-            Returned::Maybe => Reply::Maybe,
+            ClerkResult::Ok(..) if !op.is_read() => Reply::Done,
+            ClerkResult::Ok(value, 0) => Reply::Value(Some(value.into())),
+            ClerkResult::Ok(value, version) => Reply::Versioned(value.into(), version),
+            ClerkResult::NoKey => Reply::Value(None),
+            ClerkResult::OtherVersion => Reply::NotEqual,
+            ClerkResult::Maybe => Reply::Maybe,
         })
     }
 

@@ -3,11 +3,7 @@
 #[cfg(splitbrain_unstable)]
 pub mod initial;
 #[cfg(splitbrain_unstable)]
-pub mod topology;
-#[cfg(splitbrain_unstable)]
 mod costs;
-#[cfg(splitbrain_unstable)]
-mod job_costs;
 pub(super) mod mit;
 
 use crate::addons::workshop::scripted::{Protocol, Runtime};
@@ -23,6 +19,8 @@ use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+#[cfg(splitbrain_unstable)]
+pub use costs::topology;
 use serde::{Deserialize, Serialize};
 
 /// The settings with which a run begins.

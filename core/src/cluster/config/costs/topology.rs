@@ -1,8 +1,7 @@
 //! The sites in which the nodes of a cluster stand. A site is a rack or a region.
 
-use super::Config;
 use crate::base::time::Span;
-use crate::cluster::{Kind, Roster};
+use crate::cluster::{Config, Kind, Roster};
 use crate::node::NodeId;
 use alloc::collections::BTreeMap;
 use alloc::string::String;

@@ -1,7 +1,7 @@
 //! The timeouts of MapReduce that follow from the speed of a cluster's workers, links and disks.
 
-use super::Config;
 use crate::base::time::Span;
+use crate::cluster::Config;
 use crate::node::NodeId;
 use crate::protocols::mapreduce;
 

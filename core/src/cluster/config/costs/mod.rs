@@ -1,11 +1,14 @@
 //! A cluster's settings for the cost model: their presets and their limits. `docs/costs.md` has the sources.
 
-use super::topology::Topology;
+pub mod topology;
+mod jobs;
+
 use super::{Config, MapReduce};
 use crate::base::time::Span;
 use crate::sim::Costs;
 use alloc::string::String;
 use alloc::{format, vec};
+use topology::Topology;
 
 /// 1 Gbit/s in bytes per second, as in the MapReduce paper (§5.1) and the dissertation (chapter 10).
 const GIGABIT: u64 = 125_000_000;

@@ -1,7 +1,10 @@
 //! The reference of the scenario language: every form with an example, in chapters. It is built from the parser's own tables.
 
 use super::flights::kinds;
-use super::parse::{BEATS, FACTS, FIXED, HEAD, PROGRAM, PROTOCOL_FACTS, STATEMENTS, faults, properties};
+use super::parse::{
+    BEATS, FACTS, FIXED, PROGRAM, PROTOCOL_FACTS, STATEMENTS, cost_examples, faults, head_examples,
+    properties,
+};
 use crate::cluster::examples::EXAMPLES;
 use crate::cluster::rules::AnyRule;
 use crate::describe::Topic;
@@ -124,19 +127,18 @@ pub fn language() -> Vec<Chapter> {
         let means = fault.describe(&|_| "S1".into());
         Entry { example: if fault.node().is_some() { format!("{word} S1") } else { word.into() }, means }
     });
-    alloc::vec![
+    let mut chapters = alloc::vec![
         chapter(
             "The head",
             EntryKind::Lines,
             "How the cluster begins. These lines come first, and only the title is needed.",
-            HEAD.iter().map(|syntax| entry(syntax.example, syntax.means)).collect(),
+            entries_of(&head_examples()),
         ),
-        #[cfg(splitbrain_unstable)]
         chapter(
             "Bandwidth and sites",
             EntryKind::Lines,
             "These lines of the head set the cost model. Without them, size and distance take no time.",
-            super::parse::COSTS.iter().map(|syntax| entry(syntax.example, syntax.means)).collect()
+            entries_of(&cost_examples())
         ),
         chapter(
             "Narration and waiting",
@@ -226,5 +228,8 @@ pub fn language() -> Vec<Chapter> {
             "What can be switched off, for `without` and `rule`.",
             AnyRule::all().map(|rule| entry(rule.name(), rule.about().meaning)).collect(),
         ),
-    ]
+    ];
+    // Without the switch, the cost model has no lines.
+    chapters.retain(|chapter| !chapter.entries.is_empty());
+    chapters
 }

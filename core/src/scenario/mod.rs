@@ -91,7 +91,9 @@ mod goal_checker;
 mod solution;
 mod statement;
 mod language;
+mod values;
 mod write;
+mod write_head;
 mod write_job;
 mod addons;
 

@@ -2,10 +2,11 @@
 //!
 //! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded run, writing fails.
 
-use super::addons::source;
 use super::goal::word;
-use super::parse::{beat, check_picture, default_config};
+use super::parse::{beat, check_picture};
 use super::run::Runner;
+use super::values::{format_range, format_span};
+use super::write_head::head_lines;
 use super::write_job::{is_plain, job_lines};
 use super::{Beat, Fact, Scenario, Shown, Statement};
 use crate::base::time::Span;
@@ -132,110 +133,9 @@ fn name_in_scenario(broken: &Violation) -> String {
     broken.claim.map_or_else(|| broken.property.name().into(), |claim| format!("\"{claim}\""))
 }
 
-/// Returns the lines that configure a cluster: `servers` or its protocol, `seed`, and each setting that differs from its default.
-pub(super) fn head_lines(config: &Config) -> Vec<String> {
-    let defaults = setting_lines(&default_config());
-    let is_needed =
-        |line: &String| line.starts_with("servers ") || line.starts_with("seed ") || !defaults.contains(line);
-    setting_lines(config).into_iter().filter(is_needed).map(|line| line + "\n").collect()
-}
-
-fn setting_lines(config: &Config) -> Vec<String> {
-    // `protocol` is a user's JavaScript, whose nodes take the place of the servers and clients.
-    let mut lines = match &config.protocol {
-        Some(protocol) => source::head(protocol),
-        None => {
-            let counts =
-                [("servers", config.servers), ("spares", config.spares), ("clients", config.clients)];
-            counts.map(|(word, count)| format!("{word} {count}")).into()
-        }
-    };
-    lines.push(format!("workers {}", config.workers));
-    // `others` counts the nodes of further kinds, by the kind's name: `participants 3`.
-    lines.extend(config.others.iter().map(|(kind, count)| format!("{kind}s {count}")));
-    lines.push(format!("seed {}", config.seed));
-    lines.push(format!("latency {}", format_range(config.latency)));
-    lines.push(format!("loss {}", config.loss));
-    lines.push(format!("duplication {}", config.duplication));
-    lines.push(format!("reordering {}", config.reordering));
-    lines.push(format!("disk {}", format_range(config.disk_latency)));
-    lines.push(format!("heartbeat {}", format_span(config.heartbeat)));
-    lines.push(format!("election-timeout {}", format_range(config.election_timeout)));
-    lines.extend(config.max_raft_state.map(|bytes| format!("snapshot-near {bytes} bytes")));
-    lines.extend(config.snapshot_chunk.map(|bytes| format!("chunks-of {bytes} bytes")));
-    lines.extend(config.entries_per_message.map(|most| format!("entries-per-message {most}")));
-    lines.extend(config.lease_look.map(|every| format!("lease-look {}", format_span(every))));
-    lines.extend(config.pre_vote.then(|| "pre-vote on".into()));
-    lines.extend(config.check_quorum.then(|| "check-quorum on".into()));
-    #[cfg(splitbrain_unstable)]
-    {
-        let name = |server| config.roster().name(server);
-        lines.extend((1..).zip(&config.logs).map(|(n, state)| format!("log S{n}: {}", state.format(&name))));
-        lines.extend(config.no_op.then(|| "no-op on".into()));
-        lines.extend(config.stable_fingerprint.then(|| "stable-fingerprint on".into()));
-        lines.extend(config.batching.then(|| "batching on".into()));
-        lines.extend(config.parallel_write.then(|| "parallel-write on".into()));
-        lines.push(format!("mapreduce {}", variant_name(&config.map_reduce)));
-        lines.extend(config.long_poll.then(|| "long-poll on".into()));
-        lines.extend(cost_lines(config));
-    }
-    lines.push(format!("service {}", variant_name(&config.service)));
-    lines.push(format!("reads {}", variant_name(&config.reads)));
-    lines.push(format!("lease-drift {} ppm", config.lease_drift));
-    lines.push(format!("task-timeout {}", format_span(config.task_timeout)));
-    lines.extend(config.backup_after.map(|after| format!("backup-after {}", format_span(after))));
-    lines.push(format!("intermediate {}", variant_name(&config.intermediate)));
-    lines.push(format!("coordinator {}", variant_name(&config.coordinator)));
-    lines.push(format!("host {}", variant_name(&config.host)));
-    lines.push(format!("without {}", config.without.join(" ")));
-    lines.push(format!("judge {}", config.judged.join(" ")));
-    lines
-}
-
-/// Returns the lines that set the bandwidths and the sites.
-#[cfg(splitbrain_unstable)]
-fn cost_lines(config: &Config) -> Vec<String> {
-    let bandwidth_line = |word: &str, bandwidth: Option<u64>| {
-        let bytes = bandwidth?;
-        let (unit, size) =
-            super::parse::BANDWIDTH_UNITS.into_iter().find(|&(_, size)| bytes.is_multiple_of(size))?;
-        Some(format!("{word} {} {unit}", bytes / size))
-    };
-    let mut lines = Vec::from_iter(bandwidth_line("bandwidth", config.bandwidth));
-    lines.extend(bandwidth_line("disk-bandwidth", config.disk_bandwidth));
-    let Some(topology) = &config.topology else { return lines };
-    lines.push(format!("sites {}", topology.sites.join(", ")));
-    for (index, (one, row)) in topology.sites.iter().zip(&topology.round_trips).enumerate() {
-        let later = topology.sites.iter().zip(row).skip(index + 1).filter(|(_, trip)| **trip > Span::ZERO);
-        lines.extend(later.map(|(other, &trip)| format!("round-trip {one}, {other}: {}", format_span(trip))));
-    }
-    lines.extend(bandwidth_line("uplink", topology.bandwidth));
-    lines.extend(topology.placement.iter().map(|(node, site)| format!("place {node} in {site}")));
-    lines
-}
-
-/// Formats a range of time without rounding: `5 ms to 9 ms`.
-fn format_range((from, to): (Span, Span)) -> String {
-    format!("{} to {}", format_span(from), format_span(to))
-}
-
 /// Returns the serialised name of an enum's variant, which is the same in saved runs and scenarios.
 fn variant_name(choice: &impl Serialize) -> String {
     serde_json::to_value(choice).ok().and_then(|name| name.as_str().map(String::from)).unwrap_or_default()
-}
-
-/// Formats a length of time without rounding: `300 ms`, `2.163591 s`.
-fn format_span(span: Span) -> String {
-    let (whole, fraction, unit) = match span.0 {
-        0 => return "0 s".into(),
-        us if us < 1_000 => return format!("{us} us"),
-        us if us < 1_000_000 => (us / 1_000, format!("{:03}", us % 1_000), "ms"),
-        us => (us / 1_000_000, format!("{:06}", us % 1_000_000), "s"),
-    };
-    match fraction.trim_end_matches('0') {
-        "" => format!("{whole} {unit}"),
-        fraction => format!("{whole}.{fraction} {unit}"),
-    }
 }
 
 /// Writes the body of a scenario, and runs each line as it is written.

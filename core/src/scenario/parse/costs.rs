@@ -1,41 +1,30 @@
-//! Parses the lines of the head that set the cost model: bandwidths and sites.
+//! The lines of the cost model that are no row of the table of settings: presets and sites.
 
 use super::Read;
-use super::head::{Setting, set};
+use super::head::LineReader;
 use super::syntax::{LineError, Syntax};
-use super::tokens::{span, split};
+use super::tokens::{bandwidth, span, split};
+use crate::base::time::Span;
+use crate::cluster::Config;
 use crate::cluster::topology::{Topology, check_count};
 use crate::scenario::Scenario;
-use alloc::format;
+use crate::scenario::values::{format_bandwidth, format_span};
 use alloc::string::String;
 use alloc::vec::Vec;
+use alloc::{format, vec};
 
-/// The units of bandwidth with their bytes per second, in the order in which the writer prefers them.
-pub(in crate::scenario) const BANDWIDTH_UNITS: [(&str, u64); 6] = [
-    ("GB/s", 1_000_000_000),
-    ("Gbit/s", 125_000_000),
-    ("MB/s", 1_000_000),
-    ("Mbit/s", 125_000),
-    ("kB/s", 1_000),
-    ("B/s", 1),
-];
+/// The line that changes several settings at once.
+pub(super) const PRESET: &[Syntax<LineReader>] = &[Syntax::new(
+    "preset three-regions",
+    "sets the sites, latency, bandwidths, disks and election timeout, which later lines can change; also `one-data-centre`, `five-regions` and `racks`",
+    |rest, Scenario { config, .. }| {
+        *config = config.clone().with_preset(rest)?;
+        Ok(())
+    },
+)];
 
-/// The syntax of these lines.
-pub(in crate::scenario) const COSTS: &[Syntax<Setting>] = &[
-    Syntax::new(
-        "preset three-regions",
-        "sets the sites, latency, bandwidths, disks and election timeout, which later lines can change; also `one-data-centre`, `five-regions` and `racks`",
-        |rest, Scenario { config, .. }| {
-            *config = config.clone().with_preset(rest)?;
-            Ok(())
-        },
-    ),
-    Syntax::new(
-        "bandwidth 1 Gbit/s",
-        "how fast each node sends, and receives; also `Mbit/s`, `GB/s`, `MB/s`, `kB/s`, `B/s` and `unlimited`",
-        set!(bandwidth, bandwidth),
-    ),
-    Syntax::new("disk-bandwidth 100 MB/s", "how fast each disk writes", set!(disk_bandwidth, bandwidth)),
+/// The lines that describe the topology.
+pub(super) const SITES: &[Syntax<LineReader>] = &[
     Syntax::new(
         "sites East US, West US",
         "the racks or regions, in place of earlier ones; S1, C1 and W1 are in the first, S2 in the second, and so on in turn",
@@ -53,11 +42,9 @@ pub(in crate::scenario) const COSTS: &[Syntax<Setting>] = &[
             let (sites, time) = rest.split_once(':').ok_or(LineError::Syntax)?;
             let (one, other) = sites.split_once(',').ok_or(LineError::Syntax)?;
             let topology = topology(scenario)?;
-            topology.set_round_trip(
-                topology.site(one.trim())?,
-                topology.site(other.trim())?,
-                span(time.trim())?,
-            );
+            let one = topology.site(one.trim())?;
+            let other = topology.site(other.trim())?;
+            topology.set_round_trip(one, other, span(time.trim())?);
             Ok(())
         },
     ),
@@ -80,22 +67,25 @@ pub(in crate::scenario) const COSTS: &[Syntax<Setting>] = &[
 ];
 
 fn topology(scenario: &mut Scenario) -> Read<&mut Topology> {
-    scenario
-        .config
-        .topology
-        .as_mut()
-        .ok_or_else(|| "there are no sites yet: write `sites` or `preset` before this line".into())
+    let topology = scenario.config.topology.as_mut();
+    topology.ok_or_else(|| "there are no sites yet: write `sites` or `preset` before this line".into())
 }
 
-/// Parses a bandwidth into bytes per second: `100 MB/s`, or `unlimited`.
-fn bandwidth(text: &str) -> Read<Option<u64>> {
-    if text == "unlimited" {
-        return Ok(None);
+/// Returns the lines of [`SITES`] that give this configuration's topology.
+pub(in crate::scenario) fn site_lines(config: &Config) -> Vec<String> {
+    let Some(topology) = &config.topology else { return Vec::new() };
+    let mut lines = vec![format!("sites {}", topology.sites.join(", "))];
+
+    // Each pair of sites is written once.
+    for (index, (one, round_trips)) in topology.sites.iter().zip(&topology.round_trips).enumerate() {
+        for (other, &round_trip) in topology.sites.iter().zip(round_trips).skip(index + 1) {
+            if round_trip > Span::ZERO {
+                lines.push(format!("round-trip {one}, {other}: {}", format_span(round_trip)));
+            }
+        }
     }
-    let (count, unit) = split(text);
-    let unit = BANDWIDTH_UNITS.iter().find(|&&(name, _)| name == unit);
-    let bytes = unit.and_then(|&(_, bytes)| bytes.checked_mul(count.parse().ok()?));
-    bytes.map(Some).ok_or_else(|| {
-        format!("`{text}` is not a bandwidth: write a whole number and a unit, such as 1 Gbit/s or 500 kB/s")
-    })
+
+    lines.extend(topology.bandwidth.map(|bytes| format!("uplink {}", format_bandwidth(bytes))));
+    lines.extend(topology.placement.iter().map(|(node, site)| format!("place {node} in {site}")));
+    lines
 }

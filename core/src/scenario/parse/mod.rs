@@ -3,7 +3,8 @@
 mod syntax;
 mod program;
 mod head;
-#[cfg(splitbrain_unstable)]
+mod setting;
+#[cfg_attr(not(splitbrain_unstable), path = "costs_nop.rs")]
 mod costs;
 mod fact;
 mod protocol;
@@ -26,12 +27,11 @@ use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-#[cfg(splitbrain_unstable)]
-pub(super) use costs::{BANDWIDTH_UNITS, COSTS};
+pub(super) use costs::site_lines;
 pub(super) use directive::directive;
 pub(super) use fact::{FACTS, FIXED, properties};
 pub use head::PANELS;
-pub(super) use head::{HEAD, check_picture, read_head};
+pub(super) use head::{check_picture, cost_examples, head_examples, read_head};
 use job::text;
 use program::StoryLine;
 pub(super) use program::{NO_NEWLINE, PROGRAM};

@@ -3,9 +3,10 @@
 use super::{Loaded, Read};
 use crate::base::time::Span;
 use crate::scenario::flights::{Flights, Which, kinds_of};
+use crate::scenario::values::BANDWIDTH_UNITS;
 use crate::scenario::{Ends, NodeName};
 use alloc::format;
-use alloc::string::ToString;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// Parses the name of exactly one node.
@@ -69,7 +70,12 @@ pub(super) fn addressed(text: &str, which: Which, program: Loaded<'_>) -> Read<F
 
 /// Parses a number. Fails if the text is no number or does not fit the type `T`.
 pub(super) fn number<T: core::str::FromStr>(text: &str) -> Read<T> {
-    text.trim().parse().map_err(|_| format!("`{}` is not a number that fits here", text.trim()))
+    text.trim().parse().map_err(|_| not_a_number(text))
+}
+
+/// Returns the error for a text that is no number, or too large a number.
+pub(super) fn not_a_number(text: &str) -> String {
+    format!("`{}` is not a number that fits here", text.trim())
 }
 
 /// Parses `on` or `off`.
@@ -109,6 +115,19 @@ pub(super) fn span(text: &str) -> Read<Span> {
         Ok(_) => Err(format!("`{text}` is longer than an hour")),
         Err(_) => Err(wrong()),
     }
+}
+
+/// Parses a bandwidth into bytes per second: `100 MB/s`, or `unlimited`.
+pub(super) fn bandwidth(text: &str) -> Read<Option<u64>> {
+    if text == "unlimited" {
+        return Ok(None);
+    }
+    let (count, unit) = split(text);
+    let unit = BANDWIDTH_UNITS.iter().find(|&&(name, _)| name == unit);
+    let bytes = unit.and_then(|&(_, bytes)| bytes.checked_mul(count.parse().ok()?));
+    bytes.map(Some).ok_or_else(|| {
+        format!("`{text}` is not a bandwidth: write a whole number and a unit, such as 1 Gbit/s or 500 kB/s")
+    })
 }
 
 /// Splits a line into its first word and the rest.

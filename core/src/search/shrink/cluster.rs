@@ -7,10 +7,12 @@ use super::edits::{Edit, halve_pause};
 use super::nodes::renumber;
 use crate::addons::workshop::scripted::Protocol;
 use crate::base::time::{Span, Time};
+use crate::cluster::config::setting::{SETTINGS, Setting, Shrinking};
 use crate::cluster::{Act, Config, Kind, Watch};
 use crate::node::NodeId;
 use crate::search::attack::Attack;
 use crate::sim::Fault;
+use alloc::vec;
 use alloc::vec::Vec;
 
 /// Returns the edits for a cluster in which the property `name` breaks, in the order in which they are tried.
@@ -40,11 +42,31 @@ fn needs_requests(config: &Config, claim: &str) -> bool {
     })
 }
 
-/// Resets the setting with the index `position` in `SETTINGS` to its usual value; none past the end of that list.
+/// Resets the settings of the attempt with the index `position`; none after the last attempt.
 fn reset_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
-    let mut case = best.case.clone();
-    SETTINGS.get(position)?(&mut case.config);
-    Some(case)
+    let settings = reset_attempts().nth(position)?;
+    let config = with_reset(&best.case.config, &settings);
+    Some(Case { config, acts: best.case.acts.clone(), end: best.case.end })
+}
+
+/// Returns the settings that each attempt resets, in the order of the attempts.
+fn reset_attempts() -> impl Iterator<Item = Vec<&'static Setting>> {
+    let numbered = (1..).map(|number| settings_with(Shrinking::Attempt(number)));
+    let last = settings_with(Shrinking::Last).into_iter().map(|setting| vec![setting]);
+    numbered.take_while(|settings| !settings.is_empty()).chain(last)
+}
+
+fn settings_with(shrinking: Shrinking) -> Vec<&'static Setting> {
+    SETTINGS.iter().filter(|setting| setting.about.shrinking == shrinking).collect()
+}
+
+/// Returns a copy of `config` in which these settings have their plainest values.
+fn with_reset(config: &Config, settings: &[&Setting]) -> Config {
+    let mut config = config.clone();
+    for setting in settings {
+        setting.reset(&mut config);
+    }
+    config
 }
 
 /// Keeps only the last `2 << position` actions, which then begin soon after the first election; none if there are no more than that.
@@ -69,14 +91,16 @@ fn fewer_servers(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option
 /// Lets messages, writes and timeouts take the usual time, and scales the times of the actions as the election timeout changes.
 /// None if the times are the usual ones already, or `position` is not 0.
 fn reset_timing(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
-    let Config { latency, disk_latency, heartbeat, election_timeout, .. } = Config::default();
-    let (default_timeout, old_timeout) = (election_timeout.0.0, case.config.election_timeout.0.0);
-    // Scales a time by the ratio of the usual election timeout to the old one.
-    let rescale = |at: Time| Time(at.0 * default_timeout / old_timeout.max(1));
-    let config = Config { latency, disk_latency, heartbeat, election_timeout, ..case.config.clone() };
-    let is_new = config != case.config;
+    let config = with_reset(&case.config, &settings_with(Shrinking::WithTimes));
+    if position > 0 || config == case.config {
+        return None;
+    }
+
+    let new_timeout = config.election_timeout.0.0;
+    let old_timeout = case.config.election_timeout.0.0;
+    let rescale = |at: Time| Time(at.0 * new_timeout / old_timeout.max(1));
     let acts = case.acts.iter().map(|planned| Planned { at: rescale(planned.at), ..planned.clone() });
-    (position == 0 && is_new).then(|| Case { acts: acts.collect(), config, end: rescale(case.end) })
+    Some(Case { acts: acts.collect(), config, end: rescale(case.end) })
 }
 
 /// Replaces the requests that a user's protocol plans by actions, so that they can be left out one by one; none if that was done already.
@@ -120,42 +144,6 @@ fn seed_as_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>>
     Some(case)
 }
 
-/// Each makes one setting the usual one.
-const SETTINGS: &[fn(&mut Config)] = &[
-    |config| config.loss = 0,
-    |config| config.duplication = 0,
-    |config| config.reordering = 0,
-    |config| config.max_raft_state = None,
-    |config| config.snapshot_chunk = None,
-    |config| config.entries_per_message = None,
-    |config| config.lease_look = None,
-    |config| config.pre_vote = false,
-    |config| config.check_quorum = false,
-    |config| config.workers = 0,
-    |config| {
-        let Config { task_timeout, backup_after, intermediate, coordinator, .. } = Config::default();
-        (config.task_timeout, config.backup_after) = (task_timeout, backup_after);
-        (config.intermediate, config.coordinator) = (intermediate, coordinator);
-    },
-    |config| (config.reads, config.lease_drift) = (Config::default().reads, Config::default().lease_drift),
-    #[cfg(splitbrain_unstable)]
-    |config| config.no_op = false,
-    #[cfg(splitbrain_unstable)]
-    |config| config.topology = None,
-    #[cfg(splitbrain_unstable)]
-    |config| config.bandwidth = None,
-    #[cfg(splitbrain_unstable)]
-    |config| config.disk_bandwidth = None,
-    #[cfg(splitbrain_unstable)]
-    |config| config.batching = false,
-    #[cfg(splitbrain_unstable)]
-    |config| config.parallel_write = false,
-    #[cfg(splitbrain_unstable)]
-    |config| config.map_reduce = crate::cluster::config::MapReduce::Lab,
-    #[cfg(splitbrain_unstable)]
-    |config| config.long_poll = false,
-];
-
 impl Case<Watch> {
     /// Returns this case for the smaller cluster `config`, without the node `gone` and the acts on it. Higher node ids go down by one.
     fn without(&self, gone: NodeId, config: Config) -> Self {
@@ -173,7 +161,6 @@ impl Case<Watch> {
             // `renumber` is false for an action that makes no sense without the removed node.
             renumber(&mut planned.act, &new_id).then_some(planned)
         });
-        #[cfg(splitbrain_unstable)]
         let config = config.with_sites_of(&self.config, &|node| node != gone);
         Case { acts: acts.collect(), config, end: self.end }
     }
@@ -192,5 +179,32 @@ impl Case<Watch> {
             last_acts.iter().map(|planned| Planned { at: Time(planned.at.0 - shift), ..planned.clone() }),
         );
         Case { config: self.config.clone(), acts, end: Time(self.end.0 - shift) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::config::tests::other_values;
+
+    #[test]
+    fn each_setting_is_tried_with_its_plain_value_unless_its_row_says_never() {
+        let plain = Config { workers: 0, ..Config::default() };
+        for (setting, config) in other_values(&plain) {
+            let mut attempts = reset_attempts().chain([settings_with(Shrinking::WithTimes)]);
+            let is_tried = attempts.any(|settings| with_reset(&config, &settings) == plain);
+            assert_eq!(is_tried, setting.about.shrinking != Shrinking::Never, "{}", setting.name);
+        }
+    }
+
+    #[test]
+    fn the_released_attempts_keep_their_order() {
+        let released = "loss, duplication, reordering, maxRaftState, snapshotChunk, entriesPerMessage, leaseLook, \
+            preVote, checkQuorum, workers, taskTimeout backupAfter intermediate coordinator, reads leaseDrift, noOp, \
+            topology, bandwidth, diskBandwidth, batching, parallelWrite, mapReduce, longPoll";
+        for (settings, expected) in reset_attempts().zip(released.split(", ")) {
+            let names: Vec<_> = settings.iter().map(|setting| setting.name).collect();
+            assert_eq!(names.join(" "), expected);
+        }
     }
 }

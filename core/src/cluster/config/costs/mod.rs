@@ -3,11 +3,12 @@
 pub mod topology;
 mod jobs;
 
-use super::{Config, MapReduce};
+use super::Config;
 use crate::base::time::Span;
 use crate::sim::Costs;
 use alloc::string::String;
 use alloc::{format, vec};
+use serde::{Deserialize, Serialize};
 use topology::Topology;
 
 /// 1 Gbit/s in bytes per second, as in the MapReduce paper (§5.1) and the dissertation (chapter 10).
@@ -22,12 +23,25 @@ const REGIONS: [(&str, &[u16]); 5] = [
     ("Brazil South", &[121, 174, 191, 264]),
 ];
 
+/// The design that MapReduce follows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum MapReduce {
+    /// MIT's lab: tasks time out one by one, and reduce tasks begin after the last map task.
+    #[default]
+    Lab,
+    /// The paper: the coordinator pings workers, maps run near their input, and reduce tasks fetch while maps run.
+    Paper,
+}
+
 impl Config {
     /// Returns this configuration with the network, the disks and the election timeout of a preset: `one-data-centre`, `three-regions`,
     /// `five-regions` or `racks`.
     pub fn with_preset(mut self, name: &str) -> Result<Config, String> {
+        let short = Config::default().election_timeout;
         // Across regions an election needs more time. This is etcd's default.
-        let (short, long) = (Config::default().election_timeout, (Span::secs(1), Span::secs(2)));
+        let long = (Span::secs(1), Span::secs(2));
         let (topology, election_timeout) = match name {
             "one-data-centre" => (Topology::new(vec!["Data centre".into()]), short),
             "three-regions" => (regions(3), long),
@@ -39,11 +53,14 @@ impl Config {
                 ));
             }
         };
-        (self.topology, self.election_timeout) = (Some(topology), election_timeout);
+
+        self.topology = Some(topology);
+        self.election_timeout = election_timeout;
         // etcd's maintainers give 0.3 ms for a round trip and 0.6 ms for a write.
         self.latency = (Span::micros(140), Span::micros(160));
         self.disk_latency = (Span::micros(550), Span::micros(650));
-        (self.bandwidth, self.disk_bandwidth) = (Some(GIGABIT), None);
+        self.bandwidth = Some(GIGABIT);
+        self.disk_bandwidth = None;
         Ok(self)
     }
 
@@ -74,23 +91,35 @@ impl Config {
             }
             needs_sizes = true;
         }
+
         let changes_raft = self.batching || self.parallel_write;
-        let why = if self.protocol.is_some()
-            && (needs_sizes || changes_raft || self.changes_jobs() || self.topology.is_some())
-        {
-            "a protocol runs without the cost model: leave out bandwidths, sites, batching, parallel writes and the settings of MapReduce"
-        } else if self.program.is_some() && changes_raft {
-            "a user's program decides itself when it writes and sends: switch batching and parallel writes off"
-        } else if needs_sizes && (self.program.is_some() || self.other("replica") > 0) {
-            "the messages of a user's program or a sharded service have no sizes: leave out the bandwidths"
-        } else if let Some(topology) = &self.topology {
-            // A roster needs valid numbers of nodes.
-            self.check_others()?;
-            return topology.check(self.roster());
-        } else {
-            return Ok(());
-        };
-        Err(why.into())
+        let uses_cost_model = needs_sizes || changes_raft || self.changes_jobs() || self.topology.is_some();
+        if self.protocol.is_some() && uses_cost_model {
+            return Err("a protocol runs without the cost model: \
+                leave out bandwidths, sites, batching, parallel writes and the settings of MapReduce"
+                .into());
+        }
+        if self.program.is_some() && changes_raft {
+            return Err(
+                "a user's program decides itself when it writes and sends: switch batching and parallel writes off".into(),
+            );
+        }
+        if needs_sizes && (self.program.is_some() || self.other("replica") > 0) {
+            return Err(
+                "the messages of a user's program or a sharded service have no sizes: leave out the bandwidths".into(),
+            );
+        }
+
+        let Some(topology) = &self.topology else { return Ok(()) };
+        // A roster needs valid numbers of nodes.
+        self.check_others()?;
+        topology.check(self.roster())
+    }
+
+    /// Returns the round trip between the sites that are farthest apart; zero without sites.
+    pub(super) fn longest_round_trip(&self) -> Span {
+        let Some(topology) = &self.topology else { return Span::ZERO };
+        topology.round_trips.iter().flatten().copied().max().unwrap_or(Span::ZERO)
     }
 
     fn changes_jobs(&self) -> bool {

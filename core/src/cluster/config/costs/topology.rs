@@ -117,9 +117,10 @@ impl Config {
         let Some(topology) = &self.topology else { return sites };
         for &kind in Kind::ALL {
             for (position, node) in roster.all(kind).enumerate() {
-                let placed =
-                    topology.placement.get(&roster.name(node)).and_then(|site| topology.site(site).ok());
-                sites[node.index()] = placed.unwrap_or(position % topology.sites.len().max(1)) as u16;
+                let site_name = topology.placement.get(&roster.name(node));
+                let placed = site_name.and_then(|name| topology.site(name).ok());
+                let usual = position % topology.sites.len().max(1);
+                sites[node.index()] = placed.unwrap_or(usual) as u16;
             }
         }
         sites
@@ -130,14 +131,17 @@ impl Config {
         let topology =
             self.topology.as_ref().ok_or("this cluster has no sites: begin with `sites` or `preset`")?;
         let cut_off = topology.site(name)?;
-        let mut groups = vec![Vec::new(); 2];
+
+        let mut inside = Vec::new();
+        let mut outside = Vec::new();
         for (node, site) in (0..).zip(self.sites()) {
-            groups[usize::from(usize::from(site) != cut_off)].push(NodeId(node));
+            let group = if usize::from(site) == cut_off { &mut inside } else { &mut outside };
+            group.push(NodeId(node));
         }
-        if groups.iter().any(Vec::is_empty) {
+        if inside.is_empty() || outside.is_empty() {
             return Err(format!("{name} cannot be cut off: place a node in it, and one in another site"));
         }
-        Ok(groups)
+        Ok(vec![inside, outside])
     }
 
     /// Returns this configuration, whose nodes are those of `larger` that `is_kept` selects, with each node in the site that it had there.
@@ -145,12 +149,13 @@ impl Config {
         let Some(topology) = &mut self.topology else { return self };
         topology.placement.clear();
         let mut topology = topology.clone();
+
+        // Only a node that would otherwise stand in another site needs a placement.
         let kept = (0..).zip(larger.sites()).filter(|&(node, _)| is_kept(NodeId(node)));
         for ((node, usual), (_, site)) in (0..).zip(self.sites()).zip(kept) {
             if site != usual {
-                topology
-                    .placement
-                    .insert(self.roster().name(NodeId(node)), topology.sites[usize::from(site)].clone());
+                let site_name = topology.sites[usize::from(site)].clone();
+                topology.placement.insert(self.roster().name(NodeId(node)), site_name);
             }
         }
         Config { topology: Some(topology), ..self }

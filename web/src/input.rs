@@ -1,111 +1,11 @@
-//! The types of the values that JavaScript passes in, in TypeScript. The core crate parses these values itself; a test checks
-//! that it accepts each action of this list.
+//! The types of the values that JavaScript passes in, in TypeScript. `settings/typescript.rs` adds `Config`.
+//!
+//! The core crate parses these values itself; a test checks that it accepts each action of this list.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
 const INPUT: &str = r#"
-/** The settings with which a run begins. Missing ones are as in `Playground.defaultConfig()`. */
-export interface Config {
-    /** Raft servers, 1 to 101; 0 with a `protocol`, or with workers, a plain coordinator and no clients. */
-    servers: number;
-    /** Spare servers, which a membership change can add. */
-    spares?: number;
-    /** Clients of the key/value service, 0 to 32. */
-    clients: number;
-    /** MapReduce workers, 0 to 32; with none there is no MapReduce at all. */
-    workers: number;
-    /**
-     * Nodes of each further kind, by the kind's name: `{"participant": 3}`. A sharded service has `replica` (three for each group),
-     * `controller` and `user`. Only `splitbrain/extras` runs one.
-     */
-    others?: Record<string, number>;
-    /**
-     * A protocol in JavaScript, and the number of nodes that run it, 1 to 25. The cluster then has no servers, clients and workers. With `quiet`
-     * the requests that it plans are left out. Only `splitbrain/extras` runs one: see `setProtocolInterpreter`.
-     */
-    protocol?: { nodes: number; script: { code: string }; quiet?: boolean };
-    /** The seed of all random numbers, 0 to 2^53 - 1. */
-    seed: number;
-    /** The shortest and the longest time a message takes. */
-    latency: [Micros, Micros];
-    /** How many messages in a thousand are lost. */
-    loss: number;
-    /** How many messages in a thousand arrive twice. */
-    duplication: number;
-    /** How many messages in a thousand take up to two seconds more. */
-    reordering?: number;
-    /** The shortest and the longest time a write takes. */
-    diskLatency: [Micros, Micros];
-    /** How often an idle leader sends heartbeats. */
-    heartbeat: Micros;
-    /** The shortest and the longest election timeout. */
-    electionTimeout: [Micros, Micros];
-    /** The size of a server's Raft state, in bytes, near which it takes a snapshot; null if it never does. */
-    maxRaftState?: number | null;
-    /** The most bytes of a snapshot that one message carries; null if snapshots are sent whole. */
-    snapshotChunk?: number | null;
-    /** The most entries that one message carries; null if a follower is sent all that it lacks at once. */
-    entriesPerMessage?: number | null;
-    /** Whether a server asks if it would be elected before it raises its term. */
-    preVote?: boolean;
-    /** Whether a leader that no majority answers steps down. */
-    checkQuorum?: boolean;
-    /** Whether a new leader appends a no-op entry, and so commits the entries of earlier terms without waiting for a command. */
-    noOp?: boolean;
-    /** The state in which each server starts. `log` has the term of each entry, and `term` is by default the highest of all. */
-    logs?: { log?: number[]; term?: number; vote?: NodeId; commit?: number; leader?: boolean; crashed?: boolean }[];
-    /** The protection against repeated requests: sessions, or versions of the keys, as in MIT's labs since 2025. */
-    service?: "sessions" | "versions";
-    /** How reads are answered: by way of the log, by asking a majority who leads, under a lease, or locally, against the rules. */
-    reads?: "log" | "read-index" | "lease" | "local";
-    /** The largest drift between two clocks that leases allow for, in parts per million. */
-    leaseDrift?: number;
-    /** How often a leader looks whether its lease has ended; null if it looks at every read. */
-    leaseLook?: Micros | null;
-    /** The properties of progress that are checked in this run: `leader-in-time`, `followers-in-time`, `hand-over-in-time`, `leader-stays`. */
-    judged?: string[];
-    /** The guest, a user's own Raft program, that all servers run: see `setGuestProgram`. */
-    program?: { name: string; hash: string };
-    /**
-     * The options with which the guest is run. Set the first three for a new run: the servers' dates differ by about an hour each,
-     * `Snapshot` is called between two commands, as in MIT's tests, and a goroutine that waits in a loop lets the others run.
-     * With `service` the program is a whole key/value service, and the clients run its `Clerk`.
-     */
-    seating?: { datesApart?: boolean; snapshotsBetween?: boolean; parksBusyWaits?: boolean; delaysGoroutines?: boolean; service?: boolean };
-    /** How long a MapReduce task may be in progress before another worker gets it. */
-    taskTimeout?: Micros;
-    /** How long a task must be in progress before an idle worker makes a backup attempt at it; null for none. */
-    backupAfter?: Micros | null;
-    /** Where maps keep their output: in the shared file system, or on the disk of the worker that ran them. */
-    intermediate?: "shared" | "local";
-    /** Whether a job dies with its coordinator, or a standby takes over. */
-    coordinator?: "plain" | "replicated";
-    /** The host that executes committed commands: the service, or a tester that proposes commands itself. */
-    host?: "service" | "tester";
-    /** The names of rules that are off from the beginning. */
-    without?: string[];
-    /**
-     * Whether the run's fingerprint leaves out the texts and lines of errors in users' code, which a later release may word otherwise.
-     * Set it for a new run.
-     */
-    stableFingerprint?: boolean;
-    /** The bytes that each node can send in a second, and also receive: 1,000 to 10^12, or null for no limit. */
-    bandwidth?: number | null;
-    /** The bytes that each disk can write in a second; null for no limit. */
-    diskBandwidth?: number | null;
-    /** The racks or regions in which the nodes stand. See also `Playground.preset`. */
-    topology?: Topology | null;
-    /** Whether waiting entries share a disk write and a message. */
-    batching?: boolean;
-    /** Whether a leader writes entries to its disk while it sends them to its followers. */
-    parallelWrite?: boolean;
-    /** Whether MapReduce works as in MIT's lab, or as in the paper. */
-    mapReduce?: "lab" | "paper";
-    /** Whether a free worker gets a waiting task at once. The paper's MapReduce always does that. */
-    longPoll?: boolean;
-}
-
 /** The names that `Playground.preset` takes. */
 export type PresetName = "one-data-centre" | "three-regions" | "five-regions" | "racks";
 

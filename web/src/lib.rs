@@ -15,6 +15,7 @@ compile_error!(
 
 pub mod playground;
 mod input;
+mod settings;
 pub mod run;
 pub mod frame;
 pub mod raft;

@@ -25,7 +25,8 @@ export type WithNames<T> = {
 "#;
 
 const NODE_FIELDS: &str = "node client from to vote voters groups";
-const TIME_FIELDS: &str = "by every delay hurry latency diskLatency heartbeat electionTimeout leaseLook taskTimeout backupAfter roundTrips";
+/// The fields that hold times, apart from the settings that the table declares as times.
+const TIME_FIELDS: &str = "by every delay hurry roundTrips";
 
 /// Like [`crate::javascript::convert::take`], but accepts the names of the nodes of `roster`, and rounds times.
 pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue, roster: Roster) -> Result<T, CallError> {
@@ -55,7 +56,7 @@ fn normalize(field: &str, value: &mut Value, roster: Roster) -> Result<(), CallE
         }
         Value::Array(items) => items.iter_mut().try_for_each(|item| normalize(field, item, roster))?,
         Value::String(name) if is_among(NODE_FIELDS) => *value = node(name, roster)?.0.into(),
-        Value::Number(time) if is_among(TIME_FIELDS) => {
+        Value::Number(time) if is_among(TIME_FIELDS) || crate::settings::is_time(field) => {
             if let Some(time) = time.as_f64().and_then(rounded) {
                 *value = time.into();
             }

@@ -31,7 +31,9 @@ pub(super) struct Calls {
     /// Index of the coordinator that is believed to be in charge.
     coordinator: usize,
     last_number: u64,
+    /// The requests that wait for room in the window.
     queued: VecDeque<Rpc>,
+    /// The requests that were sent, by their numbers.
     open: Tree<u64, OpenCall>,
     is_timer_set: bool,
     /// True for the requests of a worker's slot for reduce tasks.
@@ -101,12 +103,12 @@ impl Calls {
         out: &mut impl Outbox<N>,
     ) -> Option<FileRequest> {
         self.is_timer_set = false;
-        // Every request that is not about a file goes to the coordinator.
         let is_coordinator_silent =
-            self.open.iter().any(|(_, open)| open.timeouts > 0 && !matches!(open.rpc, Rpc::File(..)));
+            self.open.iter().any(|(_, open)| open.timeouts > 0 && open.rpc.is_for_coordinator());
         if is_coordinator_silent {
             self.try_next_coordinator(config);
         }
+
         let Calls { incarnation, coordinator, for_reduce, .. } = *self;
         let mut overdue_read = None;
         self.open.each_mut(|&number, open| {
@@ -144,13 +146,7 @@ impl Calls {
 
     /// Returns the timer that stands for `timer` in the slot that makes these requests.
     pub(super) fn timer(&self, timer: Timer) -> Timer {
-        match (timer, self.for_reduce) {
-            #[cfg(splitbrain_unstable)]
-            (Timer::Retry, true) => Timer::ReduceRetry,
-            #[cfg(splitbrain_unstable)]
-            (Timer::Work, true) => Timer::ReduceWork,
-            _ => timer,
-        }
+        if self.for_reduce { timer.in_reduce_slot() } else { timer }
     }
 
     /// Starts the retry timer if a request is open and the timer is not running.
@@ -162,12 +158,14 @@ impl Calls {
     }
 }
 
-#[cfg(splitbrain_unstable)]
+/// The operations that only `worker::scheduling` needs.
+#[allow(dead_code, reason = "the empty twin of `worker::scheduling` calls none of them")]
 impl Calls {
     /// Changes places with the requests of the worker's other slot. Both slots draw from one sequence of numbers.
     pub(super) fn swap(&mut self, other: &mut Calls) {
-        (other.incarnation, other.last_number, other.for_reduce) =
-            (self.incarnation, self.last_number, !self.for_reduce);
+        other.incarnation = self.incarnation;
+        other.last_number = self.last_number;
+        other.for_reduce = !self.for_reduce;
         core::mem::swap(self, other);
     }
 
@@ -178,10 +176,13 @@ impl Calls {
         config: &Config,
         out: &mut impl Outbox<N>,
     ) {
-        let index = config.coordinators.iter().position(|&one| one == coordinator);
-        let Some(index) = index.filter(|&index| index != self.coordinator) else { return };
+        let Some(index) = config.coordinators.iter().position(|&id| id == coordinator) else { return };
+        if index == self.coordinator {
+            return;
+        }
+
         self.coordinator = index;
-        for (&number, open) in self.open.iter().filter(|(_, open)| !matches!(open.rpc, Rpc::File(..))) {
+        for (&number, open) in self.open.iter().filter(|(_, open)| open.rpc.is_for_coordinator()) {
             let call = Call { incarnation: self.incarnation, number };
             out.send(coordinator, open.rpc.message(call, self.for_reduce));
         }
@@ -207,13 +208,14 @@ impl Calls {
 impl Rpc {
     /// Returns the number of retry periods after which this request is sent again.
     fn retry_periods(&self, config: &Config) -> u32 {
-        match (self, config) {
-            #[cfg(splitbrain_unstable)]
-            (Rpc::File(_, FileRequest::Read { .. } | FileRequest::Append { .. }), _) => {
-                config.queue_periods + 1
-            }
+        match self {
+            Rpc::File(_, FileRequest::Read { .. } | FileRequest::Append { .. }) => config.queue_periods() + 1,
             _ => 1,
         }
+    }
+
+    fn is_for_coordinator(&self) -> bool {
+        matches!(self, Rpc::Task | Rpc::Report { .. })
     }
 
     /// Returns the node to which this request goes. `coordinator` is the index of the coordinator that is currently asked.
@@ -225,11 +227,9 @@ impl Rpc {
     }
 
     /// Builds the message for this request. `call` is the identifier that the answer will repeat.
-    #[cfg_attr(not(splitbrain_unstable), expect(unused_variables))]
     fn message(&self, call: Call, for_reduce: bool) -> Message {
         match self {
-            #[cfg(splitbrain_unstable)]
-            Rpc::Task if for_reduce => Message::AskForReduce { call },
+            Rpc::Task if for_reduce => Message::ask_for_reduce(call),
             Rpc::Task => Message::Ask { call },
             Rpc::Report { job, task, attempt, ending } => {
                 Message::Report { call, job: *job, task: *task, attempt: *attempt, ending: ending.clone() }

@@ -4,7 +4,6 @@ use super::interpreter_cache::Engine;
 use super::job::{Job, JobError, JobId};
 use super::replicated_state::{KvReply, KvRequest};
 use super::rules::{Rule, Rules};
-use super::script::Failure;
 use crate::base::time::Span;
 use crate::node::NodeId;
 use alloc::rc::Rc;
@@ -131,27 +130,9 @@ impl Config {
         }
     }
 
-    /// Returns true if tasks are scheduled as in the paper.
-    pub fn is_paper(&self) -> bool {
-        #[cfg(splitbrain_unstable)]
-        if self.paper.is_some() {
-            return true;
-        }
-        false
-    }
-
     /// Returns the time after which a task is given to another worker; none if tasks never time out.
     pub fn task_timeout(&self) -> Option<Span> {
         (self.rules.has(Rule::ReissueAfterTimeout) && !self.is_paper()).then_some(self.timeout)
-    }
-
-    /// Returns a failure as replicated coordinators store it.
-    pub(super) fn stored(&self, failure: &Failure) -> Failure {
-        #[cfg(splitbrain_unstable)]
-        if self.stable_fingerprint {
-            return Failure { record: failure.record, ..Failure::new(failure.kind, "") };
-        }
-        failure.clone()
     }
 
     /// Returns the coordinator at the index `index` of `coordinators`. An index out of range gives the store's id, to avoid a panic.

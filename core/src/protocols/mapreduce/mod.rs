@@ -47,6 +47,8 @@ pub mod rules;
 pub mod note;
 pub mod view;
 pub mod config;
+#[cfg_attr(not(splitbrain_unstable), path = "newer_nop.rs")]
+mod newer;
 mod programs;
 
 pub use coordinator::standby::replicated_state;

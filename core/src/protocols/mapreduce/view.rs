@@ -275,11 +275,14 @@ impl CoordinatorView {
 impl WorkerView {
     /// Returns its attempt at a task of this phase, and what it does in that attempt.
     pub fn attempt_in(&self, phase: Phase) -> Option<(&Assignment, Activity)> {
-        #[cfg(splitbrain_unstable)]
-        if let (Phase::Reduce, Some((attempt, doing))) = (phase, self.beside.as_deref()) {
-            return Some((attempt, *doing));
+        if phase == Phase::Reduce
+            && let Some((attempt, activity)) = self.reduce_beside_map()
+        {
+            return Some((attempt, *activity));
         }
-        Some((self.attempt.as_ref().filter(|attempt| attempt.task.phase == phase)?, self.doing))
+
+        let attempt = self.attempt.as_ref().filter(|attempt| attempt.task.phase == phase)?;
+        Some((attempt, self.doing))
     }
 }
 

@@ -2,16 +2,15 @@
 //! or fails the job, and a map runs again if its output was lost.
 
 use super::Coordinator;
+use super::events::Event;
 use super::task_table::TaskTable;
 use crate::base::time::Time;
 use crate::node::{NodeId, Outbox};
-use crate::protocols::mapreduce::calls::Rpc;
 use crate::protocols::mapreduce::config::{Output, Timer};
 use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::job::{JobId, Phase, TaskId};
 use crate::protocols::mapreduce::message::{AttemptOutcome, Call, FileRequest};
 use crate::protocols::mapreduce::note::Note;
-use crate::protocols::mapreduce::replicated_state::Event;
 use crate::protocols::mapreduce::rules::Rule;
 use crate::protocols::mapreduce::script::Failure;
 use crate::protocols::mapreduce::view::{CoordinatorRole, JobFailure, Stage, TaskState};
@@ -49,6 +48,7 @@ impl Coordinator {
             out.note(Note::ReportOfOtherJob);
             return true;
         };
+
         if !rules.has(Rule::ReportsMatched) {
             // Without this rule the coordinator looks only at the task's number, and assumes the phase that is running now.
             task.phase = if job.view.stage <= Stage::Map { Phase::Map } else { Phase::Reduce };
@@ -56,16 +56,17 @@ impl Coordinator {
             out.note(Note::ReportOfOtherJob);
             return true;
         }
+
+        // The report is unmatched if the job has no such task, or if this attempt was never handed out.
         let known_task = job.view.task(task);
-        // The report is unmatched if the job has no such task, or if this attempt was never handed out. `attempts` is the latest number.
-        if known_task.is_none_or(|known_task| {
-            rules.has(Rule::ReportsMatched) && !(1..=known_task.attempts).contains(&attempt)
-        }) {
+        let was_handed_out = known_task.is_some_and(|known| (1..=known.attempts).contains(&attempt));
+        if known_task.is_none() || rules.has(Rule::ReportsMatched) && !was_handed_out {
             out.note(Note::ReportUnmatched);
-            // Another replica may have handed out this attempt after it took charge. The report is not acknowledged, so the
-            // worker sends it again until it reaches that replica.
+            // Another coordinator may have handed out this attempt after it took charge. The report is not acknowledged, so the
+            // worker sends it again until it reaches that coordinator.
             return known_task.is_none() || self.replication.role == CoordinatorRole::Alone;
         }
+
         match ending {
             AttemptOutcome::Completed(counters) => {
                 if self.needs_no_more_work(task) {
@@ -110,6 +111,7 @@ impl Coordinator {
         let Some(job) = &mut self.job else { return };
         let is_repeat = job.view.task(task).is_some_and(|task| task.is_completed());
         job.view.late_reports += u32::from(is_repeat);
+
         // Users can switch rules off to see what breaks. Without `FirstCompletionWins` a repeat completes the task again, and without
         // `CountersOnce` its counters are added again.
         if !job.view.is_running() || is_repeat && rules.has(Rule::FirstCompletionWins) {
@@ -119,6 +121,7 @@ impl Coordinator {
             out.note(Note::ReportLate);
             return;
         }
+
         job.complete(task, worker, attempt, counters, rules);
         if job.view.reduces_completed >= job.view.job.reduce_tasks() {
             self.end_job(at, None, out);
@@ -144,6 +147,7 @@ impl Coordinator {
             out.note(Note::ReportLate);
             return;
         };
+
         out.note(Note::AttemptFailed);
         // If the job allows it, a record on which the program has failed twice is left out of later attempts (§4.6).
         let (will_retry, skips_record) = job.record_failure(task, attempt, failure, &self.config);
@@ -172,16 +176,33 @@ impl Coordinator {
         let Some(job) = self.job.as_mut().filter(|job| job.view.is_running()) else { return };
         // The reduce becomes idle again, unless another attempt at it still runs.
         job.end_attempt(task, attempt);
-        // The other maps of that worker are as hard to read.
-        #[cfg(splitbrain_unstable)]
+
+        // The paper treats the worker as failed, because its other maps are as hard to read.
         if self.config.is_paper()
             && let Some(Some(source)) = job.sources().get(map as usize)
             && source.attempt == map_attempt
         {
             return self.rerun_maps_of(at, source.worker, out);
         }
+
         if self.is_completed_by(map, map_attempt) && self.config.rules.has(Rule::RerunLostMaps) {
             self.propose(at, Event::Lost { map, attempt: map_attempt }, out);
+        }
+    }
+
+    /// Runs all maps again that a worker has completed, because their output is on its disk (§3.3).
+    pub(super) fn rerun_maps_of(&mut self, at: Time, worker: NodeId, out: &mut impl Outbox<Coordinator>) {
+        if !self.config.rules.has(Rule::RerunLostMaps) {
+            return;
+        }
+        let Some(job) = &mut self.job else { return };
+
+        for (map, source) in (0..).zip(job.sources().iter()) {
+            if let Some(source) = source
+                && source.worker == worker
+            {
+                self.propose(at, Event::Lost { map, attempt: source.attempt }, out);
+            }
         }
     }
 
@@ -211,12 +232,14 @@ impl Coordinator {
     ) {
         let Some(job) = &mut self.job else { return };
         let id = job.view.id;
+
         // Replicated coordinators use the end time in the shared state, so that all of them show the same time.
         let shared_end = self.replication.state.job.as_ref().and_then(|job| job.over_at);
         job.finish(shared_end.unwrap_or(at), failure, &self.config.engine);
         if job.disarm_timer() {
             out.cancel_timer(Timer::Overdue);
         }
+
         if job.next_job.is_none() {
             let output = if job.view.failure.is_some() {
                 Output::JobFailed { job: id }
@@ -232,7 +255,6 @@ impl Coordinator {
 
     /// Asks the shared file system to remove the temporary files that attempts of the job `id` have left behind.
     pub(super) fn remove_temporary_files(&mut self, id: JobId, out: &mut impl Outbox<Coordinator>) {
-        let request = FileRequest::RemoveTemporary { job: id };
-        self.calls.send(Rpc::File(self.config.store, request), &self.config, out);
+        self.send_file_request(FileRequest::RemoveTemporary { job: id }, out);
     }
 }

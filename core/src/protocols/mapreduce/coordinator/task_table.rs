@@ -1,4 +1,4 @@
-//! A running job with its coordinator's table of tasks (§3.2): which tasks are idle, in progress or completed, and when
+//! The coordinator's task table (§3.2): which tasks are idle, in progress or completed, and when
 //! attempts reach their timeout.
 //!
 //! The coordinator has one timer for all timeouts; this module only records whether it is armed.
@@ -20,9 +20,10 @@ use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// A job with all that its coordinator needs to run it.
+/// The state of a job's tasks, with all else that its coordinator needs to run the job.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct TaskTable {
+    /// The job, and the state of each task. Checkers and the page see this part.
     pub(super) view: JobView,
     /// The next job of the chain, once this one is done.
     pub(super) next_job: Option<Job>,
@@ -51,7 +52,8 @@ impl TaskTable {
     pub(super) fn new(id: JobId, job: Job, attempts: u32, at: Time) -> TaskTable {
         let idle_task = Task { state: TaskState::Idle, attempts, failures: 0 };
         let mut idle = Tree::new();
-        let (mut maps, mut reduces) = (Summed::default(), Summed::default());
+        let mut maps = Summed::default();
+        let mut reduces = Summed::default();
         for map in 0..job.map_tasks() {
             maps.insert(map, idle_task);
             idle.insert(TaskId::map(map), ());
@@ -150,18 +152,17 @@ impl TaskTable {
     ) -> Option<TaskId> {
         // `backup_after` is how long a task must be in progress before it gets a backup; none if backups are off.
         let backup_after = config.backup_after.filter(|_| config.rules.has(Rule::BackupTasks))?;
-        let without_backup =
-            self.in_progress.iter().filter_map(|(&id, ())| match self.view.task(id)?.state {
-                TaskState::InProgress { run, backup: None } if run.worker != worker => Some((run.since, id)),
-                _ => None,
-            });
-        // True if the task, in progress since this time, may get a backup now.
-        let is_due = |&(since, id): &(Time, TaskId)| {
-            at.since(since) >= backup_after
+
+        let candidates = self.in_progress.iter().filter_map(|(&id, ())| {
+            let TaskState::InProgress { run, backup: None } = self.view.task(id)?.state else { return None };
+            let is_candidate = run.worker != worker
+                && at.since(run.since) >= backup_after
                 && phase.is_none_or(|phase| phase == id.phase)
-                && self.may_run(id, config.rules)
-        };
-        without_backup.filter(is_due).min().map(|(_, id)| id)
+                && self.may_run(id, config.rules);
+            is_candidate.then_some((run.since, id))
+        });
+        let (_, oldest) = candidates.min()?;
+        Some(oldest)
     }
 
     /// Starts a new attempt at a task on this worker, records its timeout, and returns the assignment; none if the job has no such task.
@@ -176,31 +177,43 @@ impl TaskTable {
         let task = self.view.task(id)?;
         let attempt = task.attempts.saturating_add(1);
         let run = Run { worker, attempt, since: at };
-        let running_attempt = task.runs().next();
-        let state = TaskState::InProgress {
-            run: running_attempt.unwrap_or(run),
-            backup: running_attempt.map(|_| run),
+        let earlier_run = task.runs().next();
+        let state = match earlier_run {
+            Some(earlier) => TaskState::InProgress { run: earlier, backup: Some(run) },
+            None => TaskState::InProgress { run, backup: None },
         };
         self.set_task(id, Task { state, attempts: attempt, ..task });
+
         // The paper has pings instead of timeouts.
         if !config.is_paper() {
             self.deadlines.push_back((at + config.timeout, id, attempt));
         }
-        self.view.backups += u32::from(running_attempt.is_some());
-        let job = &self.view.job;
-        let input = match id.phase {
-            Phase::Map => job.input(id.number).map(|input| input.name.clone()),
-            Phase::Reduce => None,
-        };
-        let (maps, reduces, recipe) = (job.map_tasks(), job.reduce_tasks(), job.recipe().clone());
+        let is_backup = earlier_run.is_some();
+        self.view.backups += u32::from(is_backup);
+
         // With `Disks::Local`, map output stays on the workers' own disks, so a reduce must be told where it is.
         let sources = match (id.phase, config.disks) {
             (Phase::Reduce, Disks::Local) => self.sources(),
             _ => [].into(),
         };
-        let skip = self.skip.get(&id).cloned().unwrap_or_default();
-        let (job, backup) = (self.view.id, running_attempt.is_some());
-        Some(Assignment { job, recipe, task: id, attempt, maps, reduces, input, sources, skip, backup })
+        let job = &self.view.job;
+        let input = match id.phase {
+            Phase::Map => job.input(id.number).map(|input| input.name.clone()),
+            Phase::Reduce => None,
+        };
+
+        Some(Assignment {
+            job: self.view.id,
+            recipe: job.recipe().clone(),
+            task: id,
+            attempt,
+            maps: job.map_tasks(),
+            reduces: job.reduce_tasks(),
+            input,
+            sources,
+            skip: self.skip.get(&id).cloned().unwrap_or_default(),
+            backup: is_backup,
+        })
     }
 
     /// Returns for each map the worker and the attempt that have its output; none for a map that is not completed.
@@ -355,8 +368,7 @@ impl TaskTable {
         }
         self.view.stage = match failure {
             Some(_) => Stage::Failed,
-            #[cfg(splitbrain_unstable)]
-            None if self.next_job.is_some() => Stage::StepDone,
+            None if self.next_job.is_some() => Stage::BETWEEN_STEPS,
             None => Stage::Done,
         };
         self.view.failure = failure.map(Rc::new);

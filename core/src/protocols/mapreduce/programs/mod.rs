@@ -5,6 +5,8 @@
 pub mod program;
 pub mod script;
 pub mod user_program;
+#[cfg_attr(not(all(splitbrain_unstable, feature = "modules")), path = "module_variant_nop.rs")]
+mod module_variant;
 pub mod keys;
 pub mod chain;
 pub mod interpreter_cache;

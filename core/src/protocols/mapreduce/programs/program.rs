@@ -1,7 +1,6 @@
 //! The programs that a job can run. A program has a map and a reduce function; it is built in, or the user writes it.
 
 use super::keys;
-use super::user_program::Module;
 use crate::base::bytes::Bytes;
 use crate::base::time::Span;
 use crate::protocols::mapreduce::counters::Counters;
@@ -76,26 +75,15 @@ pub enum Program {
     },
     /// A program that the user writes, with the whole programming model.
     #[cfg(all(splitbrain_unstable, feature = "modules"))]
-    Module(Rc<Module>),
+    Module(Rc<super::user_program::Module>),
     #[cfg(all(splitbrain_unstable, not(feature = "modules")))]
     #[doc(hidden)]
-    #[serde(rename = "module", deserialize_with = "refuse_module", skip_serializing)]
+    #[serde(
+        rename = "module",
+        deserialize_with = "crate::protocols::mapreduce::newer::refuse_module",
+        skip_serializing
+    )]
     NoModule,
-}
-
-#[cfg(all(splitbrain_unstable, not(feature = "modules")))]
-fn refuse_module<'de, D: serde::Deserializer<'de>>(_: D) -> Result<(), D::Error> {
-    Err(serde::de::Error::custom("a module needs splitbrain/extras, or in Rust the feature `modules`"))
-}
-
-impl From<Module> for Program {
-    /// In a build without modules, the code runs as a `Script`, which fails where it needs more.
-    fn from(module: Module) -> Program {
-        #[cfg(all(splitbrain_unstable, feature = "modules"))]
-        return Program::Module(Rc::new(module));
-        #[cfg(not(all(splitbrain_unstable, feature = "modules")))]
-        return Program::Script { code: module.code };
-    }
 }
 
 /// Receives the pairs and counts of a built-in map function.
@@ -151,16 +139,6 @@ impl Program {
         } else {
             self.module().map(|module| &module.code)
         }
-    }
-
-    /// Returns the module, if the program is one.
-    #[inline]
-    pub fn module(&self) -> Option<&Module> {
-        #[cfg(all(splitbrain_unstable, feature = "modules"))]
-        if let Program::Module(module) = self {
-            return Some(module);
-        }
-        None
     }
 
     /// Appends the output for one key. `text` is the result of reduce: whole lines for a module, and otherwise a value.

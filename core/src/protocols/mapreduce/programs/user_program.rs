@@ -10,8 +10,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
-/// True if jobs can run modules. That needs the feature `modules` and the switch `splitbrain_unstable`.
-pub const IS_BUILT: bool = cfg!(all(splitbrain_unstable, feature = "modules"));
+/// True if jobs can run modules. That needs the feature `modules` and the switch for newer settings.
+pub const IS_BUILT: bool = super::module_variant::EXISTS;
 
 /// A user's program, with everything that it can read besides its records.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

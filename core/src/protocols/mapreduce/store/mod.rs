@@ -7,9 +7,12 @@
 //!
 //! A worker uses the same type for the map output on its own disk.
 
+#[cfg_attr(not(splitbrain_unstable), path = "dispatch_nop.rs")]
+mod dispatch;
+
 use super::config::{Config, Nothing, Timer};
 use super::job::{File, FileName, JobId};
-use super::message::{FileOutcome, FileRequest, Message, Move};
+use super::message::{FileOutcome, Message, Move};
 use super::note::Note;
 use super::view::{StoreView, StoredFile};
 use crate::base::bytes::Bytes;
@@ -96,23 +99,6 @@ impl Node for Store {
 }
 
 impl Store {
-    /// Executes one file request, and returns the outcome for the reply.
-    fn serve(&mut self, request: FileRequest, out: &mut impl Outbox<Store>) -> FileOutcome {
-        match request {
-            FileRequest::Create { files, truncate } => self.create(&files, truncate, out),
-            FileRequest::Append { file, chunk, bytes } => self.append(file, chunk, bytes, out),
-            FileRequest::Read { file, chunk } => self.read(file, chunk, out),
-            FileRequest::Rename { moves } => self.rename(&moves, out),
-            FileRequest::RemoveTemporary { job } => {
-                self.remove_files_of_kind(job, File::FIRST_TEMPORARY, out)
-            }
-            #[cfg(splitbrain_unstable)]
-            FileRequest::RemoveIntermediate { job } => {
-                self.remove_files_of_kind(job, File::Intermediate { map: 0, reduce: 0 }, out)
-            }
-        }
-    }
-
     /// Creates empty files in one write. A file that exists is emptied if `truncate` is true, and otherwise left alone.
     fn create(&mut self, files: &[FileName], truncate: bool, out: &mut impl Outbox<Store>) -> FileOutcome {
         let mut puts = Vec::new();
@@ -169,7 +155,7 @@ impl Store {
         FileOutcome::Chunk { bytes, of: stored.chunks() }
     }
 
-    /// Renames all the files or none. If the request is repeated, the old names are gone and the new names exist, so the store
+    /// The atomic rename (§3.3): renames all the files or none. If the request is repeated, the old names are gone and the new names exist, so the store
     /// answers that it is done.
     fn rename(&mut self, moves: &[Move], out: &mut impl Outbox<Store>) -> FileOutcome {
         let files = &self.view.files;
@@ -183,6 +169,8 @@ impl Store {
             }
             return self.answer_missing(out);
         }
+
+        // The disk carries out the renames of one batch together.
         let mut batch = Vec::new();
         for &Move { from, to, .. } in moves {
             let Some(stored) = self.view.files.get(&from).cloned() else { continue };
@@ -215,14 +203,16 @@ impl Store {
 
     /// Removes all files of a job that are of the same kind as `first`, the lowest name of that kind. A repeated request also succeeds.
     fn remove_files_of_kind(&mut self, job: JobId, first: File, out: &mut impl Outbox<Store>) -> FileOutcome {
-        let all = self.view.files.range(FileName { job, file: first }..);
-        let all =
-            all.take_while(|(name, _)| name.job == job && discriminant(&name.file) == discriminant(&first));
-        let all: Vec<(FileName, u32)> = all.map(|(&name, stored)| (name, stored.chunks())).collect();
-        if all.is_empty() {
+        let later_files = self.view.files.range(FileName { job, file: first }..);
+        let is_same_kind =
+            |name: &FileName| name.job == job && discriminant(&name.file) == discriminant(&first);
+        let of_kind = later_files.take_while(|(name, _)| is_same_kind(name));
+        let files: Vec<(FileName, u32)> = of_kind.map(|(&name, stored)| (name, stored.chunks())).collect();
+
+        if files.is_empty() {
             out.note(Note::DoneBefore);
         }
-        self.remove(all, out);
+        self.remove(files, out);
         FileOutcome::Done
     }
 

@@ -4,6 +4,7 @@
 use super::disk::forward_disk_effect;
 use super::output::Output;
 use super::progress::map_read_by;
+use super::scheduling::note_if_awaiting_maps;
 use super::{State, Worker};
 use crate::base::bytes::{Bytes, text_of};
 use crate::base::time::{Span, Time};
@@ -26,6 +27,7 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::ops::Range;
 
+/// One execution of a task on this worker. A task has several attempts if it runs again or gets a backup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Attempt {
     pub(super) assignment: Assignment,
@@ -49,14 +51,14 @@ pub(super) enum Stage {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Reading {
     /// The chunks that have arrived, by file number and chunk number.
-    chunks: Tree<(u32, u32), Bytes>,
-    /// Their size in bytes.
+    pub(super) chunks: Tree<(u32, u32), Bytes>,
+    /// The size of those chunks in bytes.
     pub(super) bytes: u64,
     received_chunks: u32,
     /// The number of chunks that are known to exist. A file counts as one chunk until its first chunk has arrived.
     known_chunks: u32,
     /// The number of files that have not been read completely.
-    unfinished: u32,
+    pub(super) unfinished: u32,
     /// The maps whose files cannot be requested yet.
     pub(super) awaited: Vec<u32>,
 }
@@ -65,6 +67,7 @@ pub(super) struct Reading {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Writing {
     pub(super) output: Output,
+    /// The number of files that are written completely.
     complete: u32,
     /// True if the files are written directly under their final names.
     in_place: bool,
@@ -75,21 +78,20 @@ impl Worker {
     /// Starts an attempt: removes the files of earlier jobs from this worker's disk, and asks for the first chunk of each
     /// input.
     pub(super) fn begin_attempt(&mut self, at: Time, assignment: Assignment, out: &mut impl Outbox<Worker>) {
-        let (job, inputs) = (assignment.job, assignment.side_inputs().end);
+        let job = assignment.job;
         if job > self.job_on_disk {
             self.job_on_disk = job;
             // The worker's disk is a `Store` of its own. `Through` passes that store's writes on as effects of this worker.
             self.disk.remove_other_jobs(job, &mut Through(|effect| forward_disk_effect(effect, out)));
         }
+
+        let inputs = assignment.side_inputs().end;
         let reading = Reading { known_chunks: inputs, unfinished: inputs, ..Reading::default() };
         let stage = Stage::Reading(reading);
-        self.state =
-            State::Attempting(Attempt { assignment: assignment.clone(), since: at, stage, read_from: None });
-        #[cfg(splitbrain_unstable)]
-        match assignment.task.phase {
-            Phase::Map => self.choose_replica(),
-            Phase::Reduce => self.follow_map_outputs(out),
-        }
+        let attempt = Attempt { assignment: assignment.clone(), since: at, stage, read_from: None };
+        self.state = State::Attempting(attempt);
+
+        self.locate_inputs(assignment.task.phase, out);
         for source in 0..inputs {
             self.request_chunk(assignment.input_file(source), 0, out);
         }
@@ -115,10 +117,10 @@ impl Worker {
         if self.calls.for_reduce && !is_chunk && self.calls.get(call).and_then(map_read_by).is_some() {
             return;
         }
-        #[cfg(splitbrain_unstable)]
         if is_read && !is_chunk && self.try_next_replica(&request, out) {
             return;
         }
+
         self.calls.close(call, &self.config, out);
         let State::Attempting(Attempt { assignment, stage, .. }) = &self.state else { return };
         match (stage, &request, outcome) {
@@ -180,6 +182,7 @@ impl Worker {
         else {
             return;
         };
+
         // Until now the file was counted as one chunk.
         if chunk == 0 {
             reading.known_chunks = reading.known_chunks.saturating_add(chunk_count.saturating_sub(1));
@@ -187,6 +190,7 @@ impl Worker {
         reading.received_chunks = reading.received_chunks.saturating_add(1);
         reading.bytes = reading.bytes.saturating_add(bytes.len());
         reading.chunks.insert((assignment.input_number(file.file), chunk), bytes);
+
         match chunk.checked_add(1).filter(|&next| next < chunk_count) {
             Some(chunk) => self.request_chunk(file, chunk, out),
             None => self.finish_input_file(out),
@@ -199,12 +203,10 @@ impl Worker {
         let Some(Stage::Reading(reading)) = self.stage() else { return };
         reading.unfinished = reading.unfinished.saturating_sub(1);
         if reading.unfinished > 0 {
-            #[cfg(splitbrain_unstable)]
-            if reading.unfinished as usize == reading.awaited.len() {
-                out.note(Note::AwaitsMaps);
-            }
+            note_if_awaiting_maps(reading, out);
             return;
         }
+
         let reading = core::mem::take(reading);
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
         let outcome = compute(assignment, &reading, &self.config);
@@ -217,6 +219,7 @@ impl Worker {
         if outcome.as_ref().is_ok_and(|computed| !computed.is_intact) {
             out.note(Note::IntermediateTorn);
         }
+
         let within = computing_time(&self.config, reading.bytes, records, sleep);
         let outcome = outcome.map(|computed| Output::new(computed, self.config.chunk)).map_err(Rc::new);
         self.set_stage(Stage::Working { bytes: reading.bytes, outcome });
@@ -237,6 +240,7 @@ impl Worker {
                 return self.report(ending, out);
             }
         };
+
         // Without atomic renaming, all attempts at a task write the same files, so each must first empty them.
         let in_place = !self.config.rules.has(Rule::AtomicRename);
         let names = (0..assignment.outputs()).map(|part| match in_place {
@@ -257,6 +261,7 @@ impl Worker {
             self.send_write_request(FileRequest::Append { file, chunk, bytes }, out);
             return;
         }
+
         writing.complete += 1;
         if writing.complete as usize == writing.output.files.len() {
             if writing.in_place {
@@ -268,29 +273,31 @@ impl Worker {
         }
     }
 
-    /// Asks to give all output files, which are complete, their final names at one instant (§3.3). With the rule `report-after-rename` off,
+    /// Commits the attempt by an atomic rename (§3.3): asks the [`Store`](crate::protocols::mapreduce::Store) to give all output files, which are complete, their final names at one instant. With the rule `report-after-rename` off,
     /// also reports the completion without waiting for the answer.
     fn rename_output_files(&mut self, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, stage: Stage::Writing(writing), .. }) = &self.state
         else {
             return;
         };
+
         let moves = (0..).zip(writing.output.files.iter()).map(|(part, contents)| Move {
             from: assignment.temporary_name(part),
             to: assignment.final_name(part),
             len: contents.len,
         });
-        let moves = moves.collect();
+        let request = FileRequest::Rename { moves: moves.collect() };
         let counters = Rc::clone(&writing.output.counters);
-        let ending = AttemptOutcome::Completed(Rc::clone(&counters));
-        self.set_stage(Stage::Renaming(counters));
-        self.send_write_request(FileRequest::Rename { moves }, out);
+
+        self.set_stage(Stage::Renaming(Rc::clone(&counters)));
+        self.send_write_request(request, out);
         if !self.config.rules.has(Rule::ReportAfterRename) {
-            self.report(ending, out);
+            self.report(AttemptOutcome::Completed(counters), out);
         }
     }
 
-    pub(super) fn report(&mut self, ending: AttemptOutcome, out: &mut impl Outbox<Worker>) {
+    /// Tells the coordinator how the attempt has ended. The report is repeated until it is acknowledged.
+    fn report(&mut self, ending: AttemptOutcome, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
         let &Assignment { job, task, attempt, .. } = assignment;
         self.set_stage(Stage::Reporting);
@@ -300,10 +307,10 @@ impl Worker {
     /// Ends the attempt, because the read `request` for a map's output on another worker has failed or timed out (§3.3). Drops all open
     /// requests, and tells the coordinator which output is missing.
     pub(super) fn report_unread_output(&mut self, request: &FileRequest, out: &mut impl Outbox<Worker>) {
-        #[cfg(splitbrain_unstable)]
         if self.try_next_replica(request, out) {
             return;
         }
+
         let State::Attempting(Attempt { assignment, stage: Stage::Reading(_), .. }) = &self.state else {
             return;
         };
@@ -312,6 +319,7 @@ impl Worker {
             return;
         };
         let Some(source) = assignment.sources.get(map as usize).copied().flatten() else { return };
+
         out.note(Note::SourceSilent);
         self.calls.clear();
         self.report(AttemptOutcome::Unread { map, attempt: source.attempt }, out);
@@ -327,10 +335,13 @@ impl Worker {
     /// Asks for a chunk of an input file, from the store or from the worker that has it. If a map is not completed, as far as the
     /// assignment says, its file is awaited in the early shuffle, and otherwise treated as empty.
     pub(super) fn request_chunk(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
-        #[cfg(splitbrain_unstable)]
-        if let Some(bytes) = self.replica(file).filter(|_| chunk == 0) {
+        // A replica on this worker's own disk is read whole, without a message (§3.4).
+        if chunk == 0
+            && let Some(bytes) = self.local_replica(file)
+        {
             return self.receive_chunk(file, 0, bytes.clone(), 1, out);
         }
+
         let State::Attempting(Attempt { assignment, read_from, .. }) = &self.state else { return };
         let from = match (file.file, assignment.sources.is_empty()) {
             (File::Intermediate { map, .. }, false) => {
@@ -339,6 +350,7 @@ impl Worker {
             (File::Split(_), _) => read_from.or(Some(self.config.store)),
             _ => Some(self.config.store),
         };
+
         match from {
             Some(from) => {
                 let rpc = Rpc::File(from, FileRequest::Read { file, chunk });
@@ -393,7 +405,7 @@ impl State {
     }
 
     /// Returns the current activity, for the worker's view.
-    pub(super) fn doing(&self) -> Activity {
+    pub(super) fn activity(&self) -> Activity {
         match self {
             State::Asking => Activity::Asking,
             State::Waiting => Activity::Waiting,
@@ -431,6 +443,7 @@ fn compute(assignment: &Assignment, reading: &Reading, config: &Config) -> Resul
         rules: *rules,
         skip: &assignment.skip,
     };
+
     match assignment.task.phase {
         Phase::Map => {
             // A map has one input file, number 0.
@@ -460,16 +473,6 @@ fn computing_time(config: &Config, bytes: u64, records: u64, sleep: (Span, Span)
 }
 
 impl Reading {
-    /// Drops what has arrived of a map's file, and waits for that map again. Pieces of two attempts must not be mixed.
-    #[cfg(splitbrain_unstable)]
-    pub(super) fn await_again(&mut self, map: u32) {
-        for (key, bytes) in self.chunks.clone().range((map, 0)..=(map, u32::MAX)) {
-            self.bytes -= bytes.len();
-            self.chunks.remove(key);
-        }
-        self.awaited.push(map);
-    }
-
     /// Joins the chunks of the input file number `source`; empty if the file does not exist.
     fn contents(&self, source: u32) -> Vec<u8> {
         let chunks = self.chunks.range((source, 0)..=(source, u32::MAX));
@@ -480,15 +483,20 @@ impl Reading {
 impl Assignment {
     /// Returns the numbers of the inputs that follow the task's own: the previous job's output files, if the program reads them.
     fn side_inputs(&self) -> Range<u32> {
-        let own = if self.task.phase == Phase::Map { 1 } else { self.maps };
-        own..own + if chain::reads_original(&self.recipe.program) { self.reduces } else { 0 }
+        let own_inputs = if self.task.phase == Phase::Map { 1 } else { self.maps };
+        let side_inputs = if chain::reads_original(&self.recipe.program) { self.reduces } else { 0 };
+        own_inputs..own_inputs + side_inputs
     }
 
     /// Returns the file that the task reads as its input number `source`.
     pub(super) fn input_file(&self, source: u32) -> FileName {
-        let (job, side) = (self.job, self.side_inputs());
+        let job = self.job;
+        let side_inputs = self.side_inputs();
+        if side_inputs.contains(&source) {
+            return chain::previous_output(job, source - side_inputs.start);
+        }
+
         match self.task.phase {
-            _ if side.contains(&source) => chain::previous_output(job, source - side.start),
             Phase::Map => chain::split(&self.recipe.program, job, self.task.number),
             Phase::Reduce => {
                 FileName { job, file: File::Intermediate { map: source, reduce: self.task.number } }
@@ -496,7 +504,7 @@ impl Assignment {
         }
     }
 
-    /// The reverse of `input_file`.
+    /// Returns the number of an input file among the task's inputs. This is the reverse of `input_file`.
     fn input_number(&self, file: File) -> u32 {
         match file {
             File::Intermediate { map, .. } => map,

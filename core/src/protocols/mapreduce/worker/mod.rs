@@ -3,20 +3,16 @@
 //!
 //! A worker that crashes forgets its attempt. Its disk holds its incarnation, so that it ignores answers to requests from
 //! before the crash, and, if the configuration says so, the output of its map tasks.
+//!
+//! This file asks for tasks, and `attempt` runs one. `scheduling` has what the paper does and the lab does
+//! not: answers to pings, replicas of splits, and a reduce task that fetches beside the maps.
 
 mod attempt;
-mod disk;
 mod output;
+mod disk;
 mod progress;
-#[cfg(splitbrain_unstable)]
-#[path = "scheduling/slots.rs"]
-mod slots;
-#[cfg(splitbrain_unstable)]
-#[path = "scheduling/replicas.rs"]
-mod replicas;
-#[cfg(splitbrain_unstable)]
-#[path = "scheduling/shuffle.rs"]
-mod shuffle;
+#[cfg_attr(not(splitbrain_unstable), path = "scheduling_nop.rs")]
+mod scheduling;
 
 pub use disk::{WorkerContent, WorkerFile};
 pub use progress::Progress;
@@ -31,8 +27,10 @@ use super::store::Store;
 use super::view::WorkerView;
 use crate::base::time::Time;
 use crate::node::{FileOp, Files, Input, Node, Outbox, Through};
+use alloc::boxed::Box;
 use attempt::{Attempt, Stage};
 use disk::forward_disk_effect;
+use scheduling::Scheduling;
 
 /// A worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,15 +40,15 @@ pub struct Worker {
     /// The requests that have no answer yet. They are sent again until they have one.
     calls: Calls,
     state: State,
-    /// The number of attempts that it has finished since it booted.
+    /// The number of attempts that the worker has finished since it booted.
     finished_attempts: u32,
-    /// Its own disk, from which other workers read map output as they read files from the store.
+    /// The worker's own disk, from which other workers read map output as they read files from the store.
     disk: Store,
     /// The job whose files are on that disk.
     job_on_disk: JobId,
-    /// What it needs to run tasks as in the paper. It is boxed, because every node is as large as the largest kind.
-    #[cfg(splitbrain_unstable)]
-    paper: Option<alloc::boxed::Box<slots::Paper>>,
+    /// The state for scheduling as in the paper; none as in the lab. It is boxed, because every node is as
+    /// large as the largest kind.
+    scheduling: Option<Box<Scheduling>>,
 }
 
 /// What the worker does: it has asked for a task, waits because no task is free, rests because no job runs, has stopped asking, or runs a
@@ -89,61 +87,43 @@ impl Node for Worker {
             }
         }
         let disk = Store::boot(config, &chunks);
-        let job_on_disk = disk.newest_job();
-        let (calls, state) = (Calls::new(incarnation), State::Asking);
+
         Worker {
             config: config.clone(),
             incarnation,
-            calls,
-            state,
+            calls: Calls::new(incarnation),
+            state: State::Asking,
             finished_attempts: 0,
+            job_on_disk: disk.newest_job(),
             disk,
-            job_on_disk,
-            #[cfg(splitbrain_unstable)]
-            paper: config.is_paper().then(|| slots::Paper::boot(durable).into()),
+            scheduling: Scheduling::boot(config, durable),
         }
     }
 
     /// Handles one input, such as an answer to a request, a request for a file on this worker's disk, or a timer.
     fn handle(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
-        #[cfg(splitbrain_unstable)]
-        if self.config.long_poll {
-            return self.route_to_slot(at, input, out);
+        // With long polls the coordinator also sends messages unasked, and the worker may have two slots.
+        if self.config.has_long_polls() {
+            self.route_to_slot(at, input, out);
+        } else {
+            self.handle_input(at, input, out);
         }
-        self.handle_input(at, input, out);
     }
 
     /// A worker that is busy writing is not dead, so its answer to a ping does not wait for the disk. The answer promises nothing.
-    #[cfg(splitbrain_unstable)]
     fn leaves_early(_: &Config, message: &Message) -> bool {
-        matches!(message, Message::Pong { .. })
+        scheduling::is_answer_to_ping(message)
     }
 
     /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> WorkerView {
-        let state = self.shown_slot().0;
-        let attempt = state.attempt();
-        WorkerView {
-            incarnation: self.incarnation,
-            doing: state.doing(),
-            attempt: attempt.map(|attempt| attempt.assignment.clone()),
-            since: attempt.map_or(Time::ZERO, |attempt| attempt.since),
-            done: self.finished_attempts,
-            speed: self.config.speed,
-            disk: self.disk.view(),
-            #[cfg(splitbrain_unstable)]
-            beside: self.reduce_beside_map(),
-            #[cfg(splitbrain_unstable)]
-            read_from: attempt.and_then(|attempt| attempt.read_from),
-            #[cfg(splitbrain_unstable)]
-            non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
-        }
+        self.build_view()
     }
 }
 
 /// Asking for a task, and handling the answers.
 impl Worker {
-    /// Handles an input of the slot that `state` and `calls` belong to. In the lab a worker has no other.
+    /// Handles an input of the slot that `state` and `calls` belong to. In the lab a worker has only one slot.
     fn handle_input(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
         match input {
             Input::Start => {
@@ -154,11 +134,8 @@ impl Worker {
             }
             // A request for map output on this worker's disk. `Through` passes the disk's writes and its reply on as this worker's effects.
             Input::Message { from, body: body @ Message::File { .. } } => {
-                self.disk.handle(
-                    at,
-                    Input::Message { from, body },
-                    &mut Through(|effect| forward_disk_effect(effect, out)),
-                );
+                let mut disk_out = Through(|effect| forward_disk_effect(effect, out));
+                self.disk.handle(at, Input::Message { from, body }, &mut disk_out);
             }
             Input::Message { body, .. } => self.handle_reply(at, body, out),
             Input::Timer(Timer::Retry) => {
@@ -180,19 +157,12 @@ impl Worker {
         }
     }
 
-    /// Returns the slot that runs the tasks of a phase.
+    /// Returns the state and the requests of the slot that runs the tasks of a phase.
     fn slot(&self, phase: Phase) -> (&State, &Calls) {
-        match phase {
-            #[cfg(splitbrain_unstable)]
-            Phase::Reduce if let Some(paper) = &self.paper => (&paper.state, &paper.calls),
+        match (phase, self.reduce_slot()) {
+            (Phase::Reduce, Some(slot)) => slot,
             _ => (&self.state, &self.calls),
         }
-    }
-
-    /// Returns the slot that the view shows: that for maps, unless only the other one is busy.
-    fn shown_slot(&self) -> (&State, &Calls) {
-        let only_reduces = self.state.attempt().is_none() && self.slot(Phase::Reduce).0.attempt().is_some();
-        self.slot(if only_reduces { Phase::Reduce } else { Phase::Map })
     }
 
     /// Chooses the incarnation on a new disk. A worker whose disk was wiped does not know its earlier incarnations, and the
@@ -254,7 +224,6 @@ impl Worker {
                 // coordinator.
                 self.calls.try_next_coordinator(&self.config);
                 self.wait(State::Resting, out);
-                #[cfg(splitbrain_unstable)]
                 self.forget_job(out);
             }
         }

@@ -59,7 +59,8 @@ impl Worker {
 
     /// Returns the file that this worker's open request `call` reads. The answer to a request does not name its file.
     pub fn file_read_by(&self, call: Call) -> Option<FileName> {
-        match self.calls.get(call).or_else(|| self.slot(Phase::Reduce).1.get(call))? {
+        let (_, reduce_calls) = self.slot(Phase::Reduce);
+        match self.calls.get(call).or_else(|| reduce_calls.get(call))? {
             Rpc::File(_, FileRequest::Read { file, .. }) => Some(*file),
             _ => None,
         }
@@ -68,11 +69,7 @@ impl Worker {
 
 /// Returns the map whose output a request reads, if it reads one.
 pub(super) fn map_read_by(rpc: &Rpc) -> Option<u32> {
-    match rpc {
-        Rpc::File(
-            _,
-            FileRequest::Read { file: FileName { file: File::Intermediate { map, .. }, .. }, .. },
-        ) => Some(*map),
-        _ => None,
-    }
+    let Rpc::File(_, FileRequest::Read { file: name, .. }) = rpc else { return None };
+    let File::Intermediate { map, .. } = name.file else { return None };
+    Some(map)
 }

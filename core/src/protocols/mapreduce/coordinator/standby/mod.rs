@@ -1,4 +1,4 @@
-//! Replicated coordinators (§3.3: "if the master task dies, a new copy can be started from the last checkpointed state"). They
+//! An extension: replicated coordinators, of which one is in charge and the others stand by (§3.3: "if the master task dies, a new copy can be started from the last checkpointed state"). They
 //! keep the state of a job in a replicated store. A completed task counts only after the store has recorded it.
 //!
 //! One coordinator is in charge and sends `Alive` to the others at short intervals. If another one does not receive that for a
@@ -14,6 +14,7 @@
 pub mod replicated_state;
 
 use super::Coordinator;
+use super::events::Event;
 use super::task_table::TaskTable;
 use crate::base::json;
 use crate::base::time::{Span, Time};
@@ -24,9 +25,6 @@ use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::job::{Job, JobError, JobId, TaskId};
 use crate::protocols::mapreduce::message::Message;
 use crate::protocols::mapreduce::note::Note;
-use crate::protocols::mapreduce::replicated_state::{
-    Event, KvReply, KvRequest, Proposal, ReplicatedJob, ReplicatedState, STATE_KEY, job_key,
-};
 use crate::protocols::mapreduce::rules::Rule;
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
 use crate::protocols::mapreduce::view::{CoordinatorRole, JobFailure, Stage};
@@ -34,6 +32,7 @@ use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
+use replicated_state::{KvReply, KvRequest, Proposal, ReplicatedJob, ReplicatedState, STATE_KEY, job_key};
 
 /// A coordinator's knowledge of the shared state, and its open requests to the replicated store.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -51,7 +50,7 @@ pub(super) struct Replication {
     /// Events that are not yet recorded in the store.
     waiting: Vec<Proposal>,
     /// A job that was submitted while this coordinator was not in charge.
-    pub(super) held_job: Option<Job>,
+    held_job: Option<Job>,
     /// True if another coordinator has said that it is in charge since this one began to take over.
     has_heard_alive: bool,
 }
@@ -101,13 +100,18 @@ impl Replication {
         is_submitted.then(|| JobId(self.state.jobs.saturating_add(1)))
     }
 
+    /// Returns true if a submitted job has no number yet, because it waits for a take-over or for the store.
+    pub(super) fn has_unnumbered_job(&self) -> bool {
+        self.held_job.is_some() || self.unconfirmed_job().is_some()
+    }
+
     /// Returns the events that the store has not confirmed yet.
     fn unconfirmed_events(&self) -> impl Iterator<Item = &Event> {
-        let asked = self.open_requests.iter().filter_map(|asked| match asked {
+        let sent = self.open_requests.iter().filter_map(|request| match request {
             OpenRequest::Change { events, .. } => Some(events),
             _ => None,
         });
-        asked.flatten().chain(&self.waiting).map(|proposal| &proposal.event)
+        sent.flatten().chain(&self.waiting).map(|proposal| &proposal.event)
     }
 }
 
@@ -134,7 +138,12 @@ fn refuse_job(out: &mut impl Outbox<Coordinator>) {
 
 /// Refuses the submitted job among events that will not be recorded, if there is one.
 fn refuse_submitted_job(events: &[Proposal], out: &mut impl Outbox<Coordinator>) {
-    if events.iter().any(|proposal| matches!(&proposal.event, Event::Submitted(job) if chain::first_job(&job.spec().app).is_none())) {
+    // No client waits for an answer about a later job of a chain.
+    let is_from_client = |proposal: &Proposal| match &proposal.event {
+        Event::Submitted(job) => chain::first_job(&job.spec().app).is_none(),
+        _ => false,
+    };
+    if events.iter().any(is_from_client) {
         refuse_job(out);
     }
 }
@@ -143,29 +152,26 @@ fn refuse_submitted_job(events: &[Proposal], out: &mut impl Outbox<Coordinator>)
 impl Coordinator {
     /// Checks that the job without its texts is short enough for the replicated store, if there is one.
     pub(super) fn check_stored_size(&self, job: &Job) -> Result<(), JobError> {
-        let bytes =
-            if self.replication.role == CoordinatorRole::Alone { 0 } else { job_json(job).len() as u64 };
+        if self.replication.role == CoordinatorRole::Alone {
+            return Ok(());
+        }
+
+        let bytes = job_json(job).len() as u64;
         if bytes > Job::MAX_RECIPE { Err(JobError::Recipe(bytes)) } else { Ok(()) }
     }
 
-    /// Submits a change of the job. A coordinator that works alone applies it at once. The coordinator in charge records it in the store
-    /// first. A coordinator that is not in charge drops it.
-    pub(super) fn propose(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
+    /// Queues an event for the store. It is applied when the store has recorded it.
+    pub(super) fn replicate_event(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
         // Without `kept-before-counted`, a completion counts before it is recorded, so a take-over can lose
         // it.
         let is_applied =
             matches!(event, Event::Completed { .. }) && !self.config.rules.has(Rule::KeptBeforeCounted);
-        match self.replication.role {
-            CoordinatorRole::Alone => self.apply_event(at, event, out),
-            CoordinatorRole::InCharge => {
-                if is_applied {
-                    self.apply_event(at, event.clone(), out);
-                }
-                self.replication.waiting.push(Proposal { event, is_applied });
-                self.record_waiting_events(at, out);
-            }
-            CoordinatorRole::Standby | CoordinatorRole::TakingOver => {}
+        if is_applied {
+            self.apply_event(at, event.clone(), out);
         }
+
+        self.replication.waiting.push(Proposal { event, is_applied });
+        self.record_waiting_events(at, out);
     }
 
     /// Starts the next job of a chain, if there is one. Its description is stored before its number, so no crash can lose the chain. No
@@ -189,14 +195,16 @@ impl Coordinator {
     fn record_waiting_events(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let replication = &mut self.replication;
         let is_changing =
-            replication.open_requests.iter().any(|asked| matches!(asked, OpenRequest::Change { .. }));
+            replication.open_requests.iter().any(|request| matches!(request, OpenRequest::Change { .. }));
         if is_changing || replication.waiting.is_empty() {
             return;
         }
+
         let mut events = core::mem::take(&mut replication.waiting);
         let reduces = self.job.as_ref().map_or(0, |job| job.view.job.reduce_tasks());
         // The state that these events would give, as JSON text and parsed. `replication.state` changes only when the store confirms it.
         let (mut value, mut state) = replication.state.after_events(at, &events, reduces, &self.config);
+
         let completed = events.iter().find_map(|proposal| match &proposal.event {
             Event::Completed { task, .. } => Some(*task),
             _ => None,
@@ -207,6 +215,7 @@ impl Coordinator {
             events = [Proposal { event, is_applied: false }].into();
             (value, state) = replication.state.after_events(at, &events, reduces, &self.config);
         }
+
         // `Change` is a compare-and-set. It fails if another coordinator has written the state since this one last saw it.
         let change = KvRequest::Change {
             key: STATE_KEY.into(),
@@ -216,17 +225,17 @@ impl Coordinator {
         self.send_kv_request(at, change, OpenRequest::Change { value, state, events }, out);
     }
 
-    /// Sends the request `keep` to the replicated store, and remembers in `asked` what its answer will mean.
+    /// Sends a request to the replicated store, and remembers its `purpose` until the reply arrives.
     fn send_kv_request(
         &mut self,
         at: Time,
-        keep: KvRequest,
-        asked: OpenRequest,
+        request: KvRequest,
+        purpose: OpenRequest,
         out: &mut impl Outbox<Coordinator>,
     ) {
-        out.output(Output::Keep(keep));
+        out.output(Output::Keep(request));
         self.replication.silent_since.get_or_insert(at);
-        self.replication.open_requests.push_back(asked);
+        self.replication.open_requests.push_back(purpose);
     }
 
     /// Applies an event that the store has recorded. Also stores the description of a new job, or acknowledges the report of a completed
@@ -267,10 +276,11 @@ impl Coordinator {
 
     /// Handles the replicated store's answer to the oldest open request: continues a take-over, or applies the events that were recorded.
     /// If the store refused a change, this coordinator goes on standby.
-    pub(super) fn handle_kv_reply(&mut self, at: Time, kept: &KvReply, out: &mut impl Outbox<Coordinator>) {
-        let Some(asked) = self.replication.open_requests.pop_front() else { return };
+    pub(super) fn handle_kv_reply(&mut self, at: Time, reply: &KvReply, out: &mut impl Outbox<Coordinator>) {
+        let Some(request) = self.replication.open_requests.pop_front() else { return };
         self.replication.silent_since = (!self.replication.open_requests.is_empty()).then_some(at);
-        match (asked, kept) {
+
+        match (request, reply) {
             // A take-over has three steps: read the state, read the job, and write the state with the next epoch.
             (OpenRequest::ReadState, KvReply::Value(value)) => {
                 self.handle_state_read(at, value.as_ref(), out)
@@ -287,7 +297,8 @@ impl Coordinator {
             (OpenRequest::Change { value, state, events }, KvReply::Done)
                 if self.replication.role == CoordinatorRole::InCharge =>
             {
-                (self.replication.stored_value, self.replication.state) = (Some(value), state);
+                self.replication.stored_value = Some(value);
+                self.replication.state = state;
                 for Proposal { event, is_applied } in events {
                     if !is_applied {
                         self.apply_recorded_event(at, event, out);
@@ -341,11 +352,13 @@ impl Coordinator {
         replication.stored_value = value.cloned();
         replication.state = value.map(|text| ReplicatedState::from_json(text)).unwrap_or_default();
         replication.stored_job = None;
+
         // Another coordinator took charge in the meantime. Give it time to send `Alive`.
         if replication.state.epoch > known_epoch {
             self.stand_by(out);
             return;
         }
+
         match &replication.state.job {
             // A job can be continued only if its inputs are `loaded` into the shared file system.
             Some(job) if job.loaded => {
@@ -364,6 +377,7 @@ impl Coordinator {
             self.stand_by(out);
             return;
         }
+
         let mut state = replication.state.clone();
         state.epoch = state.epoch.saturating_add(1);
         // Only the coordinator that accepted the job had the inputs. If they were not fully loaded when it crashed, the job is
@@ -371,13 +385,14 @@ impl Coordinator {
         if let Some(lost) = state.job.take_if(|_| replication.stored_job.is_none()) {
             state.died = Some(lost.id);
         }
+
         let value = state.to_json();
-        let (key, expected) = (STATE_KEY.into(), replication.stored_value.clone());
-        let change = KvRequest::Change { key, expected, value: value.clone() };
+        let expected = replication.stored_value.clone();
+        let change = KvRequest::Change { key: STATE_KEY.into(), expected, value: value.clone() };
         self.send_kv_request(at, change, OpenRequest::TakeOver { value, state }, out);
     }
 
-    /// Completes a take-over, after the store has accepted the state `state`, whose text is `value`. Rebuilds the job from that state,
+    /// Completes a take-over, after the store has accepted `state`, whose text is `value`. Rebuilds the job from that state,
     /// tells the other coordinators, and submits a job that was held.
     fn finish_take_over(
         &mut self,
@@ -392,16 +407,19 @@ impl Coordinator {
         if state.died != self.replication.state.died {
             out.note(Note::JobDied);
         }
+
         self.replication.role = CoordinatorRole::InCharge;
         self.replication.stored_value = Some(value);
         // These are the remembered answers to workers' requests for tasks, from an earlier time in charge.
         self.answered.clear();
+
         let attempt_base = (state.epoch - 1).saturating_mul(ATTEMPTS_PER_EPOCH);
         let stored_job = self.replication.stored_job.take().zip(state.job.as_ref());
         self.job = stored_job.map(|(job, recorded)| restore_job(job, recorded, attempt_base, &self.config));
         self.journal.jobs = state.jobs;
         self.replication.state = state;
         self.send_alive(at, out);
+
         // If the job has ended, the previous coordinator may have crashed before it removed the temporary files.
         if let Some(over) = self.job.as_ref().filter(|job| !job.view.is_running()).map(|job| job.view.id) {
             self.remove_temporary_files(over, out);
@@ -419,14 +437,11 @@ impl Coordinator {
             out.cancel_timer(Timer::Alive);
             out.cancel_timer(Timer::Overdue);
         }
+
         self.replication.role = CoordinatorRole::Standby;
         refuse_submitted_job(&core::mem::take(&mut self.replication.waiting), out);
         self.job = None;
-        #[cfg(splitbrain_unstable)]
-        {
-            self.waiting.clear();
-            self.pings = super::pings::Pings::default();
-        }
+        self.forget_workers();
         self.calls.clear();
         out.set_timer(Timer::TakeOver, self.config.alive.1);
     }
@@ -440,6 +455,7 @@ impl Coordinator {
         if role != CoordinatorRole::InCharge {
             return;
         }
+
         let epoch = self.replication.state.epoch;
         let (interval, (_, longest_wait)) = self.config.alive;
         if silent_since.is_none_or(|since| at.since(since) < longest_wait) {
@@ -452,14 +468,18 @@ impl Coordinator {
     /// Handles the `Alive` message of another coordinator: this one steps back or delays its take-over, and refuses a job that it holds. A
     /// message of an earlier epoch is ignored.
     pub(super) fn handle_alive(&mut self, from: NodeId, epoch: u32, out: &mut impl Outbox<Coordinator>) {
-        let (role, known_epoch) = (self.replication.role, self.replication.state.epoch);
+        let role = self.replication.role;
         if role == CoordinatorRole::Alone {
             return out.note(Note::NotForMe);
         }
+
         let is_other = self.config.coordinators.contains(&from) && from != self.config.id;
-        if !is_other || epoch < known_epoch || epoch == known_epoch && role == CoordinatorRole::InCharge {
+        let known_epoch = self.replication.state.epoch;
+        let is_outdated = epoch < known_epoch || epoch == known_epoch && role == CoordinatorRole::InCharge;
+        if !is_other || is_outdated {
             return;
         }
+
         match role {
             CoordinatorRole::Alone | CoordinatorRole::InCharge => self.stand_by(out),
             CoordinatorRole::Standby => out.set_timer(Timer::TakeOver, self.config.alive.1),
@@ -475,7 +495,7 @@ impl Coordinator {
     /// state; a coordinator that works alone uses its next number and `at`.
     pub(super) fn accepted_job_id_and_time(&self, at: Time) -> (JobId, Time) {
         match &self.replication.state.job {
-            Some(kept) => (kept.id, kept.submitted_at),
+            Some(job) => (job.id, job.submitted_at),
             None => (JobId(self.journal.jobs.saturating_add(1)), at),
         }
     }
@@ -484,18 +504,21 @@ impl Coordinator {
 /// Rebuilds the table of tasks of `job` from the progress that the store has `recorded`. The inputs are
 /// loaded already. New attempts get numbers above `attempt_base`.
 fn restore_job(job: Job, recorded: &ReplicatedJob, attempt_base: u32, config: &Config) -> TaskTable {
-    let mut running = TaskTable::new(recorded.id, job, attempt_base, recorded.submitted_at);
-    running.view.stage = Stage::Map;
+    let mut table = TaskTable::new(recorded.id, job, attempt_base, recorded.submitted_at);
+    table.view.stage = Stage::Map;
+
     // The tasks get empty counters, because the job's totals are restored below.
     for &(phase, number, worker, attempt) in &recorded.done {
         let task = TaskId { phase, number };
-        running.complete(task, worker, attempt, &Counters::new(), config.rules);
+        table.complete(task, worker, attempt, &Counters::new(), config.rules);
     }
     // `lost` has each map whose output was lost, with the number of losses. Its counters must not be added again when it reruns.
-    recorded.lost.iter().for_each(|&(map, _)| running.mark_as_counted(TaskId::map(map)));
-    running.view.loaded = running.view.job.map_tasks();
-    running.view.lost = recorded.lost.iter().fold(0, |sum: u32, &(_, times)| sum.saturating_add(times));
-    running.view.counters = Rc::new(recorded.counters.clone());
+    recorded.lost.iter().for_each(|&(map, _)| table.mark_as_counted(TaskId::map(map)));
+
+    table.view.loaded = table.view.job.map_tasks();
+    table.view.lost = recorded.lost.iter().fold(0, |sum: u32, &(_, times)| sum.saturating_add(times));
+    table.view.counters = Rc::new(recorded.counters.clone());
+
     if let Some(at) = recorded.over_at {
         let mut failed = recorded.failure.clone();
         // In a run with a stable fingerprint, the store has no text for the failure.
@@ -505,7 +528,7 @@ fn restore_job(job: Job, recorded: &ReplicatedJob, attempt_base: u32, config: &C
             failure.message =
                 "the job failed under the previous coordinator: run it again to see the error".into();
         }
-        running.finish(at, failed, &config.engine);
+        table.finish(at, failed, &config.engine);
     }
-    running
+    table
 }

@@ -9,9 +9,10 @@ use crate::base::time::Time;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::chain;
 use crate::protocols::mapreduce::config::Config;
+use crate::protocols::mapreduce::coordinator::events::Event;
 use crate::protocols::mapreduce::counters::Counters;
-use crate::protocols::mapreduce::job::{Job, JobId, Phase, TaskId};
-use crate::protocols::mapreduce::message::Call;
+use crate::protocols::mapreduce::job::{JobId, Phase, TaskId};
+use crate::protocols::mapreduce::script::Failure;
 use crate::protocols::mapreduce::view::JobFailure;
 use alloc::format;
 use alloc::rc::Rc;
@@ -20,7 +21,7 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::compat::protocols::mapreduce_replicated_state::*;
 
-/// A request of a coordinator to the replicated store.
+/// A request of a coordinator to the replicated key/value store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum KvRequest {
     /// Read the value of a key.
@@ -51,7 +52,7 @@ pub enum KvRequest {
     },
 }
 
-/// An answer of the replicated store.
+/// A reply of the replicated key/value store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum KvReply {
     /// The value of the key, or `None` if the key does not exist.
@@ -64,10 +65,11 @@ pub enum KvReply {
     TooLong,
 }
 
-pub(in crate::protocols::mapreduce) const STATE_KEY: &str = "mapreduce/state";
+/// The key under which the [`ReplicatedState`] is stored.
+pub(super) const STATE_KEY: &str = "mapreduce/state";
 
 /// Returns the key under which a job is stored without its texts. The texts are in the shared file system.
-pub(in crate::protocols::mapreduce) fn job_key(id: JobId) -> Rc<str> {
+pub(super) fn job_key(id: JobId) -> Rc<str> {
     format!("mapreduce/job-{}", id.0).into()
 }
 
@@ -75,55 +77,40 @@ pub(in crate::protocols::mapreduce) fn job_key(id: JobId) -> Rc<str> {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::protocols::mapreduce) struct ReplicatedState {
     /// How often a coordinator has taken charge.
-    pub(in crate::protocols::mapreduce) epoch: u32,
+    pub epoch: u32,
     /// How many jobs were ever accepted.
-    pub(in crate::protocols::mapreduce) jobs: u32,
+    pub jobs: u32,
     /// The last job that was lost with its coordinator, until another job is accepted.
-    pub(in crate::protocols::mapreduce) died: Option<JobId>,
+    pub died: Option<JobId>,
     /// The job that is running, or the last job that ran.
-    pub(in crate::protocols::mapreduce) job: Option<ReplicatedJob>,
+    pub job: Option<ReplicatedJob>,
 }
 
 /// The part of a job's state that must survive its coordinator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::protocols::mapreduce) struct ReplicatedJob {
-    pub(in crate::protocols::mapreduce) id: JobId,
+    pub id: JobId,
     /// When the job was accepted, by the clock of the coordinator in charge.
-    pub(in crate::protocols::mapreduce) submitted_at: Time,
+    pub submitted_at: Time,
     /// True if the inputs are in the shared file system. Before that, only the coordinator that accepted the job has them.
-    pub(in crate::protocols::mapreduce) loaded: bool,
+    pub loaded: bool,
     /// The completed tasks: phase, task number, the worker that completed it, and the number of its attempt.
-    pub(in crate::protocols::mapreduce) done: Vec<(Phase, u32, NodeId, u32)>,
-    pub(in crate::protocols::mapreduce) counters: Counters,
+    pub done: Vec<(Phase, u32, NodeId, u32)>,
+    pub counters: Counters,
     /// The map tasks whose output was lost, with the number of losses. Their counters have been added already.
-    pub(in crate::protocols::mapreduce) lost: Vec<(u32, u32)>,
+    pub lost: Vec<(u32, u32)>,
     /// When the job ended.
-    pub(in crate::protocols::mapreduce) over_at: Option<Time>,
-    pub(in crate::protocols::mapreduce) failure: Option<JobFailure>,
-}
-
-/// A change of a job's state that must not be lost.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::protocols::mapreduce) enum Event {
-    /// A job was submitted.
-    Submitted(Job),
-    /// Its inputs are in the shared file system.
-    Loaded,
-    /// A worker completed a task.
-    Completed { worker: NodeId, call: Call, task: TaskId, attempt: u32, counters: Rc<Counters> },
-    /// A completed map's output is lost.
-    Lost { map: u32, attempt: u32 },
-    /// A task failed too often.
-    Failed(JobFailure),
+    pub over_at: Option<Time>,
+    pub failure: Option<JobFailure>,
 }
 
 /// An event that the store has not recorded yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::protocols::mapreduce) struct Proposal {
-    pub(in crate::protocols::mapreduce) event: Event,
+pub(super) struct Proposal {
+    pub event: Event,
     /// True if the coordinator has applied the event already. This happens only while the rule
     /// `kept-before-counted` is off.
-    pub(in crate::protocols::mapreduce) is_applied: bool,
+    pub is_applied: bool,
 }
 
 impl ReplicatedJob {
@@ -131,12 +118,43 @@ impl ReplicatedJob {
     pub(in crate::protocols::mapreduce) fn new(id: JobId, submitted_at: Time) -> ReplicatedJob {
         ReplicatedJob { id, submitted_at, ..ReplicatedJob::default() }
     }
+
+    /// Records that an attempt has completed a task. It replaces an earlier completion of that task.
+    fn record_completion(&mut self, task: TaskId, worker: NodeId, attempt: u32, counters: &Counters) {
+        let done_before = self.done.len();
+        self.done.retain(|&(phase, number, ..)| TaskId { phase, number } != task);
+        let was_done = self.done.len() < done_before;
+        let was_lost = task.phase == Phase::Map && self.lost.iter().any(|&(map, _)| map == task.number);
+
+        // The counters of a task are added only at its first completion.
+        if !was_done && !was_lost {
+            self.counters.merge(counters);
+        }
+        self.done.push((task.phase, task.number, worker, attempt));
+    }
+
+    /// Records that the output of an attempt at a map is lost. The loss counts only if `done` still names
+    /// this attempt. Otherwise it is recorded already, or the map has run again.
+    fn record_loss(&mut self, map: u32, attempt: u32) {
+        let done_before = self.done.len();
+        self.done.retain(|&(phase, number, _, by_attempt)| {
+            (phase, number, by_attempt) != (Phase::Map, map, attempt)
+        });
+        if self.done.len() == done_before {
+            return;
+        }
+
+        match self.lost.iter_mut().find(|(lost_map, _)| *lost_map == map) {
+            Some((_, losses)) => *losses = losses.saturating_add(1),
+            None => self.lost.push((map, 1)),
+        }
+    }
 }
 
 impl ReplicatedState {
     /// Returns the state that these events would give at the time `at`, as JSON for the store and as a value; `self` does not change.
     /// `reduces` is the number of reduce tasks of the running job.
-    pub(in crate::protocols::mapreduce) fn after_events(
+    pub(super) fn after_events(
         &self,
         at: Time,
         events: &[Proposal],
@@ -163,37 +181,16 @@ impl ReplicatedState {
             Event::Submitted(_) => {}
             Event::Loaded => job.loaded = true,
             Event::Completed { worker, task, attempt, counters, .. } => {
-                // A later completion of a task replaces the earlier one in `done`.
-                let before = job.done.len();
-                job.done.retain(|&(phase, number, ..)| (phase, number) != (task.phase, task.number));
-                let ran_before =
-                    task.phase == Phase::Map && job.lost.iter().any(|&(map, _)| map == task.number);
-                // The counters of a task are added only at its first completion.
-                if job.done.len() == before && !ran_before {
-                    job.counters.merge(counters);
-                }
-                job.done.push((task.phase, task.number, *worker, *attempt));
-                let done = job.done.iter().filter(|(phase, ..)| *phase == Phase::Reduce).count();
-                if done as u64 >= u64::from(reduces) {
+                job.record_completion(*task, *worker, *attempt, counters);
+                let completed_reduces = job.done.iter().filter(|(phase, ..)| *phase == Phase::Reduce).count();
+                if completed_reduces as u64 >= u64::from(reduces) {
                     job.over_at = Some(at);
                 }
             }
-            // The loss counts only if `done` still names this attempt. Otherwise it is recorded already, or the map has run again.
-            Event::Lost { map, attempt } => {
-                let before = job.done.len();
-                job.done.retain(|&(phase, number, _, by_attempt)| {
-                    (phase, number, by_attempt) != (Phase::Map, *map, *attempt)
-                });
-                if job.done.len() < before {
-                    match job.lost.iter_mut().find(|(lost, _)| lost == map) {
-                        Some((_, times)) => *times = times.saturating_add(1),
-                        None => job.lost.push((*map, 1)),
-                    }
-                }
-            }
+            Event::Lost { map, attempt } => job.record_loss(*map, *attempt),
             Event::Failed(JobFailure { task, failure }) => {
                 job.over_at = Some(at);
-                job.failure = Some(JobFailure { task: *task, failure: config.stored(failure) });
+                job.failure = Some(JobFailure { task: *task, failure: stored_failure(failure, config) });
             }
         }
     }
@@ -209,13 +206,23 @@ impl ReplicatedState {
     }
 }
 
+/// Returns a failure as it is stored. With a stable fingerprint it has no text and no line, because the logs
+/// of the store's servers would hash them.
+fn stored_failure(failure: &Failure, config: &Config) -> Failure {
+    if config.has_stable_fingerprint() {
+        Failure { record: failure.record, ..Failure::new(failure.kind, "") }
+    } else {
+        failure.clone()
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols::mapreduce::script::{Failure, FailureKind};
+    use crate::protocols::mapreduce::script::FailureKind;
 
     #[test]
-    fn what_is_kept_is_read_back() {
+    fn a_stored_state_is_read_back() {
         let failure = Failure {
             kind: FailureKind::Thrown,
             message: "no\n\"number\"".into(),

@@ -1,59 +1,32 @@
 //! A worker's slots, and the messages that the coordinator sends them unasked.
 //!
-//! In the paper a machine runs one reduce task beside its maps (§5.3). So a reduce task that waits for maps never takes the place of one,
-//! even on the only worker. Both slots run the same code: for an input of the reduce slot, that slot's state and requests change places
-//! with those in [`Worker`].
+//! In the paper a machine runs one reduce task beside its maps (§5.3). So a reduce task that waits for maps
+//! never takes the place of one, even on the only worker. Both slots run the same code: for an input of the
+//! reduce slot, that slot's state and requests change places with those in [`Worker`].
 
-use super::{State, Worker, WorkerContent, WorkerFile};
+use super::{State, Worker};
 use crate::base::time::Time;
-use crate::node::{Files, Input, NodeId, Outbox};
+use crate::node::{Input, NodeId, Outbox};
 use crate::protocols::mapreduce::calls::Calls;
-use crate::protocols::mapreduce::locality::Replicas;
 use crate::protocols::mapreduce::message::JobStatus;
-use crate::protocols::mapreduce::{Activity, Assignment, FileRequest, Message, Rule, Timer};
+use crate::protocols::mapreduce::{Activity, Assignment, Call, FileRequest, Message, Phase, Rule, Timer};
 use alloc::rc::Rc;
-
-/// The slot for reduce tasks, and what the coordinator has sent.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Paper {
-    pub(super) state: State,
-    pub(super) calls: Calls,
-    pub(super) status: Rc<JobStatus>,
-    pub(super) replicas: Rc<Replicas>,
-}
-
-impl Paper {
-    pub(super) fn boot(durable: &Files<Worker>) -> Paper {
-        let replicas = match durable.get(&WorkerFile::Replicas) {
-            Some(WorkerContent::Replicas(replicas)) => replicas.clone(),
-            _ => Rc::default(),
-        };
-        Paper { state: State::Resting, calls: Calls::default(), status: Rc::default(), replicas }
-    }
-}
 
 impl Worker {
     /// Handles an input in the slot that it is meant for.
-    pub(super) fn route_to_slot(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
-        self.enter_slot(self.is_for_reduce(&input));
+    pub(in crate::protocols::mapreduce::worker) fn route_to_slot(
+        &mut self,
+        at: Time,
+        input: Input<Worker>,
+        out: &mut impl Outbox<Worker>,
+    ) {
+        self.enter_slot(self.slot_for(&input));
+
         match input {
             Input::Timer(Timer::ReduceRetry) => self.handle_input(at, Input::Timer(Timer::Retry), out),
             Input::Timer(Timer::ReduceWork) => self.create_output_files(out),
-            Input::Message { from, body: Message::Wake { call, .. } } => {
-                // The wake-up call may have overtaken the answer that there is no task.
-                if self.calls.get(call).is_some() {
-                    self.calls.close(call, &self.config, out);
-                    self.state = State::Waiting;
-                }
-                self.request_task_if_idle(from, out);
-            }
-            Input::Message { from, body: Message::Ping(status) } => {
-                out.send(from, Message::Pong { incarnation: self.incarnation });
-                self.receive_status(status, out);
-                self.request_task_if_idle(from, out);
-                self.enter_slot(false);
-                self.leave_dead_replica(out);
-            }
+            Input::Message { from, body: Message::Wake { call, .. } } => self.handle_wake_up(from, call, out),
+            Input::Message { from, body: Message::Ping(status) } => self.handle_ping(from, status, out),
             Input::Message { body: Message::MapOutputs(status), .. } => self.receive_status(status, out),
             Input::Message { body: Message::Replicas(replicas), .. } => self.store_replicas(replicas, out),
             Input::Message {
@@ -64,29 +37,23 @@ impl Worker {
             }
             input => self.handle_input(at, input, out),
         }
-        self.enter_slot(false);
+
+        self.enter_slot(Phase::Map);
     }
 
-    /// Makes `state` and `calls` those of the slot for reduce tasks, or of that for maps.
-    pub(super) fn enter_slot(&mut self, for_reduce: bool) {
-        if let Some(paper) = self.paper.as_mut().filter(|_| self.calls.for_reduce != for_reduce) {
-            core::mem::swap(&mut self.state, &mut paper.state);
-            self.calls.swap(&mut paper.calls);
-        }
-    }
-
-    pub(super) fn reduce_beside_map(&self) -> Option<Rc<(Assignment, Activity)>> {
-        let reduce = &self.paper.as_ref().filter(|_| self.state.attempt().is_some())?.state;
-        Some(Rc::new((reduce.attempt()?.assignment.clone(), reduce.doing())))
-    }
-
-    fn is_for_reduce(&self, input: &Input<Worker>) -> bool {
-        let Input::Message { body, .. } = input else {
-            return matches!(input, Input::Timer(Timer::ReduceRetry | Timer::ReduceWork));
+    /// Returns the phase whose slot handles an input.
+    fn slot_for(&self, input: &Input<Worker>) -> Phase {
+        let is_for_reduce = match input {
+            Input::Message { body, .. } => self.is_message_for_reduce_slot(body),
+            _ => matches!(input, Input::Timer(Timer::ReduceRetry | Timer::ReduceWork)),
         };
-        match *body {
+        if is_for_reduce { Phase::Reduce } else { Phase::Map }
+    }
+
+    fn is_message_for_reduce_slot(&self, message: &Message) -> bool {
+        match *message {
             Message::Answer { call, .. } | Message::Reported { call } | Message::FileReply { call, .. } => {
-                self.paper.as_ref().is_some_and(|paper| paper.calls.get(call).is_some())
+                self.reduce_slot().is_some_and(|(_, calls)| calls.get(call).is_some())
             }
             Message::Wake { for_reduce, .. } => for_reduce,
             Message::Ping(_) | Message::MapOutputs(_) => true,
@@ -94,17 +61,70 @@ impl Worker {
         }
     }
 
+    /// Makes `state` and `calls` those of the slot for this phase. Does nothing if there is only one slot.
+    pub(super) fn enter_slot(&mut self, phase: Phase) {
+        let Some(scheduling) = &mut self.scheduling else { return };
+
+        let current = if self.calls.for_reduce { Phase::Reduce } else { Phase::Map };
+        if phase != current {
+            core::mem::swap(&mut self.state, &mut scheduling.other_state);
+            self.calls.swap(&mut scheduling.other_calls);
+        }
+    }
+
+    /// Handles the coordinator's message that there is a task now for the request `call`.
+    fn handle_wake_up(&mut self, coordinator: NodeId, call: Call, out: &mut impl Outbox<Worker>) {
+        // The wake-up call may have overtaken the answer that there is no task.
+        if self.calls.get(call).is_some() {
+            self.calls.close(call, &self.config, out);
+            self.state = State::Waiting;
+        }
+        self.request_task_if_idle(coordinator, out);
+    }
+
+    /// Answers a ping (§3.3), and lets both slots act on the status that it carries.
+    fn handle_ping(&mut self, coordinator: NodeId, status: Rc<JobStatus>, out: &mut impl Outbox<Worker>) {
+        out.send(coordinator, Message::Pong { incarnation: self.incarnation });
+
+        // A ping arrives in the reduce slot, which has no poll timer and asks at each ping instead.
+        self.receive_status(status, out);
+        self.request_task_if_idle(coordinator, out);
+
+        self.enter_slot(Phase::Map);
+        self.leave_dead_replica(out);
+    }
+
+    /// Asks a coordinator that has shown that it is in charge for a task, unless the slot is busy.
     fn request_task_if_idle(&mut self, coordinator: NodeId, out: &mut impl Outbox<Worker>) {
         self.calls.switch_coordinator(coordinator, &self.config, out);
-        match self.state {
-            State::Asking | State::Attempting(_) => {}
-            State::Gone if !self.config.rules.has(Rule::AskAgain) => {}
-            _ => {
-                if !self.calls.for_reduce {
-                    out.cancel_timer(Timer::Poll);
-                }
-                self.request_task(out);
-            }
+
+        let may_ask = match self.state {
+            State::Waiting | State::Resting => true,
+            State::Gone => self.config.rules.has(Rule::AskAgain),
+            State::Asking | State::Attempting(_) => false,
+        };
+        if !may_ask {
+            return;
         }
+
+        if !self.calls.for_reduce {
+            out.cancel_timer(Timer::Poll);
+        }
+        self.request_task(out);
+    }
+
+    /// Returns the state and the requests of the reduce slot, if there is one. That slot must not be entered.
+    pub(in crate::protocols::mapreduce::worker) fn reduce_slot(&self) -> Option<(&State, &Calls)> {
+        let scheduling = self.scheduling.as_ref()?;
+        Some((&scheduling.other_state, &scheduling.other_calls))
+    }
+
+    /// Returns the attempt and the activity of the reduce slot, if both slots are busy.
+    pub(super) fn reduce_beside_map(&self) -> Option<Rc<(Assignment, Activity)>> {
+        let (reduce_state, _) = self.reduce_slot()?;
+        let reduce = reduce_state.attempt()?;
+
+        let runs_map = self.state.attempt().is_some();
+        runs_map.then(|| Rc::new((reduce.assignment.clone(), reduce_state.activity())))
     }
 }

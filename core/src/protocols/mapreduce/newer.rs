@@ -1,0 +1,69 @@
+//! Access to the fields and variants that exist only under the switch for newer settings. The other modules
+//! call it without a gate. A build without the switch has `newer_nop.rs` in place of this file.
+
+use super::config::{Config, Timer};
+use super::job::JobId;
+use super::message::{Assignment, Call, FileRequest, Message};
+use super::view::{Activity, Stage, WorkerView};
+
+impl Config {
+    /// Returns true if tasks are scheduled as in the paper.
+    pub fn is_paper(&self) -> bool {
+        self.paper.is_some()
+    }
+
+    pub(super) fn has_long_polls(&self) -> bool {
+        self.long_poll
+    }
+
+    pub(super) fn has_stable_fingerprint(&self) -> bool {
+        self.stable_fingerprint
+    }
+
+    pub(super) fn queue_periods(&self) -> u32 {
+        self.queue_periods
+    }
+}
+
+impl Timer {
+    /// Returns the timer that a worker's reduce slot sets in place of this one.
+    pub(super) fn in_reduce_slot(self) -> Timer {
+        match self {
+            Timer::Retry => Timer::ReduceRetry,
+            Timer::Work => Timer::ReduceWork,
+            _ => self,
+        }
+    }
+}
+
+impl Message {
+    /// Returns the request for a task of a worker's reduce slot.
+    pub(super) fn ask_for_reduce(call: Call) -> Message {
+        Message::AskForReduce { call }
+    }
+}
+
+impl FileRequest {
+    /// Returns the request to remove a job's intermediate files, if this build has such a request.
+    pub(super) fn remove_intermediate(job: JobId) -> Option<FileRequest> {
+        Some(FileRequest::RemoveIntermediate { job })
+    }
+}
+
+impl Stage {
+    /// The stage of a finished job whose chain goes on.
+    pub(super) const BETWEEN_STEPS: Stage = Stage::StepDone;
+}
+
+impl WorkerView {
+    /// Returns the attempt and the activity of the reduce slot, if the worker also runs a map.
+    pub(super) fn reduce_beside_map(&self) -> Option<&(Assignment, Activity)> {
+        self.beside.as_deref()
+    }
+}
+
+/// Fails to read `Program::NoModule`, with an error that says what a module needs.
+#[cfg(not(feature = "modules"))]
+pub(super) fn refuse_module<'de, D: serde::Deserializer<'de>>(_: D) -> Result<(), D::Error> {
+    Err(serde::de::Error::custom("a module needs splitbrain/extras, or in Rust the feature `modules`"))
+}

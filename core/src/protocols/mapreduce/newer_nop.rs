@@ -1,0 +1,54 @@
+//! The empty twin of `newer`, for a build without the switch for newer settings. Such a build has no reduce
+//! slot and no chains.
+
+use super::config::{Config, Timer};
+use super::job::JobId;
+use super::message::{Assignment, Call, FileRequest, Message};
+use super::view::{Activity, Stage, WorkerView};
+
+impl Config {
+    /// Returns true if tasks are scheduled as in the paper.
+    pub fn is_paper(&self) -> bool {
+        false
+    }
+
+    pub(super) fn has_long_polls(&self) -> bool {
+        false
+    }
+
+    pub(super) fn has_stable_fingerprint(&self) -> bool {
+        false
+    }
+
+    pub(super) fn queue_periods(&self) -> u32 {
+        0
+    }
+}
+
+impl Timer {
+    pub(super) fn in_reduce_slot(self) -> Timer {
+        self
+    }
+}
+
+impl Message {
+    pub(super) fn ask_for_reduce(call: Call) -> Message {
+        Message::Ask { call }
+    }
+}
+
+impl FileRequest {
+    pub(super) fn remove_intermediate(_: JobId) -> Option<FileRequest> {
+        None
+    }
+}
+
+impl Stage {
+    pub(super) const BETWEEN_STEPS: Stage = Stage::Done;
+}
+
+impl WorkerView {
+    pub(super) fn reduce_beside_map(&self) -> Option<&(Assignment, Activity)> {
+        None
+    }
+}

@@ -1,0 +1,22 @@
+//! Access to `Program::Module`. A build without that variant has `module_variant_nop.rs` in place of this file.
+
+use super::program::Program;
+use super::user_program::Module;
+use alloc::rc::Rc;
+
+pub(super) const EXISTS: bool = true;
+
+impl Program {
+    /// Returns the module, if the program is one.
+    #[inline]
+    pub fn module(&self) -> Option<&Module> {
+        if let Program::Module(module) = self { Some(module) } else { None }
+    }
+}
+
+impl From<Module> for Program {
+    /// In a build without modules, the code runs as a `Script`, which fails where it needs more.
+    fn from(module: Module) -> Program {
+        Program::Module(Rc::new(module))
+    }
+}

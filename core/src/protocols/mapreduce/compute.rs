@@ -27,9 +27,10 @@ pub(super) struct Compute<'a> {
     pub(super) skip: &'a [u32],
 }
 
+/// The result of a task's computation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Computed {
-    /// The contents of its files: R files for a map, one file for a reduce.
+    /// The contents of the task's files: R files for a map, one file for a reduce.
     pub(super) files: Rc<[Bytes]>,
     pub(super) counters: Counters,
     /// How many records (map) or keys (reduce) were processed.
@@ -111,6 +112,7 @@ impl Compute<'_> {
             }
             None => None,
         };
+
         let mut collector = self.new_collector(answer.as_deref(), reduces)?;
         let mut sleep = (Span::ZERO, Span::ZERO);
         match answer.as_deref() {
@@ -128,10 +130,12 @@ impl Compute<'_> {
                 }
             }
         }
+
         collector.counters.add(Counters::MAP_RECORDS, record_indexes.len() as u64);
         collector.counters.add(Counters::MAP_PAIRS, u64::from(collector.emitted));
         collector.counters.add(Counters::SKIPPED, (records.len() - record_indexes.len()) as u64);
         self.combine(&mut collector)?;
+
         let files = collector.files.into_iter().map(|file| Bytes::new(&file)).collect();
         let records = record_indexes.len() as u64;
         Ok(Computed { files, counters: collector.counters, records, sleep, is_intact: true })
@@ -144,7 +148,9 @@ impl Compute<'_> {
         answer: Option<&'b Packed>,
         reduces: u32,
     ) -> Result<PairCollector<'b>, Failure> {
-        let (program, reduces) = (&self.recipe.program, reduces.max(1));
+        let program = &self.recipe.program;
+        let reduces = reduces.max(1);
+
         // `combine` returns none if the built-in program has no combiner, so a call without values tests for one.
         let mut combines = self.recipe.combine && program.combine(&[]).is_some();
         let mut user_partitions = Vec::new();
@@ -160,6 +166,7 @@ impl Compute<'_> {
                 user_partitions = keys.into_iter().zip(numbers.rest.numbers.iter().copied()).collect();
             }
         }
+
         let groups = combines.then(|| (0..reduces).map(|_| Groups::default()).collect());
         let files = vec![Vec::new(); reduces as usize];
         Ok(PairCollector {
@@ -183,6 +190,7 @@ impl Compute<'_> {
             groups.append(&mut of_partition.list());
             partitions.resize(groups.len(), partition);
         }
+
         let texts = match self.recipe.program.code() {
             Some(_) => self.call_user_code(&Call::Combine { groups: &groups }, &[])?.rest.texts.clone(),
             None => {
@@ -192,6 +200,7 @@ impl Compute<'_> {
                 texts.map_err(|why| failure_at(why, 0))?
             }
         };
+
         collector.counters.add(Counters::COMBINED_PAIRS, texts.len() as u64);
         for ((partition, (key, _)), text) in partitions.iter().zip(&groups).zip(&texts) {
             if let Some(file) = collector.files.get_mut(*partition) {
@@ -206,13 +215,16 @@ impl Compute<'_> {
     pub(super) fn reduce(&self, files: &[Vec<u8>]) -> Result<Computed, Failure> {
         // A user can switch this rule off to see what breaks: a key then forms several groups.
         let add = if self.rules.has(Rule::SortByKey) { Groups::add } else { Groups::add_to_last };
-        let (mut gathered, mut pairs, mut is_intact) = (Groups::default(), 0, true);
+        let mut gathered = Groups::default();
+        let mut pairs = 0;
+        let mut is_intact = true;
         for file in files {
             is_intact &= intermediate::read(file, &mut |key, value| {
                 add(&mut gathered, key, value);
                 pairs += 1;
             });
         }
+
         let mut groups: Vec<Group<'_>> = Vec::new();
         let mut record_indexes: Vec<u32> = Vec::new();
         let mut skipped = 0;
@@ -228,6 +240,7 @@ impl Compute<'_> {
                 groups.push(group);
             }
         }
+
         let mut counters = Counters::new();
         let mut sleep = (Span::ZERO, Span::ZERO);
         let texts = match self.recipe.program.code() {
@@ -248,15 +261,17 @@ impl Compute<'_> {
                 texts
             }
         };
+
         counters.add(Counters::REDUCE_PAIRS, pairs);
         counters.add(Counters::REDUCE_GROUPS, groups.len() as u64);
         counters.add(Counters::SKIPPED, skipped);
+
         let mut output = String::new();
         for ((key, _), text) in groups.iter().zip(&texts) {
             self.recipe.program.write_output(key, text, &mut output);
         }
-        let (files, records) = ([Bytes::from(output.as_str())].into(), groups.len() as u64);
-        Ok(Computed { files, counters, records, sleep, is_intact })
+        let files = [Bytes::from(output.as_str())].into();
+        Ok(Computed { files, counters, records: groups.len() as u64, sleep, is_intact })
     }
 
     /// Calls the user's program. The call has only the records that are not skipped, and `record_indexes` has

@@ -10,7 +10,7 @@ use core::iter::repeat_n;
 /// A key with its values, in the order in which they came.
 pub(crate) type Group<'a> = (&'a str, Vec<&'a str>);
 
-/// Fill it either with `add` or with `add_to_last`.
+/// The values of a task, grouped by key. It is filled either with `add` or with `add_to_last`, never with both.
 #[derive(Clone, Default)]
 pub(crate) struct Groups {
     entries: Vec<Entry>,

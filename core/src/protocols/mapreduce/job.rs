@@ -72,7 +72,7 @@ pub struct Spec {
 /// An input of a job. A saved run may give only the hash of the text; its reader then has to add the text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Input {
-    /// The input's name, which is also given to the map function. That of a [`split`](Input::split) also holds the number of its first
+    /// The input's name, which is also given to the map function. The name of a [`split`](Input::split) also holds the number of its first
     /// line: read the two with [`Input::file`] and [`Input::first_line`].
     pub name: Rc<str>,
     /// The hash of its text.
@@ -140,8 +140,14 @@ impl Job {
     /// texts.
     pub fn new(app: Program, reduce_tasks: u32, inputs: impl IntoIterator<Item = Input>) -> Job {
         let inputs = inputs.into_iter().collect();
-        let (records, combine, skip_bad_records) = (Records::Whole, false, false);
-        Job::from(Spec { app, records, combine, skip_bad_records, reduce_tasks, inputs })
+        Job::from(Spec {
+            app,
+            records: Records::Whole,
+            combine: false,
+            skip_bad_records: false,
+            reduce_tasks,
+            inputs,
+        })
     }
 
     /// Returns the contents of the job.
@@ -393,7 +399,8 @@ impl fmt::Display for JobError {
             ),
             JobError::Recipe(bytes) => write!(
                 f,
-                "the job's program and the names of its inputs take {bytes} bytes; replicated coordinators store at most {}: shorten them, or use a plain coordinator",
+                "the job's program and the names of its inputs take {bytes} bytes; replicated \
+                 coordinators store at most {}: shorten them, or use a plain coordinator",
                 Job::MAX_RECIPE
             ),
             JobError::MissingText(name) => write!(f, "the text of input `{name}` is not here: add it"),

@@ -20,11 +20,11 @@ pub struct Racks(Rc<Vec<(NodeId, u16)>>);
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Locality {
-    /// It is on the worker's own disk.
+    /// The input is on the worker's own disk.
     Local,
-    /// It is on another worker in the same rack.
+    /// The input is on another worker in the same rack.
     Rack,
-    /// It is in another rack, or in the store.
+    /// The input is in another rack, or in the store.
     Remote,
 }
 
@@ -32,7 +32,7 @@ pub enum Locality {
 #[derive(Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Replicas {
     pub(super) job: JobId,
-    /// Sorted by the split's number.
+    /// The number and the contents of each split, sorted by number.
     pub(super) splits: Vec<(u32, Bytes)>,
 }
 
@@ -44,31 +44,44 @@ impl Racks {
 
     /// Returns how near the node `holder` is to the worker `reader`.
     pub fn locality(&self, reader: NodeId, holder: NodeId) -> Locality {
-        let rack = |node| self.0.iter().find(|&&(worker, _)| worker == node).map(|&(_, rack)| rack);
-        match () {
-            () if reader == holder => Locality::Local,
-            () if rack(reader) == rack(holder) => Locality::Rack,
-            () => Locality::Remote,
+        if reader == holder {
+            Locality::Local
+        } else if self.rack_of(reader) == self.rack_of(holder) {
+            Locality::Rack
+        } else {
+            Locality::Remote
         }
     }
 
-    /// Returns the three workers that get a replica of a split: any one, and two in one other rack, as far as there are such workers.
-    /// Other files have no replicas.
+    /// Returns the three workers that get a replica of a split: any one, and two in one other rack, as far as
+    /// there are such workers. Other files have no replicas.
     pub fn holders(&self, file: File) -> Vec<NodeId> {
-        let (mut holders, mut last_rack) = (Vec::new(), None);
-        let File::Split(split) = file else { return holders };
-        for (copy, shares_rack) in (0u32..).zip([false, false, true]) {
+        let File::Split(split) = file else { return Vec::new() };
+
+        let mut holders = Vec::new();
+        let mut previous_rack = None;
+        // Only the third replica should be in the same rack as the replica before it.
+        for (copy, should_share_rack) in (0u32..).zip([false, false, true]) {
+            // The search goes round the workers, and begins at one that the hash chooses.
             let start = fingerprint(&(split, copy)) % self.0.len().max(1) as u64;
             let (before, after) = self.0.split_at(start as usize);
-            let others = after.iter().chain(before).filter(|(worker, _)| !holders.contains(worker));
-            if let Some(&(worker, rack)) =
-                others.min_by_key(|&&(_, rack)| (Some(rack) == last_rack) != shares_rack)
-            {
+            let candidates = after.iter().chain(before).filter(|(worker, _)| !holders.contains(worker));
+
+            // This finds the first candidate in a suitable rack, or else the first of all.
+            let is_unsuitable = |rack: u16| (Some(rack) == previous_rack) != should_share_rack;
+            let chosen = candidates.min_by_key(|&&(_, rack)| is_unsuitable(rack));
+
+            if let Some(&(worker, rack)) = chosen {
                 holders.push(worker);
-                last_rack = Some(rack);
+                previous_rack = Some(rack);
             }
         }
         holders
+    }
+
+    /// Returns the rack of a node; none if the node is not a worker.
+    fn rack_of(&self, node: NodeId) -> Option<u16> {
+        self.0.iter().find(|&&(worker, _)| worker == node).map(|&(_, rack)| rack)
     }
 
     pub(super) fn workers(&self) -> impl Iterator<Item = NodeId> {

@@ -10,6 +10,25 @@
 //! reduce tasks to workers that ask for them, and gives a task to another worker after ten seconds. A [`worker`] asks for a
 //! task, reads, computes, writes, renames, reports, and asks again. The [`store`] is the shared file system. It is a node like
 //! the others: its disk can be slow, and it can crash.
+//! | in the paper | file | function |
+//! | --- | --- | --- |
+//! | §3.1, step 1: the splits | `coordinator/submission.rs` | `start_job` |
+//! | §3.1, step 2: assignment of tasks | `coordinator/mod.rs` | `handle_task_request` |
+//! | §3.1, steps 3 and 5: reading the input | `worker/attempt.rs` | `begin_attempt` |
+//! | §3.1, steps 3, 4 and 6: map and reduce | `compute.rs` | `map`, `reduce` |
+//! | §3.1, step 7: the end of the job | `coordinator/reports.rs` | `complete_task`, `end_job` |
+//! | §3.2: the master's data | `coordinator/task_table.rs` | `assign`, `complete` |
+//! | §3.3: a task's timeout, as in the lab | `coordinator/mod.rs` | `handle_task_timeout` |
+//! | §3.3: pings | `coordinator/scheduling/pings.rs` | `handle_ping_timer` |
+//! | §3.3: re-execution of maps | `coordinator/reports.rs` | `rerun_lost_map` |
+//! | §3.3: the atomic rename | `worker/attempt.rs`, `store/mod.rs` | `rename_output_files`, `rename` |
+//! | §3.4: locality | `coordinator/scheduling/placement.rs` | `choose_nearest_map` |
+//! | §3.6: backup tasks | `coordinator/task_table.rs` | `next_backup_task` |
+//! | §4.1 to §4.3: partition, order, combiner | `compute.rs` | `partition`, `reduce`, `combine` |
+//! | §4.6: skipping bad records | `coordinator/task_table.rs` | `count_record_failure` |
+//! | §4.7: local execution | `programs/local.rs` | `run` |
+//! | §4.9: [`counters`] | `coordinator/task_table.rs` | `add_counters` |
+//! | §5.3: the early shuffle | `worker/scheduling/shuffle.rs` | `follow_map_outputs` |
 //!
 //! Lost and repeated [`message`]s do no harm. Requests are numbered and sent again until they are answered, a repeated request
 //! to the store changes nothing, and a report names the attempt that it is about.
@@ -21,15 +40,17 @@
 //! Each of the [`rules`] can be switched off to show what goes wrong without it. The [`view`]s show the state of each node,
 //! and a [`note`] explains a decision that leaves no other trace. [`config`] is the configuration of all nodes.
 //!
-//! The paper's refinements are here as well: backup tasks (§3.6), partitioning by the program (§4.1), combiners (§4.3),
-//! skipping of bad records (§4.6) and [`counters`] (§4.9). Map output is kept in the store, as in the lab, or on the worker's
-//! own disk, as in the paper; if it is lost, the map runs again. A single coordinator loses its job when it crashes. Several
-//! coordinators can instead form a replicated group with one of them in charge; they store the state of the job outside
-//! themselves, as [`replicated_state`] describes. A [`script`] is a program that the user writes; an [`Engine`] runs it. A [`Module`]
-//! adds side files, [`keys`] that are arrays, and several steps, which run as a [`chain`] of jobs.
+//! By default the nodes work as in the lab: tasks time out, and map output is kept in the store. It can also
+//! stay on the worker's own disk, as in the paper; if it is lost, the map runs again. With `Config::paper` the
+//! coordinator pings its workers instead of timing tasks out, maps run near the replicas of their splits, and
+//! reduce tasks fetch while maps still run. The two folders `scheduling` have that code.
 //!
-//! By default tasks are scheduled as in the lab. With `Config::paper` the coordinator pings its workers instead of timing tasks out
-//! (§3.3), maps run near the replicas of their splits (§3.4), and reduce tasks fetch while maps still run (§5.3).
+//! The folder `programs` has the built-in programs and those of users. A [`script`] is a program that the user
+//! writes; an [`Engine`] runs it. A [`Module`] adds side files, [`keys`] that are arrays, and several steps,
+//! which run as a [`chain`] of jobs.
+//!
+//! A single coordinator loses its job when it crashes. The folder `coordinator/standby` is an extension in
+//! which another coordinator takes over, from the [`replicated_state`] of the job.
 
 pub mod job;
 pub mod coordinator;

@@ -18,18 +18,27 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::protocols::mapreduce) struct Link {
     first: JobId,
-    /// That job, without its program and its texts.
+    /// The first job, without its program and its texts.
     original: Job,
+}
+
+impl Link {
+    fn to_first_job(job: &Job, id: JobId) -> Link {
+        let without_program = Job::from(Spec { app: Module::default().into(), ..job.spec().clone() });
+        Link { first: id, original: without_program.without_texts(|_| false) }
+    }
 }
 
 /// Returns the first job of the chain, if this is the program of a later one.
 pub fn first_job(program: &Program) -> Option<JobId> {
-    Some(program.module()?.link.as_ref()?.first)
+    let link = program.module()?.link.as_ref()?;
+    Some(link.first)
 }
 
 /// Returns true for a later job that maps the first job's input. Each of its tasks also reads the whole previous output.
 pub fn reads_original(program: &Program) -> bool {
-    program.module().and_then(|module| module.position.as_ref()).is_some_and(|at| at.reads_original)
+    let position = program.module().and_then(|module| module.position.as_ref());
+    position.is_some_and(|position| position.reads_original)
 }
 
 /// Returns the name of an output file of the job before `job`.
@@ -41,8 +50,9 @@ pub(crate) fn previous_output(job: JobId, reduce: u32) -> FileName {
 #[doc(hidden)]
 pub fn split(program: &Program, job: JobId, map: u32) -> FileName {
     match first_job(program) {
-        Some(_) if !reads_original(program) => previous_output(job, map),
-        first => FileName { job: first.unwrap_or(job), file: File::Split(map) },
+        None => FileName { job, file: File::Split(map) },
+        Some(first) if reads_original(program) => FileName { job: first, file: File::Split(map) },
+        Some(_) => previous_output(job, map),
     }
 }
 
@@ -54,22 +64,31 @@ pub(in crate::protocols::mapreduce) fn next_job(
     engine: &Engine,
 ) -> Result<Option<Job>, Failure> {
     let Some(module) = job.spec().app.module() else { return Ok(None) };
-    let (counters, output) = (counters.of_program(), Bytes::default());
-    let done = Position { is_done: true, counters, output, ..module.position.clone().unwrap_or_default() };
-    let asked = Program::from(Module { position: Some(done), ..module.clone() });
-    let Some(position) = engine.details(&asked, &Call::Check)?.next.clone() else { return Ok(None) };
-    let link = module.link.clone().unwrap_or_else(|| {
-        let original = Job::from(Spec { app: Module::default().into(), ..job.spec().clone() });
-        Link { first: id, original: original.without_texts(|_| false) }
-    });
+
+    let finished = Position {
+        is_done: true,
+        counters: counters.of_program(),
+        output: Bytes::default(),
+        ..module.position.clone().unwrap_or_default()
+    };
+    let finished_program = Program::from(Module { position: Some(finished), ..module.clone() });
+    let details = engine.details(&finished_program, &Call::Check)?;
+    let Some(position) = details.next.clone() else { return Ok(None) };
+
+    // The next job has the settings of the first, and its inputs unless it reads the previous output.
+    let link = module.link.clone().unwrap_or_else(|| Link::to_first_job(job, id));
     let mut spec = link.original.spec().clone();
     if !position.reads_original {
-        let input =
-            |reduce| Input { name: File::Output(reduce).to_string().into(), hash: Hash(0), text: None };
-        (spec.inputs, spec.records) = ((0..spec.reduce_tasks).map(input).collect(), Records::Lines);
+        spec.inputs = (0..spec.reduce_tasks).map(output_as_input).collect();
+        spec.records = Records::Lines;
     }
     spec.app = Module { position: Some(position), link: Some(link), ..module.clone() }.into();
     Ok(Some(spec.into()))
+}
+
+/// Returns the input that stands for an output file of the previous job. It has a name but no text.
+fn output_as_input(reduce: u32) -> Input {
+    Input { name: File::Output(reduce).to_string().into(), hash: Hash(0), text: None }
 }
 
 /// Returns the program with the previous job's output files, for a job that [`reads_original`].
@@ -83,12 +102,14 @@ pub(in crate::protocols::mapreduce) fn with_output(program: &Program, files: &[V
 pub(crate) fn with_texts(job: &Job, first: &Job, files: &[Vec<u8>]) -> Job {
     let mut spec = job.spec().clone();
     if reads_original(&spec.app) {
-        (spec.app, spec.inputs) = (with_output(&spec.app, files), first.spec().inputs.clone());
+        spec.app = with_output(&spec.app, files);
+        spec.inputs = first.spec().inputs.clone();
     } else {
-        let texts = spec.inputs.iter().zip(files.iter().map(|file| Bytes::new(file)));
-        spec.inputs = texts
-            .map(|(input, text)| Input { hash: text.hash(), text: Some(text), ..input.clone() })
-            .collect();
+        let with_text = |(input, file): (&Input, &Vec<u8>)| {
+            let text = Bytes::new(file);
+            Input { name: input.name.clone(), hash: text.hash(), text: Some(text) }
+        };
+        spec.inputs = spec.inputs.iter().zip(files).map(with_text).collect();
     }
     spec.into()
 }

@@ -30,7 +30,10 @@ pub fn map_task(
     engine: &Engine,
     rules: Rules,
 ) -> Result<TaskResult, Failure> {
-    let (name, text) = job.input(map).map_or(("", None), |input| (&*input.name, input.text.as_ref()));
+    let input = job.input(map);
+    let name = input.map_or("", |input| &input.name);
+    let text = input.and_then(|input| input.text.as_ref());
+
     let compute = Compute { recipe: job.recipe(), engine, rules, skip };
     compute.map(name, &text.map(Bytes::text).unwrap_or_default(), job.reduce_tasks()).map(result)
 }

@@ -42,17 +42,18 @@ struct CacheEntry {
 pub(crate) struct Packed {
     /// The answer without its pairs.
     pub(crate) rest: Rc<Answer>,
-    /// None unless the program is a module.
+    /// The details of the call; none unless the program is a module.
     details: Option<Rc<Details>>,
     /// All keys and values, one after the other.
     texts: String,
-    /// The length of each of them, as bytes that add up to it. Only the last byte of a length is below 255.
+    /// The length of each key and value, as bytes that add up to it. Only the last byte of a length is below 255.
     lengths: Vec<u8>,
 }
 
 impl Packed {
     fn new(mut answer: Answer, details: Option<Rc<Details>>) -> Packed {
-        let (mut texts, mut lengths) = (String::new(), Vec::new());
+        let mut texts = String::new();
+        let mut lengths = Vec::new();
         for (key, value) in &core::mem::take(&mut answer.pairs) {
             for text in [key, value] {
                 texts.push_str(text);
@@ -67,7 +68,8 @@ impl Packed {
 
     /// Returns the emitted pairs, in order.
     pub(crate) fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
-        let (mut texts, mut lengths) = (self.texts.as_str(), self.lengths.iter());
+        let mut texts = self.texts.as_str();
+        let mut lengths = self.lengths.iter();
         let mut next = move || {
             let mut length = 0;
             lengths.find(|&&part| {
@@ -100,7 +102,7 @@ const ENTRY_OVERHEAD: u64 = 200;
 const MAX_PROGRAM_BYTES: usize = 1 << 20;
 
 /// The cache is cleared when it would grow past this many bytes. Cleared answers are computed again when they are needed.
-const CACHE_LIMIT: u64 = 64 << 20;
+const MAX_CACHE_BYTES: u64 = 64 << 20;
 
 impl Engine {
     /// Returns an engine that runs user code through this interpreter.
@@ -131,18 +133,22 @@ impl Engine {
 
     /// Like [`Engine::ask_program`], but returns the answer as the cache holds it, which saves a copy of the pairs.
     pub(crate) fn ask_packed(&self, program: &Program, call: &Call<'_>) -> Result<Rc<Packed>, Failure> {
-        let (code, module) = (&program.code().cloned().unwrap_or_default(), program.module());
+        let code = program.code().cloned().unwrap_or_default();
         if code.as_slice().len() > MAX_PROGRAM_BYTES {
             let sentence =
                 format!("the program has {} bytes; {MAX_PROGRAM_BYTES} is the most", code.as_slice().len());
             return Err(Failure::new(FailureKind::Program, sentence));
         }
-        let key = (module.map_or(code.hash(), |module| Hash(fingerprint(module))), Hash(fingerprint(call)));
+
+        let module = program.module();
+        let program_hash = module.map_or(code.hash(), |module| Hash(fingerprint(module)));
+        let key = (program_hash, Hash(fingerprint(call)));
         // True if the cached answer is for this very code, and not for other code with the same hash.
         let same = |entry: &&CacheEntry| entry.code.as_slice() == code.as_slice();
         if let Some(entry) = self.cache.borrow().answers.get(&key).filter(same) {
             return entry.answer.clone();
         }
+
         let interpreter = self.interpreter.as_ref().ok_or_else(|| {
             Failure::new(FailureKind::Unavailable, "there is no interpreter for programs of your own here")
         })?;
@@ -157,15 +163,18 @@ impl Engine {
         if answer.as_ref().is_err_and(|failure| failure.kind == FailureKind::Unavailable) {
             return answer;
         }
+
+        let answer_bytes = match &answer {
+            Ok(answer) => answer.size(),
+            Err(failure) => failure.message.len() as u64,
+        };
+        let bytes = answer_bytes + ENTRY_OVERHEAD;
         let mut cache = self.cache.borrow_mut();
-        let bytes =
-            answer.as_ref().map_or_else(|failure| failure.message.len() as u64, |answer| answer.size())
-                + ENTRY_OVERHEAD;
-        if cache.bytes.saturating_add(bytes) > CACHE_LIMIT {
+        if cache.bytes.saturating_add(bytes) > MAX_CACHE_BYTES {
             *cache = Cache::default();
         }
         cache.bytes += bytes;
-        cache.answers.insert(key, CacheEntry { code: code.clone(), answer: answer.clone() });
+        cache.answers.insert(key, CacheEntry { code, answer: answer.clone() });
         answer
     }
 }

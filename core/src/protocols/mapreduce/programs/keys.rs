@@ -32,30 +32,57 @@ pub fn sort<T>(items: &mut [T], key: impl Fn(&T) -> &str) {
 
 /// Returns bytes that sort as the key does. Arrays compare element by element: null, false, true, numbers, strings, arrays.
 pub fn sort_key(key: &str) -> Vec<u8> {
-    let Some(value) = json(key).and_then(|json| serde_json::from_str(json).ok()) else { return key.into() };
-    // `splitbrain stream` begins such keys with this byte too, so both put them before all printable strings.
-    let mut bytes = Vec::from([0x1f]);
-    write(&value, &mut bytes);
+    let value = json(key).and_then(|json| serde_json::from_str(json).ok());
+    let Some(value) = value else { return key.into() };
+
+    let mut bytes = Vec::from([JSON_KEY_PREFIX]);
+    write_sort_key(&value, &mut bytes);
     bytes
 }
 
-fn write(value: &Value, bytes: &mut Vec<u8>) {
+/// The first byte of the sort key of an array or of null. `splitbrain stream` uses it too, so both put such
+/// keys before all printable strings.
+const JSON_KEY_PREFIX: u8 = 0x1f;
+
+// The tag that begins each value in a sort key. `END` closes a string or an array, so that it sorts before a
+// longer one with the same beginning.
+const END: u8 = 0;
+const NULL: u8 = 1;
+const FALSE: u8 = 2;
+const TRUE: u8 = 3;
+const NUMBER: u8 = 4;
+const STRING: u8 = 5;
+const ARRAY: u8 = 6;
+
+fn write_sort_key(value: &Value, bytes: &mut Vec<u8>) {
     match value {
-        Value::Null | Value::Object(_) => bytes.push(1),
-        Value::Bool(truth) => bytes.push(2 + u8::from(*truth)),
+        Value::Null | Value::Object(_) => bytes.push(NULL),
+        Value::Bool(false) => bytes.push(FALSE),
+        Value::Bool(true) => bytes.push(TRUE),
         Value::Number(number) => {
-            let bits = number.as_f64().unwrap_or_default().to_bits();
-            bytes.push(4);
-            bytes.extend(if bits >> 63 == 1 { !bits } else { bits | 1 << 63 }.to_be_bytes());
+            bytes.push(NUMBER);
+            bytes.extend(ordered_bits(number.as_f64().unwrap_or_default()).to_be_bytes());
         }
-        // UTF-8 has no byte 255, so adding one frees the zero to end the string.
         Value::String(text) => {
-            bytes.extend([5].into_iter().chain(text.bytes().map(|byte| byte + 1)).chain([0]))
+            bytes.push(STRING);
+            // UTF-8 has no byte 255, so adding one frees the zero for `END`.
+            bytes.extend(text.bytes().map(|byte| byte + 1));
+            bytes.push(END);
         }
         Value::Array(elements) => {
-            bytes.push(6);
-            elements.iter().for_each(|element| write(element, bytes));
-            bytes.push(0);
+            bytes.push(ARRAY);
+            for element in elements {
+                write_sort_key(element, bytes);
+            }
+            bytes.push(END);
         }
     }
+}
+
+/// Returns an integer that sorts as the float does: negative numbers first, and those in reverse order of
+/// their bits.
+fn ordered_bits(number: f64) -> u64 {
+    const SIGN: u64 = 1 << 63;
+    let bits = number.to_bits();
+    if bits & SIGN == 0 { bits | SIGN } else { !bits }
 }

@@ -29,6 +29,7 @@ pub struct Module {
     /// How far the chain has come; none in the job that a user submits.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub position: Option<Position>,
+    /// The first job of the chain; none in that job itself.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(in crate::protocols::mapreduce) link: Option<Link>,
 }
@@ -44,7 +45,7 @@ pub struct Position {
     pub round: u32,
     /// True if the maps read the chain's first input, and not the previous job's output.
     pub reads_original: bool,
-    /// With `reads_original`, that output.
+    /// The previous job's output, if `reads_original` is true.
     pub output: Bytes,
     /// What the program counted in the previous job.
     pub counters: Counters,
@@ -57,11 +58,11 @@ pub struct Position {
 #[serde(default)]
 #[non_exhaustive]
 pub struct Details {
-    /// For a check: the program's steps.
+    /// The program's steps, in the answer to a check.
     pub steps: Vec<Step>,
-    /// For a check after a round: what runs next; none at the end of the chain.
+    /// The round that runs next, in the answer to a check after a round; none at the end of the chain.
     pub next: Option<Position>,
-    /// For a map or a reduce: how many pairs each record or group emitted.
+    /// The number of pairs that each record of a map, or each group of a reduce, has emitted.
     pub emitted: Vec<u32>,
     /// Sentences about code that has no effect, or not the one that its author probably expects.
     pub notes: Vec<String>,
@@ -71,9 +72,9 @@ pub struct Details {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Step {
-    /// The author's name for it, or one such as `step 2`.
+    /// The author's name for the step, or one such as `step 2`.
     pub name: String,
-    /// The number of its rounds; none if a counter decides that.
+    /// The number of the step's rounds; none if a counter decides that.
     pub rounds: Option<u32>,
 }
 

@@ -119,7 +119,8 @@ fn a_coordinator_repeats_its_requests_to_the_store() {
 
 #[test]
 fn a_late_copy_of_a_coordinators_request_does_not_change_a_split() {
-    let (mut coordinator, mut store) = (Harness::<Coordinator>::new(&config()), Harness::new(&config()));
+    let mut coordinator = Harness::<Coordinator>::new(&config());
+    let mut store = Harness::new(&config());
     coordinator.submit(&super::job(Program::WordCount, 1));
     for request in served(&mut coordinator, &mut store) {
         store.hear(COORDINATOR, Message::File { call: Call::default(), request });

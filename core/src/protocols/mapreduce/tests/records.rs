@@ -12,7 +12,10 @@ impl Interpreter for LineCount {
     fn run(&self, _: &str, call: &script::Call<'_>) -> Result<script::Answer, Failure> {
         let mut answer = script::Answer::default();
         match call {
-            script::Call::Check => (answer.combine, answer.partition) = (true, true),
+            script::Call::Check => {
+                answer.combine = true;
+                answer.partition = true;
+            }
             script::Call::Map { records, .. } => {
                 throw_at_bad(records.iter().map(|(_, line)| *line))?;
                 answer.pairs = records.iter().map(|&(_, line)| (line.into(), "1".into())).collect();

@@ -27,7 +27,9 @@ impl Interpreter for FrequentWords {
         call: &script::Call<'_>,
     ) -> Result<(script::Answer, Details), Failure> {
         let position = module.position.clone().unwrap_or_default();
-        let (mut answer, mut details) = (script::Answer::default(), Details::default());
+        let mut answer = script::Answer::default();
+        let mut details = Details::default();
+
         match call {
             script::Call::Check if position.is_done => details.next = next_step(module, position)?,
             script::Call::Map { records, .. } => {
@@ -212,8 +214,8 @@ fn a_successor_runs_the_next_step_once_wherever_its_predecessor_crashed() {
 #[test]
 fn a_late_reduce_whose_input_was_removed_does_not_replace_the_output_of_its_step() {
     let mut worker = Harness::<Worker>::new(&chained());
-    worker
-        .told(Answer::Run(Assignment { recipe: chain().recipe().clone(), ..assignment(TaskId::reduce(0)) }));
+    let reduce = Assignment { recipe: chain().recipe().clone(), ..assignment(TaskId::reduce(0)) };
+    worker.told(Answer::Run(reduce));
     worker.file_reply(STORE, FileOutcome::Missing);
     assert!(worker.noted(Note::GivenUp));
 }

@@ -24,11 +24,9 @@ impl Harness<Worker> {
         let mut store = Harness::new(&config());
         self.ring(Timer::ReduceWork);
         served(self, &mut store);
-        store
-            .node
-            .view()
-            .text(FileName { job: JobId(1), file: File::Output(0) })
-            .expect("it has read all input")
+
+        let output = FileName { job: JobId(1), file: File::Output(0) };
+        store.node.view().text(output).expect("it has read all input")
     }
 }
 
@@ -164,8 +162,9 @@ fn a_reduce_task_that_waits_for_maps_is_given_up_when_another_job_has_begun() {
 
 #[test]
 fn when_no_job_runs_a_reduce_task_is_given_up_unless_it_has_all_its_input() {
-    for (second, is_given_up) in [(&[None][..], true), (&[], false)] {
-        let mut worker = reducing(&[&[on(W2)], second].concat());
+    let cases: [(&[Option<Source>], bool); 2] = [(&[on(W2), None], true), (&[on(W2)], false)];
+    for (sources, is_given_up) in cases {
+        let mut worker = reducing(sources);
         worker.fetches(W2, "sea", 1);
         worker.told(Answer::NoJob);
         assert_eq!(worker.node.view().attempt.is_none(), is_given_up);

@@ -12,7 +12,8 @@ fn the_last_worker_finishes_a_job_after_the_two_others_have_failed_for_good() {
         // The first worker fails after one, two or three maps, and the second as soon as all maps are
         // completed.
         for (worker, maps) in [(W1, 1 + seed as u32 % 3), (W2, 4)] {
-            let reached = sim.run_to(|sim| sim.job().is_some_and(|job| job.maps_completed >= maps));
+            let has_enough_maps = |job: JobView| job.maps_completed >= maps;
+            let reached = sim.run_to(|sim| sim.job().is_some_and(has_enough_maps));
             assert!(reached.is_some(), "seed {seed}");
             sim.crash(worker, Span::ZERO);
         }

@@ -22,7 +22,8 @@ fn a_reduce_gets_arrays_element_by_element_in_order_and_then_the_strings() {
         arrays.map(keys::of_json).into_iter().chain(["A".into(), "[2]".into()]).collect();
     let reversed: Vec<(&str, &str)> = sorted.iter().rev().map(|key| (key.as_str(), "1")).collect();
 
-    let (mut worker, mut store) = (Harness::<Worker>::new(&config()), Harness::new(&config()));
+    let mut worker = Harness::<Worker>::new(&config());
+    let mut store = Harness::new(&config());
     worker.given(TaskId::reduce(0));
     worker.reads(STORE, &pairs(&reversed), 1);
     worker.ring(Timer::Work);

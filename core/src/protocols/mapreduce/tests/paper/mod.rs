@@ -56,10 +56,12 @@ impl Places {
         let [holder, second, third] = racks.holders(SPLIT.file)[..] else {
             panic!("a split has three replicas")
         };
-        let rack = |worker: NodeId| worker.0 / 2;
-        let (remote, _) =
-            workers.into_iter().find(|&(_, other)| other != rack(holder) && other != rack(second)).unwrap();
-        Places { racks, holder, neighbour: NodeId(holder.0 ^ 1), far_holders: [second, third], remote }
+
+        let racks_with_replicas = [holder.0 / 2, second.0 / 2];
+        let (remote, _) = workers.into_iter().find(|(_, rack)| !racks_with_replicas.contains(rack)).unwrap();
+        // The two workers of a rack differ in the lowest bit of their IDs.
+        let neighbour = NodeId(holder.0 ^ 1);
+        Places { racks, holder, neighbour, far_holders: [second, third], remote }
     }
 }
 
@@ -139,9 +141,10 @@ impl Harness<Worker> {
     }
 
     fn latest_ask_for_reduce(&self) -> Call {
-        self.latest(
-            |_, message| if let Message::AskForReduce { call } = message { Some(*call) } else { None },
-        )
+        self.latest(|_, message| match message {
+            Message::AskForReduce { call } => Some(*call),
+            _ => None,
+        })
     }
 
     /// Answers the worker's latest request for a reduce task.

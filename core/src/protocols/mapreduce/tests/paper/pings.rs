@@ -114,7 +114,9 @@ fn of_an_attempt_and_its_backup_only_that_of_the_failed_worker_ends() {
 
 #[test]
 fn a_second_worker_may_fail_with_the_first_or_after_it() {
-    for rounds in [&[&[W1, W2][..]][..], &[&[W1], &[W1, W2]]] {
+    let together: &[&[NodeId]] = &[&[W1, W2]];
+    let in_turn: &[&[NodeId]] = &[&[W1], &[W1, W2]];
+    for rounds in [together, in_turn] {
         let mut coordinator = busy(&paper());
         rounds.iter().for_each(|silent| coordinator.loses(silent));
         assert_eq!(coordinator.completed_maps(), [0; 0]);

@@ -22,6 +22,7 @@ fn a_ping_is_answered_with_the_incarnation_and_only_that_answer_passes_the_disk(
     assert_eq!(*pong, Message::Pong { incarnation: 2 });
     assert!(matches!(ask, Message::AskForReduce { call } if call.incarnation == 2));
     assert!(Worker::leaves_early(&paper(), pong));
+
     let call = Call::default();
     let written = Message::FileReply { call, outcome: FileOutcome::Done };
     let report =
@@ -78,7 +79,8 @@ fn the_two_slots_never_use_the_same_number_for_a_request() {
 
 #[test]
 fn a_map_and_a_reduce_task_run_side_by_side_and_each_slot_asks_for_its_next() {
-    let (mut worker, mut store) = (with_both_slots_reading(), Harness::new(&config()));
+    let mut worker = with_both_slots_reading();
+    let mut store = Harness::new(&config());
     worker.reads(W3, &pairs(&[("sea", "1")]), 1);
     assert!(worker.timer(Timer::ReduceWork).is_some() && worker.timer(Timer::Work).is_none());
     assert_eq!(doing_in(&worker, Phase::Map), Some(Activity::Reading { got: 0, of: 1 }));

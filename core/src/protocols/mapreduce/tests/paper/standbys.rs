@@ -2,7 +2,7 @@
 
 use super::*;
 
-fn shared() -> Config {
+fn with_standby() -> Config {
     replicated(paper())
 }
 
@@ -10,7 +10,7 @@ fn shared() -> Config {
 /// one.
 fn begun() -> (Stores, Harness<Coordinator>) {
     let mut stores = Stores::new();
-    let mut first = stores.start(&job(Program::WordCount, 2), &shared());
+    let mut first = stores.start(&job(Program::WordCount, 2), &with_standby());
     stores.complete_tasks(&mut first, W1, 2);
     stores.complete_tasks(&mut first, W2, 1);
     (stores, first)
@@ -33,17 +33,17 @@ fn a_successor_pings_at_once_with_the_status_that_its_predecessor_had() {
     stores.serve(&mut first);
     first.pings_again(&[]);
     assert_eq!(*first.pinged()[0].1.sources, [None, None, on(W2), None]);
-    assert_eq!(stores.elect(&shared()).pinged(), first.pinged());
+    assert_eq!(stores.elect(&with_standby()).pinged(), first.pinged());
 }
 
 #[test]
 fn a_successor_notices_that_a_worker_has_failed_with_its_predecessor() {
     let (mut stores, _) = begun();
-    let mut second = stores.elect(&shared());
+    let mut second = stores.elect(&with_standby());
     second.loses(&[W1]);
     stores.serve(&mut second);
     assert_eq!(second.completed_maps(), [2]);
-    assert_eq!(stores.elect(&shared()).completed_maps(), [2]);
+    assert_eq!(stores.elect(&with_standby()).completed_maps(), [2]);
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn a_standby_neither_pings_nor_hands_out_reduce_tasks() {
 fn a_coordinator_that_returns_to_charge_pings_again_and_judges_its_workers_anew() {
     let (mut stores, mut first) = begun();
     first.loses(&[W3]);
-    let mut second = stores.elect(&shared());
+    let mut second = stores.elect(&with_standby());
     first.hear(OTHER, Message::Alive { epoch: 2 });
     stores.complete_tasks(&mut second, W3, 1);
 
@@ -74,7 +74,7 @@ fn a_coordinator_that_returns_to_charge_pings_again_and_judges_its_workers_anew(
 
 #[test]
 fn a_ping_turns_the_request_for_a_reduce_task_to_the_coordinator_in_charge() {
-    let mut worker = Harness::<Worker>::new(&Config { id: W1, ..shared() });
+    let mut worker = Harness::<Worker>::new(&Config { id: W1, ..with_standby() });
     worker.is_pinged(status(0, &[None]));
     let ask = Message::AskForReduce { call: worker.latest_ask_for_reduce() };
     worker.hear(OTHER, Message::Ping(status(0, &[None]).into()));
@@ -83,7 +83,7 @@ fn a_ping_turns_the_request_for_a_reduce_task_to_the_coordinator_in_charge() {
 
 #[test]
 fn a_reduce_task_goes_on_under_a_new_coordinator_and_sends_it_no_file_request() {
-    let mut worker = Harness::<Worker>::new(&Config { id: W1, ..shared() });
+    let mut worker = Harness::<Worker>::new(&Config { id: W1, ..with_standby() });
     worker.begins_to_reduce(&[on(W2)]);
     worker.hear(OTHER, Message::Ping(status(1, &[on(W2)]).into()));
     assert_eq!(worker.sent(), [(OTHER, Message::Pong { incarnation: 1 })]);

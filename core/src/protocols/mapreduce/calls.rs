@@ -1,5 +1,5 @@
-//! The requests of one node that have not been answered yet. A few are sent at a time, and each is sent again until its answer
-//! arrives.
+//! The requests of one node that have not been answered yet. A few are sent at a time, and each is sent again
+//! until its answer arrives.
 
 use super::config::{Config, Timer};
 use super::job::{JobId, TaskId};
@@ -44,13 +44,14 @@ pub(super) struct Calls {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct OpenCall {
     rpc: Rpc,
-    /// How often the retry timer has run out since the request was first sent. The request is repeated from the second time
-    /// on: it may have been sent just before the timer ran out the first time.
+    /// How often the retry timer has run out since the request was first sent. The request is repeated from
+    /// the second time on: it may have been sent just before the timer ran out the first time.
     timeouts: u32,
 }
 
 impl Calls {
-    /// Creates an empty set of requests. `incarnation` identifies this boot of the node, so that answers from before a crash are ignored.
+    /// Creates an empty set of requests. `incarnation` identifies this boot of the node, so that answers from
+    /// before a crash are ignored.
     pub(super) fn new(incarnation: u64) -> Calls {
         Calls { incarnation, ..Calls::default() }
     }
@@ -61,7 +62,8 @@ impl Calls {
         self.fill_window(config, out);
     }
 
-    /// Returns the open request with the identifier `call`; none if it was answered or dropped, or is from before a crash.
+    /// Returns the open request with the identifier `call`; none if it was answered or dropped, or is from
+    /// before a crash.
     pub(super) fn get(&self, call: Call) -> Option<&Rpc> {
         let open = if call.incarnation == self.incarnation { self.open.get(&call.number) } else { None };
         open.map(|open| &open.rpc)
@@ -89,14 +91,15 @@ impl Calls {
         self.open.clear();
     }
 
-    /// Sends later requests to the next coordinator in the list, because the present one may be down or not in charge.
+    /// Sends later requests to the next coordinator in the list, because the present one may be down or not
+    /// in charge.
     pub(super) fn try_next_coordinator(&mut self, config: &Config) {
         self.coordinator = (self.coordinator + 1) % config.coordinators.len().max(1);
     }
 
-    /// Handles the retry timer: sends every request again that has been open for a whole period, to the next coordinator if the present one
-    /// has not answered. Returns a read of another worker's file that has had no answer for too long, if there is one, so that the caller
-    /// can give up. That request stays open.
+    /// Handles the retry timer: sends every request again that has been open for a whole period, to the next
+    /// coordinator if the present one has not answered. Returns a read of another worker's file that has had
+    /// no answer for too long, if there is one, so that the caller can give up. That request stays open.
     pub(super) fn retry<N: Caller>(
         &mut self,
         config: &Config,
@@ -119,7 +122,8 @@ impl Calls {
                 out.send(open.rpc.recipient(config, coordinator), open.rpc.message(call, for_reduce));
             }
             open.timeouts += 1;
-            // `config.store` is the shared file system, whose reads are never given up. `patience` is a number of timeouts.
+            // `config.store` is the shared file system, whose reads are never given up. `patience` is a
+            // number of timeouts.
             if let Rpc::File(from, request @ FileRequest::Read { .. }) = &open.rpc
                 && *from != config.store
                 && open.timeouts > config.patience.saturating_add(2 * (periods - 1))
@@ -131,7 +135,7 @@ impl Calls {
         overdue_read
     }
 
-    /// Sends waiting requests until `config.window` of them are open, and starts the retry timer.
+    /// Sends queued requests until `config.window` of them are open, and starts the retry timer.
     fn fill_window<N: Caller>(&mut self, config: &Config, out: &mut impl Outbox<N>) {
         while self.open.len() < u64::from(config.window.max(1))
             && let Some(rpc) = self.queued.pop_front()
@@ -161,7 +165,8 @@ impl Calls {
 /// The operations that only `worker::scheduling` needs.
 #[allow(dead_code, reason = "the empty twin of `worker::scheduling` calls none of them")]
 impl Calls {
-    /// Changes places with the requests of the worker's other slot. Both slots draw from one sequence of numbers.
+    /// Changes places with the requests of the worker's other slot. Both slots draw from one sequence of
+    /// numbers.
     pub(super) fn swap(&mut self, other: &mut Calls) {
         other.incarnation = self.incarnation;
         other.last_number = self.last_number;
@@ -169,7 +174,8 @@ impl Calls {
         core::mem::swap(self, other);
     }
 
-    /// Turns to a coordinator that has shown that it is in charge, and sends it the request that went to another one.
+    /// Turns to a coordinator that has shown that it is in charge, and sends it the request that went to
+    /// another one.
     pub(super) fn switch_coordinator<N: Caller>(
         &mut self,
         coordinator: NodeId,
@@ -218,7 +224,8 @@ impl Rpc {
         matches!(self, Rpc::Task | Rpc::Report { .. })
     }
 
-    /// Returns the node to which this request goes. `coordinator` is the index of the coordinator that is currently asked.
+    /// Returns the node to which this request goes. `coordinator` is the index of the coordinator that is
+    /// currently asked.
     fn recipient(&self, config: &Config, coordinator: usize) -> NodeId {
         match self {
             Rpc::Task | Rpc::Report { .. } => config.coordinator(coordinator),

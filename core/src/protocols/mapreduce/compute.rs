@@ -1,5 +1,5 @@
-//! The computation of one task: a map turns a text into intermediate files, a reduce turns intermediate files into output.
-//! Messages, timers and disks are left to the worker.
+//! The computation of one task: a map turns a text into intermediate files, a reduce turns intermediate files
+//! into output. Messages, timers and disks are left to the worker.
 
 use super::counters::Counters;
 use super::groups::{Group, Groups};
@@ -17,7 +17,8 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// What a worker needs to compute a task: the job's recipe, an engine for user programs, and the records to skip.
+/// What a worker needs to compute a task: the job's recipe, an engine for user programs, and the records to
+/// skip.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Compute<'a> {
     pub(super) recipe: &'a Recipe,
@@ -41,8 +42,8 @@ pub(super) struct Computed {
     pub(super) is_intact: bool,
 }
 
-/// Collects the pairs that a map emits. Each pair goes into the file of its reduce task, or first into a group if pairs are to
-/// be combined.
+/// Collects the pairs that a map emits. Each pair goes into the file of its reduce task, or first into a
+/// group if pairs are to be combined.
 struct PairCollector<'a> {
     program: &'a Program,
     rules: Rules,
@@ -59,7 +60,8 @@ impl PairCollector<'_> {
     /// Counts an emitted pair, and returns the number of the reduce task that gets it.
     fn partition(&mut self, key: &str) -> usize {
         let reduces = self.files.len() as u32;
-        // A user can switch this rule off to see what breaks. Pairs are then dealt out in turn, so a key reaches several reduce tasks.
+        // A user can switch this rule off to see what breaks. Pairs are then dealt out in turn, so a key
+        // reaches several reduce tasks.
         let number = if self.rules.has(Rule::PartitionByHash) {
             let found = self.user_partitions.binary_search_by(|(known, _)| (*known).cmp(key));
             found.map_or_else(|_| self.program.partition(key, reduces), |index| self.user_partitions[index].1)
@@ -95,8 +97,8 @@ impl Sink for PairCollector<'_> {
 }
 
 impl Compute<'_> {
-    /// Runs the map function over the records of the input `name`, and distributes its pairs over the contents of `reduces` intermediate
-    /// files (§3.1). Fails if the program fails.
+    /// Runs the map function over the records of the input `name`, and distributes its pairs over the
+    /// contents of `reduces` intermediate files (§3.1). Fails if the program fails.
     pub(super) fn map(&self, name: &str, contents: &str, reduces: u32) -> Result<Computed, Failure> {
         let records = self.recipe.records.of(name, contents);
         let record_indexes: Vec<u32> =
@@ -106,7 +108,8 @@ impl Compute<'_> {
         let answer = match self.recipe.program.code() {
             Some(_) => {
                 let records: Vec<(&str, &str)> = record_indexes.iter().filter_map(record).collect();
-                // `skipping: false` makes the call fail if the code throws for a record. Only the records in `self.skip` are left out.
+                // `skipping: false` makes the call fail if the code throws for a record. Only the records in
+                // `self.skip` are left out.
                 let call = Call::Map { records: &records, skipping: false };
                 Some(self.call_user_code(&call, &record_indexes)?)
             }
@@ -141,8 +144,9 @@ impl Compute<'_> {
         Ok(Computed { files, counters: collector.counters, records, sleep, is_intact: true })
     }
 
-    /// Creates the collector of a map's pairs, for `reduces` reduce tasks. For a user's program, `answer` has the pairs that its map
-    /// emitted, and the program's own `partition`, if there is one, is called for their keys. Fails if the user's program fails.
+    /// Creates the collector of a map's pairs, for `reduces` reduce tasks. For a user's program, `answer` has
+    /// the pairs that its map emitted, and the program's own `partition`, if there is one, is called for
+    /// their keys. Fails if the user's program fails.
     fn new_collector<'b>(
         &'b self,
         answer: Option<&'b Packed>,
@@ -151,7 +155,8 @@ impl Compute<'_> {
         let program = &self.recipe.program;
         let reduces = reduces.max(1);
 
-        // `combine` returns none if the built-in program has no combiner, so a call without values tests for one.
+        // `combine` returns none if the built-in program has no combiner, so a call without values tests for
+        // one.
         let mut combines = self.recipe.combine && program.combine(&[]).is_some();
         let mut user_partitions = Vec::new();
         if let Some(answer) = answer {
@@ -180,8 +185,9 @@ impl Compute<'_> {
         })
     }
 
-    /// Combines the values of each key and writes the results into the files (§4.3). Counts made by the combiner itself are ignored,
-    /// because they depend on how the input was split. Does nothing if no combiner is used.
+    /// Combines the values of each key and writes the results into the files (§4.3). Counts made by the
+    /// combiner itself are ignored, because they depend on how the input was split. Does nothing if no
+    /// combiner is used.
     fn combine(&self, collector: &mut PairCollector<'_>) -> Result<(), Failure> {
         let Some(groups_by_partition) = collector.groups.take() else { return Ok(()) };
         let mut groups: Vec<Group<'_>> = Vec::new();
@@ -210,8 +216,9 @@ impl Compute<'_> {
         Ok(())
     }
 
-    /// Runs the reduce function over the pairs in these intermediate files, key by key in increasing order (§3.1). Like the
-    /// lab's decoding loop, it stops reading a file at the first invalid pair and uses the pairs before that.
+    /// Runs the reduce function over the pairs in these intermediate files, key by key in increasing order
+    /// (§3.1). Like the lab's decoding loop, it stops reading a file at the first invalid pair and uses the
+    /// pairs before that.
     pub(super) fn reduce(&self, files: &[Vec<u8>]) -> Result<Computed, Failure> {
         // A user can switch this rule off to see what breaks: a key then forms several groups.
         let add = if self.rules.has(Rule::SortByKey) { Groups::add } else { Groups::add_to_last };
@@ -245,7 +252,8 @@ impl Compute<'_> {
         let mut sleep = (Span::ZERO, Span::ZERO);
         let texts = match self.recipe.program.code() {
             Some(_) => {
-                // `skipping: false` makes the call fail if the code throws for a key. Only the keys in `self.skip` are left out.
+                // `skipping: false` makes the call fail if the code throws for a key. Only the keys in
+                // `self.skip` are left out.
                 let answer =
                     self.call_user_code(&Call::Reduce { groups: &groups, skipping: false }, &record_indexes)?;
                 answer.rest.counters.iter().for_each(|(name, count)| counters.add(name, *count));

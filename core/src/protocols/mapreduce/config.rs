@@ -1,4 +1,5 @@
-//! The configuration of the MapReduce nodes, and the requests and outputs that a coordinator exchanges with its host.
+//! The configuration of the MapReduce nodes, and the requests and outputs that a coordinator exchanges with
+//! its host.
 
 use super::interpreter_cache::Engine;
 use super::job::{Job, JobError, JobId};
@@ -11,16 +12,16 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::node::Nothing;
 
-/// The configuration of a coordinator, its workers and its store. All of them get the same values, except for their own `id`
-/// and `speed`.
+/// The configuration of a coordinator, its workers and its store. All of them get the same values, except for
+/// their own `id` and `speed`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Config {
     /// This node's ID.
     pub id: NodeId,
     /// The coordinators, which hand out tasks. If their state is not replicated, only the first one is used.
     pub coordinators: Rc<[NodeId]>,
-    /// True if the coordinators keep the state of a job in a replicated store, so that the job survives a coordinator's crash
-    /// (§3.3).
+    /// True if the coordinators keep the state of a job in a replicated store, so that the job survives a
+    /// coordinator's crash (§3.3).
     pub replicated: bool,
     /// The node that is the shared file system.
     pub store: NodeId,
@@ -28,21 +29,22 @@ pub struct Config {
     pub disks: Disks,
     /// Time after which a task in progress is given to another worker.
     pub timeout: Span,
-    /// How long an attempt must have been in progress before an idle worker makes a second attempt at the same task, when no
-    /// other task is left to hand out (§3.6). `None` means no backup tasks.
+    /// How long an attempt must have been in progress before an idle worker makes a second attempt at the
+    /// same task, when no other task is left to hand out (§3.6). `None` means no backup tasks.
     pub backup_after: Option<Span>,
     /// The number of failures of one task after which the job fails.
     pub max_failures: u32,
     /// A worker gives up reading another worker's file when the retry timer has run out more often than this.
     pub patience: u32,
-    /// How long a worker waits before it asks for a task again, after the coordinator had none: at least and at most.
+    /// How long a worker waits before it asks for a task again, after the coordinator had none: at least and
+    /// at most.
     pub poll: (Span, Span),
     /// Timeout after which an unanswered request is sent again: at least and at most.
     pub retry: (Span, Span),
     /// The largest number of requests that a node has open at once; at least one.
     pub window: u32,
-    /// The largest number of bytes of a file in one message. A chunk is found by its number in the file, so do not change this
-    /// size while a job runs.
+    /// The largest number of bytes of a file in one message. A chunk is found by its number in the file, so
+    /// do not change this size while a job runs.
     pub chunk: u32,
     /// How long a worker computes for a task without data.
     pub work_base: Span,
@@ -52,14 +54,15 @@ pub struct Config {
     pub work_per_thousand: Span,
     /// The computing speed of this worker in percent: at 50, a task takes twice as long.
     pub speed: u32,
-    /// How often the coordinator in charge sends `Alive` to the others; and how long the others wait for that message, at
-    /// least and at most, before one of them takes over.
+    /// How often the coordinator in charge sends `Alive` to the others; and how long the others wait for that
+    /// message, at least and at most, before one of them takes over.
     pub alive: (Span, (Span, Span)),
     /// The rules that are switched on.
     pub rules: Rules,
     /// Runs the programs that users write.
     pub engine: Engine,
-    /// True if replicated coordinators store a job's failure without its text and line, which the servers' logs would hash.
+    /// True if replicated coordinators store a job's failure without its text and line, which the servers'
+    /// logs would hash.
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub stable_fingerprint: bool,
@@ -67,7 +70,8 @@ pub struct Config {
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub long_poll: bool,
-    /// The workers and their racks if tasks are scheduled as in the paper, which needs `long_poll` and local `disks`; none as in the lab.
+    /// The workers and their racks if tasks are scheduled as in the paper, which needs `long_poll` and local
+    /// `disks`; none as in the lab.
     #[cfg(splitbrain_unstable)]
     #[serde(skip)]
     pub paper: Option<super::locality::Racks>,
@@ -85,16 +89,19 @@ pub struct Config {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Disks {
-    /// In the shared file system, as in MIT's lab: the output of a completed map survives a crash of its worker.
+    /// In the shared file system, as in MIT's lab: the output of a completed map survives a crash of its
+    /// worker.
     #[default]
     Shared,
-    /// On the disk of the worker that ran the map, as in the paper (§3.1): the output is lost if that disk is lost (§3.3).
+    /// On the disk of the worker that ran the map, as in the paper (§3.1): the output is lost if that disk is
+    /// lost (§3.3).
     Local,
 }
 
 impl Config {
-    /// Returns the default configuration for a cluster with this one coordinator and this shared file system; `id` is the coordinator's. It
-    /// has MIT's ten-second timeout, and times that suit a network with a few milliseconds of delay.
+    /// Returns the default configuration for a cluster with this one coordinator and this shared file system;
+    /// `id` is the coordinator's. It has MIT's ten-second timeout, and times that suit a network with a few
+    /// milliseconds of delay.
     pub fn new(coordinator: NodeId, store: NodeId) -> Config {
         Config {
             id: coordinator,
@@ -135,7 +142,8 @@ impl Config {
         (self.rules.has(Rule::ReissueAfterTimeout) && !self.is_paper()).then_some(self.timeout)
     }
 
-    /// Returns the coordinator at the index `index` of `coordinators`. An index out of range gives the store's id, to avoid a panic.
+    /// Returns the coordinator at the index `index` of `coordinators`. An index out of range gives the
+    /// store's id, to avoid a panic.
     pub(super) fn coordinator(&self, index: usize) -> NodeId {
         self.coordinators.get(index).copied().unwrap_or(self.store)
     }

@@ -4,7 +4,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
-/// Named counters, sorted by name. There are only a few, so a vector is enough. A counter that is zero is not stored.
+/// Named counters, sorted by name. There are only a few, so a vector is enough. A counter that is zero is not
+/// stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Counters(Vec<(String, u64)>);

@@ -1,5 +1,5 @@
-//! Groups the pairs of a task by key. Sorting all pairs would give the same groups, but most keys come many times, so a hash table
-//! finds each pair's group and only the keys are sorted.
+//! Groups the pairs of a task by key. Sorting all pairs would give the same groups, but most keys come many
+//! times, so a hash table finds each pair's group and only the keys are sorted.
 
 use super::program::ihash;
 use alloc::boxed::Box;
@@ -10,11 +10,13 @@ use core::iter::repeat_n;
 /// A key with its values, in the order in which they came.
 pub(crate) type Group<'a> = (&'a str, Vec<&'a str>);
 
-/// The values of a task, grouped by key. It is filled either with `add` or with `add_to_last`, never with both.
+/// The values of a task, grouped by key. It is filled either with `add` or with `add_to_last`, never with
+/// both.
 #[derive(Clone, Default)]
 pub(crate) struct Groups {
     entries: Vec<Entry>,
-    /// Indexes into `entries`, placed by linear probing. The length is zero or a power of two, and at least half are `FREE`.
+    /// Indexes into `entries`, placed by linear probing. The length is zero or a power of two, and at least
+    /// half are `FREE`.
     slots: Vec<usize>,
 }
 
@@ -51,12 +53,14 @@ impl Groups {
         }
     }
 
-    /// Returns the groups in increasing order of their keys; those of `add_to_last` in the order in which they began.
+    /// Returns the groups in increasing order of their keys; those of `add_to_last` in the order in which
+    /// they began.
     pub(crate) fn list(&self) -> Vec<Group<'_>> {
         if self.slots.is_empty() {
             return self.entries.iter().map(Entry::group).collect();
         }
-        // The keys are sorted as `&str`, as elsewhere: another type would add one more sort function to the binary.
+        // The keys are sorted as `&str`, as elsewhere: another type would add one more sort function to the
+        // binary.
         let mut keys: Vec<&str> = self.entries.iter().map(|entry| &*entry.key).collect();
         keys.sort_unstable();
         keys.iter().map(|key| self.entries[self.slots[self.slot(key)]].group()).collect()
@@ -64,7 +68,8 @@ impl Groups {
 
     /// Returns the slot that has this key, or else the free slot in which it belongs.
     fn slot(&self, key: &str) -> usize {
-        // The keys of one partition agree in the hash's remainder, so the slot comes from the high bits of a product.
+        // The keys of one partition agree in the hash's remainder, so the slot comes from the high bits of a
+        // product.
         let mixed = u64::from(ihash(key).wrapping_mul(0x9e37_79b9));
         let mut slot = (mixed.wrapping_mul(self.slots.len() as u64) >> 32) as usize;
         while self.entries.get(self.slots[slot]).is_some_and(|entry| *entry.key != *key) {

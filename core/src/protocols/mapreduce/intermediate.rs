@@ -1,6 +1,8 @@
-//! The format of an intermediate file, which is that of MIT's `enc.Encode(&kv)`: one JSON object on each line.
+//! The format of an intermediate file, which is that of MIT's `enc.Encode(&kv)`: one JSON object on each
+//! line.
 //!
-//! `serde_json` defines the format. Most pairs need no escapes, and are written and read here directly, which is several times quicker.
+//! `serde_json` defines the format. Most pairs need no escapes, and are written and read here directly, which
+//! is several times quicker.
 
 use alloc::borrow::Cow;
 use alloc::vec::Vec;
@@ -24,7 +26,8 @@ struct Pair<'a> {
 
 /// Appends a pair to a file.
 pub(crate) fn write(key: &str, value: &str, file: &mut Vec<u8>) {
-    // In WebAssembly each copy of a slice is a call into the host, so the line is put together here and copied once.
+    // In WebAssembly each copy of a slice is a call into the host, so the line is put together here and
+    // copied once.
     let mut line = [0; SHORT_LINE_BYTES];
     if let Some(unused) = write_plain(key, value, &mut line) {
         file.extend_from_slice(&line[..SHORT_LINE_BYTES - unused]);
@@ -34,7 +37,8 @@ pub(crate) fn write(key: &str, value: &str, file: &mut Vec<u8>) {
     }
 }
 
-/// Writes a pair's line to the beginning of `room`, and returns the number of bytes left over. None if it needs an escape or more room.
+/// Writes a pair's line to the beginning of `room`, and returns the number of bytes left over. None if it
+/// needs an escape or more room.
 fn write_plain(key: &str, value: &str, room: &mut [u8]) -> Option<usize> {
     fn mark<'a, const N: usize>(mark: &[u8; N], room: &'a mut [u8]) -> Option<&'a mut [u8]> {
         let (place, rest) = room.split_first_chunk_mut()?;
@@ -53,7 +57,8 @@ fn write_plain(key: &str, value: &str, room: &mut [u8]) -> Option<usize> {
     Some(mark(AFTER_VALUE, room)?.len())
 }
 
-/// Passes each pair of a file to `take`. Like the lab's decoding loop, it stops at the first invalid pair. Returns true if there is none.
+/// Passes each pair of a file to `take`. Like the lab's decoding loop, it stops at the first invalid pair.
+/// Returns true if there is none.
 pub(crate) fn read(file: &[u8], take: &mut dyn FnMut(&str, &str)) -> bool {
     let text = core::str::from_utf8(file).unwrap_or_default();
     let mut at = 0;
@@ -75,7 +80,8 @@ pub(crate) fn read(file: &[u8], take: &mut dyn FnMut(&str, &str)) -> bool {
     true
 }
 
-/// Returns the key, the value and the length of the line at the beginning of `text`. None unless it is as `write_plain` writes it.
+/// Returns the key, the value and the length of the line at the beginning of `text`. None unless it is as
+/// `write_plain` writes it.
 fn read_plain(text: &str) -> Option<(&str, &str, usize)> {
     #[inline]
     fn mark<'a, const N: usize>(mark: &[u8; N], text: &'a str) -> Option<&'a str> {

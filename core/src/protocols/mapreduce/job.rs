@@ -16,8 +16,9 @@ use serde::de::Error;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A job as a user submits it: a program, its inputs and the number of reduce tasks. Each input is one split, and so one map
-/// task (§3.1). The contents are shared and compared by hash, so a job is cheap to clone and to compare.
+/// A job as a user submits it: a program, its inputs and the number of reduce tasks. Each input is one split,
+/// and so one map task (§3.1). The contents are shared and compared by hash, so a job is cheap to clone and
+/// to compare.
 #[derive(Clone)]
 pub struct Job {
     spec: Rc<Spec>,
@@ -59,8 +60,8 @@ pub struct Spec {
     /// True if a map task combines its pairs before it writes them, provided that the program can (§4.3).
     #[serde(default, skip_serializing_if = "is_default")]
     pub combine: bool,
-    /// True if a record is left out after the program has failed on it twice (§4.6). If false, repeated failures make the job
-    /// fail.
+    /// True if a record is left out after the program has failed on it twice (§4.6). If false, repeated
+    /// failures make the job fail.
     #[serde(default, skip_serializing_if = "is_default")]
     pub skip_bad_records: bool,
     /// R: the number of reduce tasks, and so of output files.
@@ -72,8 +73,8 @@ pub struct Spec {
 /// An input of a job. A saved run may give only the hash of the text; its reader then has to add the text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Input {
-    /// The input's name, which is also given to the map function. The name of a [`split`](Input::split) also holds the number of its first
-    /// line: read the two with [`Input::file`] and [`Input::first_line`].
+    /// The input's name, which is also given to the map function. The name of a [`split`](Input::split) also
+    /// holds the number of its first line: read the two with [`Input::file`] and [`Input::first_line`].
     pub name: Rc<str>,
     /// The hash of its text.
     pub hash: Hash,
@@ -81,7 +82,8 @@ pub struct Input {
     pub text: Option<Bytes>,
 }
 
-/// Stands between the name of a file and a line number in the name of a split. No file's name has a line break.
+/// Stands between the name of a file and a line number in the name of a split. No file's name has a line
+/// break.
 const FROM_LINE: &str = "\nfrom line ";
 
 /// Reads the name of an input as the name of its file and the number of its first line in that file.
@@ -101,8 +103,8 @@ pub enum JobError {
     Files(u64),
     /// The name of an input is longer than [`Job::MAX_NAME`] bytes, or contains a line break.
     Name(Rc<str>),
-    /// The job without its texts takes this many bytes, more than the [`Job::MAX_RECIPE`] that replicated coordinators can
-    /// store.
+    /// The job without its texts takes this many bytes, more than the [`Job::MAX_RECIPE`] that replicated
+    /// coordinators can store.
     Recipe(u64),
     /// The saved run gives only the hash of this input, and its text was not added.
     MissingText(Rc<str>),
@@ -133,11 +135,12 @@ impl Job {
     pub const MAX_FILES: u64 = 1_000_000;
     /// The longest name of an input, in bytes.
     pub const MAX_NAME: u32 = 256;
-    /// The largest size of a job without its texts, in bytes of JSON. Replicated coordinators store this as one value.
+    /// The largest size of a job without its texts, in bytes of JSON. Replicated coordinators store this as
+    /// one value.
     pub const MAX_RECIPE: u64 = 1 << 20;
 
-    /// Creates a job that runs the program `app`, with each input as one record, no combiner and no skipping. The inputs may lack their
-    /// texts.
+    /// Creates a job that runs the program `app`, with each input as one record, no combiner and no skipping.
+    /// The inputs may lack their texts.
     pub fn new(app: Program, reduce_tasks: u32, inputs: impl IntoIterator<Item = Input>) -> Job {
         let inputs = inputs.into_iter().collect();
         Job::from(Spec {
@@ -195,8 +198,8 @@ impl Job {
         // Only a user's program has code. `Check` fails if that code is invalid, or lacks `map` or `reduce`.
         let asked = self.spec.app.code().map(|_| engine.ask_packed(&self.spec.app, &Call::Check));
         match asked {
-            // Without an interpreter the program cannot be checked. A recorded run must go on, so the job is accepted, and its
-            // first map fails with the reason.
+            // Without an interpreter the program cannot be checked. A recorded run must go on, so the job is
+            // accepted, and its first map fails with the reason.
             Some(Err(failure)) if failure.kind != FailureKind::Unavailable => Err(JobError::Program(failure)),
             _ => Ok(()),
         }
@@ -224,8 +227,8 @@ impl Job {
         }
     }
 
-    /// Returns the job with missing texts added by `find`, which gets the input's name and hash. A text with another hash is
-    /// ignored.
+    /// Returns the job with missing texts added by `find`, which gets the input's name and hash. A text with
+    /// another hash is ignored.
     #[must_use]
     pub fn resolved(&self, mut find: impl FnMut(&str, Hash) -> Option<Bytes>) -> Job {
         self.with_texts(|input| {
@@ -282,8 +285,8 @@ impl Debug for Job {
     }
 }
 
-/// A binary format, which is used for fingerprints, gets only the hash. A text format, such as a saved run, gets the whole
-/// contents.
+/// A binary format, which is used for fingerprints, gets only the hash. A text format, such as a saved run,
+/// gets the whole contents.
 impl Serialize for Job {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if serializer.is_human_readable() {
@@ -307,8 +310,8 @@ impl Input {
         Input { name: Rc::from(name), hash: text.hash(), text: Some(text) }
     }
 
-    /// Returns an input that is the part of the file `file` from the line `first_line` on. The map function gets the file's name and the
-    /// file's line numbers.
+    /// Returns an input that is the part of the file `file` from the line `first_line` on. The map function
+    /// gets the file's name and the file's line numbers.
     pub fn split(file: &str, first_line: NonZeroU32, text: &str) -> Input {
         Input { name: split_name(file.into(), Some(first_line)), ..Input::new(file, text) }
     }
@@ -332,8 +335,8 @@ fn split_name(file: Rc<str>, first_line: Option<NonZeroU32>) -> Rc<str> {
 }
 
 impl Serialize for Input {
-    /// A whole file must keep the fingerprint that it had before there were splits. A skipped field counts in a fingerprint, so a first
-    /// line of 1 is no field at all, which a derived implementation cannot express.
+    /// A whole file must keep the fingerprint that it had before there were splits. A skipped field counts in
+    /// a fingerprint, so a first line of 1 is no field at all, which a derived implementation cannot express.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (name, first_line) = file_and_first_line(&self.name);
         let fields = 2 + usize::from(first_line != 1) + usize::from(self.text.is_some());
@@ -422,8 +425,8 @@ impl fmt::Display for JobId {
     }
 }
 
-/// The ID of a task in its job, for example `map 3`. Map tasks are numbered by input, reduce tasks by partition, both from
-/// zero.
+/// The ID of a task in its job, for example `map 3`. Map tasks are numbered by input, reduce tasks by
+/// partition, both from zero.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct TaskId {
     /// The phase it belongs to.
@@ -450,8 +453,8 @@ impl fmt::Display for TaskId {
     }
 }
 
-/// The name of a file in the shared file system. Each job has its own folder, so a slow worker from an earlier job cannot
-/// change the files of a later job.
+/// The name of a file in the shared file system. Each job has its own folder, so a slow worker from an
+/// earlier job cannot change the files of a later job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct FileName {
     /// The job whose folder it is in.
@@ -474,8 +477,8 @@ pub enum File {
     },
     /// The output of reduce Y, `mr-out-Y`.
     Output(u32),
-    /// A private file of one attempt, which no other attempt reads (§3.3). Its name does not begin with `mr-`, so it is not
-    /// taken for output.
+    /// A private file of one attempt, which no other attempt reads (§3.3). Its name does not begin with
+    /// `mr-`, so it is not taken for output.
     Temporary {
         /// The task.
         task: TaskId,
@@ -487,7 +490,8 @@ pub enum File {
 }
 
 impl File {
-    /// The first possible name of a temporary file. Temporary files come after all other files of a job in the order of names.
+    /// The first possible name of a temporary file. Temporary files come after all other files of a job in
+    /// the order of names.
     pub const FIRST_TEMPORARY: File = File::Temporary { task: TaskId::map(0), attempt: 0, part: 0 };
 
     /// Returns the final name of part `part` of a task's output. A map has R parts, a reduce has one.

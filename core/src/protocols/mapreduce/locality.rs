@@ -1,7 +1,8 @@
 //! Where the replicas of a split are, and how near they are to a worker (§3.4).
 //!
-//! The places follow from the split's number, so every node knows them, also a coordinator that has just taken over. A lost replica is
-//! not replaced. The store has every split too, and is read if no replica can be.
+//! The places follow from the split's number, so every node knows them, also a coordinator that has just
+//! taken over. A lost replica is not replaced. The store has every split too, and is read if no replica can
+//! be.
 
 use super::job::{File, FileName, JobId};
 use crate::base::bytes::Bytes;

@@ -1,7 +1,7 @@
 //! The messages between a coordinator, its workers and the shared file system.
 //!
-//! The network may lose, repeat and reorder messages. So every request has a number that its answer repeats, a node sends its
-//! request again until the answer arrives, and a repeated request does no harm.
+//! The network may lose, repeat and reorder messages. So every request has a number that its answer repeats,
+//! a node sends its request again until the answer arrives, and a repeated request does no harm.
 
 use super::counters::Counters;
 use super::job::{File, FileName, JobId, Phase, Recipe, TaskId};
@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::compat::protocols::mapreduce_message::*;
 
-/// The number of a request: first the sender's incarnation, then a count. A node that crashed and booted again therefore
-/// ignores answers to requests from before the crash.
+/// The number of a request: first the sender's incarnation, then a count. A node that crashed and booted
+/// again therefore ignores answers to requests from before the crash.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Call {
     /// The sender's incarnation: a number that grows with each of its boots.
@@ -112,7 +112,8 @@ pub enum Message {
 #[derive(Debug, Default, PartialEq, Eq, Serialize)]
 pub struct JobStatus {
     pub(super) job: JobId,
-    /// Grows whenever `sources` changes, so that an overtaken status is ignored. Fingerprints hash it in place of that long list.
+    /// Grows whenever `sources` changes, so that an overtaken status is ignored. Fingerprints hash it in
+    /// place of that long list.
     pub(super) version: u32,
     #[serde(skip)]
     pub(super) sources: Rc<[Option<Source>]>,
@@ -122,7 +123,8 @@ pub struct JobStatus {
 /// How an attempt ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum AttemptOutcome {
-    /// The attempt is complete and its output is committed. The report also carries the attempt's counters (§4.9).
+    /// The attempt is complete and its output is committed. The report also carries the attempt's counters
+    /// (§4.9).
     Completed(Rc<Counters>),
     /// The program failed.
     Failed(Rc<Failure>),
@@ -140,8 +142,8 @@ pub enum AttemptOutcome {
 pub enum Answer {
     /// Run this attempt.
     Run(Assignment),
-    /// No task can be handed out now: ask again soon. The job is not finished, and a task in progress may still be given to
-    /// another worker.
+    /// No task can be handed out now: ask again soon. The job is not finished, and a task in progress may
+    /// still be given to another worker.
     Wait,
     /// No job is running.
     NoJob,
@@ -156,8 +158,8 @@ pub struct Assignment {
     pub recipe: Rc<Recipe>,
     /// The task.
     pub task: TaskId,
-    /// The number of the attempt, from 1. Two attempts at a task never have the same number, so they never write the same
-    /// temporary files.
+    /// The number of the attempt, from 1. Two attempts at a task never have the same number, so they never
+    /// write the same temporary files.
     pub attempt: u32,
     /// M, the number of map tasks.
     pub maps: u32,
@@ -165,7 +167,8 @@ pub struct Assignment {
     pub reduces: u32,
     /// The name of the input, for a map task.
     pub input: Option<Rc<str>>,
-    /// For a reduce task: where each map's output is, if map output is kept on the workers' own disks. Otherwise empty.
+    /// For a reduce task: where each map's output is, if map output is kept on the workers' own disks.
+    /// Otherwise empty.
     pub sources: Rc<[Option<Source>]>,
     /// The records to leave out, by their index in the task (§4.6).
     pub skip: Rc<[u32]>,
@@ -182,7 +185,8 @@ pub struct Source {
     pub attempt: u32,
 }
 
-/// A request to the shared file system. A request may arrive several times; after the first time it changes nothing more.
+/// A request to the shared file system. A request may arrive several times; after the first time it changes
+/// nothing more.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(splitbrain_unstable, non_exhaustive)]
 pub enum FileRequest {
@@ -190,8 +194,8 @@ pub enum FileRequest {
     Create {
         /// Their names.
         files: Rc<[FileName]>,
-        /// If true, a file that already exists is emptied (POSIX `O_TRUNC`). If false, it is left as it is, because it belongs
-        /// to this attempt and was created by an earlier copy of this request.
+        /// If true, a file that already exists is emptied (POSIX `O_TRUNC`). If false, it is left as it is,
+        /// because it belongs to this attempt and was created by an earlier copy of this request.
         truncate: bool,
     },
     /// Append a chunk to a file. Its number `chunk` lets the store recognize a repeated request.
@@ -230,9 +234,10 @@ pub enum FileRequest {
 
 /// One file to rename.
 ///
-/// The length protects the output from three messages that come in an unlucky order. (1) A worker writes its files and renames
-/// them, but the answer is lost. (2) A delayed copy of its request to create the files arrives and creates them again, empty.
-/// (3) The worker repeats its request to rename, and without the length the empty files would replace the output.
+/// The length protects the output from three messages that come in an unlucky order. (1) A worker writes its
+/// files and renames them, but the answer is lost. (2) A delayed copy of its request to create the files
+/// arrives and creates them again, empty. (3) The worker repeats its request to rename, and without the
+/// length the empty files would replace the output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Move {
     /// The present name.
@@ -260,7 +265,8 @@ pub enum FileOutcome {
 }
 
 impl node::Message for Message {
-    /// Counts the pieces of files. Loading the splits is free, because a real job finds its input in the file system.
+    /// Counts the pieces of files. Loading the splits is free, because a real job finds its input in the file
+    /// system.
     fn payload_bytes(&self) -> u64 {
         match self {
             Message::File { request: FileRequest::Append { file, bytes, .. }, .. }
@@ -273,8 +279,8 @@ impl node::Message for Message {
         }
     }
 
-    // Each row gives a class, a name and the letter that the page draws on the message. The network draws random delays and losses for each
-    // class separately.
+    // Each row gives a class, a name and the letter that the page draws on the message. The network draws
+    // random delays and losses for each class separately.
     node::kinds! {
         Message::Ask { .. } => request(16, "request for a task", "T");
         Message::Answer { answer: Answer::Run(_), .. } => reply(17, "assignment", "+");

@@ -1,15 +1,15 @@
-//! MapReduce as the paper describes it (Dean and Ghemawat, 2004) and as MIT's first lab builds it. Processes communicate
-//! only by messages over an unreliable network.
+//! MapReduce as the paper describes it (Dean and Ghemawat, 2004) and as MIT's first lab builds it. Processes
+//! communicate only by messages over an unreliable network.
 //!
-//! A [`job`] is a program, some inputs and a number of reduce tasks. Its [`program`] has two functions: *map* turns an input
-//! into pairs of a key and a value, and *reduce* turns all values of one key into a line of output. The rest of MapReduce runs
-//! these two functions on machines that crash, over a network that loses messages, and produces the same output as if nothing
-//! had failed.
+//! A [`job`] is a program, some inputs and a number of reduce tasks. Its [`program`] has two functions: *map*
+//! turns an input into pairs of a key and a value, and *reduce* turns all values of one key into a line of
+//! output. The rest of MapReduce runs these two functions on machines that crash, over a network that loses
+//! messages, and produces the same output as if nothing had failed.
 //!
-//! There are three kinds of node. The [`coordinator`] (the paper's master) loads the inputs, hands out map tasks and then
-//! reduce tasks to workers that ask for them, and gives a task to another worker after ten seconds. A [`worker`] asks for a
-//! task, reads, computes, writes, renames, reports, and asks again. The [`store`] is the shared file system. It is a node like
-//! the others: its disk can be slow, and it can crash.
+//! There are three kinds of node. The [`coordinator`] (the paper's master) loads the inputs, hands out map
+//! tasks and then reduce tasks to workers that ask for them, and gives a task to another worker after ten
+//! seconds. A [`worker`] asks for a task, reads, computes, writes, renames, reports, and asks again. The
+//! [`store`] is the shared file system. It is a node like the others: its disk can be slow, and it can crash.
 //! | in the paper | file | function |
 //! | --- | --- | --- |
 //! | §3.1, step 1: the splits | `coordinator/submission.rs` | `start_job` |
@@ -30,24 +30,25 @@
 //! | §4.9: [`counters`] | `coordinator/task_table.rs` | `add_counters` |
 //! | §5.3: the early shuffle | `worker/scheduling/shuffle.rs` | `follow_map_outputs` |
 //!
-//! Lost and repeated [`message`]s do no harm. Requests are numbered and sent again until they are answered, a repeated request
-//! to the store changes nothing, and a report names the attempt that it is about.
+//! Lost and repeated [`message`]s do no harm. Requests are numbered and sent again until they are answered, a
+//! repeated request to the store changes nothing, and a report names the attempt that it is about.
 //!
-//! Crashed and slow workers do no harm either. An attempt works on private files, which become the task's output all at once,
-//! by renaming (§3.3). So any number of attempts at a task leave the output of exactly one attempt. The two functions are
-//! deterministic, so it does not matter which attempt that is.
+//! Crashed and slow workers do no harm either. An attempt works on private files, which become the task's
+//! output all at once, by renaming (§3.3). So any number of attempts at a task leave the output of exactly
+//! one attempt. The two functions are deterministic, so it does not matter which attempt that is.
 //!
-//! Each of the [`rules`] can be switched off to show what goes wrong without it. The [`view`]s show the state of each node,
-//! and a [`note`] explains a decision that leaves no other trace. [`config`] is the configuration of all nodes.
+//! Each of the [`rules`] can be switched off to show what goes wrong without it. The [`view`]s show the state
+//! of each node, and a [`note`] explains a decision that leaves no other trace. [`config`] is the
+//! configuration of all nodes.
 //!
 //! By default the nodes work as in the lab: tasks time out, and map output is kept in the store. It can also
-//! stay on the worker's own disk, as in the paper; if it is lost, the map runs again. With `Config::paper` the
-//! coordinator pings its workers instead of timing tasks out, maps run near the replicas of their splits, and
-//! reduce tasks fetch while maps still run. The two folders `scheduling` have that code.
+//! stay on the worker's own disk, as in the paper; if it is lost, the map runs again. With `Config::paper`
+//! the coordinator pings its workers instead of timing tasks out, maps run near the replicas of their splits,
+//! and reduce tasks fetch while maps still run. The two folders `scheduling` have that code.
 //!
-//! The folder `programs` has the built-in programs and those of users. A [`script`] is a program that the user
-//! writes; an [`Engine`] runs it. A [`Module`] adds side files, [`keys`] that are arrays, and several steps,
-//! which run as a [`chain`] of jobs.
+//! The folder `programs` has the built-in programs and those of users. A [`script`] is a program that the
+//! user writes; an [`Engine`] runs it. A [`Module`] adds side files, [`keys`] that are arrays, and several
+//! steps, which run as a [`chain`] of jobs.
 //!
 //! A single coordinator loses its job when it crashes. The folder `coordinator/standby` is an extension in
 //! which another coordinator takes over, from the [`replicated_state`] of the job.

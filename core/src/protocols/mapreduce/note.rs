@@ -1,5 +1,5 @@
-//! Reasons for decisions that leave no other trace in a step. The cause and the effects of the step already show which node decided,
-//! what it did and when.
+//! Reasons for decisions that leave no other trace in a step. The cause and the effects of the step already
+//! show which node decided, what it did and when.
 
 crate::base::notes::notes! {
     JobRunning "Refused: another job is running.";

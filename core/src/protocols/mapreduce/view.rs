@@ -1,5 +1,5 @@
-//! The visible state of the MapReduce nodes: the coordinator's table of tasks (§3.2), the activity of each worker, and the
-//! files. The page and the checkers read these views; nodes never read each other's.
+//! The visible state of the MapReduce nodes: the coordinator's table of tasks (§3.2), the activity of each
+//! worker, and the files. The page and the checkers read these views; nodes never read each other's.
 
 use super::counters::Counters;
 use super::job::{File, FileName, Job, JobId, Phase, TaskId};
@@ -45,8 +45,8 @@ pub struct CoordinatorView {
     pub jobs: u32,
     /// The job that is running, or the last job that ran since the coordinator booted.
     pub job: Option<JobView>,
-    /// The job that was lost when the coordinator crashed. As with the paper's master, the job is aborted and can be submitted
-    /// again (§3.3).
+    /// The job that was lost when the coordinator crashed. As with the paper's master, the job is aborted and
+    /// can be submitted again (§3.3).
     pub died: Option<JobId>,
     /// True if a job was submitted that has no number yet.
     pub is_claiming: bool,
@@ -185,7 +185,8 @@ pub struct Run {
 /// The state of a worker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct WorkerView {
-    /// A number that grows with each boot. It starts from the time at which the worker first booted with an empty disk.
+    /// A number that grows with each boot. It starts from the time at which the worker first booted with an
+    /// empty disk.
     pub incarnation: u64,
     /// What it is doing.
     pub doing: Activity,
@@ -258,7 +259,8 @@ pub struct StoreView {
     pub files: Summed<FileName, StoredFile>,
 }
 
-/// A file, made of the chunks that were appended to it. Debug output and fingerprints contain only its length and hash.
+/// A file, made of the chunks that were appended to it. Debug output and fingerprints contain only its length
+/// and hash.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct StoredFile {
     chunks: Summed<u32, Bytes>,
@@ -307,7 +309,8 @@ impl JobView {
 }
 
 impl Task {
-    /// Returns the attempts in progress: the first one and its backup, if any. An idle or completed task has none.
+    /// Returns the attempts in progress: the first one and its backup, if any. An idle or completed task has
+    /// none.
     pub fn runs(self) -> impl Iterator<Item = Run> {
         let (run, backup) = match self.state {
             TaskState::InProgress { run, backup } => (Some(run), backup),
@@ -369,7 +372,8 @@ impl StoredFile {
             .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned())
     }
 
-    /// Adds a chunk at the end, or replaces the chunk with this number. Returns false if the chunks before it are missing.
+    /// Adds a chunk at the end, or replaces the chunk with this number. Returns false if the chunks before it
+    /// are missing.
     pub(super) fn put(&mut self, index: u32, bytes: Bytes) -> bool {
         if index > self.chunks() {
             return false;

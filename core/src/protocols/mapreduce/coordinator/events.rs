@@ -1,7 +1,7 @@
 //! The changes of a job that must not be lost. Each is first proposed, and counts when it is applied.
 //!
-//! A coordinator that works alone, as in the paper and the lab, applies a proposed event at once. One that has
-//! standbys records the event for them first.
+//! A coordinator that works alone, as in the paper and the lab, applies a proposed event at once. One that
+//! has standbys records the event for them first.
 
 use super::Coordinator;
 use crate::base::time::Time;

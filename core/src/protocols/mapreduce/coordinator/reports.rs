@@ -1,5 +1,5 @@
-//! How a coordinator handles reports from workers (§3.3): the first completion of a task counts, a failed task is tried again
-//! or fails the job, and a map runs again if its output was lost.
+//! How a coordinator handles reports from workers (§3.3): the first completion of a task counts, a failed
+//! task is tried again or fails the job, and a map runs again if its output was lost.
 
 use super::Coordinator;
 use super::events::Event;
@@ -39,8 +39,8 @@ impl Coordinator {
         let rules = self.config.rules;
         let ReportId { call, job: id, mut task, attempt } = report_id;
         if self.replication.is_newer_than_known(id) {
-            // Another coordinator has accepted this job. The report must reach that coordinator, so the worker has to send it
-            // again.
+            // Another coordinator has accepted this job. The report must reach that coordinator, so the
+            // worker has to send it again.
             out.note(Note::NotInCharge);
             return false;
         }
@@ -50,7 +50,8 @@ impl Coordinator {
         };
 
         if !rules.has(Rule::ReportsMatched) {
-            // Without this rule the coordinator looks only at the task's number, and assumes the phase that is running now.
+            // Without this rule the coordinator looks only at the task's number, and assumes the phase that
+            // is running now.
             task.phase = if job.view.stage <= Stage::Map { Phase::Map } else { Phase::Reduce };
         } else if job.view.id != id {
             out.note(Note::ReportOfOtherJob);
@@ -62,8 +63,8 @@ impl Coordinator {
         let was_handed_out = known_task.is_some_and(|known| (1..=known.attempts).contains(&attempt));
         if known_task.is_none() || rules.has(Rule::ReportsMatched) && !was_handed_out {
             out.note(Note::ReportUnmatched);
-            // Another coordinator may have handed out this attempt after it took charge. The report is not acknowledged, so the
-            // worker sends it again until it reaches that coordinator.
+            // Another coordinator may have handed out this attempt after it took charge. The report is not
+            // acknowledged, so the worker sends it again until it reaches that coordinator.
             return known_task.is_none() || self.replication.role == CoordinatorRole::Alone;
         }
 
@@ -76,8 +77,8 @@ impl Coordinator {
                     let counters = counters.clone();
                     self.propose(at, Event::Completed { worker, call, task, attempt, counters }, out);
                 }
-                // A completion is acknowledged only when it counts. Until then the worker repeats its report, to another
-                // coordinator if the one in charge has changed.
+                // A completion is acknowledged only when it counts. Until then the worker repeats its report,
+                // to another coordinator if the one in charge has changed.
                 self.needs_no_more_work(task)
             }
             AttemptOutcome::Failed(failure) => {
@@ -97,7 +98,8 @@ impl Coordinator {
         self.job.as_ref().is_none_or(|job| !job.view.is_running() || completed(job))
     }
 
-    /// Counts a task as completed by this attempt, and ends the job after its last reduce. A second completion is only noted as late.
+    /// Counts a task as completed by this attempt, and ends the job after its last reduce. A second
+    /// completion is only noted as late.
     pub(super) fn complete_task(
         &mut self,
         at: Time,
@@ -112,8 +114,8 @@ impl Coordinator {
         let is_repeat = job.view.task(task).is_some_and(|task| task.is_completed());
         job.view.late_reports += u32::from(is_repeat);
 
-        // Users can switch rules off to see what breaks. Without `FirstCompletionWins` a repeat completes the task again, and without
-        // `CountersOnce` its counters are added again.
+        // Users can switch rules off to see what breaks. Without `FirstCompletionWins` a repeat completes the
+        // task again, and without `CountersOnce` its counters are added again.
         if !job.view.is_running() || is_repeat && rules.has(Rule::FirstCompletionWins) {
             if job.view.is_running() && !rules.has(Rule::CountersOnce) {
                 job.add_counters(task, counters, rules);
@@ -138,7 +140,8 @@ impl Coordinator {
         failure: &Failure,
         out: &mut impl Outbox<Coordinator>,
     ) {
-        // `accepts_failure` is true if the attempt is in progress, or has timed out while its task is still not completed.
+        // `accepts_failure` is true if the attempt is in progress, or has timed out while its task is still
+        // not completed.
         let Some(job) = self
             .job
             .as_mut()
@@ -149,7 +152,8 @@ impl Coordinator {
         };
 
         out.note(Note::AttemptFailed);
-        // If the job allows it, a record on which the program has failed twice is left out of later attempts (§4.6).
+        // If the job allows it, a record on which the program has failed twice is left out of later attempts
+        // (§4.6).
         let (will_retry, skips_record) = job.record_failure(task, attempt, failure, &self.config);
         if skips_record {
             out.note(Note::RecordSkipped);
@@ -160,10 +164,9 @@ impl Coordinator {
         }
     }
 
-    /// Handles a report that a reduce could not read a map's output from the map's worker (§3.3). The map runs again, and then
-    /// the reduce.
-    /// `task` and `attempt` identify the reduce. `map_attempt` is the attempt of the map task `map` whose
-    /// output it tried to read.
+    /// Handles a report that a reduce could not read a map's output from the map's worker (§3.3). The map
+    /// runs again, and then the reduce. `task` and `attempt` identify the reduce. `map_attempt` is the
+    /// attempt of the map task `map` whose output it tried to read.
     fn handle_unreadable_output(
         &mut self,
         at: Time,
@@ -177,7 +180,7 @@ impl Coordinator {
         // The reduce becomes idle again, unless another attempt at it still runs.
         job.end_attempt(task, attempt);
 
-        // The paper treats the worker as failed, because its other maps are as hard to read.
+        // With the paper's scheduling all maps of that worker run again, because they are as hard to read.
         if self.config.is_paper()
             && let Some(Some(source)) = job.sources().get(map as usize)
             && source.attempt == map_attempt
@@ -206,7 +209,8 @@ impl Coordinator {
         }
     }
 
-    /// Handles the loss of the output of this attempt at the map task `map`: the task runs again if this attempt had completed it.
+    /// Handles the loss of the output of this attempt at the map task `map`: the task runs again if this
+    /// attempt had completed it.
     pub(super) fn rerun_lost_map(&mut self, map: u32, attempt: u32, out: &mut impl Outbox<Coordinator>) {
         if self.is_completed_by(map, attempt)
             && let Some(job) = self.job.as_mut().filter(|job| job.view.is_running())
@@ -222,8 +226,9 @@ impl Coordinator {
         matches!(state, Some(TaskState::Completed { attempt, .. }) if attempt == map_attempt)
     }
 
-    /// Ends the job, as failed if `failure` is given and otherwise as done: saves the journal, tells the host, and removes the temporary
-    /// files. If another job of its chain follows, that begins when they are removed.
+    /// Ends the job, as failed if `failure` is given and otherwise as done: saves the journal, tells the
+    /// host, and removes the temporary files. If another job of its chain follows, that begins when they are
+    /// removed.
     pub(super) fn end_job(
         &mut self,
         at: Time,
@@ -233,7 +238,8 @@ impl Coordinator {
         let Some(job) = &mut self.job else { return };
         let id = job.view.id;
 
-        // Replicated coordinators use the end time in the shared state, so that all of them show the same time.
+        // Replicated coordinators use the end time in the shared state, so that all of them show the same
+        // time.
         let shared_end = self.replication.state.job.as_ref().and_then(|job| job.over_at);
         job.finish(shared_end.unwrap_or(at), failure, &self.config.engine);
         if job.disarm_timer() {
@@ -253,7 +259,8 @@ impl Coordinator {
         self.remove_temporary_files(id, out);
     }
 
-    /// Asks the shared file system to remove the temporary files that attempts of the job `id` have left behind.
+    /// Asks the shared file system to remove the temporary files that attempts of the job `id` have left
+    /// behind.
     pub(super) fn remove_temporary_files(&mut self, id: JobId, out: &mut impl Outbox<Coordinator>) {
         self.send_file_request(FileRequest::RemoveTemporary { job: id }, out);
     }

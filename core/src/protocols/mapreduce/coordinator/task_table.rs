@@ -30,11 +30,13 @@ pub(super) struct TaskTable {
     /// The idle tasks, maps first.
     pub(super) idle: Tree<TaskId, ()>,
     pub(super) in_progress: Tree<TaskId, ()>,
-    /// The timeout, task and number of each attempt, earliest first. An attempt that has already ended is skipped when its turn comes.
+    /// The timeout, task and number of each attempt, earliest first. An attempt that has already ended is
+    /// skipped when its turn comes.
     deadlines: VecDeque<(Time, TaskId, u32)>,
     /// True if the timer for the first timeout is armed.
     is_timer_armed: bool,
-    /// The workers of attempts that have passed their timeout. If such an attempt fails, the failure still counts.
+    /// The workers of attempts that have passed their timeout. If such an attempt fails, the failure still
+    /// counts.
     timed_out: Tree<(TaskId, u32), NodeId>,
     /// The tasks whose counters have been added to the job's.
     counted: Tree<TaskId, ()>,
@@ -42,13 +44,14 @@ pub(super) struct TaskTable {
     record_failures: Tree<(TaskId, u32), u32>,
     /// The records to leave out of each task.
     skip: Tree<TaskId, Rc<[u32]>>,
-    /// Where the output of each map is. This is a cache, which is cleared when a task is completed or a map's output is lost.
+    /// Where the output of each map is. This is a cache, which is cleared when a task is completed or a map's
+    /// output is lost.
     sources: Option<Rc<[Option<Source>]>>,
 }
 
 impl TaskTable {
-    /// Returns a job, submitted at the time `at`, whose tasks are all idle. The first attempt at a task gets the number `attempts` + 1, so
-    /// that a coordinator that takes over uses no number twice.
+    /// Returns a job, submitted at the time `at`, whose tasks are all idle. The first attempt at a task gets
+    /// the number `attempts` + 1, so that a coordinator that takes over uses no number twice.
     pub(super) fn new(id: JobId, job: Job, attempts: u32, at: Time) -> TaskTable {
         let idle_task = Task { state: TaskState::Idle, attempts, failures: 0 };
         let mut idle = Tree::new();
@@ -116,16 +119,16 @@ impl TaskTable {
         runs.any(|run| run.attempt == attempt && run.worker == worker)
     }
 
-    /// Returns true if a reported failure of this attempt still counts: the attempt is in progress, or it has timed out without failing and
-    /// its task is not completed.
+    /// Returns true if a reported failure of this attempt still counts: the attempt is in progress, or it has
+    /// timed out without failing and its task is not completed.
     pub(super) fn accepts_failure(&self, id: TaskId, worker: NodeId, attempt: u32) -> bool {
         let completed = self.view.task(id).is_none_or(|task| task.is_completed());
         let overdue = self.timed_out.get(&(id, attempt)) == Some(&worker);
         self.is_in_progress(id, worker, attempt) || overdue && !completed
     }
 
-    /// Returns the idle task to hand out next; none if no task is idle, or if the job has not reached that task's stage. A reduce task
-    /// reads the output of every map, so it waits until all maps are completed.
+    /// Returns the idle task to hand out next; none if no task is idle, or if the job has not reached that
+    /// task's stage. A reduce task reads the output of every map, so it waits until all maps are completed.
     pub(super) fn next_idle_task(&self, rules: Rules) -> Option<TaskId> {
         // Maps come first in `idle`, so if the first task may not run, no other may.
         let task = *self.idle.iter().next()?.0;
@@ -141,8 +144,9 @@ impl TaskTable {
         }
     }
 
-    /// Returns the task for a backup attempt by this worker (§3.6): the one that another worker has been working on for
-    /// longest, if that is long enough and the task has no backup yet. `phase` limits the choice to maps or to reduce tasks.
+    /// Returns the task for a backup attempt by this worker (§3.6): the one that another worker has been
+    /// working on for longest, if that is long enough and the task has no backup yet. `phase` limits the
+    /// choice to maps or to reduce tasks.
     pub(super) fn next_backup_task(
         &self,
         worker: NodeId,
@@ -150,7 +154,8 @@ impl TaskTable {
         at: Time,
         config: &Config,
     ) -> Option<TaskId> {
-        // `backup_after` is how long a task must be in progress before it gets a backup; none if backups are off.
+        // `backup_after` is how long a task must be in progress before it gets a backup; none if backups are
+        // off.
         let backup_after = config.backup_after.filter(|_| config.rules.has(Rule::BackupTasks))?;
 
         let candidates = self.in_progress.iter().filter_map(|(&id, ())| {
@@ -165,8 +170,8 @@ impl TaskTable {
         Some(oldest)
     }
 
-    /// Starts a new attempt at a task on this worker, records its timeout, and returns the assignment; none if the job has no such task.
-    /// If the task is in progress already, the new attempt is its backup.
+    /// Starts a new attempt at a task on this worker, records its timeout, and returns the assignment; none
+    /// if the job has no such task. If the task is in progress already, the new attempt is its backup.
     pub(super) fn assign(
         &mut self,
         id: TaskId,
@@ -191,7 +196,8 @@ impl TaskTable {
         let is_backup = earlier_run.is_some();
         self.view.backups += u32::from(is_backup);
 
-        // With `Disks::Local`, map output stays on the workers' own disks, so a reduce must be told where it is.
+        // With `Disks::Local`, map output stays on the workers' own disks, so a reduce must be told where it
+        // is.
         let sources = match (id.phase, config.disks) {
             (Phase::Reduce, Disks::Local) => self.sources(),
             _ => [].into(),
@@ -216,7 +222,8 @@ impl TaskTable {
         })
     }
 
-    /// Returns for each map the worker and the attempt that have its output; none for a map that is not completed.
+    /// Returns for each map the worker and the attempt that have its output; none for a map that is not
+    /// completed.
     pub(super) fn sources(&mut self) -> Rc<[Option<Source>]> {
         let source = |task: &Task| match task.state {
             TaskState::Completed { worker, attempt } => Some(Source { worker, attempt }),
@@ -226,8 +233,8 @@ impl TaskTable {
         self.sources.get_or_insert_with(|| maps.iter().map(|(_, task)| source(task)).collect()).clone()
     }
 
-    /// Removes an attempt from those in progress. Returns true if its task is idle because of that; false if another attempt still runs, or
-    /// if this one was not in progress.
+    /// Removes an attempt from those in progress. Returns true if its task is idle because of that; false if
+    /// another attempt still runs, or if this one was not in progress.
     pub(super) fn end_attempt(&mut self, id: TaskId, attempt: u32) -> bool {
         let has_attempt = |task: &Task| task.runs().any(|run| run.attempt == attempt);
         let Some(task) = self.view.task(id).filter(has_attempt) else { return false };
@@ -237,8 +244,9 @@ impl TaskTable {
         other_attempt.is_none()
     }
 
-    /// Handles the timeout of the oldest attempt, and returns true if that attempt was still in progress. Its task then becomes idle,
-    /// unless another attempt runs. Otherwise only drops the timeouts of ended attempts from the front of `deadlines`.
+    /// Handles the timeout of the oldest attempt, and returns true if that attempt was still in progress. Its
+    /// task then becomes idle, unless another attempt runs. Otherwise only drops the timeouts of ended
+    /// attempts from the front of `deadlines`.
     pub(super) fn time_out_oldest_attempt(&mut self) -> bool {
         let Some((_, id, attempt)) = self.deadlines.pop_front() else { return false };
         if let Some(run) = self.running_attempt(id, attempt) {
@@ -261,8 +269,9 @@ impl TaskTable {
         self.view.task(id)?.runs().find(|run| run.attempt == attempt)
     }
 
-    /// Marks the timer as armed and returns the time until the first timeout; none if it was armed already or no attempt
-    /// waits. All attempts have equally long timeouts, so the oldest attempt comes first and one timer is enough.
+    /// Marks the timer as armed and returns the time until the first timeout; none if it was armed already or
+    /// no attempt waits. All attempts have equally long timeouts, so the oldest attempt comes first and one
+    /// timer is enough.
     pub(super) fn arm_timer(&mut self, at: Time) -> Option<Span> {
         let &(deadline, ..) = self.deadlines.front().filter(|_| !self.is_timer_armed)?;
         self.is_timer_armed = true;
@@ -274,7 +283,8 @@ impl TaskTable {
         core::mem::take(&mut self.is_timer_armed)
     }
 
-    /// Marks a task as completed by this attempt, and adds its counters to the job's. After the last map, the reduce stage begins.
+    /// Marks a task as completed by this attempt, and adds its counters to the job's. After the last map, the
+    /// reduce stage begins.
     pub(super) fn complete(
         &mut self,
         id: TaskId,
@@ -310,7 +320,8 @@ impl TaskTable {
         self.counted.insert(id, ());
     }
 
-    /// Makes a completed map idle again, because its output is lost. It must run again before any reduce can start.
+    /// Makes a completed map idle again, because its output is lost. It must run again before any reduce can
+    /// start.
     pub(super) fn reset_lost_map(&mut self, map: u32) {
         let id = TaskId::map(map);
         let Some(task) = self.view.task(id).filter(|task| task.is_completed()) else { return };
@@ -321,8 +332,9 @@ impl TaskTable {
         self.view.stage = Stage::Map;
     }
 
-    /// Ends an attempt in which the program failed, and counts the failure. Returns `(retries, skips)`. `retries` is true if the task is
-    /// tried again, and false if it has failed too often. `skips` is true if the failed record is left out from now on (§4.6).
+    /// Ends an attempt in which the program failed, and counts the failure. Returns `(retries, skips)`.
+    /// `retries` is true if the task is tried again, and false if it has failed too often. `skips` is true if
+    /// the failed record is left out from now on (§4.6).
     pub(super) fn record_failure(
         &mut self,
         id: TaskId,
@@ -335,7 +347,8 @@ impl TaskTable {
         let Some(task) = self.view.task(id) else { return (true, false) };
         let failures = task.failures.saturating_add(1);
         self.set_task(id, Task { failures, ..task });
-        // If the job may skip bad records, a failure that one record caused never ends the job, however often it happens.
+        // If the job may skip bad records, a failure that one record caused never ends the job, however often
+        // it happens.
         match failure.record {
             Some(record) if failure.kind.is_of_a_record() && self.view.job.spec().skip_bad_records => {
                 (true, self.count_record_failure(id, record, config.rules))
@@ -344,8 +357,9 @@ impl TaskTable {
         }
     }
 
-    /// Counts a failure of the program on one record of a task. From the second failure on, adds the record to those that later attempts
-    /// leave out (§4.6), unless that rule is off. Returns true if it added the record.
+    /// Counts a failure of the program on one record of a task. From the second failure on, adds the record
+    /// to those that later attempts leave out (§4.6), unless that rule is off. Returns true if it added the
+    /// record.
     fn count_record_failure(&mut self, id: TaskId, record: u32, rules: Rules) -> bool {
         let times = self.record_failures.get(&(id, record)).map_or(1, |times| times + 1);
         self.record_failures.insert((id, record), times);

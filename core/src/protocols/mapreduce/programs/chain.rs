@@ -1,7 +1,8 @@
 //! A chain of jobs, in which each reads the output files of the one before (§3.1).
 //!
-//! Every round of every step of a [`Module`] is a job with its own number. The coordinator starts it when the previous job is done. Its inputs
-//! are in the shared file system already, so the job has their names but not their texts.
+//! Every round of every step of a [`Module`] is a job with its own number. The coordinator starts it when the
+//! previous job is done. Its inputs are in the shared file system already, so the job has their names but not
+//! their texts.
 
 use super::interpreter_cache::Engine;
 use super::program::Program;
@@ -35,7 +36,8 @@ pub fn first_job(program: &Program) -> Option<JobId> {
     Some(link.first)
 }
 
-/// Returns true for a later job that maps the first job's input. Each of its tasks also reads the whole previous output.
+/// Returns true for a later job that maps the first job's input. Each of its tasks also reads the whole
+/// previous output.
 pub fn reads_original(program: &Program) -> bool {
     let position = program.module().and_then(|module| module.position.as_ref());
     position.is_some_and(|position| position.reads_original)
@@ -56,7 +58,8 @@ pub fn split(program: &Program, job: JobId, map: u32) -> FileName {
     }
 }
 
-/// Asks the program what follows the job `id`, which is done. Fails if its `until` fails, or has not held after too many rounds.
+/// Asks the program what follows the job `id`, which is done. Fails if its `until` fails, or has not held
+/// after too many rounds.
 pub(in crate::protocols::mapreduce) fn next_job(
     job: &Job,
     id: JobId,
@@ -98,7 +101,8 @@ pub(in crate::protocols::mapreduce) fn with_output(program: &Program, files: &[V
     module.into()
 }
 
-/// Returns a later job with the texts that its tasks read, from the chain's `first` job and the previous job's output files.
+/// Returns a later job with the texts that its tasks read, from the chain's `first` job and the previous
+/// job's output files.
 pub(crate) fn with_texts(job: &Job, first: &Job, files: &[Vec<u8>]) -> Job {
     let mut spec = job.spec().clone();
     if reads_original(&spec.app) {

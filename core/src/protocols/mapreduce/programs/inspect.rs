@@ -1,5 +1,5 @@
-//! Repeats parts of a job outside the cluster, to explain them to a user. Programs are deterministic, so this gives what the workers got.
-//! No node uses this module.
+//! Repeats parts of a job outside the cluster, to explain them to a user. Programs are deterministic, so this
+//! gives what the workers got. No node uses this module.
 
 use super::interpreter_cache::Engine;
 use super::program::{Program, Sink, host};
@@ -53,8 +53,8 @@ fn result(Computed { files, counters, .. }: Computed) -> TaskResult {
     TaskResult { files, counters }
 }
 
-/// Calls the map function for each record, and gives `emit` each pair. With `skipping`, a record on which the program fails is left out;
-/// the indexes of those records are returned.
+/// Calls the map function for each record, and gives `emit` each pair. With `skipping`, a record on which the
+/// program fails is left out; the indexes of those records are returned.
 pub fn map_records(
     program: &Program,
     records: &[(&str, &str)],
@@ -117,8 +117,8 @@ pub fn partitions(
     }
 }
 
-/// Returns the part of a key whose hash chooses its reduce task, unless the program has a `partition` of its own; none if the program
-/// partitions by range.
+/// Returns the part of a key whose hash chooses its reduce task, unless the program has a `partition` of its
+/// own; none if the program partitions by range.
 pub fn hashed_part<'a>(program: &Program, key: &'a str) -> Option<&'a str> {
     match program {
         Program::Sort => None,

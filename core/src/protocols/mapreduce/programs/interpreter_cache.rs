@@ -1,4 +1,5 @@
-//! Runs user code through an [`Interpreter`] and caches the answers, so that the code does not run twice for the same input.
+//! Runs user code through an [`Interpreter`] and caches the answers, so that the code does not run twice for
+//! the same input.
 
 use super::program::Program;
 use super::script::{Answer, Call, Failure, FailureKind, Interpreter};
@@ -14,16 +15,16 @@ use core::cell::RefCell;
 use core::fmt;
 use serde::{Serialize, Serializer};
 
-/// An optional interpreter with a cache of its answers. All nodes of a run share it. It is not part of the state of a run, so
-/// two engines always compare as equal.
+/// An optional interpreter with a cache of its answers. All nodes of a run share it. It is not part of the
+/// state of a run, so two engines always compare as equal.
 #[derive(Clone, Default)]
 pub struct Engine {
     interpreter: Option<Rc<dyn Interpreter>>,
     cache: Rc<RefCell<Cache>>,
 }
 
-/// The cached answers, by the hashes of code and call. With them, moving back and forth on a timeline does not run user code
-/// again.
+/// The cached answers, by the hashes of code and call. With them, moving back and forth on a timeline does
+/// not run user code again.
 #[derive(Default)]
 struct Cache {
     answers: Tree<(Hash, Hash), CacheEntry>,
@@ -37,8 +38,8 @@ struct CacheEntry {
     answer: Result<Rc<Packed>, Failure>,
 }
 
-/// An answer whose pairs are packed. A word and its count take 8 bytes here and 54 in an [`Answer`], so the cache holds the maps of a job
-/// seven times as large, and the sequential run need not repeat them.
+/// An answer whose pairs are packed. A word and its count take 8 bytes here and 54 in an [`Answer`], so the
+/// cache holds the maps of a job seven times as large, and the sequential run need not repeat them.
 pub(crate) struct Packed {
     /// The answer without its pairs.
     pub(crate) rest: Rc<Answer>,
@@ -46,7 +47,8 @@ pub(crate) struct Packed {
     details: Option<Rc<Details>>,
     /// All keys and values, one after the other.
     texts: String,
-    /// The length of each key and value, as bytes that add up to it. Only the last byte of a length is below 255.
+    /// The length of each key and value, as bytes that add up to it. Only the last byte of a length is below
+    /// 255.
     lengths: Vec<u8>,
 }
 
@@ -83,8 +85,8 @@ impl Packed {
         core::iter::from_fn(move || Some((next()?, next()?)))
     }
 
-    /// Estimates the bytes that this takes in the cache. Besides their contents, a string takes 24 bytes and a counter with its number 32.
-    /// Any other number takes 4.
+    /// Estimates the bytes that this takes in the cache. Besides their contents, a string takes 24 bytes and
+    /// a counter with its number 32. Any other number takes 4.
     fn size(&self) -> u64 {
         let Answer { texts, numbers, skipped, counters, pairs: _, combine: _, partition: _ } = &*self.rest;
         let texts = texts.iter().map(|text| text.len() + 24);
@@ -98,10 +100,12 @@ impl Packed {
 /// Approximate size of a cache entry without its answer, in bytes.
 const ENTRY_OVERHEAD: u64 = 200;
 
-/// The size limit of a program in bytes. An interpreter reads a longer one for seconds, and cannot be stopped meanwhile.
+/// The size limit of a program in bytes. An interpreter reads a longer one for seconds, and cannot be stopped
+/// meanwhile.
 const MAX_PROGRAM_BYTES: usize = 1 << 20;
 
-/// The cache is cleared when it would grow past this many bytes. Cleared answers are computed again when they are needed.
+/// The cache is cleared when it would grow past this many bytes. Cleared answers are computed again when they
+/// are needed.
 const MAX_CACHE_BYTES: u64 = 64 << 20;
 
 impl Engine {
@@ -110,8 +114,8 @@ impl Engine {
         Engine { interpreter: Some(interpreter), cache: Rc::default() }
     }
 
-    /// Makes one call to the user's code and caches the result, or returns the cached result. Fails if the code fails or is too long, or if
-    /// there is no interpreter.
+    /// Makes one call to the user's code and caches the result, or returns the cached result. Fails if the
+    /// code fails or is too long, or if there is no interpreter.
     pub fn ask(&self, code: &Bytes, call: &Call<'_>) -> Result<Rc<Answer>, Failure> {
         self.ask_program(&Program::Script { code: code.clone() }, call)
     }
@@ -131,7 +135,8 @@ impl Engine {
         Ok(self.ask_packed(program, call)?.details.clone().unwrap_or_default())
     }
 
-    /// Like [`Engine::ask_program`], but returns the answer as the cache holds it, which saves a copy of the pairs.
+    /// Like [`Engine::ask_program`], but returns the answer as the cache holds it, which saves a copy of the
+    /// pairs.
     pub(crate) fn ask_packed(&self, program: &Program, call: &Call<'_>) -> Result<Rc<Packed>, Failure> {
         let code = program.code().cloned().unwrap_or_default();
         if code.as_slice().len() > MAX_PROGRAM_BYTES {

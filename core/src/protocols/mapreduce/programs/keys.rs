@@ -1,7 +1,7 @@
 //! Keys that are arrays or null, and their order.
 //!
-//! An intermediate file holds such a key as a line of JSON, with its line break. A string key cannot contain one, so the array `[1]` and the
-//! string `"[1]"` are different keys.
+//! An intermediate file holds such a key as a line of JSON, with its line break. A string key cannot contain
+//! one, so the array `[1]` and the string `"[1]"` are different keys.
 
 use alloc::format;
 use alloc::string::String;
@@ -30,7 +30,8 @@ pub fn sort<T>(items: &mut [T], key: impl Fn(&T) -> &str) {
     }
 }
 
-/// Returns bytes that sort as the key does. Arrays compare element by element: null, false, true, numbers, strings, arrays.
+/// Returns bytes that sort as the key does. Arrays compare element by element: null, false, true, numbers,
+/// strings, arrays.
 pub fn sort_key(key: &str) -> Vec<u8> {
     let value = json(key).and_then(|json| serde_json::from_str(json).ok());
     let Some(value) = value else { return key.into() };

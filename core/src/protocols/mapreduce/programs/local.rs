@@ -1,8 +1,8 @@
-//! Runs a whole job in one place, one task after another (§4.7), with the same functions and the same intermediate files as
-//! the workers, but without a network.
+//! Runs a whole job in one place, one task after another (§4.7), with the same functions and the same
+//! intermediate files as the workers, but without a network.
 //!
-//! The authors of the paper use such an implementation for debugging, profiling and small tests. In contrast to a plain
-//! sequential run, it also partitions the pairs, combines them and writes them as JSON.
+//! The authors of the paper use such an implementation for debugging, profiling and small tests. In contrast
+//! to a plain sequential run, it also partitions the pairs, combines them and writes them as JSON.
 
 use super::chain;
 use super::interpreter_cache::Engine;
@@ -23,8 +23,9 @@ pub struct Local {
     pub counters: Counters,
 }
 
-/// Runs all map tasks and then all reduce tasks, and returns the output files and the counters. `engine` runs a user's program. The run
-/// stops at the first failure: no task is repeated, and no record is skipped. The result of a chain is that of its last job.
+/// Runs all map tasks and then all reduce tasks, and returns the output files and the counters. `engine` runs
+/// a user's program. The run stops at the first failure: no task is repeated, and no record is skipped. The
+/// result of a chain is that of its last job.
 pub fn run(job: &Job, engine: &Engine) -> Result<Local, Failure> {
     let mut step = job.clone();
     loop {
@@ -36,7 +37,8 @@ pub fn run(job: &Job, engine: &Engine) -> Result<Local, Failure> {
 }
 
 fn run_step(job: &Job, engine: &Engine) -> Result<Local, Failure> {
-    // `Compute` is the code with which workers run a task. The recipe has the job's program, and `skip` the records to leave out.
+    // `Compute` is the code with which workers run a task. The recipe has the job's program, and `skip` the
+    // records to leave out.
     let compute = Compute { recipe: job.recipe(), engine, rules: Rules::ALL, skip: &[] };
     let mut counters = Counters::new();
     let mut maps = Vec::new();

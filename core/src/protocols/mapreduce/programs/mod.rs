@@ -1,4 +1,5 @@
-//! The programs that a job runs: the built-in ones, those that users write, and ways to run them without a cluster.
+//! The programs that a job runs: the built-in ones, those that users write, and ways to run them without a
+//! cluster.
 //!
 //! The coordinator and the workers treat a program as two functions, so they can be read without this folder.
 

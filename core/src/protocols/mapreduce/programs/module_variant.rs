@@ -1,4 +1,5 @@
-//! Access to `Program::Module`. A build without that variant has `module_variant_nop.rs` in place of this file.
+//! Access to `Program::Module`. A build without that variant has `module_variant_nop.rs` in place of this
+//! file.
 
 use super::program::Program;
 use super::user_program::Module;

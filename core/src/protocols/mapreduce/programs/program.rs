@@ -1,4 +1,5 @@
-//! The programs that a job can run. A program has a map and a reduce function; it is built in, or the user writes it.
+//! The programs that a job can run. A program has a map and a reduce function; it is built in, or the user
+//! writes it.
 
 use super::keys;
 use crate::base::bytes::Bytes;
@@ -38,7 +39,8 @@ pub fn ihash(key: &str) -> u32 {
     fnv & 0x7fff_ffff
 }
 
-/// A MapReduce program (§2). Its functions must be deterministic, so that every attempt at a task gives the same output.
+/// A MapReduce program (§2). Its functions must be deterministic, so that every attempt at a task gives the
+/// same output.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(splitbrain_unstable, non_exhaustive)]
@@ -47,9 +49,11 @@ pub enum Program {
     WordCount,
     /// Lists the inputs that contain each word, with their number (§2.3): `whale 2 chapter_1,chapter_7`.
     InvertedIndex,
-    /// Sorts all lines that are not empty over all output files, and counts how often each line occurs (§2.3).
+    /// Sorts all lines that are not empty over all output files, and counts how often each line occurs
+    /// (§2.3).
     Sort,
-    /// Counts how often each URL occurs (§2.3): `https://example.org/ 12`. All URLs of a host are in one output file (§4.1).
+    /// Counts how often each URL occurs (§2.3): `https://example.org/ 12`. All URLs of a host are in one
+    /// output file (§4.1).
     UrlFrequency,
     /// Lists the inputs that contain each URL (§2.3): `https://example.org/ page_1,page_9`.
     ReverseLinks,
@@ -61,7 +65,8 @@ pub enum Program {
     JobCount,
     /// MIT's `early_exit`: a call of reduce takes three seconds if the key ends in 3 or 7.
     EarlyExit,
-    /// MIT's `crash`: outputs the names and lengths of its inputs. It does not crash workers itself; the tester does that.
+    /// MIT's `crash`: outputs the names and lengths of its inputs. It does not crash workers itself; the
+    /// tester does that.
     Crash,
     /// Lists every line that contains a text, with the names of the records that contain it (§2.3).
     Grep {
@@ -141,7 +146,8 @@ impl Program {
         }
     }
 
-    /// Appends the output for one key. `text` is the result of reduce: whole lines for a module, and otherwise a value.
+    /// Appends the output for one key. `text` is the result of reduce: whole lines for a module, and
+    /// otherwise a value.
     pub(crate) fn write_output(&self, key: &str, text: &str, output: &mut String) {
         match self.module() {
             Some(_) => output.push_str(text),
@@ -149,8 +155,9 @@ impl Program {
         }
     }
 
-    /// Runs a built-in map function on a record, and emits its pairs to `out`; a user's code emits nothing here. Fails if the record has
-    /// a replacement character, the sign of invalid UTF-8. It has then emitted and counted nothing.
+    /// Runs a built-in map function on a record, and emits its pairs to `out`; a user's code emits nothing
+    /// here. Fails if the record has a replacement character, the sign of invalid UTF-8. It has then emitted
+    /// and counted nothing.
     pub(crate) fn map(&self, key: &str, value: &str, out: &mut dyn Sink) -> Result<(), RecordError> {
         if value.contains(char::REPLACEMENT_CHARACTER) {
             return Err(NOT_TEXT);
@@ -175,7 +182,8 @@ impl Program {
             Program::Grep { pattern } => {
                 value.lines().filter(|line| line.contains(&**pattern)).for_each(|line| out.emit(line, key));
             }
-            // The remaining built-in programs imitate MIT's test programs. Their pairs mean nothing, and only give the reduce tasks work.
+            // The remaining built-in programs imitate MIT's test programs. Their pairs mean nothing, and only
+            // give the reduce tasks work.
             Program::ReduceTiming => {
                 ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"]
                     .iter()
@@ -194,8 +202,9 @@ impl Program {
         Ok(())
     }
 
-    /// Runs a built-in reduce function on the values of one key, and returns the text that the output line shows after the key. No built-in
-    /// function needs the key itself. A program that adds up its values fails if one is not a number, or if the sum overflows.
+    /// Runs a built-in reduce function on the values of one key, and returns the text that the output line
+    /// shows after the key. No built-in function needs the key itself. A program that adds up its values
+    /// fails if one is not a number, or if the sum overflows.
     pub(crate) fn reduce(&self, _: &str, values: &[&str]) -> Result<String, RecordError> {
         Ok(match self {
             Program::WordCount | Program::UrlFrequency | Program::Sort => sum(values)?.to_string(),
@@ -213,8 +222,8 @@ impl Program {
         })
     }
 
-    /// Combines several values of a key into one value before they are sent to a reduce task (§4.3). Returns `None` if the
-    /// program has no combiner.
+    /// Combines several values of a key into one value before they are sent to a reduce task (§4.3). Returns
+    /// `None` if the program has no combiner.
     pub(crate) fn combine(&self, values: &[&str]) -> Option<Result<String, RecordError>> {
         match self {
             Program::WordCount | Program::UrlFrequency | Program::Sort => {
@@ -238,7 +247,8 @@ impl Program {
         }
     }
 
-    /// Returns the shortest and the longest extra time that a call of map or reduce takes for this key. Only MIT's timing tests have any.
+    /// Returns the shortest and the longest extra time that a call of map or reduce takes for this key. Only
+    /// MIT's timing tests have any.
     pub(crate) fn sleep(&self, phase: Phase, key: &str) -> (Span, Span) {
         // A range of time whose two ends are equal.
         let exactly = |seconds| (Span::secs(seconds), Span::secs(seconds));
@@ -257,8 +267,9 @@ impl fmt::Display for Program {
     }
 }
 
-/// Splits a text into words. A word is a maximal run of letters, as in MIT's lab: `whale's` is two words. Unlike there, the combining marks
-/// and zero-width joiners after a letter belong to its word, since Hindi, Thai and Persian are spelled with them.
+/// Splits a text into words. A word is a maximal run of letters, as in MIT's lab: `whale's` is two words.
+/// Unlike there, the combining marks and zero-width joiners after a letter belong to its word, since Hindi,
+/// Thai and Persian are spelled with them.
 fn words(text: &str) -> impl Iterator<Item = &str> {
     let mut rest = text;
     core::iter::from_fn(move || {
@@ -272,8 +283,8 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Returns the offset of the first character that is a letter, or of the first that is none, as `letter` says; the length if there is no
-/// such character. `is_letter` decides outside of ASCII.
+/// Returns the offset of the first character that is a letter, or of the first that is none, as `letter`
+/// says; the length if there is no such character. `is_letter` decides outside of ASCII.
 #[inline]
 fn find_word_boundary(text: &str, letter: bool, is_letter: fn(char) -> bool) -> usize {
     let mut at = 0;
@@ -298,7 +309,8 @@ fn distinct<'a>(all: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     all
 }
 
-/// Returns the URLs in a text. A URL begins with `http://` or `https://` and ends before a space, a quote or a bracket.
+/// Returns the URLs in a text. A URL begins with `http://` or `https://` and ends before a space, a quote or
+/// a bracket.
 fn urls(text: &str) -> impl Iterator<Item = &str> {
     let ends = |c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '<' | '>' | '(' | ')' | '[' | ']');
     text.split(ends).filter(|word| !host(word).is_empty())

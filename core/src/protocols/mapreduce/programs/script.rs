@@ -1,9 +1,10 @@
 //! The interface to an interpreter of user code, and the calls and answers that go through it.
 //!
-//! A user can write *map* and *reduce* in JavaScript. This crate contains no JavaScript interpreter, so the host that opens a
-//! run provides an [`Interpreter`]. A worker calls it once for a whole task. The interpreter has no clock, no random numbers
-//! and no network, and it limits steps instead of time. So the same call always has the same answer, unless it reaches a limit
-//! that depends on the machine ([`FailureKind::is_portable`]).
+//! A user can write *map* and *reduce* in JavaScript. This crate contains no JavaScript interpreter, so the
+//! host that opens a run provides an [`Interpreter`]. A worker calls it once for a whole task. The
+//! interpreter has no clock, no random numbers and no network, and it limits steps instead of time. So the
+//! same call always has the same answer, unless it reaches a limit that depends on the machine
+//! ([`FailureKind::is_portable`]).
 
 use super::user_program::{Details, Module};
 use crate::base::fingerprint::wording;
@@ -14,14 +15,17 @@ use serde::{Deserialize, Serialize};
 
 /// Runs the programs that users write.
 ///
-/// A program defines `map(key, value, emit)` and `reduce(key, values)`, and may define `combine(key, values)` and
-/// `partition(key, n)`. It may call `count(name, by = 1)` (§4.9). Keys are texts. Values are what was emitted or combined: texts,
-/// numbers, truth values, lists and plain objects. Between two calls they are texts that only the interpreter understands.
+/// A program defines `map(key, value, emit)` and `reduce(key, values)`, and may define `combine(key, values)`
+/// and `partition(key, n)`. It may call `count(name, by = 1)` (§4.9). Keys are texts. Values are what was
+/// emitted or combined: texts, numbers, truth values, lists and plain objects. Between two calls they are
+/// texts that only the interpreter understands.
 pub trait Interpreter {
-    /// Starts the program `code` afresh, so that it sees nothing of earlier calls, and makes one call to it. Returns its answer or failure.
+    /// Starts the program `code` afresh, so that it sees nothing of earlier calls, and makes one call to it.
+    /// Returns its answer or failure.
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure>;
 
-    /// Like `run`, for the present step of a module. Each text in the answer of a reduce is the group's lines of output.
+    /// Like `run`, for the present step of a module. Each text in the answer of a reduce is the group's lines
+    /// of output.
     fn run_module(&self, _module: &Module, _call: &Call<'_>) -> Result<(Answer, Details), Failure> {
         Err(Failure::new(FailureKind::Unavailable, "this interpreter cannot run modules"))
     }
@@ -31,7 +35,8 @@ pub trait Interpreter {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Call<'a> {
-    /// Check which functions the program defines. The call fails if the program is invalid, or lacks `map` or `reduce`.
+    /// Check which functions the program defines. The call fails if the program is invalid, or lacks `map` or
+    /// `reduce`.
     Check,
     /// Call `map` for each record.
     Map {
@@ -80,7 +85,8 @@ pub struct Answer {
     pub counters: Vec<(String, u64)>,
 }
 
-/// What a program printed with `console.log` and its kin during one call. It is no part of an [`Answer`], so no run depends on it.
+/// What a program printed with `console.log` and its kin during one call. It is no part of an [`Answer`], so
+/// no run depends on it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Printed {
@@ -93,7 +99,8 @@ pub struct Printed {
 /// The text of one call of `console.log` or its kin.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PrintedLine {
-    /// The index in the call of the record, group or key that was being processed; none for the program's top-level code.
+    /// The index in the call of the record, group or key that was being processed; none for the program's
+    /// top-level code.
     pub record: Option<u32>,
     /// The method that printed it.
     pub level: Level,
@@ -167,13 +174,14 @@ impl Failure {
 }
 
 impl FailureKind {
-    /// Returns true if the failure occurs again wherever the run is replayed. This is not so for limits that differ between
-    /// targets, nor for a missing interpreter, because another machine may have one.
+    /// Returns true if the failure occurs again wherever the run is replayed. This is not so for limits that
+    /// differ between targets, nor for a missing interpreter, because another machine may have one.
     pub fn is_portable(self) -> bool {
         !matches!(self, FailureKind::Memory | FailureKind::Stack | FailureKind::Unavailable)
     }
 
-    /// Returns true if the failure is caused by a single record, so that another attempt may leave that record out.
+    /// Returns true if the failure is caused by a single record, so that another attempt may leave that
+    /// record out.
     pub fn is_of_a_record(self) -> bool {
         matches!(self, FailureKind::Thrown | FailureKind::Wrong)
     }

@@ -1,6 +1,8 @@
-//! A user's program with the paper's whole programming model (§2), as `docs/mapreduce-programs.md` describes it.
+//! A user's program with the paper's whole programming model (§2), as `docs/mapreduce-programs.md` describes
+//! it.
 //!
-//! A `Program::Script` keeps the narrower rules of release 1.0, because a saved run replays the errors that they raise.
+//! A `Program::Script` keeps the narrower rules of release 1.0, because a saved run replays the errors that
+//! they raise.
 
 use super::chain::Link;
 use crate::base::bytes::Bytes;

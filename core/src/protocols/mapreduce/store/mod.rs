@@ -1,9 +1,10 @@
-//! The shared file system, as a node of its own. Files are on its disk. Other nodes create, append, read and rename them
-//! through messages, which may be lost and repeated like all messages.
+//! The shared file system, as a node of its own. Files are on its disk. Other nodes create, append, read and
+//! rename them through messages, which may be lost and repeated like all messages.
 //!
-//! Each chunk of a file is a separate file on the disk. If a crash interrupts an append, it damages only a chunk that was not
-//! yet acknowledged. Renaming several files is one batch of writes, which a crash leaves either complete or not begun. An
-//! answer is sent only after the writes before it are durable; the [`node`](crate::node) interface guarantees that.
+//! Each chunk of a file is a separate file on the disk. If a crash interrupts an append, it damages only a
+//! chunk that was not yet acknowledged. Renaming several files is one batch of writes, which a crash leaves
+//! either complete or not begun. An answer is sent only after the writes before it are durable; the
+//! [`node`](crate::node) interface guarantees that.
 //!
 //! A worker uses the same type for the map output on its own disk.
 
@@ -99,7 +100,8 @@ impl Node for Store {
 }
 
 impl Store {
-    /// Creates empty files in one write. A file that exists is emptied if `truncate` is true, and otherwise left alone.
+    /// Creates empty files in one write. A file that exists is emptied if `truncate` is true, and otherwise
+    /// left alone.
     fn create(&mut self, files: &[FileName], truncate: bool, out: &mut impl Outbox<Store>) -> FileOutcome {
         let mut puts = Vec::new();
         let mut removes = Vec::new();
@@ -125,7 +127,8 @@ impl Store {
         FileOutcome::Done
     }
 
-    /// Writes chunk number `index` of a file. Answers `Missing` if the file, or a chunk before this one, does not exist.
+    /// Writes chunk number `index` of a file. Answers `Missing` if the file, or a chunk before this one, does
+    /// not exist.
     fn append(
         &mut self,
         file: FileName,
@@ -138,8 +141,8 @@ impl Store {
             out.note(Note::DoneBefore);
             return FileOutcome::Done;
         }
-        // A chunk with other contents is replaced, as a write at an offset does. Either a crash damaged the old chunk, or
-        // another attempt wrote it, which can happen if attempts share their files.
+        // A chunk with other contents is replaced, as a write at an offset does. Either a crash damaged the
+        // old chunk, or another attempt wrote it, which can happen if attempts share their files.
         if !stored.put(index, bytes.clone()) {
             return self.answer_missing(out);
         }
@@ -148,15 +151,16 @@ impl Store {
         FileOutcome::Done
     }
 
-    /// Returns chunk number `chunk` of a file, with the file's number of chunks. A chunk beyond the end is empty.
+    /// Returns chunk number `chunk` of a file, with the file's number of chunks. A chunk beyond the end is
+    /// empty.
     fn read(&self, file: FileName, chunk: u32, out: &mut impl Outbox<Store>) -> FileOutcome {
         let Some(stored) = self.view.files.get(&file) else { return self.answer_missing(out) };
         let bytes = stored.chunk(chunk).cloned().unwrap_or_else(|| Bytes::new(&[]));
         FileOutcome::Chunk { bytes, of: stored.chunks() }
     }
 
-    /// The atomic rename (§3.3): renames all the files or none. If the request is repeated, the old names are gone and the new names exist, so the store
-    /// answers that it is done.
+    /// The atomic rename (§3.3): renames all the files or none. If the request is repeated, the old names are
+    /// gone and the new names exist, so the store answers that it is done.
     fn rename(&mut self, moves: &[Move], out: &mut impl Outbox<Store>) -> FileOutcome {
         let files = &self.view.files;
         // True if the file to rename exists and has the length that the request names.
@@ -194,14 +198,16 @@ impl Store {
         self.view.files.iter().last().map_or(JobId(0), |(name, _)| name.job)
     }
 
-    /// Removes the files of all jobs but `job`. A worker frees its own disk with this when it begins a newer job.
+    /// Removes the files of all jobs but `job`. A worker frees its own disk with this when it begins a newer
+    /// job.
     pub(super) fn remove_other_jobs(&mut self, job: JobId, out: &mut impl Outbox<Store>) {
         let others = self.view.files.iter().filter(|(name, _)| name.job != job);
         let others: Vec<(FileName, u32)> = others.map(|(&name, stored)| (name, stored.chunks())).collect();
         self.remove(others, out);
     }
 
-    /// Removes all files of a job that are of the same kind as `first`, the lowest name of that kind. A repeated request also succeeds.
+    /// Removes all files of a job that are of the same kind as `first`, the lowest name of that kind. A
+    /// repeated request also succeeds.
     fn remove_files_of_kind(&mut self, job: JobId, first: File, out: &mut impl Outbox<Store>) -> FileOutcome {
         let later_files = self.view.files.range(FileName { job, file: first }..);
         let is_same_kind =

@@ -1,4 +1,5 @@
-//! Each quick path gives what the plain way gives, on random text that is full of what a quick path could get wrong.
+//! Each quick path gives what the plain way gives, on random text that is full of what a quick path could get
+//! wrong.
 
 use super::super::groups::Groups;
 use super::super::intermediate;

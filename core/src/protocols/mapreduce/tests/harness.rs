@@ -119,8 +119,8 @@ impl<N: Node<Message = Message, Timer = Timer, Config = Config, Note = Note>> Ha
     }
 }
 
-/// Lets a store answer all requests of a node, and the requests that follow from these answers, until there are no more.
-/// Returns the requests.
+/// Lets a store answer all requests of a node, and the requests that follow from these answers, until there
+/// are no more. Returns the requests.
 pub(super) fn served<N: Node<Message = Message, Timer = Timer, Config = Config, Note = Note>>(
     asker: &mut Harness<N>,
     store: &mut Harness<Store>,

@@ -1,4 +1,5 @@
-//! Tests of lost and repeated work: slow workers, map output on lost disks, failures of the program, and bad records.
+//! Tests of lost and repeated work: slow workers, map output on lost disks, failures of the program, and bad
+//! records.
 
 use super::simulator::{Simulator, Weather, worker};
 use super::*;

@@ -1,5 +1,5 @@
-//! Tests of replicated coordinators (§3.3). Each test has one coordinator at a time, and gives the answers of the replicated
-//! store by hand.
+//! Tests of replicated coordinators (§3.3). Each test has one coordinator at a time, and gives the answers of
+//! the replicated store by hand.
 
 use super::simulator::worker;
 use super::*;
@@ -37,8 +37,8 @@ impl Harness<Coordinator> {
 }
 
 impl Harness<Coordinator> {
-    /// Confirms the job's number, and returns the text under which the job is then stored. The store has not confirmed that
-    /// text yet.
+    /// Confirms the job's number, and returns the text under which the job is then stored. The store has not
+    /// confirmed that text yet.
     fn claims(&mut self) -> Rc<str> {
         assert!(matches!(self.kept()[..], [KvRequest::Change { .. }]), "the number is claimed");
         self.answered(KvReply::Done);

@@ -1,5 +1,5 @@
-//! How a worker runs one attempt at a task (§3.1): it reads the input, computes, writes the output, renames the files and
-//! reports.
+//! How a worker runs one attempt at a task (§3.1): it reads the input, computes, writes the output, renames
+//! the files and reports.
 
 use super::disk::forward_disk_effect;
 use super::output::Output;
@@ -37,7 +37,8 @@ pub(super) struct Attempt {
     pub(super) read_from: Option<NodeId>,
 }
 
-/// The step that an attempt has reached. In `Working` the result is already computed, and the simulated computing time passes.
+/// The step that an attempt has reached. In `Working` the result is already computed, and the simulated
+/// computing time passes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Stage {
     Reading(Reading),
@@ -55,7 +56,8 @@ pub(super) struct Reading {
     /// The size of those chunks in bytes.
     pub(super) bytes: u64,
     received_chunks: u32,
-    /// The number of chunks that are known to exist. A file counts as one chunk until its first chunk has arrived.
+    /// The number of chunks that are known to exist. A file counts as one chunk until its first chunk has
+    /// arrived.
     known_chunks: u32,
     /// The number of files that have not been read completely.
     pub(super) unfinished: u32,
@@ -75,13 +77,14 @@ pub(super) struct Writing {
 
 /// The steps of an attempt, from reading to reporting.
 impl Worker {
-    /// Starts an attempt: removes the files of earlier jobs from this worker's disk, and asks for the first chunk of each
-    /// input.
+    /// Starts an attempt: removes the files of earlier jobs from this worker's disk, and asks for the first
+    /// chunk of each input.
     pub(super) fn begin_attempt(&mut self, at: Time, assignment: Assignment, out: &mut impl Outbox<Worker>) {
         let job = assignment.job;
         if job > self.job_on_disk {
             self.job_on_disk = job;
-            // The worker's disk is a `Store` of its own. `Through` passes that store's writes on as effects of this worker.
+            // The worker's disk is a `Store` of its own. `Through` passes that store's writes on as effects
+            // of this worker.
             self.disk.remove_other_jobs(job, &mut Through(|effect| forward_disk_effect(effect, out)));
         }
 
@@ -97,8 +100,8 @@ impl Worker {
         }
     }
 
-    /// Handles the answer `outcome` to the file request `request`, whose identifier is `call`: takes the attempt's next step, or deals with
-    /// a missing file.
+    /// Handles the answer `outcome` to the file request `request`, whose identifier is `call`: takes the
+    /// attempt's next step, or deals with a missing file.
     pub(super) fn handle_file_reply(
         &mut self,
         call: Call,
@@ -113,7 +116,8 @@ impl Worker {
             out.note(Note::NotForMe);
             return;
         }
-        // The worker that had a map's output has restarted. The coordinator is about to say so, and until then the request stays open.
+        // The worker that had a map's output has restarted. The coordinator is about to say so, and until
+        // then the request stays open.
         if self.calls.for_reduce && !is_chunk && self.calls.get(call).and_then(map_read_by).is_some() {
             return;
         }
@@ -136,7 +140,8 @@ impl Worker {
             (Stage::Reading(_), FileRequest::Read { .. }, _) if !assignment.sources.is_empty() => {
                 self.report_unread_output(&request, out);
             }
-            // A chain deletes the intermediate files of a finished job. A late attempt must not replace that job's output.
+            // A chain deletes the intermediate files of a finished job. A late attempt must not replace that
+            // job's output.
             (Stage::Reading(_), FileRequest::Read { .. }, _)
                 if assignment.recipe.program.module().is_some()
                     && self.config.rules.has(Rule::ReduceAfterAllMaps) =>
@@ -163,13 +168,14 @@ impl Worker {
             (Stage::Reading(_), FileRequest::Read { .. }, _)
             | (Stage::Writing(_), FileRequest::Create { .. } | FileRequest::Append { .. }, _)
             | (Stage::Renaming(_), FileRequest::Rename { .. }, _) => self.abandon_attempt(out),
-            // This is the answer to a rename that the worker did not wait for, because the rule `report-after-rename` is off.
+            // This is the answer to a rename that the worker did not wait for, because the rule
+            // `report-after-rename` is off.
             _ => {}
         }
     }
 
-    /// Stores the chunk number `chunk` of an input file, and asks for the next one or finishes the file. `chunk_count` is the file's number
-    /// of chunks.
+    /// Stores the chunk number `chunk` of an input file, and asks for the next one or finishes the file.
+    /// `chunk_count` is the file's number of chunks.
     fn receive_chunk(
         &mut self,
         file: FileName,
@@ -197,8 +203,8 @@ impl Worker {
         }
     }
 
-    /// Counts one input file as completely read. After the last file, runs the map or reduce function and sets the timer `Work` for the
-    /// simulated computing time.
+    /// Counts one input file as completely read. After the last file, runs the map or reduce function and
+    /// sets the timer `Work` for the simulated computing time.
     fn finish_input_file(&mut self, out: &mut impl Outbox<Worker>) {
         let Some(Stage::Reading(reading)) = self.stage() else { return };
         reading.unfinished = reading.unfinished.saturating_sub(1);
@@ -215,7 +221,8 @@ impl Worker {
             Ok(computed) => (computed.records, computed.sleep),
             Err(_) => (0, (Span::ZERO, Span::ZERO)),
         };
-        // `is_intact` is false if an input file was not valid to its end, so that only its beginning was used.
+        // `is_intact` is false if an input file was not valid to its end, so that only its beginning was
+        // used.
         if outcome.as_ref().is_ok_and(|computed| !computed.is_intact) {
             out.note(Note::IntermediateTorn);
         }
@@ -241,7 +248,8 @@ impl Worker {
             }
         };
 
-        // Without atomic renaming, all attempts at a task write the same files, so each must first empty them.
+        // Without atomic renaming, all attempts at a task write the same files, so each must first empty
+        // them.
         let in_place = !self.config.rules.has(Rule::AtomicRename);
         let names = (0..assignment.outputs()).map(|part| match in_place {
             true => assignment.final_name(part),
@@ -252,8 +260,9 @@ impl Worker {
         self.send_write_request(request, out);
     }
 
-    /// Sends the chunk number `chunk` of an output file; the chunks before it are written already. If there is no such chunk, the file is
-    /// complete. After the last file, asks for the renaming, or reports at once if the files were written under their final names.
+    /// Sends the chunk number `chunk` of an output file; the chunks before it are written already. If there
+    /// is no such chunk, the file is complete. After the last file, asks for the renaming, or reports at once
+    /// if the files were written under their final names.
     fn write_chunk(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
         let Some(Stage::Writing(writing)) = self.stage() else { return };
         let contents = writing.output.files.get(output_number(file.file) as usize);
@@ -273,8 +282,9 @@ impl Worker {
         }
     }
 
-    /// Commits the attempt by an atomic rename (§3.3): asks the [`Store`](crate::protocols::mapreduce::Store) to give all output files, which are complete, their final names at one instant. With the rule `report-after-rename` off,
-    /// also reports the completion without waiting for the answer.
+    /// Commits the attempt by an atomic rename (§3.3): asks `Store::rename` to give all output files, which
+    /// are complete, their final names at one instant. With the rule `report-after-rename` off, also reports
+    /// the completion without waiting for the answer.
     fn rename_output_files(&mut self, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, stage: Stage::Writing(writing), .. }) = &self.state
         else {
@@ -304,8 +314,8 @@ impl Worker {
         self.calls.send(Rpc::Report { job, task, attempt, ending }, &self.config, out);
     }
 
-    /// Ends the attempt, because the read `request` for a map's output on another worker has failed or timed out (§3.3). Drops all open
-    /// requests, and tells the coordinator which output is missing.
+    /// Ends the attempt, because the read `request` for a map's output on another worker has failed or timed
+    /// out (§3.3). Drops all open requests, and tells the coordinator which output is missing.
     pub(super) fn report_unread_output(&mut self, request: &FileRequest, out: &mut impl Outbox<Worker>) {
         if self.try_next_replica(request, out) {
             return;
@@ -325,15 +335,17 @@ impl Worker {
         self.report(AttemptOutcome::Unread { map, attempt: source.attempt }, out);
     }
 
-    /// Abandons the attempt without a report, because a file that it needs is gone. The worker asks for a new task later.
+    /// Abandons the attempt without a report, because a file that it needs is gone. The worker asks for a new
+    /// task later.
     pub(super) fn abandon_attempt(&mut self, out: &mut impl Outbox<Worker>) {
         out.note(Note::GivenUp);
         self.calls.clear();
         self.wait(State::Waiting, out);
     }
 
-    /// Asks for a chunk of an input file, from the store or from the worker that has it. If a map is not completed, as far as the
-    /// assignment says, its file is awaited in the early shuffle, and otherwise treated as empty.
+    /// Asks for a chunk of an input file, from the store or from the worker that has it. If a map is not
+    /// completed, as far as the assignment says, its file is awaited in the early shuffle, and otherwise
+    /// treated as empty.
     pub(super) fn request_chunk(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
         // A replica on this worker's own disk is read whole, without a message (§3.4).
         if chunk == 0
@@ -369,8 +381,8 @@ impl Worker {
         }
     }
 
-    /// Sends a request to the node that keeps this attempt's output: the store, or this worker itself for a map whose output
-    /// stays on its own disk.
+    /// Sends a request to the node that keeps this attempt's output: the store, or this worker itself for a
+    /// map whose output stays on its own disk.
     fn send_write_request(&mut self, request: FileRequest, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
         let to = match (self.config.disks, assignment.task.phase) {
@@ -430,7 +442,8 @@ impl State {
     }
 }
 
-/// Runs the map or the reduce function of a task on the input that was read, and returns the output files or the program's failure.
+/// Runs the map or the reduce function of a task on the input that was read, and returns the output files or
+/// the program's failure.
 fn compute(assignment: &Assignment, reading: &Reading, config: &Config) -> Result<Computed, Failure> {
     let Config { engine, rules, .. } = config;
     let with_output = chain::reads_original(&assignment.recipe.program).then(|| {
@@ -458,10 +471,11 @@ fn compute(assignment: &Assignment, reading: &Reading, config: &Config) -> Resul
     }
 }
 
-/// Returns the shortest and the longest simulated time that this worker needs to compute a task with this many bytes and records of input.
-/// `sleep` is the shortest and the longest delay that the program adds.
+/// Returns the shortest and the longest simulated time that this worker needs to compute a task with this
+/// many bytes and records of input. `sleep` is the shortest and the longest delay that the program adds.
 fn computing_time(config: &Config, bytes: u64, records: u64, sleep: (Span, Span)) -> (Span, Span) {
-    // `work_per_kib` is the time for 1,024 bytes, `work_per_thousand` for 1,000 records, and `work_base` the fixed time of a task.
+    // `work_per_kib` is the time for 1,024 bytes, `work_per_thousand` for 1,000 records, and `work_base` the
+    // fixed time of a task.
     let for_bytes = Span(config.work_per_kib.0.saturating_mul(bytes) / 1024);
     let for_records = Span(config.work_per_thousand.0.saturating_mul(records) / 1000);
     let speed_percent = u64::from(config.speed.max(1));
@@ -481,7 +495,8 @@ impl Reading {
 }
 
 impl Assignment {
-    /// Returns the numbers of the inputs that follow the task's own: the previous job's output files, if the program reads them.
+    /// Returns the numbers of the inputs that follow the task's own: the previous job's output files, if the
+    /// program reads them.
     fn side_inputs(&self) -> Range<u32> {
         let own_inputs = if self.task.phase == Phase::Map { 1 } else { self.maps };
         let side_inputs = if chain::reads_original(&self.recipe.program) { self.reduces } else { 0 };
@@ -525,7 +540,8 @@ impl Assignment {
     }
 }
 
-/// Returns a file's number among the outputs of a task: for a map the reduce task that will read it, and for a reduce 0.
+/// Returns a file's number among the outputs of a task: for a map the reduce task that will read it, and for
+/// a reduce 0.
 fn output_number(file: File) -> u32 {
     match file {
         File::Intermediate { reduce: part, .. } | File::Temporary { part, .. } => part,

@@ -41,7 +41,8 @@ impl Content for WorkerContent {
         }
     }
 
-    /// Returns what remains of a write that a crash interrupts after `len` bytes. Only a chunk can be cut short.
+    /// Returns what remains of a write that a crash interrupts after `len` bytes. Only a chunk can be cut
+    /// short.
     fn prefix(&self, len: u64) -> WorkerContent {
         match self {
             WorkerContent::Bytes(bytes) => WorkerContent::Bytes(bytes.prefix(len)),
@@ -50,8 +51,10 @@ impl Content for WorkerContent {
     }
 }
 
-/// Adds an effect of the `Store` that manages the worker's own disk, such as a write or a reply, to the worker's effects.
+/// Adds an effect of the `Store` that manages the worker's own disk, such as a write or a reply, to the
+/// worker's effects.
 pub(super) fn forward_disk_effect(effect: Effect<Store>, out: &mut impl Outbox<Worker>) {
-    // The four functions convert the store's timers, file names, file contents and outputs to the worker's types.
+    // The four functions convert the store's timers, file names, file contents and outputs to the worker's
+    // types.
     out.effect(effect.wrap(|timer| timer, WorkerFile::Chunk, WorkerContent::Bytes, |nothing| nothing));
 }

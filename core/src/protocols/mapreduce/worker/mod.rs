@@ -1,8 +1,8 @@
-//! A worker (§3.1): it asks for a task, reads the input, computes, writes the output, renames the files, reports, and asks
-//! again.
+//! A worker (§3.1): it asks for a task, reads the input, computes, writes the output, renames the files,
+//! reports, and asks again.
 //!
-//! A worker that crashes forgets its attempt. Its disk holds its incarnation, so that it ignores answers to requests from
-//! before the crash, and, if the configuration says so, the output of its map tasks.
+//! A worker that crashes forgets its attempt. Its disk holds its incarnation, so that it ignores answers to
+//! requests from before the crash, and, if the configuration says so, the output of its map tasks.
 //!
 //! This file asks for tasks, and `attempt` runs one. `scheduling` has what the paper does and the lab does
 //! not: answers to pings, replicas of splits, and a reduce task that fetches beside the maps.
@@ -51,8 +51,8 @@ pub struct Worker {
     scheduling: Option<Box<Scheduling>>,
 }
 
-/// What the worker does: it has asked for a task, waits because no task is free, rests because no job runs, has stopped asking, or runs a
-/// task.
+/// What the worker does: it has asked for a task, waits because no task is free, rests because no job runs,
+/// has stopped asking, or runs a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum State {
     Asking,
@@ -73,7 +73,8 @@ impl Node for Worker {
     type View = WorkerView;
     type Note = Note;
 
-    /// Creates the worker from its disk: restores the stored map output, and takes the next incarnation (boot number).
+    /// Creates the worker from its disk: restores the stored map output, and takes the next incarnation (boot
+    /// number).
     fn boot(config: &Config, durable: &Files<Worker>) -> Worker {
         let mut incarnation = 1;
         let mut chunks = Files::<Store>::new();
@@ -100,7 +101,8 @@ impl Node for Worker {
         }
     }
 
-    /// Handles one input, such as an answer to a request, a request for a file on this worker's disk, or a timer.
+    /// Handles one input, such as an answer to a request, a request for a file on this worker's disk, or a
+    /// timer.
     fn handle(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
         // With long polls the coordinator also sends messages unasked, and the worker may have two slots.
         if self.config.has_long_polls() {
@@ -110,7 +112,8 @@ impl Node for Worker {
         }
     }
 
-    /// A worker that is busy writing is not dead, so its answer to a ping does not wait for the disk. The answer promises nothing.
+    /// A worker that is busy writing is not dead, so its answer to a ping does not wait for the disk. The
+    /// answer promises nothing.
     fn leaves_early(_: &Config, message: &Message) -> bool {
         scheduling::is_answer_to_ping(message)
     }
@@ -123,7 +126,8 @@ impl Node for Worker {
 
 /// Asking for a task, and handling the answers.
 impl Worker {
-    /// Handles an input of the slot that `state` and `calls` belong to. In the lab a worker has only one slot.
+    /// Handles an input of the slot that `state` and `calls` belong to. In the lab a worker has only one
+    /// slot.
     fn handle_input(&mut self, at: Time, input: Input<Worker>, out: &mut impl Outbox<Worker>) {
         match input {
             Input::Start => {
@@ -132,14 +136,16 @@ impl Worker {
                 out.write([FileOp::Put(WorkerFile::Incarnation, content)].into());
                 self.request_task(out);
             }
-            // A request for map output on this worker's disk. `Through` passes the disk's writes and its reply on as this worker's effects.
+            // A request for map output on this worker's disk. `Through` passes the disk's writes and its
+            // reply on as this worker's effects.
             Input::Message { from, body: body @ Message::File { .. } } => {
                 let mut disk_out = Through(|effect| forward_disk_effect(effect, out));
                 self.disk.handle(at, Input::Message { from, body }, &mut disk_out);
             }
             Input::Message { body, .. } => self.handle_reply(at, body, out),
             Input::Timer(Timer::Retry) => {
-                // `retry` repeats the unanswered requests. It returns a read from a worker's disk that has had no answer for too long.
+                // `retry` repeats the unanswered requests. It returns a read from a worker's disk that has
+                // had no answer for too long.
                 if let Some(request) = self.calls.retry(&self.config, out) {
                     self.report_unread_output(&request, out);
                 }
@@ -165,10 +171,10 @@ impl Worker {
         }
     }
 
-    /// Chooses the incarnation on a new disk. A worker whose disk was wiped does not know its earlier incarnations, and the
-    /// coordinator ignores requests with a lower incarnation than the last one it heard. So counting starts from the time of
-    /// the first boot, in microseconds. No earlier incarnation can be as high, because a worker does not boot more than once
-    /// per microsecond.
+    /// Chooses the incarnation on a new disk. A worker whose disk was wiped does not know its earlier
+    /// incarnations, and the coordinator ignores requests with a lower incarnation than the last one it
+    /// heard. So counting starts from the time of the first boot, in microseconds. No earlier incarnation can
+    /// be as high, because a worker does not boot more than once per microsecond.
     fn choose_incarnation(&mut self, at: Time) {
         // `boot` gives 1 only if the disk holds no incarnation.
         if self.incarnation == 1 {
@@ -220,8 +226,8 @@ impl Worker {
             Answer::Run(assignment) => self.begin_attempt(at, assignment, out),
             Answer::Wait => self.wait(State::Waiting, out),
             Answer::NoJob => {
-                // This coordinator may not know that another one is in charge, so the next request goes to another
-                // coordinator.
+                // This coordinator may not know that another one is in charge, so the next request goes to
+                // another coordinator.
                 self.calls.try_next_coordinator(&self.config);
                 self.wait(State::Resting, out);
                 self.forget_job(out);
@@ -229,8 +235,9 @@ impl Worker {
         }
     }
 
-    /// Enters `state`, and sets the timer after which the worker asks for a task again: a task may come back from another worker, and
-    /// another job may follow. With the rule `ask-again` off, the worker stops asking instead.
+    /// Enters `state`, and sets the timer after which the worker asks for a task again: a task may come back
+    /// from another worker, and another job may follow. With the rule `ask-again` off, the worker stops
+    /// asking instead.
     fn wait(&mut self, state: State, out: &mut impl Outbox<Worker>) {
         if self.config.rules.has(Rule::AskAgain) {
             self.state = state;
@@ -243,7 +250,8 @@ impl Worker {
         }
     }
 
-    /// Switches to a new configuration. A worker that had stopped asking for tasks resumes if the rule `ask-again` is now on.
+    /// Switches to a new configuration. A worker that had stopped asking for tasks resumes if the rule
+    /// `ask-again` is now on.
     fn configure(&mut self, config: Config, out: &mut impl Outbox<Worker>) {
         self.config = config;
         if self.state == State::Gone && self.config.rules.has(Rule::AskAgain) {
@@ -252,7 +260,8 @@ impl Worker {
     }
 }
 
-/// Returns false for an assignment whose numbers are out of range, or whose input does not fit its phase. The worker ignores it.
+/// Returns false for an assignment whose numbers are out of range, or whose input does not fit its phase. The
+/// worker ignores it.
 fn is_valid(answer: &Answer) -> bool {
     let Answer::Run(Assignment { task, maps, reduces, input, .. }) = answer else { return true };
     let tasks = match task.phase {

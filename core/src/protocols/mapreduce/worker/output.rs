@@ -15,7 +15,8 @@ pub(super) struct Output {
     pub(super) records: u64,
 }
 
-/// A file that is cut into chunks already. The store will share these, so a checkpoint of the worker keeps no second copy of the file alive.
+/// A file that is cut into chunks already. The store will share these, so a checkpoint of the worker keeps no
+/// second copy of the file alive.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct OutputFile {
     pub(super) len: u64,

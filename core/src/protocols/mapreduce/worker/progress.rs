@@ -1,4 +1,5 @@
-//! The progress of a worker's attempt. It is not in the worker's view, because views are part of a run's fingerprint.
+//! The progress of a worker's attempt. It is not in the worker's view, because views are part of a run's
+//! fingerprint.
 
 use super::Worker;
 use super::attempt::Stage;
@@ -57,7 +58,8 @@ impl Worker {
         Some(progress)
     }
 
-    /// Returns the file that this worker's open request `call` reads. The answer to a request does not name its file.
+    /// Returns the file that this worker's open request `call` reads. The answer to a request does not name
+    /// its file.
     pub fn file_read_by(&self, call: Call) -> Option<FileName> {
         let (_, reduce_calls) = self.slot(Phase::Reduce);
         match self.calls.get(call).or_else(|| reduce_calls.get(call))? {

@@ -92,7 +92,8 @@ impl Coordinator {
     }
 }
 
-/// Returns how near the nearest of `holders` is to a worker. Without holders, the worker reads from the store.
+/// Returns how near the nearest of `holders` is to a worker. Without holders, the worker reads from the
+/// store.
 fn best_locality(racks: &Racks, worker: NodeId, holders: &[NodeId]) -> Locality {
     let localities = holders.iter().map(|&holder| racks.locality(worker, holder));
     localities.min().unwrap_or(Locality::Remote)

@@ -1,15 +1,16 @@
-//! An extension: replicated coordinators, of which one is in charge and the others stand by (§3.3: "if the master task dies, a new copy can be started from the last checkpointed state"). They
-//! keep the state of a job in a replicated store. A completed task counts only after the store has recorded it.
+//! An extension: replicated coordinators, of which one is in charge and the others stand by (§3.3: "if the
+//! master task dies, a new copy can be started from the last checkpointed state"). They keep the state of a
+//! job in a replicated store. A completed task counts only after the store has recorded it.
 //!
-//! One coordinator is in charge and sends `Alive` to the others at short intervals. If another one does not receive that for a
-//! while, it reads the state from the store and writes a state with the next epoch, in which it is in charge itself. The old
-//! coordinator notices this when the store refuses its next change.
+//! One coordinator is in charge and sends `Alive` to the others at short intervals. If another one does not
+//! receive that for a while, it reads the state from the store and writes a state with the next epoch, in
+//! which it is in charge itself. The old coordinator notices this when the store refuses its next change.
 //!
-//! Workers stay correct even if two coordinators believe they are in charge: an attempt's files are private until they are
-//! renamed, and attempts of different epochs have different numbers.
+//! Workers stay correct even if two coordinators believe they are in charge: an attempt's files are private
+//! until they are renamed, and attempts of different epochs have different numbers.
 //!
-//! The store here is the replicated key/value store. An event counts once `apply_event` has applied it. The epoch grows with each
-//! take-over.
+//! The store here is the replicated key/value store. An event counts once `apply_event` has applied it. The
+//! epoch grows with each take-over.
 
 pub mod replicated_state;
 
@@ -55,8 +56,9 @@ pub(super) struct Replication {
     has_heard_alive: bool,
 }
 
-/// What an open request to the store is for: to read the state, to read the job, to write or delete a job's description, to claim the next
-/// epoch, or to record events. `value` and `state` are the new state, as text and parsed.
+/// What an open request to the store is for: to read the state, to read the job, to write or delete a job's
+/// description, to claim the next epoch, or to record events. `value` and `state` are the new state, as text
+/// and parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum OpenRequest {
     ReadState,
@@ -66,8 +68,8 @@ enum OpenRequest {
     Change { value: Rc<str>, state: ReplicatedState, events: Vec<Proposal> },
 }
 
-/// The size of the range of attempt numbers that each epoch has for a task. Separate ranges make attempt numbers unique across
-/// epochs.
+/// The size of the range of attempt numbers that each epoch has for a task. Separate ranges make attempt
+/// numbers unique across epochs.
 const ATTEMPTS_PER_EPOCH: u32 = 100_000;
 
 impl Replication {
@@ -82,19 +84,21 @@ impl Replication {
         matches!(self.role, CoordinatorRole::Alone | CoordinatorRole::InCharge)
     }
 
-    /// Returns true if the job is newer than all jobs in the known state. Another coordinator must have accepted it.
+    /// Returns true if the job is newer than all jobs in the known state. Another coordinator must have
+    /// accepted it.
     pub(super) fn is_newer_than_known(&self, job: JobId) -> bool {
         // Jobs are numbered from 1, and `state.jobs` counts those that were ever accepted.
         self.role != CoordinatorRole::Alone && job.0 > self.state.jobs
     }
 
-    /// Returns true if the completion of the task `id` still waits to be recorded in the store, so that it need not be proposed again.
+    /// Returns true if the completion of the task `id` still waits to be recorded in the store, so that it
+    /// need not be proposed again.
     pub(super) fn is_recording_completion(&self, id: TaskId) -> bool {
         self.unconfirmed_events().any(|event| matches!(event, Event::Completed { task, .. } if *task == id))
     }
 
-    /// Returns the number that a submitted job will get, while the store has not yet confirmed that job; otherwise none. No other job may
-    /// be submitted until then.
+    /// Returns the number that a submitted job will get, while the store has not yet confirmed that job;
+    /// otherwise none. No other job may be submitted until then.
     pub(super) fn unconfirmed_job(&self) -> Option<JobId> {
         let is_submitted = self.unconfirmed_events().any(|event| matches!(event, Event::Submitted(_)));
         is_submitted.then(|| JobId(self.state.jobs.saturating_add(1)))
@@ -120,7 +124,8 @@ fn job_json(job: &Job) -> String {
     serde_json::to_string(&job.without_texts(|_| false)).unwrap_or_default()
 }
 
-/// The longest state that tasks may produce, in bytes. This leaves room to record the job's failure in the state.
+/// The longest state that tasks may produce, in bytes. This leaves room to record the job's failure in the
+/// state.
 const MAX_STATE_BYTES: u64 = Job::MAX_RECIPE - (16 << 10);
 
 /// Returns the failure of a job whose state no longer fits into the replicated store.
@@ -130,7 +135,8 @@ fn state_too_long_failure() -> Failure {
     Failure::new(FailureKind::Output, message)
 }
 
-/// Refuses a job, because this coordinator is not in charge. The client can submit it to another coordinator, or try again.
+/// Refuses a job, because this coordinator is not in charge. The client can submit it to another coordinator,
+/// or try again.
 fn refuse_job(out: &mut impl Outbox<Coordinator>) {
     out.note(Note::NotInCharge);
     out.output(Output::Refused(Refused::NotInCharge));
@@ -174,8 +180,8 @@ impl Coordinator {
         self.record_waiting_events(at, out);
     }
 
-    /// Starts the next job of a chain, if there is one. Its description is stored before its number, so no crash can lose the chain. No
-    /// other job can get that number, because submissions are refused meanwhile.
+    /// Starts the next job of a chain, if there is one. Its description is stored before its number, so no
+    /// crash can lose the chain. No other job can get that number, because submissions are refused meanwhile.
     pub(super) fn continue_chain(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let done = self.job.as_ref().filter(|job| job.view.stage.is_between_steps());
         let Some(next) = done.and_then(|job| job.next_job.clone()) else { return };
@@ -190,8 +196,8 @@ impl Coordinator {
         self.send_kv_request(at, put, OpenRequest::WriteJob, out);
     }
 
-    /// Sends all waiting events to the store in one compare-and-set, unless another one is still open. If the new state would be too long,
-    /// the failure of the job is sent instead.
+    /// Sends all waiting events to the store in one compare-and-set, unless another one is still open. If the
+    /// new state would be too long, the failure of the job is sent instead.
     fn record_waiting_events(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let replication = &mut self.replication;
         let is_changing =
@@ -202,7 +208,8 @@ impl Coordinator {
 
         let mut events = core::mem::take(&mut replication.waiting);
         let reduces = self.job.as_ref().map_or(0, |job| job.view.job.reduce_tasks());
-        // The state that these events would give, as JSON text and parsed. `replication.state` changes only when the store confirms it.
+        // The state that these events would give, as JSON text and parsed. `replication.state` changes only
+        // when the store confirms it.
         let (mut value, mut state) = replication.state.after_events(at, &events, reduces, &self.config);
 
         let completed = events.iter().find_map(|proposal| match &proposal.event {
@@ -216,7 +223,8 @@ impl Coordinator {
             (value, state) = replication.state.after_events(at, &events, reduces, &self.config);
         }
 
-        // `Change` is a compare-and-set. It fails if another coordinator has written the state since this one last saw it.
+        // `Change` is a compare-and-set. It fails if another coordinator has written the state since this one
+        // last saw it.
         let change = KvRequest::Change {
             key: STATE_KEY.into(),
             expected: replication.stored_value.clone(),
@@ -238,13 +246,13 @@ impl Coordinator {
         self.replication.open_requests.push_back(purpose);
     }
 
-    /// Applies an event that the store has recorded. Also stores the description of a new job, or acknowledges the report of a completed
-    /// task.
+    /// Applies an event that the store has recorded. Also stores the description of a new job, or
+    /// acknowledges the report of a completed task.
     fn apply_recorded_event(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
         let mut report_to_acknowledge = None;
         match &event {
-            // The job's number is reserved now, so its description can be stored under this number without overwriting that of
-            // another job. The description of the previous job is deleted.
+            // The job's number is reserved now, so its description can be stored under this number without
+            // overwriting that of another job. The description of the previous job is deleted.
             Event::Submitted(job) => {
                 let number = self.replication.state.jobs;
                 if chain::first_job(&job.spec().app).is_none() {
@@ -264,8 +272,9 @@ impl Coordinator {
         }
     }
 
-    /// Holds a submitted job while this coordinator is not in charge; refuses it if another job is held already. The job starts if this
-    /// coordinator takes charge, and is refused if another one says that it is in charge.
+    /// Holds a submitted job while this coordinator is not in charge; refuses it if another job is held
+    /// already. The job starts if this coordinator takes charge, and is refused if another one says that it
+    /// is in charge.
     pub(super) fn hold_job(&mut self, job: Job, out: &mut impl Outbox<Coordinator>) {
         if self.replication.held_job.is_some() {
             refuse_job(out);
@@ -274,14 +283,15 @@ impl Coordinator {
         }
     }
 
-    /// Handles the replicated store's answer to the oldest open request: continues a take-over, or applies the events that were recorded.
-    /// If the store refused a change, this coordinator goes on standby.
+    /// Handles the replicated store's answer to the oldest open request: continues a take-over, or applies
+    /// the events that were recorded. If the store refused a change, this coordinator goes on standby.
     pub(super) fn handle_kv_reply(&mut self, at: Time, reply: &KvReply, out: &mut impl Outbox<Coordinator>) {
         let Some(request) = self.replication.open_requests.pop_front() else { return };
         self.replication.silent_since = (!self.replication.open_requests.is_empty()).then_some(at);
 
         match (request, reply) {
-            // A take-over has three steps: read the state, read the job, and write the state with the next epoch.
+            // A take-over has three steps: read the state, read the job, and write the state with the next
+            // epoch.
             (OpenRequest::ReadState, KvReply::Value(value)) => {
                 self.handle_state_read(at, value.as_ref(), out)
             }
@@ -322,8 +332,8 @@ impl Coordinator {
 
 /// Taking charge and stepping back.
 impl Coordinator {
-    /// Sets the timer for taking over, if coordinators are replicated. The first coordinator takes over at once on its
-    /// first boot.
+    /// Sets the timer for taking over, if coordinators are replicated. The first coordinator takes over at
+    /// once on its first boot.
     pub(super) fn start_replication(&mut self, is_first_boot: bool, out: &mut impl Outbox<Coordinator>) {
         if self.replication.role == CoordinatorRole::Alone {
             return;
@@ -334,8 +344,8 @@ impl Coordinator {
         out.set_timer(Timer::TakeOver, within);
     }
 
-    /// Begins to take over, because no `Alive` message has arrived for a while: reads the shared state from the store. Does nothing unless
-    /// this coordinator is on standby.
+    /// Begins to take over, because no `Alive` message has arrived for a while: reads the shared state from
+    /// the store. Does nothing unless this coordinator is on standby.
     pub(super) fn begin_take_over(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         if self.replication.role == CoordinatorRole::Standby {
             self.replication.role = CoordinatorRole::TakingOver;
@@ -344,8 +354,8 @@ impl Coordinator {
         }
     }
 
-    /// Continues a take-over with the state that the store returned: stands by if another coordinator was faster, and
-    /// otherwise reads the stored job, if there is one, and claims the next epoch.
+    /// Continues a take-over with the state that the store returned: stands by if another coordinator was
+    /// faster, and otherwise reads the stored job, if there is one, and claims the next epoch.
     fn handle_state_read(&mut self, at: Time, value: Option<&Rc<str>>, out: &mut impl Outbox<Coordinator>) {
         let replication = &mut self.replication;
         let known_epoch = replication.state.epoch;
@@ -369,8 +379,8 @@ impl Coordinator {
         }
     }
 
-    /// Tries to write the state with the next epoch, which puts this coordinator in charge. Stands by instead if another
-    /// coordinator has sent `Alive` meanwhile.
+    /// Tries to write the state with the next epoch, which puts this coordinator in charge. Stands by instead
+    /// if another coordinator has sent `Alive` meanwhile.
     fn claim_next_epoch(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let replication = &mut self.replication;
         if replication.has_heard_alive {
@@ -380,8 +390,8 @@ impl Coordinator {
 
         let mut state = replication.state.clone();
         state.epoch = state.epoch.saturating_add(1);
-        // Only the coordinator that accepted the job had the inputs. If they were not fully loaded when it crashed, the job is
-        // lost.
+        // Only the coordinator that accepted the job had the inputs. If they were not fully loaded when it
+        // crashed, the job is lost.
         if let Some(lost) = state.job.take_if(|_| replication.stored_job.is_none()) {
             state.died = Some(lost.id);
         }
@@ -392,8 +402,8 @@ impl Coordinator {
         self.send_kv_request(at, change, OpenRequest::TakeOver { value, state }, out);
     }
 
-    /// Completes a take-over, after the store has accepted `state`, whose text is `value`. Rebuilds the job from that state,
-    /// tells the other coordinators, and submits a job that was held.
+    /// Completes a take-over, after the store has accepted `state`, whose text is `value`. Rebuilds the job
+    /// from that state, tells the other coordinators, and submits a job that was held.
     fn finish_take_over(
         &mut self,
         at: Time,
@@ -402,7 +412,8 @@ impl Coordinator {
         out: &mut impl Outbox<Coordinator>,
     ) {
         out.note(Note::TookOver);
-        // `died` is the last job that was lost with its coordinator. It has changed if this take-over gave a job up.
+        // `died` is the last job that was lost with its coordinator. It has changed if this take-over gave a
+        // job up.
         self.journal.died = state.died;
         if state.died != self.replication.state.died {
             out.note(Note::JobDied);
@@ -420,7 +431,8 @@ impl Coordinator {
         self.replication.state = state;
         self.send_alive(at, out);
 
-        // If the job has ended, the previous coordinator may have crashed before it removed the temporary files.
+        // If the job has ended, the previous coordinator may have crashed before it removed the temporary
+        // files.
         if let Some(over) = self.job.as_ref().filter(|job| !job.view.is_running()).map(|job| job.view.id) {
             self.remove_temporary_files(over, out);
         }
@@ -429,8 +441,8 @@ impl Coordinator {
         }
     }
 
-    /// Goes on standby, because another coordinator is in charge or should take over. Drops the job, the unrecorded events and the open
-    /// file requests, and sets the timer for taking over.
+    /// Goes on standby, because another coordinator is in charge or should take over. Drops the job, the
+    /// unrecorded events and the open file requests, and sets the timer for taking over.
     pub(super) fn stand_by(&mut self, out: &mut impl Outbox<Coordinator>) {
         if self.replication.role == CoordinatorRole::InCharge {
             out.note(Note::Deposed);
@@ -448,8 +460,8 @@ impl Coordinator {
 
     /// Tells the other coordinators that this one is in charge, and sets the timer for the next time.
     ///
-    /// It stays silent if the store has not answered for longer than the others wait for `Alive`. Without the store it cannot
-    /// record anything, so another coordinator should take over.
+    /// It stays silent if the store has not answered for longer than the others wait for `Alive`. Without the
+    /// store it cannot record anything, so another coordinator should take over.
     pub(super) fn send_alive(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
         let Replication { role, silent_since, .. } = self.replication;
         if role != CoordinatorRole::InCharge {
@@ -465,8 +477,8 @@ impl Coordinator {
         out.set_timer(Timer::Alive, (interval, interval));
     }
 
-    /// Handles the `Alive` message of another coordinator: this one steps back or delays its take-over, and refuses a job that it holds. A
-    /// message of an earlier epoch is ignored.
+    /// Handles the `Alive` message of another coordinator: this one steps back or delays its take-over, and
+    /// refuses a job that it holds. A message of an earlier epoch is ignored.
     pub(super) fn handle_alive(&mut self, from: NodeId, epoch: u32, out: &mut impl Outbox<Coordinator>) {
         let role = self.replication.role;
         if role == CoordinatorRole::Alone {
@@ -491,8 +503,8 @@ impl Coordinator {
         }
     }
 
-    /// Returns the number and the submission time for the job that is being accepted. Replicated coordinators take both from the shared
-    /// state; a coordinator that works alone uses its next number and `at`.
+    /// Returns the number and the submission time for the job that is being accepted. Replicated coordinators
+    /// take both from the shared state; a coordinator that works alone uses its next number and `at`.
     pub(super) fn accepted_job_id_and_time(&self, at: Time) -> (JobId, Time) {
         match &self.replication.state.job {
             Some(job) => (job.id, job.submitted_at),
@@ -512,7 +524,8 @@ fn restore_job(job: Job, recorded: &ReplicatedJob, attempt_base: u32, config: &C
         let task = TaskId { phase, number };
         table.complete(task, worker, attempt, &Counters::new(), config.rules);
     }
-    // `lost` has each map whose output was lost, with the number of losses. Its counters must not be added again when it reruns.
+    // `lost` has each map whose output was lost, with the number of losses. Its counters must not be added
+    // again when it reruns.
     recorded.lost.iter().for_each(|&(map, _)| table.mark_as_counted(TaskId::map(map)));
 
     table.view.loaded = table.view.job.map_tasks();

@@ -1,8 +1,9 @@
 //! The state that replicated coordinators share, and their requests to the store that holds it.
 //!
-//! The state of a job is one value in a replicated store, and it is changed by compare-and-set. A coordinator can therefore
-//! change it only if it knows the latest state, and of two coordinators that both believe they are in charge, only one
-//! succeeds. The host of this crate provides the store, which must answer requests in the order in which they were sent.
+//! The state of a job is one value in a replicated store, and it is changed by compare-and-set. A coordinator
+//! can therefore change it only if it knows the latest state, and of two coordinators that both believe they
+//! are in charge, only one succeeds. The host of this crate provides the store, which must answer requests in
+//! the order in which they were sent.
 
 use crate::base::json;
 use crate::base::time::Time;
@@ -92,12 +93,14 @@ pub(in crate::protocols::mapreduce) struct ReplicatedJob {
     pub id: JobId,
     /// When the job was accepted, by the clock of the coordinator in charge.
     pub submitted_at: Time,
-    /// True if the inputs are in the shared file system. Before that, only the coordinator that accepted the job has them.
+    /// True if the inputs are in the shared file system. Before that, only the coordinator that accepted the
+    /// job has them.
     pub loaded: bool,
     /// The completed tasks: phase, task number, the worker that completed it, and the number of its attempt.
     pub done: Vec<(Phase, u32, NodeId, u32)>,
     pub counters: Counters,
-    /// The map tasks whose output was lost, with the number of losses. Their counters have been added already.
+    /// The map tasks whose output was lost, with the number of losses. Their counters have been added
+    /// already.
     pub lost: Vec<(u32, u32)>,
     /// When the job ended.
     pub over_at: Option<Time>,
@@ -152,8 +155,8 @@ impl ReplicatedJob {
 }
 
 impl ReplicatedState {
-    /// Returns the state that these events would give at the time `at`, as JSON for the store and as a value; `self` does not change.
-    /// `reduces` is the number of reduce tasks of the running job.
+    /// Returns the state that these events would give at the time `at`, as JSON for the store and as a value;
+    /// `self` does not change. `reduces` is the number of reduce tasks of the running job.
     pub(super) fn after_events(
         &self,
         at: Time,
@@ -166,8 +169,8 @@ impl ReplicatedState {
         (state.to_json(), state)
     }
 
-    /// Applies an event to the state; a job that has ended no longer changes. `reduces` is the number of reduce tasks of the running job,
-    /// which ends when that many are completed.
+    /// Applies an event to the state; a job that has ended no longer changes. `reduces` is the number of
+    /// reduce tasks of the running job, which ends when that many are completed.
     fn apply(&mut self, at: Time, event: &Event, reduces: u32, config: &Config) {
         if let Event::Submitted(job) = event {
             self.jobs = self.jobs.saturating_add(1);
@@ -200,7 +203,8 @@ impl ReplicatedState {
         serde_json::to_string(self).unwrap_or_default().into()
     }
 
-    /// Parses the stored text. Any client of the store can overwrite it, so a text that cannot be parsed gives the initial state.
+    /// Parses the stored text. Any client of the store can overwrite it, so a text that cannot be parsed
+    /// gives the initial state.
     pub(in crate::protocols::mapreduce) fn from_json(text: &str) -> ReplicatedState {
         json::read(text).unwrap_or_default()
     }

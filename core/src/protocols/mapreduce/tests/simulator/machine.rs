@@ -50,8 +50,8 @@ impl<N: Node<Message = Message, Timer = Timer, Config = Config>> Machine<N> {
         }
     }
 
-    /// Crashes the node: writes that are not durable are lost. A put of any size may be cut short, which is more damage than a
-    /// real disk may do.
+    /// Crashes the node: writes that are not durable are lost. A put of any size may be cut short, which is
+    /// more damage than a real disk may do.
     pub(super) fn crash(&mut self, now: Time, rng: KeyedRng) {
         self.complete(now);
         if let Some((_, batch)) = self.pending.pop_front() {

@@ -1,6 +1,6 @@
-//! A small simulator for the tests: nodes in one process, a network that loses, repeats and delays messages, and disks that
-//! take time and may write incompletely in a crash. It does not depend on the real simulator and is short enough to check by
-//! reading.
+//! A small simulator for the tests: nodes in one process, a network that loses, repeats and delays messages,
+//! and disks that take time and may write incompletely in a crash. It does not depend on the real simulator
+//! and is short enough to check by reading.
 
 mod machine;
 
@@ -168,7 +168,8 @@ impl Simulator {
         self.run_until(self.now + span, &mut |_| {});
     }
 
-    /// Runs until the condition is true. Returns how long that took, or `None` if it took more than two minutes.
+    /// Runs until the condition is true. Returns how long that took, or `None` if it took more than two
+    /// minutes.
     pub(crate) fn run_to(&mut self, mut so: impl FnMut(&Simulator) -> bool) -> Option<Span> {
         let began = self.now;
         while !so(self) {

@@ -58,7 +58,8 @@ impl Worker {
         }
     }
 
-    /// Handles the answer that no job runs. A reduce task that still fetches would wait for its maps for ever.
+    /// Handles the answer that no job runs. A reduce task that still fetches would wait for its maps for
+    /// ever.
     pub(in crate::protocols::mapreduce::worker) fn forget_job(&mut self, out: &mut impl Outbox<Worker>) {
         let Some(scheduling) = &mut self.scheduling else { return };
         scheduling.status = Rc::default();

@@ -242,7 +242,7 @@ fn a_run_has_the_marks_of_highlights_only_if_it_asks_for_them() {
         asking.marks().cloned().partition(|mark| mark.highlight().is_some());
     assert!(!highlights.is_empty());
     let mut plain = Run::from_saved_run(asking.saved_run()).unwrap();
-    assert_eq!(plain.ahead(asking.now().at, &mut || true).1, others);
+    assert_eq!(plain.look_ahead(asking.now().at, &mut || true).1, others);
     plain.seek(Target { at: asking.now().at, step: None }, &mut || true);
     assert!(plain.marks().eq(&others));
 }

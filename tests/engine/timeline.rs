@@ -111,7 +111,7 @@ fn what_lies_ahead_is_what_then_happens() {
         for (from, until) in [(8_000, 12_000), (1_000, 4_000)] {
             to(&mut run, from);
             let (now, world) = (run.now(), run.world().fingerprint());
-            let (known, ahead) = run.ahead(Time(until * 1_000), &mut || true);
+            let (known, ahead) = run.look_ahead(Time(until * 1_000), &mut || true);
             assert_eq!(known, Time(until * 1_000));
             assert_eq!((run.now(), run.world().fingerprint()), (now, world), "the run stays where it is");
             to(&mut run, until);

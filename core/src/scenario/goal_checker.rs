@@ -127,12 +127,12 @@ impl GoalChecker {
     /// Makes the replay follow `script`: from where the last call left it if possible, or else from the
     /// goal's beginning. Returns false if the saved run differs from the scenario before the goal begins.
     fn adopt(&mut self, script: &SavedRun<Watch>) -> bool {
-        // `go_on_as` takes over the saved run's future actions. It returns false if the saved run's past is not the timeline's.
-        if self.last.stage.timeline.go_on_as(script) {
+        // `continue_as` takes over the saved run's future actions. It returns false if the saved run's past is not the timeline's.
+        if self.last.stage.timeline.continue_as(script) {
             return true;
         }
         self.last.clone_from(&self.start);
-        self.last.stage.timeline.go_on_as(script)
+        self.last.stage.timeline.continue_as(script)
     }
 }
 

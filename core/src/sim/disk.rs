@@ -13,7 +13,7 @@ const ATOMIC_BYTES: u64 = 4096;
 /// A write that a node has requested and that is not durable yet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(bound = "")]
-pub struct Pending<N: Node> {
+pub struct PendingWrite<N: Node> {
     /// Its number on this disk, from 1.
     pub number: u64,
     /// Its file operations.
@@ -32,7 +32,7 @@ pub struct Disk<N: Node> {
     /// The durable files: what remains after a crash.
     pub files: Files<N>,
     /// Writes that are not durable yet, in the order in which they will complete.
-    pub pending: VecDeque<Pending<N>>,
+    pub pending: VecDeque<PendingWrite<N>>,
     /// The shortest and the longest duration of a write.
     pub latency: (Span, Span),
     /// True if the disk has stopped completing writes.
@@ -43,7 +43,7 @@ pub struct Disk<N: Node> {
     /// True if it stands for many disks: writes overlap, and only complete in order.
     pub(super) overlaps: bool,
     /// What was written down for good when the disk began to lie; none while it is honest.
-    written: Option<Files<N>>,
+    flushed: Option<Files<N>>,
 }
 
 impl<N: Node> Disk<N> {
@@ -57,7 +57,7 @@ impl<N: Node> Disk<N> {
             writes: 0,
             bandwidth: None,
             overlaps: false,
-            written: None,
+            flushed: None,
         }
     }
 
@@ -73,7 +73,7 @@ impl<N: Node> Disk<N> {
     ) -> Option<Time> {
         self.writes += 1;
         let done_at = (!self.stalled).then(|| self.done_at(self.writes, &batch, now, rng));
-        self.pending.push_back(Pending { number: self.writes, batch, issued_at: now, issued_in, done_at });
+        self.pending.push_back(PendingWrite { number: self.writes, batch, issued_at: now, issued_in, done_at });
         done_at
     }
 
@@ -106,7 +106,7 @@ impl<N: Node> Disk<N> {
     pub(super) fn unstall(&mut self, now: Time, rng: KeyedRng) -> impl Iterator<Item = (u64, Time)> {
         let waiting = if core::mem::replace(&mut self.stalled, false) { self.pending.len() } else { 0 };
         for index in 0..waiting {
-            let Pending { number, batch, .. } = &self.pending[index];
+            let PendingWrite { number, batch, .. } = &self.pending[index];
             let done_at = self.done_at(*number, batch, now, rng);
             self.pending[index].done_at = Some(done_at);
         }
@@ -119,42 +119,42 @@ impl<N: Node> Disk<N> {
     }
 
     /// Returns true if the oldest pending write has this number and is due at `due`. False means that an event for it is out of date.
-    pub(super) fn completes(&self, number: u64, due: Time) -> bool {
+    pub(super) fn is_due(&self, number: u64, due: Time) -> bool {
         self.pending.front().is_some_and(|write| write.number == number && write.done_at == Some(due))
     }
 
     /// Makes the oldest write durable and returns it, if it has this number and is due at this time. Otherwise does nothing and returns
     /// none.
-    pub(super) fn complete(&mut self, number: u64, due: Time) -> Option<Pending<N>> {
-        if !self.completes(number, due) {
+    pub(super) fn complete(&mut self, number: u64, due: Time) -> Option<PendingWrite<N>> {
+        if !self.is_due(number, due) {
             return None;
         }
         let write = self.pending.pop_front()?;
-        carry_out::<N>(&mut self.files, &write.batch);
+        apply_batch::<N>(&mut self.files, &write.batch);
         Some(write)
     }
 
     /// Makes the disk lie: from now on it reports writes as complete but keeps them only in a cache, which a crash empties.
     pub(super) fn lie(&mut self) {
         // If the disk lies already, the state that a crash goes back to stays the same.
-        self.written = self.written.take().or_else(|| Some(self.files.clone()));
+        self.flushed = self.flushed.take().or_else(|| Some(self.files.clone()));
     }
 
     /// Makes all cached writes durable, and ends the caching that `lie` began.
     pub(super) fn flush(&mut self) {
-        self.written = None;
+        self.flushed = None;
     }
 
     /// Returns true if completed writes are only in a cache.
     pub fn is_lying(&self) -> bool {
-        self.written.is_some()
+        self.flushed.is_some()
     }
 
     /// Simulates a crash: stops the write in progress at a random point, and drops the queued writes and the cache of a lying disk. Returns
     /// two flags: whether anything was lost, and whether a file was left half written.
     pub(super) fn crash(&mut self, rng: KeyedRng) -> (bool, bool) {
         let (lost, torn) = self.interrupt(rng);
-        match &self.written {
+        match &self.flushed {
             // A lying disk goes back to the files that it had when it began to lie, so no half-written file remains.
             Some(written) if *written != self.files => {
                 self.files = written.clone();
@@ -170,23 +170,23 @@ impl<N: Node> Disk<N> {
         let Some(in_progress) = self.pending.pop_front() else { return (false, false) };
         let behind = core::mem::take(&mut self.pending);
         let (whole, torn) =
-            if self.stalled { (false, false) } else { self.break_off(&in_progress.batch, rng) };
+            if self.stalled { (false, false) } else { self.apply_partially(&in_progress.batch, rng) };
         (!whole || !behind.is_empty(), torn)
     }
 
     /// Carries out a batch up to a random point: before or after any of its puts, or after its renames and removes.
     /// Returns two flags: whether the whole batch was done, and whether the interrupted put left a half-written file.
-    fn break_off(&mut self, batch: &Batch<N>, rng: KeyedRng) -> (bool, bool) {
+    fn apply_partially(&mut self, batch: &Batch<N>, rng: KeyedRng) -> (bool, bool) {
         let puts = batch.iter().filter(is_put);
         // The crash comes after 0 to `whole` puts. If the batch also renames or removes, one more point stands for "after all of those".
         let whole = puts.clone().count();
         let points = if whole < batch.len() { whole + 2 } else { whole + 1 };
         let done = rng.key(0).below(points as u32) as usize;
         if done > whole {
-            carry_out::<N>(&mut self.files, batch);
+            apply_batch::<N>(&mut self.files, batch);
             return (true, false);
         }
-        puts.clone().take(done).for_each(|op| do_op::<N>(&mut self.files, op));
+        puts.clone().take(done).for_each(|op| apply_op::<N>(&mut self.files, op));
         let Some(FileOp::Put(file, content)) = puts.clone().nth(done) else {
             return (done == batch.len(), false);
         };
@@ -201,9 +201,9 @@ impl<N: Node> Disk<N> {
 }
 
 /// Carries out a whole batch: first the puts in order, then the renames and removes.
-pub fn carry_out<N: Node>(files: &mut Files<N>, batch: &Batch<N>) {
-    batch.iter().filter(is_put).for_each(|op| do_op::<N>(files, op));
-    batch.iter().filter(|op| !is_put(op)).for_each(|op| do_op::<N>(files, op));
+pub fn apply_batch<N: Node>(files: &mut Files<N>, batch: &Batch<N>) {
+    batch.iter().filter(is_put).for_each(|op| apply_op::<N>(files, op));
+    batch.iter().filter(|op| !is_put(op)).for_each(|op| apply_op::<N>(files, op));
 }
 
 fn as_put<F, C>(op: &FileOp<F, C>) -> Option<(&F, &C)> {
@@ -215,7 +215,7 @@ fn is_put<F, C>(op: &&FileOp<F, C>) -> bool {
 }
 
 /// Applies one put, rename or remove to `files`. Renaming a missing file does nothing.
-fn do_op<N: Node>(files: &mut Files<N>, op: &FileOp<N::File, N::Content>) {
+fn apply_op<N: Node>(files: &mut Files<N>, op: &FileOp<N::File, N::Content>) {
     match op {
         FileOp::Put(file, content) => {
             files.insert(file.clone(), content.clone());

@@ -11,7 +11,7 @@ use core::cmp::{Ordering, Reverse};
 pub(super) struct Event {
     pub(super) at: Time,
     pub(super) ticket: u64,
-    pub(super) what: EventKind,
+    pub(super) kind: EventKind,
 }
 
 /// No two events have the same ticket, so the order never depends on what happens.
@@ -57,19 +57,19 @@ impl EventQueue {
         self.tickets
     }
 
-    pub(super) fn add(&mut self, at: Time, what: EventKind) -> u64 {
+    pub(super) fn schedule(&mut self, at: Time, kind: EventKind) -> u64 {
         let ticket = self.ticket();
-        self.put(Event { at, ticket, what });
+        self.push(Event { at, ticket, kind });
         ticket
     }
 
     /// Adds an event that already has its ticket.
-    pub(super) fn put(&mut self, event: Event) {
+    pub(super) fn push(&mut self, event: Event) {
         self.heap.push(Reverse(event));
     }
 
     /// Removes and returns the earliest event if it is not after `limit`.
-    pub(super) fn next(&mut self, limit: Time) -> Option<Event> {
+    pub(super) fn pop_until(&mut self, limit: Time) -> Option<Event> {
         self.heap.peek().filter(|Reverse(event)| event.at <= limit)?;
         self.heap.pop().map(|Reverse(event)| event)
     }
@@ -98,13 +98,13 @@ mod tests {
             let draw = KeyedRng::new(1).key(n);
             if draw.below(5) < 3 {
                 let at = Time(u64::from(draw.key(1).below(200)));
-                let ticket = queue.add(at, EventKind::Arrival(0));
+                let ticket = queue.schedule(at, EventKind::Arrival(0));
                 expected.push((at, ticket));
             } else {
                 expected.sort_unstable();
                 let limit = Time(u64::from(draw.key(2).below(150)));
                 let due = expected.first().copied().filter(|&(at, _)| at <= limit);
-                assert_eq!(queue.next(limit).map(|event| (event.at, event.ticket)), due);
+                assert_eq!(queue.pop_until(limit).map(|event| (event.at, event.ticket)), due);
                 if due.is_some() {
                     expected.remove(0);
                 }
@@ -115,14 +115,14 @@ mod tests {
 
     #[test]
     fn agendas_with_the_same_events_are_equal_whichever_came_first() {
-        let event = |at, ticket| Event { at: Time(at), ticket, what: EventKind::Arrival(ticket as u32) };
+        let event = |at, ticket| Event { at: Time(at), ticket, kind: EventKind::Arrival(ticket as u32) };
         let (mut one, mut other) = (EventQueue::default(), EventQueue::default());
         for n in 0..20 {
-            one.put(event(n, n));
-            other.put(event(19 - n, 19 - n));
+            one.push(event(n, n));
+            other.push(event(19 - n, 19 - n));
         }
         assert_eq!(one, other);
-        one.next(Time(0));
+        one.pop_until(Time(0));
         assert_ne!(one, other);
     }
 }

@@ -23,7 +23,7 @@ pub use crate::compat::sim::*;
 pub use action::{Action, ActionError};
 #[cfg(splitbrain_unstable)]
 pub use costs::Costs;
-pub use disk::{Disk, Pending, carry_out};
+pub use disk::{Disk, PendingWrite, apply_batch};
 pub use network::{Flight, FlightId, Gate, Leg, Quality, Replies};
 pub use step::{Cause, Change, Fate, Found, Missed, Step, WorldEvent};
 pub use world::{Armed, Fault, FlightAction, Settings, Status, World};

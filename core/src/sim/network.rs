@@ -111,20 +111,20 @@ pub struct Flight<N: Node> {
     /// True if the delay of a slow receiver has already been added.
     pub(super) slowed: bool,
     /// True if this message alone is held, not its link.
-    pub(super) held_by_hand: bool,
+    pub(super) held_alone: bool,
     /// Its number among the messages of its class on its link, which is the key for its random draws.
-    pub(super) lot: u64,
+    pub(super) rng_key: u64,
     /// The number of latencies drawn for it after it left.
     pub(super) draws: u32,
     /// The ticket of its event in the event queue.
     pub(super) ticket: u64,
-    /// Its place in the queue of an ordered link.
-    pub(super) place: Option<Place>,
+    /// Its neighbours in the queue of an ordered link.
+    pub(super) neighbours: Option<Neighbours>,
 }
 
 /// The place of a message in the queue of its link: the slots of its neighbours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Place {
+pub(super) struct Neighbours {
     pub(super) ahead: Option<u32>,
     pub(super) behind: Option<u32>,
     pub(super) may_overtake: bool,
@@ -179,17 +179,17 @@ pub(super) struct Draw {
     /// The latency of a second copy, if there is one.
     pub(super) copy: Option<Span>,
     /// Its number among the messages of its class on its link.
-    pub(super) lot: u64,
+    pub(super) rng_key: u64,
 }
 
 /// Returns the source of all random draws for one message.
-fn lot_key(rng: KeyedRng, from: NodeId, to: NodeId, lot: u64) -> KeyedRng {
-    rng.key(u64::from(from.0) << 16 | u64::from(to.0)).key(lot)
+fn message_rng(rng: KeyedRng, from: NodeId, to: NodeId, rng_key: u64) -> KeyedRng {
+    rng.key(u64::from(from.0) << 16 | u64::from(to.0)).key(rng_key)
 }
 
-/// Derives a lot for duplicate number `copy` of the message with this lot, so that the duplicate has its own random draws.
-pub(super) fn copy_of(lot: u64, copy: u32) -> u64 {
-    KeyedRng::new(lot).key(u64::from(copy)).draw()
+/// Derives an RNG key for duplicate number `copy` of the message with this key, so that the duplicate has its own random draws.
+pub(super) fn duplicate_key(rng_key: u64, copy: u32) -> u64 {
+    KeyedRng::new(rng_key).key(u64::from(copy)).draw()
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -279,8 +279,8 @@ impl<N: Node> Network<N> {
         *sent += 1;
         // Each `key.key(n)` below is an independent draw: 1 for loss, 2 for duplication, 3 for reordering, 4 and 7 for the extra delay, and
         // 5 for the duplicate's latency. `of > 0` only skips a draw that cannot succeed.
-        let lot = (class as u64) << 32 | u64::from(*sent);
-        let key = lot_key(rng, from, to, lot);
+        let rng_key = (class as u64) << 32 | u64::from(*sent);
+        let key = message_rng(rng, from, to, rng_key);
         let quality = self.links[link].quality.as_ref().unwrap_or(&self.quality);
         let replies = quality.replies.as_ref().filter(|_| kind.is_reply);
         let reordering = replies.map_or(quality.reordering, |replies| replies.reordering);
@@ -302,21 +302,21 @@ impl<N: Node> Network<N> {
             is_queued: N::can_order_links() && self.is_ordered && !is_late(key),
             copy: (quality.duplication.of > 0 && key.key(2).happens(quality.duplication))
                 .then(|| latency(key.key(5))),
-            lot,
+            rng_key,
         }
     }
 
-    /// Draws a new latency for the message in `slot`, which is being released or copied. Returns it with a lot for the copy; none if the
+    /// Draws a new latency for the message in `slot`, which is being released or copied. Returns it with an RNG key for the copy; none if the
     /// slot is free. Each call counts as a draw, so the next one gives other values.
     pub(super) fn draw_again(&mut self, rng: KeyedRng, slot: u32) -> Option<(Span, u64)> {
         let flight = self.flights.get_mut(slot as usize)?.as_mut()?;
         flight.draws += 1;
-        let (from, to, lot, draws) = (flight.from, flight.to, flight.lot, flight.draws);
+        let (from, to, rng_key, draws) = (flight.from, flight.to, flight.rng_key, flight.draws);
         let own = self.links.get(from.index() * self.nodes + to.index()).and_then(|link| link.quality);
         let latency = own.unwrap_or(self.quality).latency_of(&flight.body);
         // Key 6 keeps these draws apart from those that `draw` made for the same message.
-        let key = lot_key(rng, from, to, lot).key(6).key(u64::from(draws));
-        Some((key.within(latency), copy_of(lot, draws)))
+        let key = message_rng(rng, from, to, rng_key).key(6).key(u64::from(draws));
+        Some((key.within(latency), duplicate_key(rng_key, draws)))
     }
 
     pub(super) fn new_id(&mut self) -> FlightId {
@@ -325,7 +325,7 @@ impl<N: Node> Network<N> {
     }
 
     /// Stores a flight and returns its slot.
-    pub(super) fn launch(&mut self, flight: Flight<N>) -> u32 {
+    pub(super) fn insert(&mut self, flight: Flight<N>) -> u32 {
         match self.free.pop() {
             Some(slot) => {
                 self.flights[slot as usize] = Some(flight);
@@ -339,12 +339,12 @@ impl<N: Node> Network<N> {
     }
 
     /// Returns the message in `slot`, to be changed; none if the slot is free.
-    pub(super) fn flight(&mut self, slot: u32) -> Option<&mut Flight<N>> {
+    pub(super) fn flight_mut(&mut self, slot: u32) -> Option<&mut Flight<N>> {
         self.flights.get_mut(slot as usize)?.as_mut()
     }
 
     /// Removes and returns the message in `slot`, and frees the slot.
-    pub(super) fn land(&mut self, slot: u32) -> Option<Flight<N>> {
+    pub(super) fn remove(&mut self, slot: u32) -> Option<Flight<N>> {
         let flight = self.flights.get_mut(slot as usize)?.take()?;
         self.free.push(slot);
         Some(flight)
@@ -358,7 +358,7 @@ impl<N: Node> Network<N> {
     /// Returns the slots of all messages that a link holds, oldest first.
     pub(super) fn held(&self, from: NodeId, to: NodeId) -> Vec<u32> {
         self.in_order(&|flight| {
-            flight.from == from && flight.to == to && flight.arrives_at.is_none() && !flight.held_by_hand
+            flight.from == from && flight.to == to && flight.arrives_at.is_none() && !flight.held_alone
         })
     }
 
@@ -375,7 +375,7 @@ impl<N: Node> Network<N> {
     }
 
     /// Returns the message in `slot`; none if the slot is free.
-    pub(super) fn seen(&self, slot: u32) -> Option<&Flight<N>> {
+    pub(super) fn flight(&self, slot: u32) -> Option<&Flight<N>> {
         self.flights.get(slot as usize)?.as_ref()
     }
 

@@ -88,7 +88,7 @@ impl Play {
     pub fn act(&mut self, act: Act, kind: Option<Kind>, observer: &mut impl Observer) {
         // An `Act` consists of `Action`s on the world, each of which is one step. It is done only if all of them are possible.
         let Ok(actions) = self.watch.translate(&act, &self.world) else { return };
-        if actions.iter().any(|action| self.world.allows(action).is_err()) {
+        if actions.iter().any(|action| self.world.validate(action).is_err()) {
             return;
         }
         if let Some(kind) = kind {

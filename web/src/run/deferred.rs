@@ -64,7 +64,7 @@ impl Deferred {
 fn replay(run: &Timeline<Watch>) -> Timeline<Watch> {
     let mut recorded = Timeline::open_with(run.config().clone(), Watch::with_highlights)
         .expect("a run has been opened with this config");
-    assert!(recorded.go_on_as(&run.saved_run()), "a run at time zero can take any actions");
+    assert!(recorded.continue_as(&run.saved_run()), "a run at time zero can take any actions");
     recorded.seek(Target { at: run.now().at, step: Some(run.now().step) }, &mut || true);
     recorded
 }

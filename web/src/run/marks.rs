@@ -54,7 +54,7 @@ pub struct Ahead {
 
 /// Returns the marks that the run would get up to the time `at`, without moving the run. Stops earlier if `keep_going` returns false.
 pub(crate) fn ahead(run: &Run, at: Time, mut keep_going: impl FnMut() -> bool) -> Ahead {
-    let (until, marks) = run.timeline().ahead(at.min(MAX_TIME), &mut keep_going);
+    let (until, marks) = run.timeline().look_ahead(at.min(MAX_TIME), &mut keep_going);
     Ahead { until: until.0, marks: marks.iter().map(|event| mark_in(run, event)).collect() }
 }
 

@@ -92,12 +92,12 @@ impl Diagram {
     /// if the runs differ only after the last moment that the diagram covers. Otherwise the diagram begins again.
     pub fn follow(&mut self, changed: Timeline<Watch>) {
         let mut script = changed.saved_run();
-        // `changed` stands at its beginning, so its saved position is put back. `go_on_as` refuses a saved run that ends
+        // `changed` stands at its beginning, so its saved position is put back. `continue_as` refuses a saved run that ends
         // before the diagram's last moment; if it accepts, the diagram's run takes over the saved run's future actions.
         if let Some(saved) = changed.saved() {
             script.saved = SavedPosition { at: saved.at, step: saved.step };
         }
-        if !self.run.go_on_as(&script) {
+        if !self.run.continue_as(&script) {
             *self = Diagram::new(changed);
         }
     }
@@ -138,8 +138,8 @@ impl Diagram {
                     trace.observe(world);
                 }
             };
-            // `step_seen` calls `seen` after each step, and returns false if no step is left up to the time `to.at`.
-            if has_arrived || !run.step_seen(to.at, &mut seen) {
+            // `step_observed` calls `seen` after each step, and returns false if no step is left up to the time `to.at`.
+            if has_arrived || !run.step_observed(to.at, &mut seen) {
                 return true;
             }
             if let Some(trace) = trace.as_mut().filter(|_| is_used()) {

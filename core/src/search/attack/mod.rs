@@ -157,7 +157,7 @@ impl<S: Searchable> Attack<S> {
     pub fn act(&mut self, act: S::Act) {
         // `translate` turns the `Act` into the world's actions. It is done only if all of them are allowed.
         let Ok(actions) = self.subject.translate(&act, &self.world) else { return };
-        if self.is_over() || actions.iter().any(|action| self.world.allows(action).is_err()) {
+        if self.is_over() || actions.iter().any(|action| self.world.validate(action).is_err()) {
             return;
         }
         self.acts.push(Recorded { at: self.world.now(), after: self.world.steps(), act });

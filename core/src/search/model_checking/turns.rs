@@ -11,7 +11,7 @@ use super::table::{Numbered, Table};
 use crate::base::fingerprint::Fingerprint;
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node, NodeId};
-use crate::sim::{Change, Gate, Status, World, carry_out};
+use crate::sim::{Change, Gate, Status, World, apply_batch};
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -296,7 +296,7 @@ impl<N: Node> Turns<N> {
         let first = self.sent.len() as u32;
         for effect in effects {
             match effect {
-                Effect::Write(batch) => carry_out::<N>(&mut node_state.files, &batch),
+                Effect::Write(batch) => apply_batch::<N>(&mut node_state.files, &batch),
                 Effect::Send { to, body } => {
                     let message = self.intern_message(id, to, body);
                     self.sent.extend(message);

@@ -115,7 +115,7 @@ impl<S: Searchable> Live<S> {
     fn act(&mut self, act: &S::Act) -> bool {
         // `translate` turns the `Act` into the world's actions. It is done only if all of them are allowed.
         let Ok(actions) = self.watch.translate(act, &self.world) else { return false };
-        if actions.iter().any(|action| self.world.allows(action).is_err()) {
+        if actions.iter().any(|action| self.world.validate(action).is_err()) {
             return false;
         }
         for action in actions {

@@ -19,7 +19,7 @@ pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Res
     let mut run = Timeline::<Watch>::from_saved_run(saved_run.clone())?;
     if let Some((mut trace, violation)) = Trace::of(run.subject()).zip(end.verdicts().named(name)) {
         while run.now().step < violation.moment.step
-            && run.step_seen(saved_run.saved.at, &mut |world| trace.observe(world))
+            && run.step_observed(saved_run.saved.at, &mut |world| trace.observe(world))
         {}
         let lines = trace.explain(end, violation).lines.into_iter();
         return Ok(lines.map(|line| Narration { step: line.step, text: line.text }).collect());

@@ -1,7 +1,7 @@
 //! A branch of a run: one sequence of actions, and the position at which it left its parent branch.
 
 use super::live::Live;
-use super::{SavedPosition, SavedRun, Subject, Target, Timeline, Track};
+use super::{SavedPosition, SavedRun, Subject, Target, Timeline, BranchData};
 use crate::base::time::Time;
 use alloc::string::String;
 
@@ -48,7 +48,7 @@ impl<S: Subject> Timeline<S> {
         let parent = &self.branches[self.current];
         let branch = self.branches.len() as u32;
         let kept = parent.marks.partition_point(|&(step, _)| step <= now.step);
-        let track = Track {
+        let track = BranchData {
             about: Branch {
                 parent: Some(self.current as u32),
                 forked_at: Some(now),
@@ -104,8 +104,8 @@ impl<S: Subject> Timeline<S> {
     }
 
     /// Replaces the actions that are still to come by those of `saved`, and returns true. Returns false, and changes nothing, if the saved
-    /// run's run differs from this run up to this moment, or ends before it.
-    pub fn go_on_as(&mut self, saved: &SavedRun<S>) -> bool
+    /// run differs from this run up to this moment, or ends before it.
+    pub fn continue_as(&mut self, saved: &SavedRun<S>) -> bool
     where
         S::Config: PartialEq,
         S::Act: PartialEq,

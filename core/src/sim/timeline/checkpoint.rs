@@ -6,12 +6,12 @@
 use alloc::vec::Vec;
 
 /// The limit for the even set. When it is reached, every other checkpoint is dropped and the distance doubles.
-const KEPT: usize = 128;
+const MAX_EVEN: usize = 128;
 
 /// The distance of the even set's checkpoints at the beginning, in steps.
 const FIRST_SPACING: u64 = 4096;
 
-const RECENT: usize = 4;
+const MAX_RECENT: usize = 4;
 
 /// The distance of recent checkpoints among new steps. After each checkpoint the run copies all that it shares with it, so close ones slow
 /// every step down. The first step back replays up to this many steps.
@@ -42,7 +42,7 @@ impl<L: Clone> Checkpoints<L> {
         }
         let Some(checkpoint) = make() else { return };
         self.even.push((step, checkpoint));
-        if self.even.len() == KEPT {
+        if self.even.len() == MAX_EVEN {
             let mut index = 0;
             self.even.retain(|_| {
                 index += 1;
@@ -62,7 +62,7 @@ impl<L: Clone> Checkpoints<L> {
         if step < last {
             self.recent.retain(|&(remembered, _)| remembered < step);
         }
-        if self.recent.len() == RECENT {
+        if self.recent.len() == MAX_RECENT {
             self.recent.remove(0);
         }
         self.recent.push((step, make()));
@@ -115,7 +115,7 @@ mod tests {
         for step in 1..=1_000_000 {
             checkpoints.keep(step, || Some(step));
         }
-        assert!(checkpoints.even.len() < KEPT);
+        assert!(checkpoints.even.len() < MAX_EVEN);
         let gaps: Vec<u64> = checkpoints.even.windows(2).map(|pair| pair[1].0 - pair[0].0).collect();
         assert!(gaps.iter().all(|&gap| gap == gaps[0]), "{gaps:?}");
         assert!(*checkpoints.before(1_000_000) > 960_000);

@@ -6,7 +6,7 @@ use crate::sim::World;
 use alloc::vec::Vec;
 
 /// Called with the world after each new step.
-pub type Seen<'a, S> = &'a mut dyn FnMut(&World<<S as Subject>::Node>);
+pub type StepObserver<'a, S> = &'a mut dyn FnMut(&World<<S as Subject>::Node>);
 
 /// The cluster and its checkers at one moment.
 #[derive(Clone)]
@@ -20,20 +20,20 @@ pub(super) struct Live<S: Subject> {
 impl<S: Subject> Live<S> {
     /// Does the next action if it is due, or takes the next step of the world, up to `limit`. Returns false if there is
     /// neither.
-    /// The checkers add notable events to `marks`, and `seen` is called with the world after each step.
+    /// The checkers add notable events to `marks`, and `observer` is called with the world after each step.
     pub(super) fn advance(
         &mut self,
         acts: &[Recorded<S::Act>],
         limit: Time,
         marks: &mut Vec<S::Mark>,
-        seen: Seen<'_, S>,
+        observer: StepObserver<'_, S>,
     ) -> bool {
         let next = acts.get(self.done);
         // An action follows the step after which it was recorded, also if several steps have the same time.
         if next.is_none_or(|next| next.after > self.world.steps()) {
             let until = next.map_or(limit, |next| next.at.min(limit));
             if self.world.step_until(until).is_some() {
-                seen(&self.world);
+                observer(&self.world);
                 self.subject.observe(&self.world, marks);
                 return true;
             }
@@ -48,7 +48,7 @@ impl<S: Subject> Live<S> {
         // An action that is not possible does nothing. A saved run from elsewhere may contain such actions.
         for action in self.subject.translate(&recorded.act, &self.world).unwrap_or_default() {
             if self.world.act(action).is_ok() {
-                seen(&self.world);
+                observer(&self.world);
                 self.subject.observe(&self.world, marks);
             }
         }

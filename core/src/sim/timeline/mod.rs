@@ -13,7 +13,7 @@ mod saved_run;
 
 pub use crate::compat::sim::timeline::*;
 pub use branch::{Branch, RunPosition};
-pub use live::Seen;
+pub use live::StepObserver;
 pub use saved_run::{FORMAT, MAX_TIME, Recorded, SavedPosition, SavedRun, SavedRunError};
 
 use crate::base::time::Time;
@@ -33,10 +33,10 @@ use serde::de::DeserializeOwned;
 
 /// The length of the trace in steps. A seek over more steps than that does not record them: to free a recorded step long
 /// after it has left the processor's cache takes more time than the step itself.
-const WINDOW: usize = 512;
+const MAX_TRACE_STEPS: usize = 512;
 
 /// The number of steps between two calls of `keep_going`.
-const STRIDE: usize = 32;
+const STEPS_PER_POLL: usize = 32;
 
 /// The kind of cluster that a timeline runs, with its actions and its checkers.
 pub trait Subject: Clone {
@@ -78,7 +78,7 @@ pub trait Subject: Clone {
 #[derive(Clone)]
 pub struct Timeline<S: Subject> {
     config: S::Config,
-    branches: Vec<Track<S>>,
+    branches: Vec<BranchData<S>>,
     current: usize,
     live: Live<S>,
     /// The last steps. It is empty after a long seek, and filled by a replay when a caller asks for the steps.
@@ -87,12 +87,12 @@ pub struct Timeline<S: Subject> {
     /// steps.
     expected: VecDeque<(u64, u64)>,
     mismatch: Option<Mismatch>,
-    saved: Option<Saved>,
+    saved: Option<SavePoint>,
 }
 
 /// A branch with its actions, checkpoints and marks.
 #[derive(Clone)]
-struct Track<S: Subject> {
+struct BranchData<S: Subject> {
     about: Branch,
     acts: Vec<Recorded<S::Act>>,
     checkpoints: Checkpoints<Rc<Live<S>>>,
@@ -102,7 +102,7 @@ struct Track<S: Subject> {
 
 /// The position at which a run was saved, and the run's fingerprint at that moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Saved {
+pub struct SavePoint {
     /// Its time.
     pub at: Time,
     /// The number of its last step.
@@ -159,7 +159,7 @@ impl<S: Subject> Timeline<S> {
     /// Like [`Timeline::from_saved_run`], but `prepare` changes the checkers before the first step.
     pub fn from_saved_run_with(saved_run: SavedRun<S>, prepare: fn(S) -> S) -> Result<Self, String> {
         let saved =
-            Saved { at: saved_run.saved.at, step: saved_run.saved.step, fingerprint: saved_run.fingerprint };
+            SavePoint { at: saved_run.saved.at, step: saved_run.saved.step, fingerprint: saved_run.fingerprint };
         Self::with_acts(saved_run.config, saved_run.acts, Some(saved), prepare)
     }
 
@@ -167,12 +167,12 @@ impl<S: Subject> Timeline<S> {
     fn with_acts(
         config: S::Config,
         acts: Vec<Recorded<S::Act>>,
-        saved: Option<Saved>,
+        saved: Option<SavePoint>,
         prepare: fn(S) -> S,
     ) -> Result<Self, String> {
         let (subject, world) = S::open(&config)?;
         let live = Live { world, subject: prepare(subject), done: 0 };
-        let root = Track {
+        let root = BranchData {
             about: Branch::root(),
             acts,
             checkpoints: Checkpoints::new(Rc::new(live.clone())),
@@ -246,12 +246,12 @@ impl<S: Subject> Timeline<S> {
 
     /// Looks ahead: returns the marks of the steps that will follow up to `limit`, if nobody actions before, and the time up to
     /// which they are known. The steps are taken on a copy for as long as `keep_going` returns true.
-    pub fn ahead(&self, limit: Time, keep_going: &mut dyn FnMut() -> bool) -> (Time, Vec<S::Mark>) {
+    pub fn look_ahead(&self, limit: Time, keep_going: &mut dyn FnMut() -> bool) -> (Time, Vec<S::Mark>) {
         let mut live = self.live.clone();
         let mut marks = Vec::new();
         let acts = &self.branches[self.current].acts;
         while live.advance(acts, limit, &mut marks, &mut |_| {}) {
-            if live.world.steps().is_multiple_of(STRIDE as u64) && !keep_going() {
+            if live.world.steps().is_multiple_of(STEPS_PER_POLL as u64) && !keep_going() {
                 break;
             }
         }
@@ -259,7 +259,7 @@ impl<S: Subject> Timeline<S> {
     }
 
     /// Returns the position at which the run was saved; none if it was not opened from a saved run.
-    pub fn saved(&self) -> Option<Saved> {
+    pub fn saved(&self) -> Option<SavePoint> {
         self.saved
     }
 
@@ -272,8 +272,8 @@ impl<S: Subject> Timeline<S> {
     pub fn trace(&self) -> impl DoubleEndedIterator<Item = &Step<S::Node>> + ExactSizeIterator {
         let trace = self.trace.get_or_init(|| {
             let last = self.live.world.steps();
-            let mut trace = VecDeque::with_capacity(WINDOW);
-            self.replay(last.saturating_sub(WINDOW as u64) + 1, last, |step| trace.push_back(step.clone()));
+            let mut trace = VecDeque::with_capacity(MAX_TRACE_STEPS);
+            self.replay(last.saturating_sub(MAX_TRACE_STEPS as u64) + 1, last, |step| trace.push_back(step.clone()));
             trace
         });
         trace.iter().map(|step| &**step)
@@ -281,24 +281,24 @@ impl<S: Subject> Timeline<S> {
 
     /// Does the next action or takes the next step up to `limit`. Returns false if there is none; the time is then `limit`.
     pub fn step(&mut self, limit: Time) -> bool {
-        self.step_seen(limit, &mut |_| {})
+        self.step_observed(limit, &mut |_| {})
     }
 
-    /// Like [`Timeline::step`], but calls `seen` with the world after each step, since an action can be several steps.
+    /// Like [`Timeline::step`], but calls `observer` with the world after each step, since an action can be several steps.
     /// Both also check a replay against the recorded run, and record the trace, marks and checkpoints.
-    pub fn step_seen(&mut self, limit: Time, seen: Seen<'_, S>) -> bool {
+    pub fn step_observed(&mut self, limit: Time, observer: StepObserver<'_, S>) -> bool {
         let (before, done) = (self.live.world.steps(), self.live.done);
         let mut new_marks = Vec::new();
         let acts = &self.branches[self.current].acts;
         let mut trace = self.trace.get_mut();
         let stepped = self.live.advance(acts, limit, &mut new_marks, &mut |world| {
             if let Some(trace) = &mut trace {
-                if trace.len() == WINDOW {
+                if trace.len() == MAX_TRACE_STEPS {
                     trace.pop_front();
                 }
                 trace.push_back(world.last_step().clone());
             }
-            seen(world);
+            observer(world);
         });
         self.verify();
         let track = &mut self.branches[self.current];
@@ -331,7 +331,7 @@ impl<S: Subject> Timeline<S> {
     /// Moves the run towards `target` in this branch, forwards or backwards. Returns true when it is reached, and false if `keep_going`,
     /// which is asked every few steps, returned false first. Then call it again to continue.
     pub fn seek(&mut self, target: Target, keep_going: &mut dyn FnMut() -> bool) -> bool {
-        self.approach(target);
+        self.jump_to_checkpoint(target);
         let mut taken = 0;
         loop {
             // Stops before the target step would be passed. An action can take several steps, and is never done in part.
@@ -339,7 +339,7 @@ impl<S: Subject> Timeline<S> {
                 .step
                 .is_some_and(|step| self.live.next_step_end(&self.branches[self.current].acts) > step)
             {
-                self.stand_at(target.at);
+                self.finish_seek(target.at);
                 return true;
             }
             if !self.step(target.at) {
@@ -347,17 +347,17 @@ impl<S: Subject> Timeline<S> {
             }
             taken += 1;
             // A long seek stops recording the trace, to save time. `trace()` rebuilds it on demand.
-            if taken == WINDOW {
+            if taken == MAX_TRACE_STEPS {
                 self.trace.take();
             }
-            if taken % STRIDE == 0 && !keep_going() {
+            if taken % STEPS_PER_POLL == 0 && !keep_going() {
                 return false;
             }
         }
     }
 
     /// Ends a seek by moving time to `at`, but not beyond the next action or step, which would otherwise happen late.
-    fn stand_at(&mut self, at: Time) {
+    fn finish_seek(&mut self, at: Time) {
         let track = &mut self.branches[self.current];
         let next_act = track.acts.get(self.live.done).map(|next| next.at);
         let next_step = self.live.world.clone().step_until(at).map(|step| step.at);
@@ -385,7 +385,7 @@ impl<S: Subject> Timeline<S> {
         for action in self.live.subject.translate(&act, &self.live.world)? {
             // Words a refusal with the nodes' names.
             let describe = |error: ActionError| error.describe(&|node| self.live.subject.name(node));
-            self.live.world.allows(&action).map_err(describe)?;
+            self.live.world.validate(&action).map_err(describe)?;
         }
         if self.live.done >= saved_run::MAX_ACTS {
             return Err(alloc::format!(
@@ -422,7 +422,7 @@ impl<S: Subject> Timeline<S> {
 
     /// Prepares a seek: restores the latest checkpoint at or before `target`, if the target is in the past or the checkpoint is ahead of
     /// this moment.
-    fn approach(&mut self, target: Target) {
+    fn jump_to_checkpoint(&mut self, target: Target) {
         let now = self.now();
         let behind = target.at < now.at || target.step.is_some_and(|step| step < now.step);
         let checkpoints = &self.branches[self.current].checkpoints;
@@ -431,13 +431,13 @@ impl<S: Subject> Timeline<S> {
         });
         if behind || nearest.world.steps() > now.step {
             let nearest = Live::clone(nearest);
-            self.expect_again();
+            self.expect_replay();
             self.live = nearest;
         }
     }
 
     /// Replaces the trace of recent steps by their fingerprints, so that `verify` can compare a replay with them.
-    fn expect_again(&mut self) {
+    fn expect_replay(&mut self) {
         // Returns a step's number with its hash.
         let fingerprints =
             |step: &Rc<Step<S::Node>>| (step.number, crate::base::fingerprint::fingerprint(&**step));

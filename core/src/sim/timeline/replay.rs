@@ -1,7 +1,7 @@
 //! Steps of the past, found again by a replay from a checkpoint on a copy of the run.
 
 use super::live::Live;
-use super::{Seen, Subject, Timeline};
+use super::{StepObserver, Subject, Timeline};
 use crate::base::time::Time;
 use crate::sim::Step;
 use alloc::rc::Rc;
@@ -24,8 +24,8 @@ impl<S: Subject> Timeline<S> {
         found
     }
 
-    /// Replays the steps numbered `first` to `last` on a copy of the run, and calls `seen` with each.
-    pub(super) fn replay(&self, first: u64, last: u64, mut seen: impl FnMut(&Rc<Step<S::Node>>)) {
+    /// Replays the steps numbered `first` to `last` on a copy of the run, and calls `observer` with each.
+    pub(super) fn replay(&self, first: u64, last: u64, mut observer: impl FnMut(&Rc<Step<S::Node>>)) {
         let track = &self.branches[self.current];
         // `advance` takes one step or does one action.
         let mut live = Live::clone(track.checkpoints.before(first - 1));
@@ -34,19 +34,19 @@ impl<S: Subject> Timeline<S> {
             stepped = live.advance(&track.acts, track.about.end.at, &mut Vec::new(), &mut |world| {
                 let step = world.last_step();
                 if (first..=last).contains(&step.number) {
-                    seen(step);
+                    observer(step);
                 }
             });
         }
     }
 
     /// Replays this branch on a copy of the run, from a checkpoint before `from` to the branch's furthest moment or `to`. Calls
-    /// `seen` with the world at the checkpoint, and then after each step.
-    pub fn replay_between(&self, from: Time, to: Time, seen: Seen<'_, S>) {
+    /// `observer` with the world at the checkpoint, and then after each step.
+    pub fn replay_between(&self, from: Time, to: Time, observer: StepObserver<'_, S>) {
         let track = &self.branches[self.current];
         let mut live = Live::clone(track.checkpoints.last(|live| live.world.now() < from));
-        seen(&live.world);
+        observer(&live.world);
         let (to, end) = (to.min(track.about.end.at), track.about.end.step);
-        while live.world.steps() < end && live.advance(&track.acts, to, &mut Vec::new(), seen) {}
+        while live.world.steps() < end && live.advance(&track.acts, to, &mut Vec::new(), observer) {}
     }
 }

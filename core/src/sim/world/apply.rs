@@ -2,7 +2,7 @@
 
 use super::fault::FlightAction;
 use super::slot::{Clock, TimerSlot};
-use super::{World, open, purpose};
+use super::{World, purpose, step_mut};
 use crate::base::time::Time;
 use crate::node::{Input, Intervention, Node, NodeId};
 use crate::sim::action::Action;
@@ -13,13 +13,13 @@ use crate::sim::step::{Change, Found, WorldEvent};
 impl<N: Node> World<N> {
     /// Carries out a checked action: injects a fault, sets the quality of links, gives a node a request, or schedules its new
     /// configuration.
-    pub(super) fn enact(&mut self, action: Action<N>) {
+    pub(super) fn apply(&mut self, action: Action<N>) {
         match action {
             Action::Fault(fault) => {
                 if self.is_already(&fault) {
-                    open(&mut self.step).found = Some(Found::Already);
+                    step_mut(&mut self.step).found = Some(Found::Already);
                 }
-                self.enact_fault(&fault);
+                self.apply_fault(&fault);
             }
             Action::Quality(link, quality) => self.network.set_quality(link, quality),
             Action::Call(node, request)
@@ -39,7 +39,7 @@ impl<N: Node> World<N> {
                 slot.config = config;
                 slot.configured_in = self.steps;
                 let incarnation = slot.incarnation;
-                self.queue.add(self.now, EventKind::Configure(node, incarnation));
+                self.queue.schedule(self.now, EventKind::Configure(node, incarnation));
             }
         }
     }
@@ -48,7 +48,7 @@ impl<N: Node> World<N> {
     pub(super) fn restart(&mut self, node: NodeId) {
         self.schedule_boot(node, self.steps);
         let after = self.nodes[node.index()].view.clone();
-        open(&mut self.step).change = Some(Change { node, before: None, after });
+        step_mut(&mut self.step).change = Some(Change { node, before: None, after });
     }
 
     /// Stops a node. It loses its memory, its timers, its unsent messages, and possibly writes that are not durable yet.
@@ -58,14 +58,14 @@ impl<N: Node> World<N> {
         // `lost` is true if writes were lost, and `torn` if a large write was left incomplete.
         let (lost, torn) = slot.disk.crash(key);
         if lost {
-            open(&mut self.step).deeds.push(WorldEvent::LostWrites { node, torn });
+            step_mut(&mut self.step).deeds.push(WorldEvent::LostWrites { node, torn });
         }
         slot.node = None;
         slot.paused = false;
         slot.waiting.clear();
         slot.timers.iter_mut().for_each(|timer| timer.armed = None);
         if let Some(before) = slot.view.take() {
-            open(&mut self.step).change = Some(Change { node, before: Some(before), after: None });
+            step_mut(&mut self.step).change = Some(Change { node, before: Some(before), after: None });
         }
         self.stop_transmitting(node);
         self.unpark(node);
@@ -74,17 +74,17 @@ impl<N: Node> World<N> {
     /// Ends a node's pause: sends its waiting messages, and schedules the events that came during the pause.
     pub(super) fn resume(&mut self, node: NodeId) {
         self.nodes[node.index()].paused = false;
-        self.release(node);
+        self.emit_waiting(node);
         self.unpark(node);
     }
 
     /// Puts the events that came while a node was paused back in the event queue, in the order in which they came.
     pub(super) fn unpark(&mut self, node: NodeId) {
         for event in core::mem::take(&mut self.nodes[node.index()].parked) {
-            match event.what {
+            match event.kind {
                 EventKind::Arrival(slot) => {
                     // A message that was dropped, held or delayed in the meantime has another ticket, or is gone.
-                    if self.network.flight(slot).is_some_and(|flight| flight.ticket == event.ticket) {
+                    if self.network.flight_mut(slot).is_some_and(|flight| flight.ticket == event.ticket) {
                         self.reschedule(slot, self.now);
                     }
                 }
@@ -96,8 +96,8 @@ impl<N: Node> World<N> {
                         self.rearm(node, usize::from(index), self.now);
                     }
                 }
-                what => {
-                    self.queue.add(self.now, what);
+                kind => {
+                    self.queue.schedule(self.now, kind);
                 }
             }
         }
@@ -132,14 +132,14 @@ impl<N: Node> World<N> {
     /// Sets a node's clock to true time plus `offset` microseconds. Timers count durations, so they do not move.
     fn set_clock(&mut self, node: NodeId, offset: i64) {
         if self.clock_offset(node) == offset {
-            open(&mut self.step).found = Some(Found::Already);
+            step_mut(&mut self.step).found = Some(Found::Already);
         }
         let clock = &mut self.nodes[node.index()].clock;
         (clock.read, clock.at) = (Time(self.now.0.saturating_add_signed(offset)), self.now);
     }
 
     /// Moves the node's running timer with this name. `due` computes the new deadline from the current time and the old deadline.
-    pub(super) fn retime(&mut self, node: NodeId, name: &str, due: impl FnOnce(Time, Time) -> Time) {
+    pub(super) fn move_timer(&mut self, node: NodeId, name: &str, due: impl FnOnce(Time, Time) -> Time) {
         let timers = &self.nodes[node.index()].timers;
         let is_it = |timer: &TimerSlot<N::Timer>| timer.armed.is_some() && N::timer_name(timer.which) == name;
         let Some(index) = timers.iter().position(is_it) else { return };
@@ -204,15 +204,15 @@ impl<N: Node> World<N> {
         if let Some((latency, _)) = self.network.draw_again(self.rng.key(purpose::FATE), slot) {
             let mut at = self.now + latency;
             if self.has_network_costs()
-                && let Some(&Flight { from, to, ref body, .. }) = self.network.seen(slot)
+                && let Some(&Flight { from, to, ref body, .. }) = self.network.flight(slot)
             {
                 let times = self.transmit(from, to, &body.clone(), latency);
-                if let Some(flight) = self.network.flight(slot) {
+                if let Some(flight) = self.network.flight_mut(slot) {
                     (flight.sent_by, at) = times;
                 }
             }
             if self.has_ordered_links() {
-                at = self.arrival_behind(self.network.seen(slot).and_then(|flight| flight.place?.ahead), at);
+                at = self.arrival_behind(self.network.flight(slot).and_then(|flight| flight.neighbours?.ahead), at);
             }
             self.reschedule(slot, at);
         }
@@ -220,32 +220,31 @@ impl<N: Node> World<N> {
 
     /// Makes the message in `slot` arrive at `at`, continuing from its current position. Its earlier arrival event becomes void.
     pub(super) fn reschedule(&mut self, slot: u32, at: Time) {
-        let ticket = self.queue.add(at, EventKind::Arrival(slot));
+        let ticket = self.queue.schedule(at, EventKind::Arrival(slot));
         let now = self.now;
-        if let Some(flight) = self.network.flight(slot) {
+        if let Some(flight) = self.network.flight_mut(slot) {
             // `leg` is only for drawing: the rest of the way begins now, at the position that the message has reached.
             flight.leg = Leg { since: now, from: flight.travelled(now) };
             flight.ticket = ticket;
             flight.arrives_at = Some(at);
-            flight.held_by_hand = false;
+            flight.held_alone = false;
         }
     }
 
     /// Applies a fault, such as a drop or a duplication, to the message `id`. Does nothing if that message is no longer in flight.
-    pub(super) fn handle_flight(&mut self, id: FlightId, action: FlightAction) {
+    pub(super) fn apply_flight_action(&mut self, id: FlightId, action: FlightAction) {
         let Some(slot) = self.network.slot_of(id) else { return };
-        let Some(flight) = self.network.flight(slot) else { return };
+        let Some(flight) = self.network.flight_mut(slot) else { return };
         let Flight { from, to, ref body, .. } = *flight;
-        open(&mut self.step).found = Some(Found::Message { from, to, body: body.clone() });
+        step_mut(&mut self.step).found = Some(Found::Message { from, to, body: body.clone() });
         match action {
             FlightAction::Drop => {
-                // `land` only removes the message from the network. It does not deliver it.
-                self.land(slot);
+                self.remove_flight(slot);
             }
             FlightAction::Duplicate => {
                 let again = self.network.draw_again(self.rng.key(purpose::FATE), slot);
-                if let Some((latency, lot)) = again {
-                    self.copy(slot, latency, lot);
+                if let Some((latency, rng_key)) = again {
+                    self.duplicate(slot, latency, rng_key);
                 }
             }
             FlightAction::Corrupt => flight.corrupt = true,
@@ -259,27 +258,27 @@ impl<N: Node> World<N> {
                 flight.arrives_at = None;
                 // No event has the ticket 0, so the scheduled arrival becomes void.
                 flight.ticket = 0;
-                flight.held_by_hand = true;
+                flight.held_alone = true;
             }
             FlightAction::Release => self.release_flight(slot),
-            FlightAction::Delay(by) => self.retime_flight(slot, |at| at + by),
+            FlightAction::Delay(by) => self.move_arrival(slot, |at| at + by),
             FlightAction::Hurry(by) => {
                 flight.let_overtake();
-                self.retime_flight(slot, |at| Time::ZERO + (at.since(Time::ZERO) - by))
+                self.move_arrival(slot, |at| Time::ZERO + (at.since(Time::ZERO) - by))
             }
         }
     }
 
     /// Changes when the message in `slot` arrives: `arrives` maps the old time to the new one. Its drawn position jumps, so that its speed
     /// stays the same. Held messages are ignored.
-    fn retime_flight(&mut self, slot: u32, arrives: impl FnOnce(Time) -> Time) {
+    fn move_arrival(&mut self, slot: u32, arrives: impl FnOnce(Time) -> Time) {
         let now = self.now;
-        let Some(flight) = self.network.flight(slot) else { return };
+        let Some(flight) = self.network.flight_mut(slot) else { return };
         let Some(old) = flight.arrives_at else { return };
         let at = arrives(old).max(now);
         let from = flight.travelled_if(now, at);
         self.reschedule(slot, at);
-        if let Some(flight) = self.network.flight(slot) {
+        if let Some(flight) = self.network.flight_mut(slot) {
             flight.leg.from = from;
         }
     }
@@ -288,7 +287,7 @@ impl<N: Node> World<N> {
     pub(super) fn unstall(&mut self, node: NodeId) {
         let rng = self.rng.key(purpose::DISK).key(u64::from(node.0));
         for (write, at) in self.nodes[node.index()].disk.unstall(self.now, rng) {
-            self.queue.add(at, EventKind::Durable(node, write));
+            self.queue.schedule(at, EventKind::Durable(node, write));
         }
     }
 }

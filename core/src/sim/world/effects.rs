@@ -1,12 +1,12 @@
 //! Gives one input to a node, and carries out the node's effects in order.
 
-use super::slot::{Armed, Leaving, TimerSlot, Waiting};
-use super::{World, open, purpose};
+use super::slot::{Armed, Outgoing, TimerSlot, Waiting};
+use super::{World, purpose, step_mut};
 use crate::base::fingerprint::fingerprint;
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, Input, Message as _, Node, NodeId};
 use crate::sim::event_queue::{Event, EventKind};
-use crate::sim::network::{Flight, FlightId, Gate, Leg, copy_of};
+use crate::sim::network::{Flight, FlightId, Gate, Leg, duplicate_key};
 use crate::sim::step::{Change, Fate, WorldEvent};
 use alloc::rc::Rc;
 
@@ -15,7 +15,7 @@ impl<N: Node> World<N> {
     /// A node that has not started yet gets `Start` first. A node that asks to halt is crashed.
     pub(super) fn handle(&mut self, id: NodeId, input: Input<N>) {
         // Takes the step's empty list to reuse its memory. The list is put back below.
-        let mut effects = core::mem::take(&mut open(&mut self.step).effects);
+        let mut effects = core::mem::take(&mut step_mut(&mut self.step).effects);
         let slot = &mut self.nodes[id.index()];
         let Some(node) = &mut slot.node else { return };
         let clock = slot.clock.reading(self.now);
@@ -29,13 +29,13 @@ impl<N: Node> World<N> {
         for effect in &effects {
             match effect {
                 Effect::Write(batch) => self.write(id, batch.clone()),
-                Effect::Send { to, body } => self.leave(id, Leaving::Message(*to, body.clone())),
-                Effect::Output(output) => self.leave(id, Leaving::Output(output.clone())),
+                Effect::Send { to, body } => self.emit_when_durable(id, Outgoing::Message(*to, body.clone())),
+                Effect::Output(output) => self.emit_when_durable(id, Outgoing::Output(output.clone())),
                 Effect::SetTimer { which, within } if N::waits_for_writes(*which) => {
                     let slot = &mut self.nodes[id.index()];
-                    let what = Leaving::Timer(*which, *within);
+                    let what = Outgoing::Timer(*which, *within);
                     slot.waiting.push_back(Waiting { write: slot.disk.writes, what });
-                    self.release(id);
+                    self.emit_waiting(id);
                 }
                 Effect::SetTimer { which, within } => self.set_timer(id, *which, *within),
                 Effect::CancelTimer(which) => {
@@ -49,7 +49,7 @@ impl<N: Node> World<N> {
                 Effect::Note(_) => {}
             }
         }
-        open(&mut self.step).effects = effects;
+        step_mut(&mut self.step).effects = effects;
         if halts {
             return self.crash(id);
         }
@@ -57,7 +57,7 @@ impl<N: Node> World<N> {
         if slot.view.as_deref() != Some(&after) {
             let after = Rc::new(after);
             let before = slot.view.replace(after.clone());
-            open(&mut self.step).change = Some(Change { node: id, before, after: Some(after) });
+            step_mut(&mut self.step).change = Some(Change { node: id, before, after: Some(after) });
         }
     }
 
@@ -68,18 +68,18 @@ impl<N: Node> World<N> {
         if let Some(done_at) = disk.queue(batch, self.now, self.steps, rng) {
             // `writes` counts the disk's writes, so it is the number of the write that was just queued.
             let write = disk.writes;
-            self.queue.add(done_at, EventKind::Durable(id, write));
+            self.queue.schedule(done_at, EventKind::Durable(id, write));
         }
     }
 
     /// Sends a message or an output at once if the node has no pending write. Otherwise queues it until those writes are durable.
     #[inline(always)] // A message is large, and each call would copy it.
-    pub(super) fn leave(&mut self, id: NodeId, what: Leaving<N>) {
+    pub(super) fn emit_when_durable(&mut self, id: NodeId, what: Outgoing<N>) {
         let slot = &mut self.nodes[id.index()];
         if slot.disk.pending.is_empty()
-            || matches!(&what, Leaving::Message(_, body) if N::leaves_early(&slot.config, body))
+            || matches!(&what, Outgoing::Message(_, body) if N::leaves_early(&slot.config, body))
         {
-            self.depart(id, what);
+            self.emit(id, what);
         } else {
             // `disk.writes` is the number of the latest write, which is the last one to wait for.
             slot.waiting.push_back(Waiting { write: slot.disk.writes, what });
@@ -87,13 +87,13 @@ impl<N: Node> World<N> {
     }
 
     /// Sends all messages and outputs that no longer wait for a write.
-    pub(super) fn release(&mut self, id: NodeId) {
+    pub(super) fn emit_waiting(&mut self, id: NodeId) {
         loop {
             let slot = &mut self.nodes[id.index()];
             let next_write = slot.disk.pending.front().map_or(u64::MAX, |write| write.number);
             match slot.waiting.front() {
                 // Two writes can end at once. The second timer starts when the first has run out.
-                Some(Waiting { what: Leaving::Timer(which, _), .. })
+                Some(Waiting { what: Outgoing::Timer(which, _), .. })
                     if slot.timers.iter().any(|timer| timer.which == *which && timer.armed.is_some()) =>
                 {
                     return;
@@ -102,22 +102,22 @@ impl<N: Node> World<N> {
                 _ => return,
             }
             if let Some(waiting) = slot.waiting.pop_front() {
-                self.depart(id, waiting.what);
+                self.emit(id, waiting.what);
             }
         }
     }
 
     /// Sends a node's message into the network, or records its output in the current step, without waiting for writes.
     #[inline(always)]
-    pub(super) fn depart(&mut self, id: NodeId, what: Leaving<N>) {
+    pub(super) fn emit(&mut self, id: NodeId, what: Outgoing<N>) {
         match what {
-            Leaving::Output(output) => {
-                open(&mut self.step).deeds.push(WorldEvent::Handed { node: id, output })
+            Outgoing::Output(output) => {
+                step_mut(&mut self.step).deeds.push(WorldEvent::Handed { node: id, output })
             }
-            Leaving::Message(to, body) if to.index() < self.nodes.len() => self.send(id, to, body),
+            Outgoing::Message(to, body) if to.index() < self.nodes.len() => self.send(id, to, body),
             // A message to a node that does not exist is dropped.
-            Leaving::Message(..) => {}
-            Leaving::Timer(which, within) => self.set_timer(id, which, within),
+            Outgoing::Message(..) => {}
+            Outgoing::Timer(which, within) => self.set_timer(id, which, within),
         }
     }
 
@@ -140,45 +140,45 @@ impl<N: Node> World<N> {
             Gate::Open if draw.lost && from != to => Fate::Lost,
             Gate::Open => Fate::Arrives(arrives_at),
         };
-        open(&mut self.step).deeds.push(WorldEvent::Departed { flight, from, to, body: body.clone(), fate });
+        step_mut(&mut self.step).deeds.push(WorldEvent::Departed { flight, from, to, body: body.clone(), fate });
         if fate == Fate::Cut {
             return;
         }
         let copy = draw.copy.filter(|_| gate == Gate::Open && from != to && body.can_be_copied());
         // A lost message is put in flight too. It is dropped only when it is due.
         let arrives_at = Some(arrives_at).filter(|_| fate != Fate::Held);
-        let slot = self.fly(flight, (from, to), body, (sent_by, arrives_at), fate == Fate::Lost, draw.lot);
+        let slot = self.put_in_flight(flight, (from, to), body, (sent_by, arrives_at), fate == Fate::Lost, draw.rng_key);
         if is_queued {
             self.enqueue(slot, (from, to), ahead);
         }
         if let Some(latency) = copy {
-            // `copy_of` derives a new lot, so that the duplicate has its own random draws.
-            self.copy(slot, latency, copy_of(draw.lot, 0));
+            // `duplicate_key` derives a new key, so that the duplicate has its own random draws.
+            self.duplicate(slot, latency, duplicate_key(draw.rng_key, 0));
         }
     }
 
     /// Puts a duplicate of the message in the slot `original` in flight, which arrives after `latency`. On an ordered link it follows its
     /// original at once: behind later messages, it would look like a message that they have overtaken.
-    pub(super) fn copy(&mut self, original: u32, latency: Span, lot: u64) {
-        let Some(&Flight { from, to, ref body, sent_by, arrives_at, place, .. }) =
-            self.network.seen(original)
+    pub(super) fn duplicate(&mut self, original: u32, latency: Span, rng_key: u64) {
+        let Some(&Flight { from, to, ref body, sent_by, arrives_at, neighbours, .. }) =
+            self.network.flight(original)
         else {
             return;
         };
-        let (body, is_queued) = (body.clone(), self.has_ordered_links() && place.is_some());
+        let (body, is_queued) = (body.clone(), self.has_ordered_links() && neighbours.is_some());
         // The network makes the duplicate, so it uses no bandwidth.
         let sent_by = sent_by.max(self.now);
         let drawn = sent_by + self.distance(from, to) + latency;
         let at = arrives_at.filter(|_| is_queued).map_or(drawn, |at| at.max(self.now));
         let flight = self.network.new_id();
-        open(&mut self.step).deeds.push(WorldEvent::Departed {
+        step_mut(&mut self.step).deeds.push(WorldEvent::Departed {
             flight,
             from,
             to,
             body: body.clone(),
             fate: Fate::Copy(at),
         });
-        let slot = self.fly(flight, (from, to), body, (sent_by, Some(at)), false, lot);
+        let slot = self.put_in_flight(flight, (from, to), body, (sent_by, Some(at)), false, rng_key);
         if is_queued {
             self.enqueue(slot, (from, to), Some(original));
         }
@@ -186,17 +186,17 @@ impl<N: Node> World<N> {
 
     /// Puts a message in flight and schedules its arrival. Without `arrives_at` it is held. With `lost` it is dropped when it is due.
     /// Returns its slot.
-    pub(super) fn fly(
+    pub(super) fn put_in_flight(
         &mut self,
         id: FlightId,
         (from, to): (NodeId, NodeId),
         body: N::Message,
         (sent_by, arrives_at): (Time, Option<Time>),
         lost: bool,
-        lot: u64,
+        rng_key: u64,
     ) -> u32 {
         let ticket = self.queue.ticket();
-        let slot = self.network.launch(Flight {
+        let slot = self.network.insert(Flight {
             id,
             from,
             to,
@@ -211,14 +211,14 @@ impl<N: Node> World<N> {
             sent_by,
             incomplete: false,
             slowed: false,
-            held_by_hand: false,
-            lot,
+            held_alone: false,
+            rng_key,
             draws: 0,
             ticket,
-            place: None,
+            neighbours: None,
         });
         if let Some(at) = arrives_at {
-            self.queue.put(Event { at, ticket, what: EventKind::Arrival(slot) });
+            self.queue.push(Event { at, ticket, kind: EventKind::Arrival(slot) });
         }
         slot
     }
@@ -246,9 +246,9 @@ impl<N: Node> World<N> {
         let timer = &mut self.nodes[id.index()].timers[index];
         timer.armed = Some(Armed { set_at: self.now, set_in: self.steps, due, ticket });
         if timer.event.is_none_or(|event| event.at > due) {
-            let event = Event { at: due, ticket, what: EventKind::Alarm(id, index as u16) };
+            let event = Event { at: due, ticket, kind: EventKind::Alarm(id, index as u16) };
             timer.event = Some(event);
-            self.queue.put(event);
+            self.queue.push(event);
         }
     }
 
@@ -262,6 +262,6 @@ impl<N: Node> World<N> {
         slot.view = Some(Rc::new(node.view()));
         slot.node = Some(node);
         let incarnation = slot.incarnation;
-        self.queue.add(self.now, EventKind::Start(id, incarnation));
+        self.queue.schedule(self.now, EventKind::Start(id, incarnation));
     }
 }

@@ -21,7 +21,7 @@ type Range = (Span, Span);
 /// The sides of a partition.
 type Groups = Vec<Vec<NodeId>>;
 
-type Allowed = Result<(), ActionError>;
+type Validation = Result<(), ActionError>;
 
 /// The block, if the field is called `node`; nothing otherwise.
 macro_rules! if_node {
@@ -116,7 +116,7 @@ macro_rules! faults {
         impl<N: Node> World<N> {
             /// Returns an error with the reason if the fault is not possible at this moment.
             #[allow(unused_variables, reason = "not every fault needs something of all its fields")]
-            pub(super) fn allows_fault(&self, fault: &Fault) -> Allowed {
+            pub(super) fn validate_fault(&self, fault: &Fault) -> Validation {
                 match fault {
                     $($(#[cfg($gate)])?
                     Fault::$fault $({ $($field),+ })? => { let $before = self; $needs })+
@@ -135,8 +135,8 @@ macro_rules! faults {
                 false
             }
 
-            /// Applies a fault to the world. The fault must have passed `allows_fault`.
-            pub(super) fn enact_fault(&mut self, fault: &Fault) {
+            /// Applies a fault to the world. The fault must have passed `validate_fault`.
+            pub(super) fn apply_fault(&mut self, fault: &Fault) {
                 match fault {
                     $($(#[cfg($gate)])?
                     Fault::$fault $({ $($field),+ })? => { let $after = self; $does })+
@@ -149,12 +149,12 @@ macro_rules! faults {
 faults! {
     /// The process ends at once: volatile state, armed timers and writes that have not completed are gone.
     Crash "crash" { node: NodeId }
-        needs(world) world.running(*node),
+        needs(world) world.require_running(*node),
         does(world) world.crash(*node),
         describe(name) format!("{} crashed", name(*node));
     /// A crashed node boots from what its disk holds.
     Restart "restart" { node: NodeId }
-        needs(world) match world.known(*node).map(|()| world.status(*node))? {
+        needs(world) match world.require_node(*node).map(|()| world.status(*node))? {
             Status::Down => Ok(()),
             _ => Err(ActionError::AlreadyUp(*node)),
         },
@@ -162,7 +162,7 @@ faults! {
         describe(name) format!("{} was restarted: it has only what was on disk", name(*node));
     /// The process stops taking inputs, and keeps them for later.
     Pause "pause" { node: NodeId }
-        needs(world) match world.running(*node).map(|()| world.status(*node))? {
+        needs(world) match world.require_running(*node).map(|()| world.status(*node))? {
             Status::Paused => Err(ActionError::AlreadyPaused(*node)),
             _ => Ok(()),
         },
@@ -170,7 +170,7 @@ faults! {
         describe(name) format!("{} was paused", name(*node));
     /// A paused process goes on.
     Resume "resume" { node: NodeId }
-        needs(world) match world.running(*node).map(|()| world.status(*node))? {
+        needs(world) match world.require_running(*node).map(|()| world.status(*node))? {
             Status::Paused => Ok(()),
             _ => Err(ActionError::NotPaused(*node)),
         },
@@ -178,7 +178,7 @@ faults! {
         describe(name) format!("{} was resumed", name(*node));
     /// The node takes `by` longer to handle each message. Zero restores its normal speed.
     Slow "slow" { node: NodeId, by: Span }
-        needs(world) world.known(*node).and(in_range((Span::ZERO, *by))),
+        needs(world) world.require_node(*node).and(validate_range((Span::ZERO, *by))),
         does(world) world.nodes[node.index()].slow = *by,
         describe(name) match by.0 {
             0 => format!("{} is back to normal speed", name(*node)),
@@ -187,27 +187,27 @@ faults! {
     /// The node's clock runs fast (or slow, if negative) by `ppm` parts per million: -500,000 to 1,000,000.
     Drift "drift" { node: NodeId, ppm: i32 }
         needs(world) match ppm {
-            -500_000..=1_000_000 => world.known(*node),
-            _ => world.known(*node).and(Err(ActionError::BadDrift(*ppm))),
+            -500_000..=1_000_000 => world.require_node(*node),
+            _ => world.require_node(*node).and(Err(ActionError::BadDrift(*ppm))),
         },
         does(world) world.set_drift(*node, *ppm),
         describe(name) format!("{}'s clock now drifts by {ppm} parts per million", name(*node));
     /// A running timer, such as `election` or `heartbeat`, fires now.
     Fire "fire" { node: NodeId, timer: String }
-        needs(world) world.armed(*node, timer).map(drop),
-        does(world) world.retime(*node, timer, |now, _| now),
+        needs(world) world.running_timer(*node, timer).map(drop),
+        does(world) world.move_timer(*node, timer, |now, _| now),
         describe(name) match timer.as_str() {
             "election" => format!("Forced an election timeout on {}", name(*node)),
             _ => format!("Forced {}'s {timer} timer to fire", name(*node)),
         };
     /// A running timer is delayed by `by`.
     Postpone "postpone" { node: NodeId, timer: String, by: Span }
-        needs(world) in_range((Span::ZERO, *by)).and_then(|()| world.armed(*node, timer).map(drop)),
-        does(world) world.retime(*node, timer, |_, due| due + *by),
+        needs(world) validate_range((Span::ZERO, *by)).and_then(|()| world.running_timer(*node, timer).map(drop)),
+        does(world) world.move_timer(*node, timer, |_, due| due + *by),
         describe(name) format!("{}'s {timer} timer was postponed by {by}", name(*node));
     /// One direction of a link opens, is cut, or holds what is sent. Opening it releases what it held.
     Link "link" { from: NodeId, to: NodeId, state: Gate }
-        needs(world) world.known(*from).and(world.known(*to)),
+        needs(world) world.require_node(*from).and(world.require_node(*to)),
         is(world) world.gate(*from, *to) == *state,
         does(world) world.set_gate(*from, *to, *state),
         describe(name) {
@@ -235,8 +235,8 @@ faults! {
         reordering: Option<u32>,
     }
         needs(world) {
-            [from, to].into_iter().flatten().try_for_each(|node| world.known(*node))?;
-            latency.map_or(Ok(()), in_range)?;
+            [from, to].into_iter().flatten().try_for_each(|node| world.require_node(*node))?;
+            latency.map_or(Ok(()), validate_range)?;
             // The three rates are in thousandths.
             let too_many = [loss, duplication, reordering].into_iter().flatten().any(|share| *share > 1_000);
             if too_many { Err(ActionError::BadRange) } else { Ok(()) }
@@ -262,7 +262,7 @@ faults! {
         needs(world) {
             let mut seen: Vec<NodeId> = Vec::new();
             for &node in groups.iter().flatten() {
-                world.known(node)?;
+                world.require_node(node)?;
                 if seen.contains(&node) {
                     return Err(ActionError::TwoGroups(node));
                 }
@@ -270,17 +270,17 @@ faults! {
             }
             Ok(())
         },
-        is(world) world.gates_are(&parted(groups, world.network.partition_gate)),
-        does(world) world.set_gates(parted(groups, world.network.partition_gate)),
+        is(world) world.gates_are(&partition_gates(groups, world.network.partition_gate)),
+        does(world) world.set_gates(partition_gates(groups, world.network.partition_gate)),
         describe(name) {
             let group = |nodes: &Vec<NodeId>| nodes.iter().map(|node| name(*node)).collect::<Vec<_>>().join(" ");
             format!("The network was split: {}", groups.iter().map(group).collect::<Vec<_>>().join(" | "))
         };
     /// Every link of the node is cut, both ways, or holds its messages as in a partition.
     Isolate "isolate" { node: NodeId }
-        needs(world) world.known(*node),
-        is(world) world.gates_are(&around(*node, world.network.partition_gate)),
-        does(world) world.set_gates(around(*node, world.network.partition_gate)),
+        needs(world) world.require_node(*node),
+        is(world) world.gates_are(&isolation_gates(*node, world.network.partition_gate)),
+        does(world) world.set_gates(isolation_gates(*node, world.network.partition_gate)),
         describe(name) format!("{} was cut off from all others", name(*node));
     /// Every link opens.
     Heal "heal"
@@ -296,32 +296,32 @@ faults! {
             match fate {
                 FlightAction::Release if found.arrives_at.is_some() => Err(ActionError::NotHeld(*flight)),
                 FlightAction::Duplicate if !found.body.can_be_copied() => Err(ActionError::NeverCopied(*flight)),
-                FlightAction::Delay(by) | FlightAction::Hurry(by) => in_range((Span::ZERO, *by)),
+                FlightAction::Delay(by) | FlightAction::Hurry(by) => validate_range((Span::ZERO, *by)),
                 _ => Ok(()),
             }
         },
-        does(world) world.handle_flight(*flight, *fate),
+        does(world) world.apply_flight_action(*flight, *fate),
         describe(_name) format!("A message was {}", fate.done());
     /// Writes of the node take this long from now on: the shortest and the longest time.
     Disk "disk" { node: NodeId, latency: Range }
-        needs(world) world.known(*node).and(in_range(*latency)),
+        needs(world) world.require_node(*node).and(validate_range(*latency)),
         does(world) world.nodes[node.index()].disk.latency = *latency,
         describe(name) format!("{}'s writes now take {}", name(*node), range(*latency));
     /// The disk stops completing writes.
     Stall "stall" { node: NodeId }
-        needs(world) world.known(*node),
+        needs(world) world.require_node(*node),
         is(world) world.nodes[node.index()].disk.stalled,
         does(world) world.nodes[node.index()].disk.stall(),
         describe(name) format!("{}'s disk stalled", name(*node));
     /// A stalled disk completes its writes again.
     Unstall "unstall" { node: NodeId }
-        needs(world) world.known(*node),
+        needs(world) world.require_node(*node),
         is(world) !world.nodes[node.index()].disk.stalled,
         does(world) world.unstall(*node),
         describe(name) format!("{}'s disk resumed", name(*node));
     /// The node crashes and its disk is emptied. Raft does not survive this, because it assumes stable storage.
     Wipe "wipe" { node: NodeId }
-        needs(world) world.known(*node),
+        needs(world) world.require_node(*node),
         does(world) {
             world.crash(*node);
             // A lying disk keeps a copy of its files that the next crash would bring back. `flush` drops that copy.
@@ -331,7 +331,7 @@ faults! {
         describe(name) format!("The disk of {} was wiped", name(*node));
     /// The disk calls writes durable that are only in its cache: a crash loses them. Raft does not survive this either.
     Lie "lie" { node: NodeId }
-        needs(world) world.known(*node),
+        needs(world) world.require_node(*node),
         does(world) world.nodes[node.index()].disk.lie(),
         describe(name) format!("{}'s disk now lies: a crash loses writes it reported as durable", name(*node));
     /// Every disk writes down what is in its cache, and is honest again.
@@ -385,7 +385,7 @@ impl FlightAction {
 }
 
 /// Returns a function that gives a link's state in a partition: open within a group, `closed` between groups, none for other nodes.
-fn parted(groups: &[Vec<NodeId>], closed: Gate) -> impl Fn(NodeId, NodeId) -> Option<Gate> {
+fn partition_gates(groups: &[Vec<NodeId>], closed: Gate) -> impl Fn(NodeId, NodeId) -> Option<Gate> {
     let group_of = |node: NodeId| groups.iter().position(|group| group.contains(&node));
     move |from, to| {
         let both = group_of(from).zip(group_of(to));
@@ -394,7 +394,7 @@ fn parted(groups: &[Vec<NodeId>], closed: Gate) -> impl Fn(NodeId, NodeId) -> Op
 }
 
 /// Returns a function that gives `closed` for each link from or to `node`, and none for other links.
-fn around(node: NodeId, closed: Gate) -> impl Fn(NodeId, NodeId) -> Option<Gate> {
+fn isolation_gates(node: NodeId, closed: Gate) -> impl Fn(NodeId, NodeId) -> Option<Gate> {
     move |from, to| (from == node || to == node).then_some(closed)
 }
 
@@ -404,6 +404,6 @@ fn range((from, to): Range) -> String {
 }
 
 /// Returns an error if a range of durations ends before it begins, or ends above one hour.
-pub(super) fn in_range((from, to): Range) -> Allowed {
+pub(super) fn validate_range((from, to): Range) -> Validation {
     if from <= to && to <= Span::secs(3_600) { Ok(()) } else { Err(ActionError::BadRange) }
 }

@@ -7,7 +7,7 @@ mod effects;
 mod fault;
 mod validate;
 mod apply;
-mod order;
+mod ordered_links;
 mod traffic;
 mod silent;
 
@@ -26,7 +26,7 @@ use crate::base::time::{Span, Time};
 use crate::node::{Files, Node, NodeId};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
-use slot::Slot;
+use slot::NodeSlot;
 
 /// The first part of the key of each kind of random draw, so that no two kinds share a draw.
 mod purpose {
@@ -58,7 +58,7 @@ pub enum Status {
     Paused,
 }
 /// Gives write access to the step that is being recorded. Panics if it is shared, which happens only after it is complete.
-fn open<N: Node>(step: &mut Rc<Step<N>>) -> &mut Step<N> {
+fn step_mut<N: Node>(step: &mut Rc<Step<N>>) -> &mut Step<N> {
     Rc::get_mut(step).expect("a step is handed out only when it is taken")
 }
 
@@ -71,7 +71,7 @@ pub struct World<N: Node> {
     network: Network<N>,
     /// None if the network has neither sites nor limited bandwidth.
     traffic: Option<Traffic>,
-    nodes: Vec<Slot<N>>,
+    nodes: Vec<NodeSlot<N>>,
     /// The current step, or the last one if it is complete. A caller that looks at a complete step may keep a pointer to
     /// it.
     step: Rc<Step<N>>,
@@ -88,7 +88,7 @@ impl<N: Node> World<N> {
             queue: EventQueue::default(),
             network: Network::new(configs.len(), settings.quality),
             traffic: None,
-            nodes: configs.into_iter().map(|config| Slot::new(config, settings.disk_latency)).collect(),
+            nodes: configs.into_iter().map(|config| NodeSlot::new(config, settings.disk_latency)).collect(),
             // A placeholder until the first step. Its cause is never carried out.
             step: Rc::new(Step::new(0, Time::ZERO, Cause::Action(Fault::Heal.into()))),
             steps: 0,
@@ -248,7 +248,7 @@ impl<N: Node> World<N> {
 
     /// Returns all messages in flight, oldest first.
     pub fn flights_in_order(&self) -> impl Iterator<Item = &Flight<N>> {
-        self.network.in_order(&|_| true).into_iter().filter_map(|slot| self.network.seen(slot))
+        self.network.in_order(&|_| true).into_iter().filter_map(|slot| self.network.flight(slot))
     }
 
     /// Returns the state of the link from `from` to `to`: open, cut or holding its messages.
@@ -263,11 +263,11 @@ impl<N: Node> World<N> {
 
     /// Takes and returns the next step if one is due by `limit`. Otherwise moves time to `limit` and returns none.
     pub fn step_until(&mut self, limit: Time) -> Option<&Step<N>> {
-        while let Some(event) = self.queue.next(limit) {
+        while let Some(event) = self.queue.pop_until(limit) {
             self.now = self.now.max(event.at);
-            // With `false`, `enter` handles the event fully. An event that makes no step is passed over.
-            if self.enter(event, false) {
-                self.close_step();
+            // With `false`, `dispatch` handles the event fully. An event that makes no step is passed over.
+            if self.dispatch(event, false) {
+                self.end_step();
                 return Some(&self.step);
             }
         }
@@ -278,24 +278,24 @@ impl<N: Node> World<N> {
     /// Moves time to `at` without taking a step. Due events that make no step are handled up to the first one that does.
     /// That event and those after it happen late, in order, when steps are taken again.
     pub fn wait_until(&mut self, at: Time) {
-        self.settle(at);
+        self.handle_silent_events(at);
         self.now = self.now.max(at);
     }
 
     /// Does an action at this moment and returns the step that records it. Fails, without a step, if the action is not possible now.
     pub fn act(&mut self, action: Action<N>) -> Result<&Step<N>, ActionError> {
         // First handles the due events that make no step, so that a replay finds the same world before this action.
-        self.settle(self.now);
-        self.allows(&action)?;
-        self.open_step(Cause::Action(action.clone()));
-        self.enact(action);
-        self.close_step();
+        self.handle_silent_events(self.now);
+        self.validate(&action)?;
+        self.begin_step(Cause::Action(action.clone()));
+        self.apply(action);
+        self.end_step();
         Ok(&self.step)
     }
 
     /// Begins the record of the next step, which has this cause.
     #[inline(always)] // The caller then writes only the fields of its own kind of cause.
-    fn open_step(&mut self, cause: Cause<N>) {
+    fn begin_step(&mut self, cause: Cause<N>) {
         self.steps += 1;
         match Rc::get_mut(&mut self.step) {
             // No caller has kept the last step, so its memory is reused for this one.
@@ -306,7 +306,7 @@ impl<N: Node> World<N> {
 
     /// Ends the current step by adding it to the run's fingerprint.
     /// Each message, output and view is hashed only in the step that creates it.
-    fn close_step(&mut self) {
+    fn end_step(&mut self) {
         let Step { number, at, cause, effects, deeds, change, found: _ } = &*self.step;
         let fingerprint = &mut self.fingerprint;
         fingerprint.absorb(&(number, at));
@@ -330,13 +330,13 @@ impl<N: Node> World<N> {
 
     /// Handles an event and returns true if it makes a step. Returns false if the event is silent: it has become void, or changes only the
     /// world's own state. If `only_silent` is true, an event that would make a step is not handled, but still gives true.
-    fn enter(&mut self, event: Event, only_silent: bool) -> bool {
-        match event.what {
-            EventKind::Arrival(slot) => self.arrive(slot, event, only_silent),
-            EventKind::Alarm(node, index) => self.alarm(node, index, event, only_silent),
-            EventKind::Durable(node, write) => self.complete(node, write, event.at, only_silent),
-            EventKind::Start(node, incarnation) => self.start(node, incarnation, event, only_silent),
-            EventKind::Configure(node, incarnation) => self.configured(node, incarnation, event, only_silent),
+    fn dispatch(&mut self, event: Event, only_silent: bool) -> bool {
+        match event.kind {
+            EventKind::Arrival(slot) => self.on_arrival(slot, event, only_silent),
+            EventKind::Alarm(node, index) => self.on_timer(node, index, event, only_silent),
+            EventKind::Durable(node, write) => self.on_write_done(node, write, event.at, only_silent),
+            EventKind::Start(node, incarnation) => self.on_start(node, incarnation, event, only_silent),
+            EventKind::Configure(node, incarnation) => self.on_configure(node, incarnation, event, only_silent),
         }
     }
 }

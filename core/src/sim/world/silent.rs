@@ -10,14 +10,14 @@ use crate::node::Node;
 
 impl<N: Node> World<N> {
     /// Handles the silent events that are due by `limit`, up to the first event that makes a step. That event goes back in the event queue
-    /// unhandled: with `true`, `enter` only reports that it would make a step.
-    pub(super) fn settle(&mut self, limit: Time) {
-        while let Some(event) = self.queue.next(limit) {
+    /// unhandled: with `true`, `dispatch` only reports that it would make a step.
+    pub(super) fn handle_silent_events(&mut self, limit: Time) {
+        while let Some(event) = self.queue.pop_until(limit) {
             let before = self.now;
             self.now = self.now.max(event.at);
-            if self.enter(event, true) {
+            if self.dispatch(event, true) {
                 self.now = before;
-                self.queue.put(event);
+                self.queue.push(event);
                 return;
             }
         }

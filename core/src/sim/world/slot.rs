@@ -21,7 +21,7 @@ pub struct Armed {
 }
 /// The world's record of one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Slot<N: Node> {
+pub(super) struct NodeSlot<N: Node> {
     pub(super) config: N::Config,
     pub(super) node: Option<N>,
     pub(super) view: Option<Rc<N::View>>,
@@ -57,11 +57,11 @@ pub(super) struct TimerSlot<T> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Waiting<N: Node> {
     pub(super) write: u64,
-    pub(super) what: Leaving<N>,
+    pub(super) what: Outgoing<N>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Leaving<N: Node> {
+pub(super) enum Outgoing<N: Node> {
     Message(NodeId, N::Message),
     Output(N::Output),
     Timer(N::Timer, (Span, Span)),
@@ -107,10 +107,10 @@ fn scaled(value: u64, by: u64, out_of: u64) -> u64 {
     }
     u64::try_from(u128::from(value) * u128::from(by) / u128::from(out_of)).unwrap_or(u64::MAX)
 }
-impl<N: Node> Slot<N> {
+impl<N: Node> NodeSlot<N> {
     /// Creates the record of a node that has not booted yet. `disk_latency` is the shortest and the longest time of a write.
     pub(super) fn new(config: N::Config, disk_latency: (Span, Span)) -> Self {
-        Slot {
+        NodeSlot {
             config,
             node: None,
             view: None,

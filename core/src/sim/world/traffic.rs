@@ -65,7 +65,7 @@ impl<N: Node> World<N> {
         let Some(traffic) = &mut self.traffic else { return };
         traffic.clear_outgoing(node);
         for slot in self.network.in_order(&|flight| flight.from == node && flight.sent_by > self.now) {
-            if let Some(flight) = self.network.flight(slot) {
+            if let Some(flight) = self.network.flight_mut(slot) {
                 flight.incomplete = true;
             }
         }

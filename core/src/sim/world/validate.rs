@@ -1,6 +1,6 @@
 //! Checks if an action is possible at this moment. This runs before the action changes anything.
 
-use super::fault::in_range;
+use super::fault::validate_range;
 use super::{Status, World};
 use crate::base::rng::Ratio;
 use crate::node::{Intervention, Node, NodeId};
@@ -10,19 +10,19 @@ use alloc::vec::Vec;
 
 impl<N: Node> World<N> {
     /// Returns an error with the reason if an action is not possible at this moment.
-    pub fn allows(&self, action: &Action<N>) -> Result<(), ActionError> {
+    pub fn validate(&self, action: &Action<N>) -> Result<(), ActionError> {
         match action {
-            Action::Fault(fault) => self.allows_fault(fault),
+            Action::Fault(fault) => self.validate_fault(fault),
             Action::Quality(link, quality) => {
                 if let Some((from, to)) = link {
-                    self.known(*from).and(self.known(*to))?;
+                    self.require_node(*from).and(self.require_node(*to))?;
                 }
                 // A range of delays must not end before it begins, or above one hour.
-                in_range(quality.latency).and(in_range(quality.long_delay))?;
+                validate_range(quality.latency).and(validate_range(quality.long_delay))?;
                 // Replies can have their own delays and their own rate of reordering, which are checked too.
                 let mut replies = Ratio::NEVER;
                 if let Some(apart) = quality.replies {
-                    in_range(apart.latency).and(in_range(apart.long_delay))?;
+                    validate_range(apart.latency).and(validate_range(apart.long_delay))?;
                     replies = apart.reordering;
                 }
                 let ratios = [quality.loss, quality.duplication, quality.reordering, replies];
@@ -38,17 +38,17 @@ impl<N: Node> World<N> {
             {
                 let is_possible = offset.unsigned_abs() <= Intervention::MAX_OFFSET.0
                     && self.now.0.checked_add_signed(offset).is_some();
-                self.known(*node).and(if is_possible { Ok(()) } else { Err(ActionError::BadRange) })
+                self.require_node(*node).and(if is_possible { Ok(()) } else { Err(ActionError::BadRange) })
             }
-            Action::Call(node, _) => match self.running(*node).map(|()| self.status(*node))? {
+            Action::Call(node, _) => match self.require_running(*node).map(|()| self.status(*node))? {
                 Status::Paused => Err(ActionError::Paused(*node)),
                 _ => Ok(()),
             },
-            Action::Configure(node, _) => self.known(*node),
+            Action::Configure(node, _) => self.require_node(*node),
         }
     }
 
-    pub(super) fn known(&self, node: NodeId) -> Result<(), ActionError> {
+    pub(super) fn require_node(&self, node: NodeId) -> Result<(), ActionError> {
         if node.index() < self.nodes.len() {
             Ok(())
         } else {
@@ -57,16 +57,16 @@ impl<N: Node> World<N> {
     }
 
     /// Returns an error if the node does not exist or is down. A paused node counts as running.
-    pub(super) fn running(&self, node: NodeId) -> Result<(), ActionError> {
-        match self.known(node).map(|()| self.status(node))? {
+    pub(super) fn require_running(&self, node: NodeId) -> Result<(), ActionError> {
+        match self.require_node(node).map(|()| self.status(node))? {
             Status::Down => Err(ActionError::Down(node)),
             _ => Ok(()),
         }
     }
 
     /// Returns the node's running timer with this name; an error if there is none, or if the node is down.
-    pub(super) fn armed(&self, node: NodeId, name: &str) -> Result<N::Timer, ActionError> {
-        self.running(node)?;
+    pub(super) fn running_timer(&self, node: NodeId, name: &str) -> Result<N::Timer, ActionError> {
+        self.require_running(node)?;
         let names = || self.timers(node).map(|(timer, _)| N::timer_name(timer));
         let found = names().position(|timer| timer == name).and_then(|index| self.timers(node).nth(index));
         found.map(|(timer, _)| timer).ok_or_else(|| {

@@ -11,7 +11,10 @@ pub mod json;
 pub mod tagged;
 pub mod rules;
 pub mod notes;
+mod prose;
 #[cfg_attr(not(splitbrain_unstable), path = "unstable_nop.rs")]
 pub(crate) mod unstable;
 
 pub use crate::compat::base::*;
+#[doc(hidden)]
+pub use prose::join_with_and;

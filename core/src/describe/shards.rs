@@ -1,6 +1,6 @@
 //! The headline and the hint about the state of a sharded cluster.
 
-use crate::cluster::member::phrases::join_with_and;
+use crate::base::join_with_and;
 use crate::cluster::member::shards::counted;
 use crate::cluster::member::{Kind, Member, View};
 use crate::cluster::roster::{Roster, leader};

@@ -1,7 +1,8 @@
 //! Says what went wrong in a run that has violated a property.
 
+use crate::base::join_with_and;
 use crate::check::{Property, Violation};
-use crate::cluster::member::phrases::{join_with_and, upper};
+use crate::cluster::member::phrases::{upper};
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use alloc::format;

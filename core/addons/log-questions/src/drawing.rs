@@ -26,9 +26,7 @@ pub(crate) fn rank(log: &[u64]) -> (u64, usize) {
 }
 
 pub(crate) fn list(names: impl IntoIterator<Item = String>) -> String {
-    let mut names: Vec<_> = names.into_iter().collect();
-    let last = names.pop().unwrap_or_default();
-    if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
+    splitbrain::base::join_with_and(&names.into_iter().collect::<Vec<_>>())
 }
 
 impl Drawing {

@@ -5,7 +5,8 @@
 
 mod action;
 
-use super::member::phrases::{Names, Sentence, Topic, join_with_and, one, upper};
+use crate::base::join_with_and;
+use super::member::phrases::{Names, Sentence, Topic, one, upper};
 use super::member::{Kind, Member, changes};
 use super::protocol;
 use super::roster::Roster;

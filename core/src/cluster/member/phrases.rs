@@ -139,11 +139,3 @@ pub fn lower(text: &str) -> String {
 pub fn entries(first: u64, last: u64) -> String {
     if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }
-
-/// Joins words as in a sentence: `S1, S2 and S3`.
-pub(crate) fn join_with_and(words: &[String]) -> String {
-    match words {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        words => words.concat(),
-    }
-}

@@ -1,5 +1,7 @@
 //! Numbers, times and lists in plain words.
 
+use splitbrain::base::join_with_and;
+
 /// Returns `1 term` or `3 terms`.
 pub(crate) fn count(number: usize, thing: &str) -> String {
     format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
@@ -20,8 +22,7 @@ pub(crate) fn list<T: Into<String>>(items: impl IntoIterator<Item = T>) -> Strin
     let mut items = items.into_iter();
     let mut shown: Vec<String> = items.by_ref().take(MAX_ITEMS).map(Into::into).collect();
     shown.extend(Some(items.count()).filter(|&rest| rest > 0).map(|rest| format!("{rest} more")));
-    let last = shown.pop().unwrap_or_default();
-    if shown.is_empty() { last } else { format!("{} and {last}", shown.join(", ")) }
+    join_with_and(&shown)
 }
 
 /// Returns a time in microseconds with a fitting unit.

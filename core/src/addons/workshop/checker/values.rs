@@ -1,5 +1,6 @@
 //! Describes the values that a false property or predicate has read.
 
+use crate::base::join_with_and;
 use super::{ProtocolChecker, Reads};
 use crate::addons::workshop::scripted::Data;
 use crate::addons::workshop::scripted::interpreter::ASKED;
@@ -43,7 +44,7 @@ impl ProtocolChecker {
         }
         let parts = groups.iter().map(|(value, nodes)| match groups.len() {
             1 => format!("{} everywhere", value.short(VALUE)),
-            _ => format!("{} at {}", value.short_among(values, VALUE), listed(nodes)),
+            _ => format!("{} at {}", value.short_among(values, VALUE), join_with_and(nodes)),
         });
         parts.collect::<Vec<_>>().join(", ")
     }
@@ -81,15 +82,7 @@ impl ProtocolChecker {
         match &down.map(|node| self.program.node_name(NodeId(node))).collect::<Vec<_>>()[..] {
             [] => "all nodes are up".into(),
             [one] => format!("{one} is down"),
-            several => format!("{} are down", listed(several)),
+            several => format!("{} are down", join_with_and(several)),
         }
-    }
-}
-
-/// Joins names as in a sentence: `N1, N2 and N3`.
-fn listed(names: &[String]) -> String {
-    match names {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        names => names.concat(),
     }
 }

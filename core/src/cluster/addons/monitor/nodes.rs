@@ -1,10 +1,10 @@
 //! The assumptions `crashes`, `restarts`, `pauses` and `partitions`. Only an action can break them.
 
+use crate::base::join_with_and;
 use super::Observation;
 use crate::addons::workshop::scripted::AssumptionId;
 use crate::base::time::Span;
 use crate::cluster::config::Config;
-use crate::cluster::member::phrases::join_with_and;
 use crate::node::NodeId;
 use crate::sim::{Fault, Found, Gate};
 use alloc::vec::Vec;

@@ -6,6 +6,7 @@ use super::election::{Election, Server};
 use super::outage::{self, Change};
 use crate::model::fact::{Location, Part};
 use crate::model::report::Report;
+use splitbrain::base::join_with_and;
 use std::collections::{BTreeSet, VecDeque};
 
 /// If the next election of the log is at most this many terms later, our servers skip as many. Otherwise ours is the next term.
@@ -51,7 +52,7 @@ impl<'a> Story<'a> {
             held: Held::default(),
             lonely: None,
         };
-        let cast = list((0..size).map(|server| story.both_names(server)).collect());
+        let cast = join_with_and(&(0..size).map(|server| story.both_names(server)).collect::<Vec<_>>());
         story.say(&format!(
             "Our Raft plays the elections of the log, term by term, with {cast}. A timer runs out only where the log has a candidate, and a request \
              for a vote arrives only where it is granted."
@@ -263,11 +264,11 @@ impl<'a> Story<'a> {
                 .map(name)
                 .collect();
             if !told.is_empty() {
-                words += &format!(" {} gets the vote of {}.", name(candidate), list(told));
+                words += &format!(" {} gets the vote of {}.", name(candidate), join_with_and(&told));
             }
         }
         if !assumed.is_empty() {
-            let voters = list(assumed.iter().copied().map(name).collect());
+            let voters = join_with_and(&assumed.iter().copied().map(name).collect::<Vec<_>>());
             words += &format!(
                 " A majority here needs more votes than the log tells, so the story adds that of {voters}."
             );
@@ -283,7 +284,7 @@ impl<'a> Story<'a> {
     }
 
     fn cast(&self, servers: &[Server]) -> String {
-        list(servers.iter().map(|&server| self.both_names(server)).collect())
+        join_with_and(&servers.iter().map(|&server| self.both_names(server)).collect::<Vec<_>>())
     }
 
     /// Returns a server's name in the story, with its name in the log if that is another.
@@ -302,10 +303,4 @@ fn plain(text: &str) -> String {
     let blank = |letter: char| if letter.is_control() || letter.is_whitespace() { ' ' } else { letter };
     let cut = if text.chars().count() > MAX_NAME_CHARS { "…" } else { "" };
     text.chars().take(MAX_NAME_CHARS).map(blank).chain(cut.chars()).collect()
-}
-
-/// Joins words as `a, b and c`.
-fn list(mut words: Vec<String>) -> String {
-    let last = words.pop().unwrap_or_default();
-    if words.is_empty() { last } else { format!("{} and {last}", words.join(", ")) }
 }

@@ -11,8 +11,8 @@ pub use crate::sim::{PendingWrite as Pending, WorldEvent as Deed, apply_batch as
 
 pub(crate) mod timeline {
     pub use crate::sim::timeline::{
-        MAX_TIME as LATEST, RunPosition as Moment, SavedPosition as Place, SavedRun as Script,
-        SavedRunError as ScriptError, SavePoint as Saved, StepObserver as Seen,
+        MAX_TIME as LATEST, RunPosition as Moment, SavePoint as Saved, SavedPosition as Place,
+        SavedRun as Script, SavedRunError as ScriptError, StepObserver as Seen,
     };
 }
 

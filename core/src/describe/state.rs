@@ -1,13 +1,13 @@
 //! Queries about the present state of a cluster, for the conditions of headlines and hints.
 
-use crate::base::join_with_and;
 use super::{Focus, HeadlineKind, decisive, describe_step, describe_violation};
 use crate::addons::workshop::breaches::Breach;
 use crate::addons::workshop::scripted::Assumption;
+use crate::base::join_with_and;
 use crate::check::Violation;
 use crate::cluster::headline_events::{Decisive, MIN_EVENT_TIME, Rank, Report};
 use crate::cluster::member::client;
-use crate::cluster::member::phrases::{Topic};
+use crate::cluster::member::phrases::Topic;
 use crate::cluster::member::{Member, View};
 use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{Roster, leader, server};

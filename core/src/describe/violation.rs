@@ -2,7 +2,7 @@
 
 use crate::base::join_with_and;
 use crate::check::{Property, Violation};
-use crate::cluster::member::phrases::{upper};
+use crate::cluster::member::phrases::upper;
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use alloc::format;

@@ -1,8 +1,8 @@
 //! Describes a fact of a goal as a demand on the user: `S3 must lead`.
 
-use crate::base::join_with_and;
 use super::NodeName;
 use super::fact::{Fact, Many};
+use crate::base::join_with_and;
 use crate::protocols::shards::store::State;
 use alloc::format;
 use alloc::string::{String, ToString as _};

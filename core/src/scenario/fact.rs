@@ -3,20 +3,18 @@
 use super::NodeName;
 use super::addons::protocol::ProtocolFact;
 use super::flights::Flights;
-#[cfg(splitbrain_unstable)]
 use crate::base::time::{Span, Time};
 use crate::check::Property;
 use crate::cluster::member::client::reply;
 use crate::cluster::member::phrases::{Names, named};
 use crate::cluster::member::{Member, Note, View};
+use crate::cluster::operations::has_concurrent_requests;
 use crate::cluster::quorum::{Quorum, durable};
 use crate::cluster::roster::{Roster, coordinator, in_charge, leader, leaders, server};
 use crate::cluster::shards::Sharding;
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use crate::protocols::kv::{Clerk, ClerkView, Reply, ServerView};
-#[cfg(splitbrain_unstable)]
-use crate::protocols::mapreduce::{Activity, Phase, Worker};
 use crate::protocols::mapreduce::{JobView, Stage, Task, TaskState};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{self, Role};
@@ -29,8 +27,6 @@ use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-#[cfg(splitbrain_unstable)]
-use core::cmp::Ordering;
 
 /// A statement that is true or false of a cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -182,10 +178,10 @@ pub enum Fact {
     ReduceComputing,
     /// The latency of a client's last answered operation is at least (`Greater`) or at most (`Less`) this.
     #[cfg(splitbrain_unstable)]
-    Latency(NodeName, Ordering, Span),
+    Latency(NodeName, core::cmp::Ordering, Span),
     /// The number of answers in a second, lately, is at least (`Greater`) or at most (`Less`) this.
     #[cfg(splitbrain_unstable)]
-    Throughput(Ordering, u64),
+    Throughput(core::cmp::Ordering, u64),
 }
 
 impl Fact {
@@ -335,13 +331,9 @@ impl Scene<'_> {
             Fact::Reissued => self.job().is_some_and(|job| job.reissued > 0),
             Fact::MapsDone(count) => self.job().is_some_and(|job| job.maps_completed == *count),
             #[cfg(splitbrain_unstable)]
-            Fact::ReduceFetched => {
-                any_reduce(self.world, |doing| !matches!(doing, Activity::Reading { got: 0, .. }))
-            }
+            Fact::ReduceFetched => reduces::have_fetched(self.world),
             #[cfg(splitbrain_unstable)]
-            Fact::ReduceComputing => {
-                any_reduce(self.world, |doing| matches!(doing, Activity::Working { .. }))
-            }
+            Fact::ReduceComputing => reduces::are_computing(self.world),
             Fact::ReduceBegun => {
                 let begun = |task: &Task| task.state != TaskState::Idle;
                 self.job().is_some_and(|job| job.reduces.iter().any(|(_, task)| begun(task)))
@@ -410,8 +402,7 @@ impl Scene<'_> {
                 text.push_str(&format!(" {} waits;", roster.name(client)));
             }
         }
-        #[cfg(splitbrain_unstable)]
-        if crate::cluster::operations::has_concurrent_requests(self.world) {
+        if has_concurrent_requests(self.world) {
             text.push_str(&format!(" the throughput is {};", self.throughput()));
         }
         if let Some(job) = self.job() {
@@ -428,7 +419,6 @@ impl Scene<'_> {
     }
 
     /// Returns the answers in a second, over the periods that overlap the last 100 ms.
-    #[cfg(splitbrain_unstable)]
     fn throughput(&self) -> u64 {
         let (periods, now) = (self.watch.operations().periods(), self.world.now());
         let from = now.0.saturating_sub(Span::millis(100).0);
@@ -531,13 +521,25 @@ fn is_answer(given: &Reply, answer: &str) -> bool {
     described == answer || is_empty && described.replace("an empty string", "an empty text") == answer
 }
 
-/// Returns true if some worker does this in an attempt at a reduce task.
+/// The facts about the attempts at reduce tasks that workers are running.
 #[cfg(splitbrain_unstable)]
-fn any_reduce(world: &World<Member>, is_it: fn(Activity) -> bool) -> bool {
-    world
-        .ids()
-        .filter_map(|node| world.view(node)?.of::<Worker>()?.attempt_in(Phase::Reduce))
-        .any(|(_, doing)| is_it(doing))
+mod reduces {
+    use crate::cluster::Member;
+    use crate::protocols::mapreduce::{Activity, Phase, Worker};
+    use crate::sim::World;
+
+    pub(super) fn have_fetched(world: &World<Member>) -> bool {
+        activities(world).any(|activity| !matches!(activity, Activity::Reading { got: 0, .. }))
+    }
+
+    pub(super) fn are_computing(world: &World<Member>) -> bool {
+        activities(world).any(|activity| matches!(activity, Activity::Working { .. }))
+    }
+
+    fn activities(world: &World<Member>) -> impl Iterator<Item = Activity> {
+        let workers = world.ids().filter_map(|node| world.view(node)?.of::<Worker>());
+        workers.filter_map(|worker| worker.attempt_in(Phase::Reduce)).map(|(_, activity)| activity)
+    }
 }
 
 #[cfg(test)]

@@ -73,7 +73,13 @@ impl<N: Node> Disk<N> {
     ) -> Option<Time> {
         self.writes += 1;
         let done_at = (!self.stalled).then(|| self.done_at(self.writes, &batch, now, rng));
-        self.pending.push_back(PendingWrite { number: self.writes, batch, issued_at: now, issued_in, done_at });
+        self.pending.push_back(PendingWrite {
+            number: self.writes,
+            batch,
+            issued_at: now,
+            issued_in,
+            done_at,
+        });
         done_at
     }
 

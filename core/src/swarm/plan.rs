@@ -29,7 +29,6 @@ pub(super) mod purpose {
     /// How often clients take locks. This has its own source, so seeds without locks are as they were before.
     pub(in crate::swarm) const LOCKS: u64 = 6;
     /// Batching, parallel writes, sites and bandwidth.
-    #[cfg(splitbrain_unstable)]
     pub(in crate::swarm) const COSTS: u64 = 7;
     /// The first of the sources for jobs: each job has its own.
     pub(in crate::swarm) const JOBS: u64 = 1_000;
@@ -120,12 +119,9 @@ impl Plan {
             } else {
                 Coordination::Plain
             },
-            #[cfg(splitbrain_unstable)]
-            no_op: profile.no_op,
             ..Config::default()
         };
-        #[cfg(splitbrain_unstable)]
-        profile.draw_costs(&mut config, &mut Rng::new(seed, purpose::COSTS));
+        profile.draw_newer_settings(&mut config, &mut Rng::new(seed, purpose::COSTS));
         // The shortest election timeout is given in twentieths of a round of votes, and the longest in tenths of the shortest.
         let (twentieths, tenths) = rng.weighted(profile.elections).unwrap_or((100, 20));
         // A round of votes takes two messages and a write.
@@ -200,9 +196,13 @@ impl Plan {
         config.election_timeout = TIMEOUT;
         #[cfg(splitbrain_unstable)]
         {
-            (config.no_op, config.stable_fingerprint) = (false, true);
-            (config.batching, config.parallel_write) = (false, false);
-            (config.bandwidth, config.disk_bandwidth, config.topology) = (None, None, None);
+            config.stable_fingerprint = true;
+            config.no_op = false;
+            config.batching = false;
+            config.parallel_write = false;
+            config.bandwidth = None;
+            config.disk_bandwidth = None;
+            config.topology = None;
         }
         config.heartbeat = Span::millis(100);
         (config.pre_vote, config.check_quorum, config.reads) = (false, false, Reads::Log);

@@ -148,17 +148,9 @@ fn a_number_that_was_lost_with_its_coordinator_is_given_to_another_job() {
 fn every_rule_that_is_switched_off_is_noticed_by_its_consequence() {
     // These rules are tested elsewhere: one saves only time, one needs servers that keep the shared state, and the others apply only to
     // jobs as in the paper (tests/engine/paper_jobs.rs).
-    let shown_elsewhere = [
-        Rule::BackupTasks,
-        Rule::KeptBeforeCounted,
-        #[cfg(splitbrain_unstable)]
-        Rule::ResetDeadWorkers,
-        #[cfg(splitbrain_unstable)]
-        Rule::MapsNearInput,
-        #[cfg(splitbrain_unstable)]
-        Rule::EarlyShuffle,
-    ];
-    for &rule in Rule::ALL.iter().filter(|rule| !shown_elsewhere.contains(rule)) {
+    let shown_elsewhere =
+        ["backup-tasks", "kept-before-counted", "reset-dead-workers", "maps-near-input", "early-shuffle"];
+    for &rule in Rule::ALL.iter().filter(|rule| !shown_elsewhere.contains(&rule.name())) {
         let noticed = (0..50).any(|seed| {
             let storm = storm(seed, Rules::ALL.without(rule));
             match rule.about().promise {

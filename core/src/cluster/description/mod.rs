@@ -5,12 +5,12 @@
 
 mod action;
 
-use crate::base::join_with_and;
 use super::member::phrases::{Names, Sentence, Topic, one, upper};
 use super::member::{Kind, Member, changes};
 use super::protocol;
 use super::roster::Roster;
 use crate::addons::workshop::scripted::is_used;
+use crate::base::join_with_and;
 use crate::node::NodeId;
 use crate::sim::{Cause, Missed, Step, WorldEvent};
 use alloc::format;

@@ -3,12 +3,9 @@
 use super::coordinator::Coordinator;
 use super::part::Setup;
 use super::phrases::{Phrase, Sentence, Topic, one};
-#[cfg(splitbrain_unstable)]
-use crate::cluster::config::MapReduce;
+use super::scheduling;
 use crate::cluster::config::{Config as Cluster, Coordination};
 use crate::node::NodeId;
-#[cfg(splitbrain_unstable)]
-use crate::protocols::mapreduce::locality::Racks;
 use crate::protocols::mapreduce::message::{Answer, AttemptOutcome, FileRequest, Message};
 use crate::protocols::mapreduce::{Config, Disks, Store};
 use alloc::format;
@@ -21,9 +18,7 @@ pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
     // The first of these nodes, or `id` as a placeholder if there is none.
     let first = |nodes: &[NodeId]| nodes.first().copied().unwrap_or(id);
     let cluster = setup.config;
-    let usual = Config::new(first(&coordinators), first(&store));
-    #[cfg(splitbrain_unstable)]
-    let usual = with_scheduling(usual, cluster);
+    let usual = scheduling::configure(Config::new(first(&coordinators), first(&store)), cluster);
     Config {
         id,
         replicated: cluster.coordinator == Coordination::Replicated,
@@ -31,8 +26,6 @@ pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
         backup_after: cluster.backup_after,
         disks: cluster.map_output(),
         engine: cluster.engine.clone(),
-        #[cfg(splitbrain_unstable)]
-        stable_fingerprint: cluster.stable_fingerprint,
         rules: setup.rules(),
         coordinators,
         // The other settings keep their defaults.
@@ -40,29 +33,10 @@ pub(super) fn config(id: NodeId, setup: &Setup<'_>) -> Config {
     }
 }
 
-#[cfg(splitbrain_unstable)]
-fn with_scheduling(mut config: Config, cluster: &Cluster) -> Config {
-    (config.long_poll, config.queue_periods) = (cluster.long_poll, cluster.queue_periods(&config));
-    if cluster.map_reduce == MapReduce::Paper {
-        let sites = cluster.sites();
-        config.paper = Some(Racks::new(
-            cluster.roster().workers().map(|worker| (worker, sites[worker.index()])).collect(),
-        ));
-        config.long_poll = true;
-        // The pings must find a dead worker before a reduce task gives up reading from it.
-        config.patience *= 2;
-    }
-    config
-}
-
 impl Cluster {
     /// Returns where maps keep their output. In the paper that is always their worker's disk.
     pub(crate) fn map_output(&self) -> Disks {
-        #[cfg(splitbrain_unstable)]
-        if self.map_reduce == MapReduce::Paper {
-            return Disks::Local;
-        }
-        self.intermediate
+        if scheduling::is_paper(self) { Disks::Local } else { self.intermediate }
     }
 }
 

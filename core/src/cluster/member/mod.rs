@@ -13,6 +13,8 @@ pub mod coordinator;
 pub mod store;
 pub mod worker;
 pub mod job;
+#[cfg_attr(not(splitbrain_unstable), path = "scheduling_nop.rs")]
+mod scheduling;
 pub(super) mod transactions;
 pub mod shards;
 mod scripted;

@@ -133,21 +133,26 @@ impl Setup<'_> {
 
     /// Returns the configuration of Raft, without leases, for the node `id` of the group `peers`.
     pub(super) fn raft(&self, id: NodeId, peers: Rc<[NodeId]>) -> raft::Config {
-        let &Config { heartbeat, election_timeout, snapshot_chunk, pre_vote, check_quorum, .. } = self.config;
-        let &Config { entries_per_message, lease_look, .. } = self.config;
+        let cluster = self.config;
+        let usual = raft::Config::new(id, peers);
+        #[cfg(splitbrain_unstable)]
         let usual = raft::Config {
-            rules: self.rules(),
-            entries_per_message,
-            lease_look,
-            #[cfg(splitbrain_unstable)]
-            no_op: self.config.no_op,
-            #[cfg(splitbrain_unstable)]
-            batching: self.config.batching,
-            #[cfg(splitbrain_unstable)]
-            parallel_write: self.config.parallel_write,
-            ..raft::Config::new(id, peers)
+            no_op: cluster.no_op,
+            batching: cluster.batching,
+            parallel_write: cluster.parallel_write,
+            ..usual
         };
-        raft::Config { heartbeat, election_timeout, snapshot_chunk, pre_vote, check_quorum, ..usual }
+        raft::Config {
+            heartbeat: cluster.heartbeat,
+            election_timeout: cluster.election_timeout,
+            snapshot_chunk: cluster.snapshot_chunk,
+            pre_vote: cluster.pre_vote,
+            check_quorum: cluster.check_quorum,
+            entries_per_message: cluster.entries_per_message,
+            lease_look: cluster.lease_look,
+            rules: self.rules(),
+            ..usual
+        }
     }
 
     /// Returns the set of rules of one protocol, whose type of rule is `R`, without those that `off` names.

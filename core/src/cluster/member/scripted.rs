@@ -3,13 +3,13 @@
 //! `Scripted` is a node that runs the user's JavaScript, and `Program` is that code after loading. `is_used` is false in a build that never
 //! loads a protocol; the optimiser then leaves out the code that it guards.
 
-use crate::base::join_with_and;
 use super::part::{Called, Part, Setup, Shown};
 use super::phrases::{Names, Phrase, Sentence, Topic};
 use super::turn::Turn;
 use crate::addons::workshop::scripted::{
     Client, Data, Message, Name, Program, Scripted, State, client, is_used, node,
 };
+use crate::base::join_with_and;
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use alloc::format;

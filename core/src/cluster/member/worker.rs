@@ -5,7 +5,7 @@
 use super::part::{Called, Part, Setup, describe_routine};
 use super::phrases::{Names, Sentence, Topic};
 use super::turn::Turn;
-use super::{job, store};
+use super::{job, scheduling, store};
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::mapreduce::message::{Answer, Assignment, Message};
@@ -50,16 +50,14 @@ impl Part for Worker {
     /// Describes in one sentence what the worker did with its input. The timer `Work` runs out when it has finished computing a task.
     fn tell(turn: &Turn<'_, Worker>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
+        if let Some(sentence) = scheduling::describe_worker(turn, &name) {
+            return sentence;
+        }
         match &turn.input {
             Input::Message { from, body } => describe_message(turn, names, *from, &name, body),
             Input::Timer(Timer::Work) => {
                 describe_work(&name, turn.before.and_then(|view| view.attempt.as_ref()))
             }
-            #[cfg(splitbrain_unstable)]
-            Input::Timer(Timer::ReduceWork) => describe_work(
-                &name,
-                turn.before.and_then(|view| Some(view.attempt_in(mapreduce::Phase::Reduce)?.0)),
-            ),
             Input::Timer(Timer::Poll) => Sentence::quiet(format!("{name} asks for a task again.")),
             Input::Timer(_) => job::describe_retry(&name),
             Input::Start | Input::Configure(_) | Input::Call { .. } => Sentence::quiet(String::new()),
@@ -67,7 +65,7 @@ impl Part for Worker {
     }
 }
 
-fn describe_work(name: &str, attempt: Option<&Assignment>) -> Sentence {
+pub(super) fn describe_work(name: &str, attempt: Option<&Assignment>) -> Sentence {
     let text = match attempt {
         Some(attempt) => format!("{name} has computed {} and writes the output.", attempt.task),
         None => format!("{name} has computed its task."),
@@ -87,21 +85,6 @@ fn describe_message(
             let text = format!("{name} begins {}, attempt {}.", run.task, run.attempt);
             Sentence::new(Topic::Mapreduce, "MapReduce §3.1", text)
         }
-        #[cfg(splitbrain_unstable)]
-        Message::FileReply { .. } if turn.noted(mapreduce::Note::AwaitsMaps) => {
-            let text = format!(
-                "{name}'s reduce task has fetched from the completed maps, and waits for the others."
-            );
-            Sentence::new(Topic::Mapreduce, "MapReduce §5.3", text)
-        }
-        #[cfg(splitbrain_unstable)]
-        Message::Wake { .. } => Sentence::quiet(format!("{name} learns that a task is ready.")),
-        #[cfg(splitbrain_unstable)]
-        Message::Ping(_) => Sentence::quiet(format!("{name} answers a ping.")),
-        #[cfg(splitbrain_unstable)]
-        Message::MapOutputs(_) => Sentence::quiet(format!("{name} learns where the maps' output is.")),
-        #[cfg(splitbrain_unstable)]
-        Message::Replicas(_) => Sentence::quiet(format!("{name} stores its replicas of the splits.")),
         Message::Answer { .. } => Sentence::quiet(format!("{name} gets no new task for now.")),
         Message::Reported { .. } => Sentence::quiet(format!("{name} knows that its report arrived.")),
         Message::File { request, .. } => job::describe_file_request(&names.of(from), name, request),

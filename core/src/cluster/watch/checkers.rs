@@ -48,12 +48,9 @@ pub(super) struct Checkers {
 
 impl Checkers {
     pub(super) fn new(config: &Config) -> Checkers {
-        let raft = raft::Checker::new().with_leases(config.reads == Reads::Lease);
-        #[cfg(splitbrain_unstable)]
-        let raft = raft.with_parallel_write(config.parallel_write);
         Checkers {
             verdicts: Verdicts::new(),
-            raft,
+            raft: raft::Checker::new().with_leases(config.reads == Reads::Lease),
             guests: go::check::Checker::new(config.servers, |command| op(&command.op)),
             service: service::Checker::new(config.service),
             jobs: jobs::Checker::new(config.engine.clone(), config.map_output()),
@@ -65,18 +62,6 @@ impl Checkers {
             roster: config.roster(),
             first_members: config.roster().first_members(),
         }
-    }
-
-    /// Accepts the disks and the leaders that a run starts with. Their logs are checked against each other.
-    #[cfg(splitbrain_unstable)]
-    pub(super) fn with_given_logs(mut self, config: &Config, world: &World<Member>) -> Checkers {
-        for server in self.roster.servers().take(config.logs.len()) {
-            self.raft.wrote(server, &durable(world, server));
-            self.raft.completed(server);
-            let view = world.view(server).and_then(View::of::<kv::Server>);
-            self.raft.observe(server, None, view.map(|view| &view.raft), &mut self.verdicts);
-        }
-        self
     }
 
     pub(super) fn applied_log(&self, config: &Config) -> &Log<kv::Command> {

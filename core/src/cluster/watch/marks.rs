@@ -81,19 +81,6 @@ pub(super) fn append(
     }
 }
 
-/// Appends the roles of servers that start from given logs, since no step has led to those.
-#[cfg(splitbrain_unstable)]
-pub(super) fn append_given_roles(
-    config: &super::Config,
-    world: &crate::sim::World<Member>,
-    marks: &mut Vec<Mark>,
-) {
-    for node in config.roster().servers().take(config.logs.len()) {
-        let (lane, term) = lane_and_term(world.view(node).and_then(|view| view.of::<kv::Server>()));
-        marks.push(Mark { at: world.now(), step: 1, node: Some(node), kind: MarkKind::Role(lane, term) });
-    }
-}
-
 /// Calls `mark` for each notable difference between a node's views.
 fn mark_change(change: &Change<Member>, mut mark: impl FnMut(MarkKind)) {
     if let Some((before, after)) = views::<kv::Server>(change) {
@@ -126,7 +113,7 @@ fn job_stage(view: Option<&mapreduce::CoordinatorView>) -> Option<(mapreduce::Jo
 }
 
 /// Returns a server's role, as the timeline shows it, and its term. A server without a view is down, with term 0.
-fn lane_and_term(view: Option<&kv::ServerView>) -> (Lane, Term) {
+pub(super) fn lane_and_term(view: Option<&kv::ServerView>) -> (Lane, Term) {
     let Some(view) = view else { return (Lane::Down, Term(0)) };
     let lane = match view.raft.role {
         RaftRole::Follower => Lane::Follower,

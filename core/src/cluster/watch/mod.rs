@@ -1,6 +1,8 @@
 //! [`Watch`] observes every step of a cluster: it runs the checkers, and keeps the records that the page shows.
 
 mod checkers;
+#[cfg_attr(not(splitbrain_unstable), path = "setup_nop.rs")]
+mod setup;
 mod records;
 mod marks;
 mod highlight;
@@ -232,14 +234,7 @@ impl Subject for Watch {
         config.check_others()?;
         let world =
             config.with_assumed_links(World::new(config.members(&config.rules()?), config.settings()));
-        #[cfg(splitbrain_unstable)]
-        let mut world = world.with_stable_fingerprint(config.stable_fingerprint).with_costs(config.costs());
-        let checkers = Checkers::new(config);
-        #[cfg(splitbrain_unstable)]
-        let checkers = {
-            super::initial::restore(config, &mut world)?;
-            checkers.with_given_logs(config, &world)
-        };
+        let (world, checkers) = setup::apply(config, world, Checkers::new(config))?;
         let watch = Watch {
             config: config.clone(),
             checkers,
@@ -259,9 +254,8 @@ impl Subject for Watch {
         let earlier = self.verdicts().violations().len();
         self.checkers.observe(&self.config, world);
         let step = world.last_step();
-        #[cfg(splitbrain_unstable)]
         if step.number == 1 {
-            marks::append_given_roles(&self.config, world, marks);
+            setup::append_given_roles(&self.config, world, marks);
         }
         if self.claims().is_some() {
             self.portable &= protocol::failure(step).is_none_or(|error| error.is_portable);

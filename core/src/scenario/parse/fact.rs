@@ -17,8 +17,6 @@ use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-#[cfg(splitbrain_unstable)]
-use core::cmp::Ordering;
 
 /// The syntax of a fact. Its reader returns none for a text of another syntax.
 pub(in crate::scenario) struct FactForm<F = fn(&str) -> Option<Read<Fact>>> {
@@ -216,7 +214,9 @@ pub(super) fn split_at_and<'a>(text: &'a str, program: Loaded<'_>) -> Vec<&'a st
 
 /// Splits a text around `is at least`, which gives `Greater`, or `is at most`, which gives `Less`.
 #[cfg(splitbrain_unstable)]
-fn split_at_bound(text: &str) -> Option<(&str, Ordering, &str)> {
+fn split_at_bound(text: &str) -> Option<(&str, core::cmp::Ordering, &str)> {
+    use core::cmp::Ordering;
+
     let sides = [(" is at least ", Ordering::Greater), (" is at most ", Ordering::Less)];
     sides
         .into_iter()

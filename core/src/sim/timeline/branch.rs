@@ -1,7 +1,7 @@
 //! A branch of a run: one sequence of actions, and the position at which it left its parent branch.
 
 use super::live::Live;
-use super::{SavedPosition, SavedRun, Subject, Target, Timeline, BranchData};
+use super::{BranchData, SavedPosition, SavedRun, Subject, Target, Timeline};
 use crate::base::time::Time;
 use alloc::string::String;
 

@@ -158,8 +158,11 @@ impl<S: Subject> Timeline<S> {
 
     /// Like [`Timeline::from_saved_run`], but `prepare` changes the checkers before the first step.
     pub fn from_saved_run_with(saved_run: SavedRun<S>, prepare: fn(S) -> S) -> Result<Self, String> {
-        let saved =
-            SavePoint { at: saved_run.saved.at, step: saved_run.saved.step, fingerprint: saved_run.fingerprint };
+        let saved = SavePoint {
+            at: saved_run.saved.at,
+            step: saved_run.saved.step,
+            fingerprint: saved_run.fingerprint,
+        };
         Self::with_acts(saved_run.config, saved_run.acts, Some(saved), prepare)
     }
 
@@ -273,7 +276,9 @@ impl<S: Subject> Timeline<S> {
         let trace = self.trace.get_or_init(|| {
             let last = self.live.world.steps();
             let mut trace = VecDeque::with_capacity(MAX_TRACE_STEPS);
-            self.replay(last.saturating_sub(MAX_TRACE_STEPS as u64) + 1, last, |step| trace.push_back(step.clone()));
+            self.replay(last.saturating_sub(MAX_TRACE_STEPS as u64) + 1, last, |step| {
+                trace.push_back(step.clone())
+            });
             trace
         });
         trace.iter().map(|step| &**step)

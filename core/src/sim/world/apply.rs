@@ -212,7 +212,10 @@ impl<N: Node> World<N> {
                 }
             }
             if self.has_ordered_links() {
-                at = self.arrival_behind(self.network.flight(slot).and_then(|flight| flight.neighbours?.ahead), at);
+                at = self.arrival_behind(
+                    self.network.flight(slot).and_then(|flight| flight.neighbours?.ahead),
+                    at,
+                );
             }
             self.reschedule(slot, at);
         }

@@ -140,14 +140,27 @@ impl<N: Node> World<N> {
             Gate::Open if draw.lost && from != to => Fate::Lost,
             Gate::Open => Fate::Arrives(arrives_at),
         };
-        step_mut(&mut self.step).deeds.push(WorldEvent::Departed { flight, from, to, body: body.clone(), fate });
+        step_mut(&mut self.step).deeds.push(WorldEvent::Departed {
+            flight,
+            from,
+            to,
+            body: body.clone(),
+            fate,
+        });
         if fate == Fate::Cut {
             return;
         }
         let copy = draw.copy.filter(|_| gate == Gate::Open && from != to && body.can_be_copied());
         // A lost message is put in flight too. It is dropped only when it is due.
         let arrives_at = Some(arrives_at).filter(|_| fate != Fate::Held);
-        let slot = self.put_in_flight(flight, (from, to), body, (sent_by, arrives_at), fate == Fate::Lost, draw.rng_key);
+        let slot = self.put_in_flight(
+            flight,
+            (from, to),
+            body,
+            (sent_by, arrives_at),
+            fate == Fate::Lost,
+            draw.rng_key,
+        );
         if is_queued {
             self.enqueue(slot, (from, to), ahead);
         }

@@ -17,7 +17,8 @@ impl<N: Node> World<N> {
     /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
     pub(super) fn on_arrival(&mut self, slot: u32, event: Event, only_silent: bool) -> bool {
         let is_ordered = self.has_ordered_links();
-        let Some(flight) = self.network.flight_mut(slot).filter(|flight| flight.ticket == event.ticket) else {
+        let Some(flight) = self.network.flight_mut(slot).filter(|flight| flight.ticket == event.ticket)
+        else {
             return false;
         };
         let (from, to) = (flight.from, flight.to);
@@ -129,7 +130,13 @@ impl<N: Node> World<N> {
 
     /// Gives a booted node its start input, unless it has crashed since the boot numbered `incarnation`.
     /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
-    pub(super) fn on_start(&mut self, node: NodeId, incarnation: u64, event: Event, only_silent: bool) -> bool {
+    pub(super) fn on_start(
+        &mut self,
+        node: NodeId,
+        incarnation: u64,
+        event: Event,
+        only_silent: bool,
+    ) -> bool {
         let slot = &mut self.nodes[node.index()];
         // `started` is true if a message or a request came first. The node has then got its start input already.
         if slot.incarnation != incarnation || slot.node.is_none() || slot.started {

@@ -10,6 +10,8 @@ mod apply;
 mod ordered_links;
 mod traffic;
 mod silent;
+#[cfg(splitbrain_unstable)]
+mod setup;
 
 pub use fault::{Fault, FlightAction};
 pub use slot::Armed;
@@ -107,27 +109,6 @@ impl<N: Node> World<N> {
     pub fn with_holding_partitions(mut self) -> World<N> {
         self.network.partition_gate = Gate::Hold;
         self
-    }
-
-    /// Returns the same world. If `is_stable` is true, its fingerprint leaves out the texts and lines of errors.
-    #[cfg(splitbrain_unstable)]
-    pub(crate) fn with_stable_fingerprint(mut self, is_stable: bool) -> World<N> {
-        self.fingerprint = self.fingerprint.stable(is_stable);
-        self
-    }
-
-    /// Before the first step: boots a node from these files instead. `adapt` gives the configuration of this boot, or none to leave it down.
-    #[cfg(splitbrain_unstable)]
-    pub(crate) fn restore(
-        &mut self,
-        id: NodeId,
-        files: crate::node::Files<N>,
-        adapt: impl FnOnce(N::Config) -> Option<N::Config>,
-    ) {
-        let slot = &mut self.nodes[id.index()];
-        slot.node = adapt(N::Config::clone(&slot.config)).map(|config| N::boot(&config, &files));
-        slot.view = slot.node.as_ref().map(|node| Rc::new(node.view()));
-        slot.disk.files = files;
     }
 
     /// Returns true if a partition holds messages, and false if it loses them.
@@ -336,7 +317,9 @@ impl<N: Node> World<N> {
             EventKind::Alarm(node, index) => self.on_timer(node, index, event, only_silent),
             EventKind::Durable(node, write) => self.on_write_done(node, write, event.at, only_silent),
             EventKind::Start(node, incarnation) => self.on_start(node, incarnation, event, only_silent),
-            EventKind::Configure(node, incarnation) => self.on_configure(node, incarnation, event, only_silent),
+            EventKind::Configure(node, incarnation) => {
+                self.on_configure(node, incarnation, event, only_silent)
+            }
         }
     }
 }

@@ -4,29 +4,12 @@ use super::{Status, World};
 use crate::base::time::{Span, Time};
 use crate::node::{Message as _, Node, NodeId};
 use crate::sim::costs::Transfer;
-#[cfg(splitbrain_unstable)]
-use crate::sim::costs::{Costs, Traffic};
 use crate::sim::network::Flight;
 
 impl<N: Node> World<N> {
-    /// Returns the same world with limited bandwidths, and with distances between sites. Call it before the first step.
-    #[cfg(splitbrain_unstable)]
-    #[must_use]
-    pub fn with_costs(mut self, costs: Costs) -> World<N> {
-        for node in self.ids() {
-            let disk = &mut self.nodes[node.index()].disk;
-            disk.overlaps = costs.unlimited == Some(node);
-            disk.bandwidth = costs.disk_bandwidth.filter(|_| !disk.overlaps);
-        }
-        if costs.bandwidth.or(costs.uplink).is_some() || !costs.round_trips.is_empty() {
-            self.traffic = Some(Traffic::new(costs, self.nodes.len()));
-        }
-        self
-    }
-
     /// Returns true if the time of a message depends on bandwidths or sites.
     pub(crate) fn has_network_costs(&self) -> bool {
-        cfg!(splitbrain_unstable) && self.traffic.is_some()
+        self.traffic.is_some()
     }
 
     /// Returns half of the round trip between the sites of two nodes. A message takes that long in addition to its link's latency.

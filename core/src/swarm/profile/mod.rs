@@ -1,22 +1,17 @@
 //! Profiles: the probabilities from which a swarm draws its plans. A profile has weights and ranges, never a schedule.
 
-#[cfg(splitbrain_unstable)]
-mod costs;
 mod jobs;
 mod members;
-#[cfg(splitbrain_unstable)]
-mod paper;
 mod reports;
 mod shards;
 mod transactions;
 mod versions;
+#[cfg_attr(not(splitbrain_unstable), path = "newer_nop.rs")]
+mod newer;
 
-#[cfg(splitbrain_unstable)]
-pub use costs::{BATCHING, CONCURRENT, REGIONS, UNSAVED};
 pub use jobs::{JOBS, STANDBYS, STRAGGLERS};
 pub use members::{ENDINGS, HASTY_CHANGES, MEMBERS};
-#[cfg(splitbrain_unstable)]
-pub use paper::{LONG_POLLS, PAPER, PAPER_STANDBYS, PLACEMENT};
+pub use newer::*;
 pub use reports::{BATCHES, FORGETFUL, LATE_LOOKS, OLD_MEMBERS, SLOW_DISKS, STRANDED};
 pub use shards::SHARDS;
 pub use transactions::TRANSACTIONS;
@@ -133,8 +128,8 @@ impl Profile {
     }
 }
 
-/// All profiles.
-pub const ALL: &[&Profile] = &[
+/// The profiles that need no newer setting.
+const WITHOUT_SWITCH: &[&Profile] = &[
     &SWARM,
     &RAFT,
     &SERVICE,
@@ -170,24 +165,6 @@ pub const ALL: &[&Profile] = &[
     &OLD_MEMBERS,
     &BATCHES,
     &LATE_LOOKS,
-    #[cfg(splitbrain_unstable)]
-    &NO_OPS,
-    #[cfg(splitbrain_unstable)]
-    &BATCHING,
-    #[cfg(splitbrain_unstable)]
-    &UNSAVED,
-    #[cfg(splitbrain_unstable)]
-    &CONCURRENT,
-    #[cfg(splitbrain_unstable)]
-    &REGIONS,
-    #[cfg(splitbrain_unstable)]
-    &LONG_POLLS,
-    #[cfg(splitbrain_unstable)]
-    &PAPER,
-    #[cfg(splitbrain_unstable)]
-    &PAPER_STANDBYS,
-    #[cfg(splitbrain_unstable)]
-    &PLACEMENT,
 ];
 
 /// Latencies from those in a rack to those in a city. The election timeouts are proportional to them, so that much
@@ -283,20 +260,12 @@ pub const SERVICE: Profile = Profile {
     ..SWARM
 };
 
-/// Like [`SWARM`], with leaders that begin their terms with a no-op entry.
-#[cfg(splitbrain_unstable)]
-pub const NO_OPS: Profile = Profile { name: "no-ops", no_op: true, ..SWARM };
-
 /// Only servers with a little load. The profiles below add faults to it.
 const SERVERS: Profile = Profile {
     name: "servers",
     servers: &[(3, 1), (5, 1)],
     changes: 0,
-    service: Service::Sessions,
-    locks: (0, 0),
     clients: (1, 2),
-    participants: 0,
-    groups: 0,
     mapreduce: 0,
     workers: (2, 2),
     local: 0,
@@ -317,8 +286,6 @@ const SERVERS: Profile = Profile {
     snapshots: 500,
     extras: 0,
     reads: &[(Reads::Log, 1)],
-    entries_per_message: None,
-    lease_look: None,
     task_timeout: (1_000, 1_000),
     calm: 0,
     absent: 0,
@@ -326,18 +293,7 @@ const SERVERS: Profile = Profile {
     keen: 1_000,
     moments: &[],
     kinds: &[],
-    #[cfg(splitbrain_unstable)]
-    no_op: false,
-    #[cfg(splitbrain_unstable)]
-    fast_writes: 0,
-    #[cfg(splitbrain_unstable)]
-    concurrent: 0,
-    #[cfg(splitbrain_unstable)]
-    costs: 0,
-    #[cfg(splitbrain_unstable)]
-    scheduling: None,
-    #[cfg(splitbrain_unstable)]
-    non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
+    ..SWARM
 };
 
 /// Many candidates at once, messages that are reordered and copied, and voters that crash right after a vote and return

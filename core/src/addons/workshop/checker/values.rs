@@ -1,9 +1,9 @@
 //! Describes the values that a false property or predicate has read.
 
-use crate::base::join_with_and;
 use super::{ProtocolChecker, Reads};
 use crate::addons::workshop::scripted::Data;
 use crate::addons::workshop::scripted::interpreter::ASKED;
+use crate::base::join_with_and;
 use crate::node::NodeId;
 use alloc::format;
 use alloc::string::String;

@@ -1,8 +1,8 @@
 //! The assumptions `crashes`, `restarts`, `pauses` and `partitions`. Only an action can break them.
 
-use crate::base::join_with_and;
 use super::Observation;
 use crate::addons::workshop::scripted::AssumptionId;
+use crate::base::join_with_and;
 use crate::base::time::Span;
 use crate::cluster::config::Config;
 use crate::node::NodeId;

@@ -5,10 +5,10 @@
 
 use super::{Config, Content, Coordinator, File, Message, Timer};
 use crate::cluster::config::{Config as Cluster, Coordination};
-use crate::cluster::member::job;
 use crate::cluster::member::part::{Called, Part, Setup, describe_routine};
 use crate::cluster::member::phrases::{Names, Sentence, Topic};
 use crate::cluster::member::turn::Turn;
+use crate::cluster::member::{job, scheduling};
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::kv::Clerk;
 use crate::protocols::mapreduce::message::{Answer, AttemptOutcome};
@@ -59,8 +59,7 @@ impl Part for Coordinator {
 
     fn tell(turn: &Turn<'_, Coordinator>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
-        #[cfg(splitbrain_unstable)]
-        if let Some(sentence) = describe_failure(turn, names, &name) {
+        if let Some(sentence) = scheduling::describe_coordinator(turn, names, &name) {
             return sentence;
         }
         match &turn.input {
@@ -88,29 +87,6 @@ impl Part for Coordinator {
     }
 }
 
-/// Describes a step in which the coordinator `name` found that workers have failed.
-#[cfg(splitbrain_unstable)]
-fn describe_failure(turn: &Turn<'_, Coordinator>, names: Names<'_>, name: &str) -> Option<Sentence> {
-    let what = match turn.input {
-        Input::Message { from, .. } if turn.noted(Note::WorkerRestarted.into()) => {
-            format!("sees that {} has restarted", names.of(from))
-        }
-        _ if turn.noted(Note::WorkerDead.into()) => {
-            let (before, after) = turn.both()?;
-            let dead: Vec<String> =
-                after.dead.iter().skip(before.dead.len()).map(|&worker| names.of(worker)).collect();
-            format!("marks {} as failed after unanswered pings", dead.join(" and "))
-        }
-        _ => return None,
-    };
-    let text = match turn.notes.iter().filter(|&&note| note == Note::OutputLost.into()).count() {
-        0 => format!("{name} {what}."),
-        1 => format!("{name} {what}: 1 completed map runs again."),
-        lost => format!("{name} {what}: {lost} completed maps run again."),
-    };
-    Some(Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text))
-}
-
 /// Describes what the coordinator `name` did when a timer ran out.
 fn describe_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
     match timer {
@@ -124,10 +100,6 @@ fn describe_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Ti
             let text = format!("{name} has heard nothing from the coordinator in charge: it takes over.");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
-        #[cfg(splitbrain_unstable)]
-        mapreduce::Timer::Ping if turn.sent.is_empty() => Sentence::quiet(format!("{name} stops its pings.")),
-        #[cfg(splitbrain_unstable)]
-        mapreduce::Timer::Ping => Sentence::quiet(format!("{name} pings its workers.")),
         _ => job::describe_retry(name),
     }
 }
@@ -223,19 +195,10 @@ fn describe_assignment(turn: &Turn<'_, Coordinator>, worker: &str, coordinator: 
         _ => ("MapReduce §3.1", String::new()),
     };
     let text = format!("{coordinator} gave {} to {worker}{attempt}.", run.task);
-    #[cfg(splitbrain_unstable)]
-    for (note, place) in [
-        (Note::MapLocal, "on that worker"),
-        (Note::MapInRack, "in the same rack"),
-        (Note::MapRemote, "outside that worker's rack"),
-    ] {
-        if turn.noted(note.into()) && attempt.is_empty() {
-            return Sentence::new(
-                Topic::Mapreduce,
-                "MapReduce §3.4",
-                format!("{text} Its input is {place}."),
-            );
-        }
+    if attempt.is_empty()
+        && let Some(place) = scheduling::place_of_input(turn)
+    {
+        return Sentence::new(Topic::Mapreduce, "MapReduce §3.4", format!("{text} Its input is {place}."));
     }
     Sentence::new(Topic::Mapreduce, section, text)
 }

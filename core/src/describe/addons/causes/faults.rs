@@ -1,10 +1,10 @@
 //! Puts the faults of a run into words, each with its size. A fault and its repair share a line, which gives the time between them.
 
-use crate::base::join_with_and;
 use super::sentences::{MAX_FIELDS, MAX_VALUE, message};
 use super::slice::Slice;
 use super::trace::{Injected, Outcome, Sent};
 use super::{Case, Line};
+use crate::base::join_with_and;
 use crate::base::time::Span;
 use crate::cluster::description::as_sentence;
 use crate::cluster::member::{Message, View};

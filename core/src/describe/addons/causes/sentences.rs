@@ -1,13 +1,13 @@
 //! Puts a group of turns into words: what the node got, and what it did that matters to the violation.
 
-use crate::base::join_with_and;
 use super::groups::Group;
 use super::slice::Slice;
 use super::trace::{Outcome, Sent, Trigger, Turn};
 use super::{Case, Line};
 use crate::addons::workshop::scripted::{Data, Message};
+use crate::base::join_with_and;
 use crate::base::time::Span;
-use crate::cluster::member::phrases::{Phrase as _};
+use crate::cluster::member::phrases::Phrase as _;
 use crate::cluster::protocol::failure;
 use crate::describe::describe_step;
 use crate::node::NodeId;

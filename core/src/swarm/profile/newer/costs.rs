@@ -1,9 +1,9 @@
 //! Profiles for the settings that decide how long things take: batching, parallel writes, sites and bandwidth.
 
-use super::{Profile, SLOW_DISKS, SWARM};
 use crate::base::time::Span;
 use crate::cluster::Config;
 use crate::cluster::topology::Topology;
+use crate::swarm::profile::{Profile, SLOW_DISKS, SWARM};
 use crate::swarm::rng::Rng;
 
 /// Like [`SWARM`], with batching, parallel writes or both, and with enough clients to fill a batch.
@@ -38,29 +38,36 @@ pub const CONCURRENT: Profile = Profile {
 };
 
 impl Profile {
-    /// Draws the settings of this module into `config`.
-    pub(in crate::swarm) fn draw_costs(&self, config: &mut Config, rng: &mut Rng) {
-        (config.map_reduce, config.long_poll) =
-            (self.scheduling.unwrap_or_default(), self.scheduling.is_some());
+    /// Draws batching, parallel writes, bandwidths and sites into `config`. Another order of the draws would change every seed's plan.
+    pub(super) fn draw_costs(&self, config: &mut Config, rng: &mut Rng) {
         config.batching = rng.happens(self.fast_writes);
         config.parallel_write = rng.happens(self.fast_writes);
-        // Between 2 and 64 kB pass in one latency. With less, the load alone would make a run miss its time limits.
-        let mut bandwidth = |latency: Span| {
-            rng.happens(self.costs).then(|| (2_000_000_000 << rng.below(6)) / latency.0.max(1))
-        };
+
         let latency = config.latency.1;
-        (config.bandwidth, config.disk_bandwidth) = (bandwidth(latency), bandwidth(config.disk_latency.1));
-        let uplink = bandwidth(latency);
-        if !rng.happens(self.costs) {
-            return;
+        config.bandwidth = self.draw_bandwidth(latency, rng);
+        config.disk_bandwidth = self.draw_bandwidth(config.disk_latency.1, rng);
+        let uplink = self.draw_bandwidth(latency, rng);
+
+        if rng.happens(self.costs) {
+            config.topology = Some(draw_topology(latency, uplink, rng));
         }
-        let mut topology = Topology::racks(rng.between(2, 5) as u16);
-        topology.bandwidth = uplink;
-        for one in 0..topology.sites.len() {
-            for other in 0..one {
-                topology.set_round_trip(one, other, rng.within(Span::ZERO, Span(4 * latency.0)));
-            }
-        }
-        config.topology = Some(topology);
     }
+
+    /// Draws a bandwidth at which 2 to 64 kB pass in `latency`, or none for no limit. With less, the load alone would make a run miss its
+    /// time limits.
+    fn draw_bandwidth(&self, latency: Span, rng: &mut Rng) -> Option<u64> {
+        rng.happens(self.costs).then(|| (2_000_000_000 << rng.below(6)) / latency.0.max(1))
+    }
+}
+
+/// Draws two to five racks, with round trips of up to four times `latency` between them.
+fn draw_topology(latency: Span, uplink: Option<u64>, rng: &mut Rng) -> Topology {
+    let mut topology = Topology::racks(rng.between(2, 5) as u16);
+    topology.bandwidth = uplink;
+    for one in 0..topology.sites.len() {
+        for other in 0..one {
+            topology.set_round_trip(one, other, rng.within(Span::ZERO, Span(4 * latency.0)));
+        }
+    }
+    topology
 }

@@ -1,7 +1,7 @@
 //! Profiles for long polling, and for MapReduce as in the paper.
 
-use super::{JOBS, Profile, STANDBYS};
 use crate::cluster::config::MapReduce;
+use crate::swarm::profile::{JOBS, Profile, STANDBYS};
 
 /// Like [`JOBS`], with long polling, and in some seeds with a standby, racks and limited bandwidth.
 pub const LONG_POLLS: Profile =

@@ -1,0 +1,12 @@
+//! The twin of `newer/mod.rs` without the switch, where no newer setting exists.
+
+use super::{Profile, WITHOUT_SWITCH};
+use crate::cluster::Config;
+use crate::swarm::rng::Rng;
+
+/// All profiles.
+pub const ALL: &[&Profile] = WITHOUT_SWITCH;
+
+impl Profile {
+    pub(in crate::swarm) fn draw_newer_settings(&self, _: &mut Config, _: &mut Rng) {}
+}

@@ -149,7 +149,8 @@ properties! {
     JobInTime "job-in-time" InTheCalm "MapReduce §3.3"
         "Once faults have stopped every submitted job soon finishes.";
     LeaderStays "leader-stays" InTheCalm "Raft dissertation §9.6"
-        "After the faults, no server starts an election while all follow one leader. With pre-votes, or if a story asks for it, a majority that hears the leader is enough.";
+        "After the faults, no server starts an election while all follow one leader. With pre-votes, or if \
+         a story asks for it, a majority that hears the leader is enough.";
     PacedRetries "paced-retries" InSweeps "Raft §5.5"
         "Nodes wait before they try again, so that a simulated second takes a limited number of steps.";
     KeepsRunning "keeps-running" Always "Raft §5.1"

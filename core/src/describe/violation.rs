@@ -3,8 +3,9 @@
 use crate::base::join_with_and;
 use crate::check::{Property, Violation};
 use crate::cluster::member::phrases::upper;
-use crate::cluster::watch::Watch;
+use crate::cluster::{Roster, Watch};
 use crate::node::NodeId;
+use crate::protocols::raft::Term;
 use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
@@ -14,14 +15,7 @@ use alloc::vec::Vec;
 pub fn describe_violation<'a>(watch: &'a Watch, violation: &'a Violation) -> (String, &'a [NodeId]) {
     let harm = match violation.property {
         Property::ElectionSafety if let Some((term, leaders)) = &watch.news().rivals => {
-            let roster = watch.roster();
-            let in_order = roster.servers().filter(|server| leaders.contains(server));
-            let names: Vec<String> = in_order.map(|server| roster.name(server)).collect();
-            let count = match ["No", "One", "Two", "Three", "Four", "Five"].get(names.len()) {
-                Some(&word) => word.into(),
-                None => names.len().to_string(),
-            };
-            return (format!("{count} leaders in term {term}: {}.", join_with_and(&names)), leaders);
+            return (describe_rivals(watch.roster(), *term, leaders), leaders);
         }
         Property::LeaderAppendOnly => "a leader rewrote its log: ",
         Property::LogMatching => "the logs do not match: ",
@@ -30,4 +24,16 @@ pub fn describe_violation<'a>(watch: &'a Watch, violation: &'a Violation) -> (St
         _ => "",
     };
     (upper(&format!("{harm}{}", violation.why)), &violation.nodes)
+}
+
+/// Returns a sentence such as `Two leaders in term 3: S1 and S4.`
+fn describe_rivals(roster: Roster, term: Term, leaders: &[NodeId]) -> String {
+    let in_order = roster.servers().filter(|server| leaders.contains(server));
+    let names: Vec<String> = in_order.map(|server| roster.name(server)).collect();
+
+    let count = match ["No", "One", "Two", "Three", "Four", "Five"].get(names.len()) {
+        Some(&word) => word.into(),
+        None => names.len().to_string(),
+    };
+    format!("{count} leaders in term {term}: {}.", join_with_and(&names))
 }

@@ -19,41 +19,62 @@ pub(super) const EXAMPLES: &[(&str, &str)] = examples!(
     "secondary-sort" "stop-words" "stripes" "tf-idf" "top-k"
 );
 
-/// Completes a job with the story's texts. Those that the program names in `readFile` are its side files, unless no input would remain.
+/// Completes a job with the story's texts. The texts that the program names in `readFile` are its side files. They are not inputs too,
+/// unless no input would remain.
 pub(super) fn with_texts(spec: &Spec, texts: Vec<Input>) -> Job {
     let mut spec = Spec { inputs: texts.into(), ..spec.clone() };
-    if let Some(mut module) = spec.app.module().cloned() {
-        let code = module.code.text();
-        let is_read = |input: &Input| {
-            ['"', '\''].iter().any(|quote| {
-                let call = format!("readFile({quote}{}{quote}", input.name);
-                code.lines().any(|line| line.contains(&call) && !line.trim_start().starts_with("//"))
-            })
-        };
-        let (side, inputs): (Vec<_>, Vec<_>) = spec.inputs.iter().cloned().partition(is_read);
-        module.files.extend(side.into_iter().filter_map(|input| Some((input.file().into(), input.text?))));
-        spec.app = module.into();
-        if !inputs.is_empty() {
-            spec.inputs = inputs.into();
+    let Some(mut module) = spec.app.module().cloned() else { return spec.into() };
+
+    let code = module.code.text();
+    let (side_files, inputs): (Vec<_>, Vec<_>) =
+        spec.inputs.iter().cloned().partition(|input| reads_file(&code, &input.name));
+    for input in side_files {
+        let name = input.file().into();
+        if let Some(text) = input.text {
+            module.files.insert(name, text);
         }
     }
+
+    spec.app = module.into();
+    if !inputs.is_empty() {
+        spec.inputs = inputs.into();
+    }
     spec.into()
+}
+
+/// Returns true if a line of `code` that is not a comment calls `readFile` with this name.
+fn reads_file(code: &str, name: &str) -> bool {
+    let double_quoted = format!("readFile(\"{name}\"");
+    let single_quoted = format!("readFile('{name}'");
+    let mut lines = code.lines().filter(|line| !line.trim_start().starts_with("//"));
+    lines.any(|line| line.contains(&double_quoted) || line.contains(&single_quoted))
 }
 
 impl Scenario {
     /// Returns none if the story submits no module, and so needs no `config.engine`. Otherwise returns the code of each of its MapReduce
     /// programs that is not an example.
     pub fn own_job_programs(&self) -> Option<Vec<String>> {
-        let lines = self.lines.iter().chain(self.goal.iter().flat_map(|goal| &goal.solution));
-        let programs: Vec<&Program> = lines
-            .filter_map(|line| match &line.beat {
-                Beat::Do(Statement::Submit(spec)) => Some(&spec.app),
-                Beat::Do(Statement::Plain(Act::Submit { job })) => Some(&job.spec().app),
-                _ => None,
-            })
-            .collect();
-        let codes = programs.iter().filter_map(|program| Some(program.code()?.text().into_owned()));
-        let own = codes.filter(|code| EXAMPLES.iter().all(|(_, example)| example != code));
-        programs.iter().any(|program| program.module().is_some()).then(|| own.collect())
+        let solution = self.goal.iter().flat_map(|goal| &goal.solution);
+        let lines = self.lines.iter().chain(solution);
+        let programs: Vec<&Program> = lines.filter_map(|line| submitted_program(&line.beat)).collect();
+        if programs.iter().all(|program| program.module().is_none()) {
+            return None;
+        }
+
+        let codes = programs.iter().filter_map(|program| program.code()).map(|code| code.text().into_owned());
+        Some(codes.filter(|code| example_with_code(code).is_none()).collect())
+    }
+}
+
+/// Returns the name of the example that has exactly this code.
+pub(super) fn example_with_code(code: &str) -> Option<&'static str> {
+    EXAMPLES.iter().find(|&&(_, example)| example == code).map(|&(name, _)| name)
+}
+
+fn submitted_program(beat: &Beat) -> Option<&Program> {
+    match beat {
+        Beat::Do(Statement::Submit(spec)) => Some(&spec.app),
+        Beat::Do(Statement::Plain(Act::Submit { job })) => Some(&job.spec().app),
+        _ => None,
     }
 }

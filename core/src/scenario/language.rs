@@ -175,7 +175,8 @@ pub fn language() -> Vec<Chapter> {
         chapter(
             "A protocol",
             EntryKind::Lines,
-            "The nodes can run a protocol in JavaScript. They are called `N1`, `N2` and so on, or as `cluster(…)` names them, and `client` makes their requests. \
+            "The nodes can run a protocol in JavaScript. They are called `N1`, `N2` and so on, or as \
+             `cluster(…)` names them, and `client` makes their requests. \
             These lines belong to the head. A story that has or changes a program runs from a link only after the reader's click.",
             PROGRAM.iter().map(|syntax| entry(syntax.example, syntax.means)).collect(),
         ),

@@ -1,6 +1,6 @@
 //! Writes a job as lines that an author can edit.
 
-use super::job::{EXAMPLES, with_texts};
+use super::job::{example_with_code, with_texts};
 use super::parse::NO_NEWLINE;
 use super::{Beat, Scenario, Statement};
 use crate::cluster::Act;
@@ -16,24 +16,29 @@ pub(super) fn job_lines(job: &Job) -> Result<String, String> {
     let mut lines = Vec::new();
     for input in spec.inputs.iter() {
         let name = input.file();
-        let text = input.text.as_ref().ok_or_else(|| {
-            format!(
-                "a story must contain its input, and `{name}` is one of the long samples: share this run as a link, or start a new run with a short text"
-            )
-        })?;
+        let Some(text) = &input.text else {
+            return Err(format!(
+                "a story must contain its input, and `{name}` is one of the long samples: \
+                 share this run as a link, or start a new run with a short text"
+            ));
+        };
         lines.push(text_line(name, input.first_line(), &text.text()));
     }
     let side_files = spec.app.module().into_iter().flat_map(|module| &module.files);
     lines.extend(side_files.map(|(name, text)| text_line(name, 1, &text.text())));
     lines.push(submit_line(spec));
+
+    // Not every job can be written in this form, so the lines are read back and compared.
     let lines = lines.join("\n");
-    if job_in(&lines).as_ref() == Some(job) { Ok(lines) } else { act_line(job) }
+    if parse_job(&lines).as_ref() == Some(job) { Ok(lines) } else { act_line(job) }
 }
 
 /// Writes a text in the most readable form that keeps every byte.
 fn text_line(name: &str, first_line: u32, text: &str) -> String {
     let from = if first_line == 1 { String::new() } else { format!(" from line {first_line}") };
-    if !is_plain(name) || name.contains(':') || name.contains("from line") || text.contains(is_fragile) {
+    let name_needs_quotes = !is_plain(name) || name.contains(':') || name.contains("from line");
+
+    if name_needs_quotes || text.contains(is_fragile) {
         format!("text-quoted {}{from} {}", Value::from(name), Value::from(text))
     } else if from.is_empty() && is_plain(text) {
         format!("text {name}: {text}")
@@ -54,8 +59,8 @@ fn is_fragile(letter: char) -> bool {
 
 /// Writes a text between two marks with which none of its lines begins.
 fn block(text: &str) -> String {
-    let dashes = text.lines().map(|line| line.trim().bytes().take_while(|&byte| byte == b'-').count());
-    let mark = "-".repeat(dashes.fold(2, usize::max) + 1);
+    let longest = text.lines().map(leading_dashes).fold(2, usize::max);
+    let mark = "-".repeat(longest + 1);
     if text.is_empty() || text.ends_with('\n') {
         format!("{mark}\n{text}{mark}")
     } else {
@@ -63,8 +68,14 @@ fn block(text: &str) -> String {
     }
 }
 
+fn leading_dashes(line: &str) -> usize {
+    line.trim().bytes().take_while(|&byte| byte == b'-').count()
+}
+
+/// Writes the line `submit`, and after it the program if that is neither built in nor an example.
 fn submit_line(spec: &Spec) -> String {
-    let (mut name, mut options) = (spec.app.name(), String::new());
+    let mut name = spec.app.name();
+    let mut options = String::new();
     if let Program::Grep { pattern } = &spec.app {
         options = format!(" for {}", Value::from(&**pattern));
     }
@@ -73,12 +84,13 @@ fn submit_line(spec: &Spec) -> String {
             options += &format!(" with {} = {}", Value::from(&**name), Value::from(&**value));
         }
         let code = module.code.text();
-        let example = EXAMPLES.iter().find(|(_, example)| *example == code);
-        name = example.map_or("program", |(name, _)| name);
+        let example = example_with_code(&code);
+        name = example.unwrap_or("program");
         if example.is_none() {
             options += &format!(" {}", block(&code));
         }
     }
+
     let records = match (spec.records, spec.app.module()) {
         (Records::Lines, None) => " by lines",
         (Records::Whole, Some(_)) => " by files",
@@ -90,7 +102,7 @@ fn submit_line(spec: &Spec) -> String {
 }
 
 /// Returns the job that these lines submit.
-fn job_in(lines: &str) -> Option<Job> {
+fn parse_job(lines: &str) -> Option<Job> {
     let mut texts = Vec::new();
     for line in Scenario::parse(&format!("title A job\n{lines}")).ok()?.lines {
         match line.beat {

@@ -86,13 +86,16 @@ impl Traffic {
     /// Reserves the time for a message. Returns when its last byte leaves, and when it arrives.
     pub(super) fn reserve(&mut self, now: Time, transfer: &Transfer) -> (Time, Time) {
         let &Transfer { from, to, is_reply, latency, max_latency, .. } = transfer;
-        let (link, side) = (from.index() * self.nodes + to.index(), usize::from(is_reply));
+        let link = from.index() * self.nodes + to.index();
+        let side = usize::from(is_reply);
+
         let payload = self.connections[link][side].add_payload(now, transfer);
         // A run may scale its data and its bandwidth down together. Heartbeats and pings do not shrink, and must not fill such a network.
         let passed = match payload {
             0 => now,
             _ => self.pass_ports(now, (from, to), payload.saturating_add(HEADER_BYTES)),
         };
+
         let distance = self.distance(from, to);
         let connection = &mut self.connections[link][side];
         connection.sent_by = connection.sent_by.max(passed);
@@ -100,6 +103,7 @@ impl Traffic {
         if latency > max_latency {
             return (connection.sent_by, earliest + latency);
         }
+
         // The upper limit matters after a slow link is repaired: new messages do not wait for those that it has delayed.
         connection.arrives_at = connection.arrives_at.min(earliest + max_latency).max(earliest + latency);
         (connection.sent_by, connection.arrives_at)
@@ -114,9 +118,9 @@ impl Traffic {
             if from == to || costs.unlimited == Some(node) {
                 continue;
             }
-            for (port, bandwidth) in
-                [(node.index(), costs.bandwidth), (self.nodes + costs.site(node), uplink)]
-            {
+            let node_port = (node.index(), costs.bandwidth);
+            let site_port = (self.nodes + costs.site(node), uplink);
+            for (port, bandwidth) in [node_port, site_port] {
                 if let Some(bandwidth) = bandwidth {
                     passed = passed.max(self.ports[port][direction].pass(now, bytes, bandwidth));
                 }
@@ -151,7 +155,8 @@ impl Connection {
         let is_retry = self.sent_by > now && position.is_some() && position == self.position;
         let queued = if is_retry { self.payload } else { 0 };
         if payload > queued {
-            (self.position, self.payload) = (position, payload);
+            self.position = position;
+            self.payload = payload;
         }
         payload.saturating_sub(queued)
     }
@@ -171,7 +176,9 @@ impl Port {
     /// Queues these bytes, and returns when the last has passed.
     fn pass(&mut self, now: Time, bytes: u64, bandwidth: u64) -> Time {
         let class = (bytes.ilog2() as usize / 4).clamp(1, SIZE_CLASSES) - 1;
-        let (now, duration) = (now.0.saturating_mul(1_000), nanoseconds(bytes, bandwidth));
+        let now = now.0.saturating_mul(1_000);
+        let duration = nanoseconds(bytes, bandwidth);
+
         for free_at in &mut self.free_at[class..] {
             *free_at = now.max(*free_at).saturating_add(duration);
         }

@@ -47,8 +47,14 @@ fn told(bytes: &[u8]) -> Vec<String> {
 fn a_history_is_the_same_however_it_was_saved() {
     let nemesis = r#"{:process :nemesis, :offsets {"n1" -0.0012}, :e #object[a.B 0x1f "c"], :r [#"\d" ##Inf \( 1/2 #_ 3]}"#;
     for text in [
-        format!("({EDN})"), format!("```edn\n{nemesis}\n{EDN}```"), EDN.replace("10 }", "10.0M :tstag 7}"),
-JSON.into(), JSON.replace("invoke", "Invoke").replace("read", "READ"), JSON.replace('"', "'").replace("null", "None"), LINES.into(), format!("[\n{}\n]", LINES.replace('\n', ",\n")),
+        format!("({EDN})"),
+        format!("```edn\n{nemesis}\n{EDN}```"),
+        EDN.replace("10 }", "10.0M :tstag 7}"),
+        JSON.into(),
+        JSON.replace("invoke", "Invoke").replace("read", "READ"),
+        JSON.replace('"', "'").replace("null", "None"),
+        LINES.into(),
+        format!("[\n{}\n]", LINES.replace('\n', ",\n")),
         "Run 7\nProcess;Type;f;Value\n0;invoke;write;10\n0;ok;write;10\n;;;\n1;invoke;read;\n1;ok;read;\"10.00\"\n".into(),
         "0\t:invoke\t:write\t10\n0\t:ok\t:write\t10\n1\t:invoke\t:read\tnil\n1\t:ok\t:read\t10\n".into(),
     ] {

@@ -103,10 +103,12 @@ impl Times {
             }
             (false, _) if is_unordered => {
                 order_by_time(keys, &mut reading.operations);
-                "so the events are ordered by their times, and those of several clients at one time overlap. If the clients had different clocks and the file's order is right, remove the times."
+                "so the events are ordered by their times, and those of several clients at one time \
+                 overlap. If the clients had different clocks and the file's order is right, remove the times."
             }
             _ => {
-                "but only so far that operations overlap differently. The file's order counts, as in Jepsen. If the times should count, sort the events by them."
+                "but only so far that operations overlap differently. The file's order counts, as in \
+                 Jepsen. If the times should count, sort the events by them."
             }
         };
         let (line, _) = line_and_column(reading.text, first as usize);

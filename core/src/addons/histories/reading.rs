@@ -11,7 +11,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// The formats that are read, for an error.
-pub(super) const FORMATS: &str = "Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's operations.json, or a page of Porcupine";
+pub(super) const FORMATS: &str = "Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each \
+    operation, etcd's operations.json, or a page of Porcupine";
 
 /// Files that people take for histories: a field of their first record, and what they are.
 const NOT_HISTORIES: [(&str, &str); 6] = [

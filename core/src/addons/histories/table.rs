@@ -166,7 +166,10 @@ fn parse_row<'a>(
             None => parse_word(text, is_text),
         };
         if is_value && !is_text && is_ambiguous(text) {
-            reading.note("Numbers such as 1.000, 1,5, 1 000 or 007 can be read in two ways, so they are compared as they are written. For a priority queue, save them without separators and leading zeros.");
+            reading.note(
+                "Numbers such as 1.000, 1,5, 1 000 or 007 can be read in two ways, so they are compared as \
+                 they are written. For a priority queue, save them without separators and leading zeros.",
+            );
         }
         fields.push((Datum::Word(name), datum));
     }

@@ -21,43 +21,57 @@ struct Drawn {
 fn drawn(seed: u64) -> Vec<Drawn> {
     let mut draws = 0..;
     let mut below = |n| KeyedRng::new(seed).key(draws.next().unwrap()).below(n);
-    let (is_unique, mut written) = (below(2) == 0, 0);
-    // This one makes the time go back, so that the times count.
+    let is_unique = below(2) == 0;
+    let mut written = 0;
+
+    // The first operation makes the time go back, so that the times count and not the file's order.
     let mut all = Vec::from([Drawn { process: 9, adds: true, value: 99, called: 90, returned: Some(91) }]);
     for process in 0..2 + below(2) {
         let mut now = 0;
         for left in (0..=below(3)).rev() {
-            let (adds, called) = (below(2) == 0, now + below(4) / 3);
+            let adds = below(2) == 0;
+            let called = now + below(4) / 3;
             now = called + below(2);
+
             written += u32::from(adds);
-            let value =
-                if adds && is_unique { written } else { u32::from(adds) + below(2 + u32::from(!adds)) };
-            all.push(Drawn {
-                process,
-                adds,
-                value,
-                called,
-                returned: (left > 0 || below(8) > 0).then_some(now),
-            });
+            let value = match adds {
+                true if is_unique => written,
+                true => 1 + below(2),
+                false => below(3),
+            };
+            // Only a client's last operation may lack an answer.
+            let returned = (left > 0 || below(8) > 0).then_some(now);
+            all.push(Drawn { process, adds, value, called, returned });
         }
     }
     all
 }
 
+/// Returns true if some order of the operations that are `left` is possible, in a register or a queue that has the values `held`.
 fn has_order(left: &[Drawn], held: &[u32], is_queue: bool, keeps_own_order: bool) -> bool {
-    left.iter().all(|one| one.returned.is_none())
-        || left.iter().enumerate().any(|(index, one)| {
-            let must_wait = left.iter().any(|other| other.returned.is_some_and(|at| at < one.called))
-                || keeps_own_order && left[..index].iter().any(|other| other.process == one.process);
-            let fits = one.adds || one.returned.is_none() || one.value == *held.first().unwrap_or(&0);
-            let after = match (one.adds, is_queue) {
-                (true, true) => [held, &[one.value]].concat(),
-                (true, false) => [one.value].into(),
-                (false, _) => held.iter().copied().skip(is_queue.into()).collect(),
-            };
-            let rest = [&left[..index], &left[index + 1..]].concat();
-            !must_wait && fits && has_order(&rest, &after, is_queue, keeps_own_order)
-        })
+    if left.iter().all(|one| one.returned.is_none()) {
+        return true;
+    }
+    for (index, one) in left.iter().enumerate() {
+        let follows_another = left.iter().filter_map(|other| other.returned).any(|at| at < one.called);
+        let follows_its_own =
+            keeps_own_order && left[..index].iter().any(|other| other.process == one.process);
+        let fits = one.adds || one.returned.is_none() || one.value == *held.first().unwrap_or(&0);
+        if follows_another || follows_its_own || !fits {
+            continue;
+        }
+
+        let after = match (one.adds, is_queue) {
+            (true, true) => [held, &[one.value]].concat(),
+            (true, false) => [one.value].into(),
+            (false, _) => held.iter().copied().skip(is_queue.into()).collect(),
+        };
+        let rest = [&left[..index], &left[index + 1..]].concat();
+        if has_order(&rest, &after, is_queue, keeps_own_order) {
+            return true;
+        }
+    }
+    false
 }
 
 /// Writes the events as EDN, JSON, CSV and Jepsen's log, and the operations as JSON.
@@ -77,6 +91,7 @@ fn files(all: &[Drawn], is_queue: bool) -> [String; 5] {
                 "2024-05-01 12:00:00,{time:03}{{GMT}}\tINFO\tjepsen.util: {process}\t:{kind}\t:{f}\t{edn}\n"
             );
         }
+
         let (call, reply) = match adds {
             true => (format!(r#"{{"{f}":{value}}}"#), r#""done""#.into()),
             false => (format!(r#""{f}""#), format!(r#"{{"value":{}}}"#, text(value, "null"))),
@@ -92,7 +107,8 @@ fn files(all: &[Drawn], is_queue: bool) -> [String; 5] {
 fn each_format_with_tied_times_is_judged_as_by_trying_every_order() {
     let (mut linearizable, mut decided_by_own_order) = (0, 0);
     for seed in 0..4_000 {
-        let (all, is_queue) = (drawn(seed), seed % 2 == 1);
+        let all = drawn(seed);
+        let is_queue = seed % 2 == 1;
         let expected = has_order(&all, &[], is_queue, true);
         for file in files(&all, is_queue) {
             let said = said(&file, &Options::default());

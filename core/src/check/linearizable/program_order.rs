@@ -14,22 +14,33 @@ pub(super) fn predecessors(history: &[Operation], indexes: &[u32]) -> Vec<Option
     let operation = |position: u32| &history[indexes[position as usize] as usize];
     let mut by_client: Vec<u32> = (0..indexes.len() as u32).collect();
     sort_by(&mut by_client, &|position| (operation(position).process, false));
+
     let mut found = Vec::new();
+    let mut pairs = Vec::new();
     for own in by_client.chunk_by(|&a, &b| operation(a).process == operation(b).process) {
-        let pairs = own.iter().scan(None, |last_answered, &position| {
-            let before = *last_answered;
-            *last_answered = operation(position).reply().map(|_| position).or(before);
-            Some(before.zip(Some(position)))
-        });
+        // Each operation of this client is paired with the last answered one before it.
+        pairs.clear();
+        let mut last_answered = None;
+        for &position in own {
+            if let Some(earlier) = last_answered {
+                pairs.push((earlier, position));
+            }
+            if operation(position).reply().is_some() {
+                last_answered = Some(position);
+            }
+        }
+
         // A client with several open calls need not have waited for any answer.
-        if pairs.clone().flatten().any(|(a, b)| operation(a).returned_at() > operation(b).called) {
+        if pairs.iter().any(|&(a, b)| operation(a).returned_at() > operation(b).called) {
             continue;
         }
-        for (a, b) in pairs.flatten().filter(|&(a, b)| operation(a).returned_at() == operation(b).called) {
+
+        for &(a, b) in &pairs {
+            let (earlier, later) = (operation(a), operation(b));
             // Of two calls at one time, one without an answer may have been the first.
             let is_listed_first = indexes[a as usize] < indexes[b as usize];
-            if is_listed_first || operation(b).returned.is_some() || operation(a).called < operation(b).called
-            {
+            let is_order_known = is_listed_first || later.returned.is_some() || earlier.called < later.called;
+            if earlier.returned_at() == later.called && is_order_known {
                 found.resize(indexes.len(), None);
                 found[b as usize] = Some(a);
             }
@@ -38,7 +49,7 @@ pub(super) fn predecessors(history: &[Operation], indexes: &[u32]) -> Vec<Option
     found
 }
 
-/// A stable sort. Each type of key or closure would add 2 KB to the page's first load.
+/// Sorts numbers stably by a key. It is not generic, because each type of key or closure would add 2 KB to the page's first load.
 pub(super) fn sort_by(numbers: &mut [u32], key: &dyn Fn(u32) -> (u64, bool)) {
     numbers.sort_by_key(|&number| key(number));
 }
@@ -58,13 +69,20 @@ pub(super) fn is_kept(history: &[Operation], indexes: &[u32], order: &[u32]) -> 
     if predecessors.is_empty() {
         return true;
     }
+
+    // The ranks in `order` are sorted by their operation, so that the rank of an operation can be looked up.
+    let index_at = |rank: u32| order[rank as usize];
     let mut ranks: Vec<u32> = (0..order.len() as u32).collect();
-    sort_by(&mut ranks, &|rank| (order[rank as usize].into(), false));
-    let rank = |index| {
-        ranks.binary_search_by_key(&index, |&rank| order[rank as usize]).map_or(u32::MAX, |at| ranks[at])
+    sort_by(&mut ranks, &|rank| (index_at(rank).into(), false));
+    let rank_of = |index| match ranks.binary_search_by_key(&index, |&rank| index_at(rank)) {
+        Ok(at) => ranks[at],
+        Err(_) => u32::MAX,
     };
-    let mut pairs = predecessors.iter().zip(indexes);
-    pairs.all(|(before, &index)| before.is_none_or(|before| rank(indexes[before as usize]) < rank(index)))
+
+    predecessors.iter().zip(indexes).all(|(predecessor, &index)| match *predecessor {
+        Some(position) => rank_of(indexes[position as usize]) < rank_of(index),
+        None => true,
+    })
 }
 
 impl Advance for Verified<'_> {

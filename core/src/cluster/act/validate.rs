@@ -88,7 +88,9 @@ pub(super) fn load(every: Span, mix: &Mix, config: &Config) -> Result<(), String
     let highest_per_mille = writes.max(hot).max(locks).max(cas.saturating_add(deletes));
     if keys == 0 || keys > 10_000 || highest_per_mille > 1_000 || every > Span::secs(3_600) {
         return Err(format!(
-            "a load over {keys} keys with {writes} writes per mille, {hot} on the first key, {cas} of the writes compare-and-sets and {deletes} deletes, every {every}, is out of range: use 1 to 10000 keys, 0 to 1000 per mille and at most an hour"
+            "a load over {keys} keys with {writes} writes per mille, {hot} on the first key, {cas} of the \
+             writes compare-and-sets and {deletes} deletes, every {every}, is out of range: use 1 to 10000 \
+             keys, 0 to 1000 per mille and at most an hour"
         ));
     }
     Ok(())

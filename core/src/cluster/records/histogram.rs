@@ -20,11 +20,8 @@ struct Bucket {
 impl Histogram {
     pub(super) fn add(&mut self, Span(latency): Span) {
         let shift = (u64::BITS - latency.leading_zeros()).saturating_sub(PRECISION);
-        self.add_bucket(Bucket {
-            id: shift << PRECISION | (latency >> shift) as u32,
-            count: 1,
-            sum: latency,
-        });
+        let leading_bits = (latency >> shift) as u32;
+        self.add_bucket(Bucket { id: shift << PRECISION | leading_bits, count: 1, sum: latency });
     }
 
     pub(super) fn merge(&mut self, other: &Histogram) {
@@ -37,19 +34,23 @@ impl Histogram {
 
     /// Returns a percentile by nearest rank, as the mean of its bucket; zero if the histogram is empty.
     pub(super) fn percentile(&self, percent: u64) -> Span {
-        let (rank, mut seen) = ((self.count() * percent).div_ceil(100), 0);
-        let found = self.0.iter().find(|bucket| {
+        let rank = (self.count() * percent).div_ceil(100);
+        let mut seen = 0;
+        for bucket in &self.0 {
             seen += u64::from(bucket.count);
-            seen >= rank
-        });
-        Span(found.map_or(0, |bucket| bucket.sum / u64::from(bucket.count)))
+            if seen >= rank {
+                return Span(bucket.sum / u64::from(bucket.count));
+            }
+        }
+        Span::ZERO
     }
 
     fn add_bucket(&mut self, new: Bucket) {
         match self.0.binary_search_by_key(&new.id, |bucket| bucket.id) {
             Ok(index) => {
                 let bucket = &mut self.0[index];
-                (bucket.count, bucket.sum) = (bucket.count.saturating_add(new.count), bucket.sum + new.sum);
+                bucket.count = bucket.count.saturating_add(new.count);
+                bucket.sum += new.sum;
             }
             Err(index) => self.0.insert(index, new),
         }

@@ -155,7 +155,8 @@ pub(in crate::scenario) const FACTS: &[FactForm] = &[
     }),
     syntax(
         "log of S1 is 2",
-        "the last index of its log; also `term`, `commit`, `applied` and `snapshot`, on its disk `saved term`, `saved log` and `saved snapshot`, and `is at least` or `is at most`",
+        "the last index of its log; also `term`, `commit`, `applied` and `snapshot`, on its disk `saved \
+         term`, `saved log` and `saved snapshot`, and `is at least` or `is at most`",
         |text| {
             // Each wording, and whether its number is a lower bound and an upper bound.
             let syntaxes =

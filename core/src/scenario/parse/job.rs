@@ -27,13 +27,18 @@ pub(super) fn quoted_text(rest: &str) -> Option<Beat> {
 
 /// Makes an input of a block. `name` may end with `from line 2`.
 pub(super) fn text_block(name: &str, text: &str) -> Beat {
-    let part = name.rsplit_once(" from line ").and_then(|(file, line)| Some((file, line.parse().ok()?)));
-    let (file, line) = part.unwrap_or((name, NonZeroU32::MIN));
-    part_of(file, line, text)
+    if let Some((file, line)) = name.rsplit_once(" from line ")
+        && let Ok(line) = line.parse()
+    {
+        return part_of(file, line, text);
+    }
+    part_of(name, NonZeroU32::MIN, text)
 }
 
+/// Makes an input of the part of `file` that begins at `first_line`.
 fn part_of(file: &str, first_line: NonZeroU32, text: &str) -> Beat {
-    Beat::Text { name: (*Input::split(file, first_line, "").name).into(), text: text.into() }
+    let name = Input::split(file, first_line, "").name;
+    Beat::Text { name: (*name).into(), text: text.into() }
 }
 
 /// Parses a job: `word-count into 3`, optionally with `by lines`, `combining` and `skipping` before `into`.
@@ -42,14 +47,17 @@ pub(super) fn submit(text: &str, _: Loaded<'_>) -> Result<Statement, LineError> 
     let mut words = job_words.split_whitespace();
     let name = words.next().unwrap_or_default();
     let (reduces, options) = split(rest);
+
     let app = match options.strip_prefix("for").and_then(quoted) {
         Some((pattern, "")) if name == "grep" => Program::Grep { pattern: pattern.into() },
         _ => with_params(program_named(name)?, options)?,
     };
     let reduce_tasks = number(reduces)?;
+    let records = if app.module().is_some() { Records::Lines } else { Records::Whole };
     // The inputs stay empty here. They come from the earlier `text` lines when the scenario runs.
-    let (records, inputs) = (if app.module().is_some() { Records::Lines } else { Records::Whole }, [].into());
+    let inputs = [].into();
     let mut spec = Spec { app, records, combine: false, skip_bad_records: false, reduce_tasks, inputs };
+
     while let Some(word) = words.next() {
         match word {
             "by" => match words.next() {
@@ -65,21 +73,21 @@ pub(super) fn submit(text: &str, _: Loaded<'_>) -> Result<Statement, LineError> 
     Ok(Statement::Submit(spec))
 }
 
+/// Returns the built-in program or the example with this name. The error lists all names.
 fn program_named(name: &str) -> Read<Program> {
+    if let Some(built_in) = Program::PLAIN.into_iter().find(|program| program.name() == name) {
+        return Ok(built_in);
+    }
+
     // The code of `program` is added from the line's block.
-    let modules = || EXAMPLES.iter().chain(&[("program", "")]).filter(|_| user_program::IS_BUILT);
-    let known = || {
-        Program::PLAIN
-            .iter()
-            .map(Program::name)
-            .chain(modules().map(|&(name, _)| name))
-            .collect::<Vec<_>>()
-            .join(", ")
-    };
-    let module =
-        modules().find(|(known, _)| *known == name).map(|&(_, code)| Module::new(code.into()).into());
-    let app = Program::PLAIN.into_iter().find(|program| program.name() == name).or(module);
-    app.ok_or_else(|| with_remedy(format!("there is no program `{name}`; there are: {}", known())))
+    let modules = EXAMPLES.iter().chain(&[("program", "")]).filter(|_| user_program::IS_BUILT);
+    if let Some(&(_, code)) = modules.clone().find(|(known, _)| *known == name) {
+        return Ok(Module::new(code.into()).into());
+    }
+
+    let mut known: Vec<&str> = Program::PLAIN.iter().map(Program::name).collect();
+    known.extend(modules.map(|&(name, _)| name));
+    Err(with_remedy(format!("there is no program `{name}`; there are: {}", known.join(", "))))
 }
 
 /// Gives a program the parameters in `rest`, each written `with "k" = "3"`.

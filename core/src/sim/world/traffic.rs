@@ -34,13 +34,18 @@ impl<N: Node> World<N> {
         // A node that is down accepts no connection, so the data for it uses no bandwidth.
         let is_down = self.status(to) == Status::Down;
         let Some(traffic) = &mut self.traffic else { return (self.now, self.now + latency) };
-        let payload = if is_down { 0 } else { body.payload_bytes() };
-        let max_latency = self.network.quality(from, to).latency_of(body).1;
-        let position = N::payload_position(body).map(|position| (body.kind().class, position));
-        traffic.reserve(
-            self.now,
-            &Transfer { from, to, is_reply: body.kind().is_reply, payload, position, latency, max_latency },
-        )
+
+        let kind = body.kind();
+        let transfer = Transfer {
+            from,
+            to,
+            is_reply: kind.is_reply,
+            payload: if is_down { 0 } else { body.payload_bytes() },
+            position: N::payload_position(body).map(|position| (kind.class, position)),
+            latency,
+            max_latency: self.network.quality(from, to).latency_of(body).1,
+        };
+        traffic.reserve(self.now, &transfer)
     }
 
     /// Loses the messages that a crashing node has not transmitted completely.

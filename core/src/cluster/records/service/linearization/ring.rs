@@ -52,6 +52,7 @@ impl<T: Clone, const KEPT: usize> Ring<T, KEPT> {
             self.blocks.push(Rc::new(Vec::with_capacity(BLOCK)));
         }
         Rc::make_mut(&mut self.blocks[place / BLOCK]).push(item);
+
         if self.len < KEPT {
             self.len += 1;
         } else {
@@ -71,13 +72,15 @@ mod tests {
     #[test]
     fn it_keeps_the_last_items_and_leaves_its_clones_alone() {
         const KEPT: usize = BLOCK + 5;
-        let (mut ring, mut list) = (Ring::<usize, KEPT>::default(), Vec::new());
+        let mut ring = Ring::<usize, KEPT>::default();
+        let mut list = Vec::new();
         let mut past = Vec::new();
         for item in 0..4 * BLOCK {
             let dropped = (list.len() == KEPT).then(|| list.remove(0));
             assert_eq!(ring.next_to_drop().copied(), dropped);
             ring.push(item);
             list.push(item);
+
             let middle = list.len() / 2;
             *ring.at_mut(middle) += 1_000;
             list[middle] += 1_000;

@@ -10,6 +10,7 @@
 //! tasks and then reduce tasks to workers that ask for them, and gives a task to another worker after ten
 //! seconds. A [`worker`] asks for a task, reads, computes, writes, renames, reports, and asks again. The
 //! [`store`] is the shared file system. It is a node like the others: its disk can be slow, and it can crash.
+//!
 //! | in the paper | file | function |
 //! | --- | --- | --- |
 //! | §3.1, step 1: the splits | `coordinator/submission.rs` | `start_job` |

@@ -50,6 +50,10 @@ pub(crate) mod kv {
         renamed_methods! { fn executed(self: &Self, command: &Command, rules: Rules) -> Option<Executed> = find_duplicate; }
     }
 
+    impl Service {
+        renamed_methods! { fn is_usual(self: &Self) -> bool = is_default; }
+    }
+
     impl Mix {
         renamed_methods! { fn on(self: Self, service: Service) -> Mix = for_service; }
     }

@@ -168,7 +168,7 @@ settings! {
 
         /// The protection against repeated requests: client sessions, or versions of the keys, as in MIT's labs
         /// since 2025.
-        #[serde(skip_serializing_if = "Service::is_usual")]
+        #[serde(skip_serializing_if = "Service::is_default")]
         service "service": Service = Service::Sessions => About::new(Choice(&["sessions", "versions"]))
             .line("service versions",
                 "a put names the version of the key that it replaces; also `sessions`, which is usual")

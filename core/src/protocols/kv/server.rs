@@ -32,7 +32,7 @@ pub struct Config {
     /// it; none if it never takes snapshots.
     pub max_raft_state: Option<u64>,
     /// The service that it offers.
-    #[serde(skip_serializing_if = "Service::is_usual")]
+    #[serde(skip_serializing_if = "Service::is_default")]
     pub service: Service,
     /// How the server answers reads.
     pub reads: Reads,

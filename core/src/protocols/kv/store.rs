@@ -29,7 +29,7 @@ pub enum Service {
 
 impl Service {
     /// Returns true for the default service, `Sessions`, which a serialised configuration leaves out.
-    pub fn is_usual(&self) -> bool {
+    pub fn is_default(&self) -> bool {
         *self == Service::default()
     }
 }

@@ -11,7 +11,7 @@ use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// The waiting requests of a server. No step looks at all of them, because there can be thousands.
+/// The waiting requests of a server. There can be thousands of streams, so no method searches all rows.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct WaitingTable {
     /// The requests, sorted by their kind of sender and then by position.

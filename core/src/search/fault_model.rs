@@ -103,7 +103,7 @@ impl Exclusion {
 pub struct FaultModel {
     /// All assumptions of the protocol. The world is built from these, so a run without one of them replays with the unchanged program.
     pub(super) stated: Assumptions,
-    /// Those that the search keeps.
+    /// The assumptions that the search keeps.
     pub(super) in_force: Assumptions,
     reads_clock: bool,
 }

@@ -119,7 +119,7 @@ fn check_config(config: &Config) -> Result<(), String> {
 
 #[derive(Clone)]
 enum Checkers {
-    /// Those of our protocols.
+    /// The checkers of the built-in protocols.
     Ours(Box<Safety>),
     Protocol(Box<Invariants>),
 }

@@ -8,7 +8,8 @@ use alloc::string::String;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Head {
-    /// The settings of the cluster, unchecked and without a protocol: [`Source::read`](super::Source::read) finds that.
+    /// The settings of the cluster, unchecked and without a protocol: [`Source::read`](super::Source::read)
+    /// finds that.
     pub config: Config,
     /// What the page shows.
     pub shown: Shown,
@@ -28,7 +29,8 @@ pub struct Shown {
 }
 
 impl Head {
-    /// Reads the head of a story. It skips a wrong setting, which [`Scenario::parse`](super::Scenario::parse) reports.
+    /// Reads the head of a story. It skips a wrong setting, which [`Scenario::parse`](super::Scenario::parse)
+    /// reports.
     pub fn read(text: &str) -> Result<Head, ScenarioError> {
         super::parse::read_head(text)
     }

@@ -1,6 +1,7 @@
 //! Writes a recorded run as a scenario, to which an author can add narration.
 //!
-//! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded run, writing fails.
+//! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded
+//! run, writing fails.
 
 use super::goal::word;
 use super::parse::{beat, check_picture};
@@ -36,8 +37,9 @@ pub struct Narration {
     pub text: String,
 }
 
-/// Writes a run as a scenario, up to the moment at which it was saved. If a fact becomes true between two actions, the scenario waits for that
-/// fact: `until S1 leads`. Fails if the scenario would not reproduce the run.
+/// Writes a run as a scenario, up to the moment at which it was saved. If a fact becomes true between two
+/// actions, the scenario waits for that fact: `until S1 leads`. Fails if the scenario would not reproduce the
+/// run.
 pub fn write(script: &SavedRun<Watch>, title: &str) -> Result<String, String> {
     write_showing(script, title, &Shown::default())
 }
@@ -64,8 +66,8 @@ pub fn write_showing(script: &SavedRun<Watch>, title: &str, shown: &Shown) -> Re
     Ok(format!("{head}\n{text}"))
 }
 
-/// Writes a run that breaks a property as a scenario that fails if the property holds. `said` is its narration, sorted by step.
-/// [`Property::Claim`] stands for the property that broke last.
+/// Writes a run that breaks a property as a scenario that fails if the property holds. `said` is its
+/// narration, sorted by step. [`Property::Claim`] stands for the property that broke last.
 pub fn write_test(
     script: &SavedRun<Watch>,
     title: &str,
@@ -86,8 +88,9 @@ pub fn write_named_test(
     Ok(format!("{head}\n{text}"))
 }
 
-/// Writes a run as a scenario with the narration `said`, and returns its head and its body. If `expected` names a property, the
-/// body ends by asserting that it is broken. Fails if it is not, or if the scenario would not reproduce the run.
+/// Writes a run as a scenario with the narration `said`, and returns its head and its body. If `expected`
+/// names a property, the body ends by asserting that it is broken. Fails if it is not, or if the scenario
+/// would not reproduce the run.
 fn write_lines(
     script: &SavedRun<Watch>,
     title: &str,
@@ -128,7 +131,8 @@ fn write_lines(
     Ok((format!("title {title}\n{}{breaks}", head.concat()), text))
 }
 
-/// Returns what is broken as a scenario names it: a built-in property by its name, a protocol's property in quotes.
+/// Returns what is broken as a scenario names it: a built-in property by its name, a protocol's property in
+/// quotes.
 fn name_in_scenario(broken: &Violation) -> String {
     broken.claim.map_or_else(|| broken.property.name().into(), |claim| format!("\"{claim}\""))
 }
@@ -174,7 +178,8 @@ impl<'a> Writer<'a> {
         beat(line, self.runner.stage.program())
     }
 
-    /// Runs a line and appends it to the text, followed by the narration that is due by then. Fails if the line is invalid or fails.
+    /// Runs a line and appends it to the text, followed by the narration that is due by then. Fails if the
+    /// line is invalid or fails.
     pub(super) fn write_line(&mut self, line: &str) -> Result<(), String> {
         self.write_beat(&self.parse(line)?, line)
     }
@@ -193,7 +198,8 @@ impl<'a> Writer<'a> {
         Ok(())
     }
 
-    /// Writes and runs the `until` and `wait` lines that advance the run to `position`, a time with a step number.
+    /// Writes and runs the `until` and `wait` lines that advance the run to `position`, a time with a step
+    /// number.
     fn write_waits(&mut self, position: SavedPosition) -> Result<(), String> {
         let Lookahead { fact, has_more_steps } = self.look_ahead(position);
         if let Some((fact, delay)) = fact {
@@ -211,7 +217,8 @@ impl<'a> Writer<'a> {
         self.write_time(position.at.since(self.run().now().at), has_more_steps)
     }
 
-    /// Writes and runs the lines that let a time pass. With `has_more_steps`, the steps at its very end are left for later.
+    /// Writes and runs the lines that let a time pass. With `has_more_steps`, the steps at its very end are
+    /// left for later.
     pub(super) fn write_time(&mut self, Span(mut left): Span, has_more_steps: bool) -> Result<(), String> {
         while left > 0 {
             let part = left.min(MAX_WAIT_MICROS);
@@ -222,8 +229,8 @@ impl<'a> Writer<'a> {
         Ok(())
     }
 
-    /// Runs a copy of the run up to `position`, to find a fact that an `until` line can wait for. The candidates
-    /// are `S1 leads` for each server and the facts in `awaited`, if they are false now.
+    /// Runs a copy of the run up to `position`, to find a fact that an `until` line can wait for. The
+    /// candidates are `S1 leads` for each server and the facts in `awaited`, if they are false now.
     pub(super) fn look_ahead(&self, position: SavedPosition) -> Lookahead {
         let mut stage = self.runner.stage.clone();
         let begin = stage.timeline.now().at;
@@ -256,7 +263,8 @@ impl<'a> Writer<'a> {
         self.write_line(&line)
     }
 
-    /// Returns the line that does an action now: in the scenario language, or as `act` with JSON if no line would mean exactly the same.
+    /// Returns the line that does an action now: in the scenario language, or as `act` with JSON if no line
+    /// would mean exactly the same.
     pub(super) fn line_for(&mut self, act: &Act) -> Result<String, String> {
         let plain_line = self.format_act(act).filter(|words| !words.contains('\n'));
         // Of several messages of one kind on a link, a line can name the first or the last.
@@ -292,8 +300,8 @@ impl<'a> Writer<'a> {
         self.runner.stage.timeline.subject().roster().name(node)
     }
 
-    /// Formats an action as one line of the scenario language; none for a job, or an action that has no such line. The line may lose details, so
-    /// the caller checks that it means the same.
+    /// Formats an action as one line of the scenario language; none for a job, or an action that has no such
+    /// line. The line may lose details, so the caller checks that it means the same.
     fn format_act(&self, act: &Act) -> Option<String> {
         let name = |node: &NodeId| self.name(*node);
         let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");
@@ -348,7 +356,8 @@ impl<'a> Writer<'a> {
             Act::Members { node, voters, single: false } => {
                 format!("members {} by {}", nodes(voters), name(node))
             }
-            // A single-server change lists all new members, but its line names only the one that is added or removed.
+            // A single-server change lists all new members, but its line names only the one that is added or
+            // removed.
             Act::Members { node, voters, single: true } => {
                 let timeline = &self.runner.stage.timeline;
                 let old = members_of(timeline.world(), timeline.subject().roster(), *node);

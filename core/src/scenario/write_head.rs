@@ -11,8 +11,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde_json::Value;
 
-/// Returns the lines that configure a cluster: `servers` or its protocol, `seed`, and each setting that differs
-/// from its default.
+/// Returns the lines that configure a cluster: `servers` or its protocol, `seed`, and each setting that
+/// differs from its default.
 pub(super) fn head_lines(config: &Config) -> Vec<String> {
     let mut lines = Vec::new();
     let mut defaults = default_config();

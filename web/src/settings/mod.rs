@@ -1,4 +1,5 @@
-//! What JavaScript gets from the core's table of settings: the type `Config`, and the fields of the page's form.
+//! What JavaScript gets from the core's table of settings: the type `Config`, and the fields of the page's
+//! form.
 //!
 //! The table is read only at compile time, so that the first module does not contain its lines for stories.
 

@@ -38,7 +38,8 @@ pub struct ServerState {
 }
 
 impl ServerState {
-    /// Parses the words of a row such as `1 1 2 term 3 vote S2 commit 1 crashed`. `server` finds a server by its name.
+    /// Parses the words of a row such as `1 1 2 term 3 vote S2 commit 1 crashed`. `server` finds a server by
+    /// its name.
     pub fn parse(text: &str, server: &dyn Fn(&str) -> Option<NodeId>) -> Result<ServerState, String> {
         let mut state = ServerState::default();
         let mut words =
@@ -110,7 +111,8 @@ fn entry_term(word: &str) -> Result<u64, String> {
 }
 
 /// Returns the term of each server, which is by default the highest of all. A leader without a term is in the
-/// highest or the next if it can have won that. Otherwise it is a stale leader, in the term of its last entry.
+/// highest or the next if it can have won that. Otherwise it is a stale leader, in the term of its last
+/// entry.
 pub fn current_terms(servers: &[ServerState]) -> Vec<u64> {
     let all_terms = servers.iter().flat_map(|server| server.log.iter().chain(&server.term));
     let highest = all_terms.copied().max().unwrap_or(0);
@@ -125,8 +127,8 @@ pub fn current_terms(servers: &[ServerState]) -> Vec<u64> {
     servers.iter().enumerate().map(term).collect()
 }
 
-/// Returns the index and the term of the leader that has won the latest election, if its term is not given and it
-/// can have won the term `highest` or the next.
+/// Returns the index and the term of the leader that has won the latest election, if its term is not given
+/// and it can have won the term `highest` or the next.
 fn newest_leader(servers: &[ServerState], highest: u64) -> Option<(usize, u64)> {
     if servers.iter().any(|server| server.leader && !server.crashed && server.term == Some(highest)) {
         return None;

@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MitNetwork {
-    /// No message is lost. MIT's network has no latency; here a message takes up to 2 ms, so that the page can show it.
+    /// No message is lost. MIT's network has no latency; here a message takes up to 2 ms, so that the page
+    /// can show it.
     Reliable,
     /// A request takes up to 26 ms more, and one message in ten is lost.
     Unreliable,
@@ -20,8 +21,9 @@ pub enum MitNetwork {
 impl MitNetwork {
     /// Returns the quality that every link has in this mode.
     ///
-    /// Links are slower for a guest, a user's own Raft, which needs a millisecond for each message. With equally fast links, clients
-    /// that wait for each other would agree on thousands of commands where MIT's tests see hundreds.
+    /// Links are slower for a guest, a user's own Raft, which needs a millisecond for each message. With
+    /// equally fast links, clients that wait for each other would agree on thousands of commands where MIT's
+    /// tests see hundreds.
     pub(in crate::cluster) fn quality(self, has_guest: bool) -> Quality {
         let base_latency = (Span::ZERO, Span::millis(if has_guest { 12 } else { 2 }));
         let reliable = self == MitNetwork::Reliable;

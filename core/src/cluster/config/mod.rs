@@ -24,7 +24,8 @@ use crate::sim::{Quality, Settings};
 use alloc::string::String;
 use serde::{Deserialize, Serialize};
 
-/// Identifies the file of a guest, a user's own Raft program. A run with a guest can be opened only with that file.
+/// Identifies the file of a guest, a user's own Raft program. A run with a guest can be opened only with that
+/// file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Program {
@@ -51,22 +52,26 @@ pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 }
 
 impl Config {
-    /// Returns the number of nodes of a kind in [`Config::others`], such as `participant`; 0 if the kind is not listed.
+    /// Returns the number of nodes of a kind in [`Config::others`], such as `participant`; 0 if the kind is
+    /// not listed.
     pub fn other(&self, kind: &str) -> u16 {
         self.others.get(kind).copied().unwrap_or(0)
     }
 
-    /// Returns the part of the configuration that the simulator needs: the seed, the quality of links and the latency of disks.
+    /// Returns the part of the configuration that the simulator needs: the seed, the quality of links and the
+    /// latency of disks.
     pub fn settings(&self) -> Settings {
         Settings { seed: self.seed, quality: self.quality(), disk_latency: self.disk_latency }
     }
 
-    /// Returns the longest time that a small message takes at the beginning, between the sites that are farthest apart.
+    /// Returns the longest time that a small message takes at the beginning, between the sites that are
+    /// farthest apart.
     pub fn longest_latency(&self) -> Span {
         self.latency.1 + Span(self.longest_round_trip().0 / 2)
     }
 
-    /// Returns the quality that all links have at the beginning. It obeys the assumptions of the cluster's protocol.
+    /// Returns the quality that all links have at the beginning. It obeys the assumptions of the cluster's
+    /// protocol.
     pub fn quality(&self) -> Quality {
         let quality = Quality {
             latency: self.latency,

@@ -1,7 +1,7 @@
 //! What a row of the table of settings says. The table itself is in `table.rs`.
 //!
-//! The story parser and writer, the shrinker and the WebAssembly binding read [`SETTINGS`]. This module is public only
-//! for the binding. It is not part of the crate's API, and may change in any release.
+//! The story parser and writer, the shrinker and the WebAssembly binding read [`SETTINGS`]. This module is
+//! public only for the binding. It is not part of the crate's API, and may change in any release.
 
 use super::Config;
 pub use super::table::SETTINGS;
@@ -48,7 +48,8 @@ pub(crate) fn sorted_by(position: fn(&About) -> u8) -> impl Iterator<Item = &'st
 /// The position of a row that gives none.
 const LAST: u8 = u8::MAX;
 
-/// The kind of a setting's value. It decides the syntax in a story, the TypeScript type and the control in the form.
+/// The kind of a setting's value. It decides the syntax in a story, the TypeScript type and the control in
+/// the form.
 #[derive(Clone, Copy)]
 pub enum ValueKind {
     /// `on` or `off`.
@@ -94,7 +95,8 @@ pub struct About {
     pub is_nullable: bool,
     /// Its field in the page's form for a new run, if it has one.
     pub field: Option<Field>,
-    /// An example of its line in a story, and the meaning of that example. The parser finds it by the first word.
+    /// An example of its line in a story, and the meaning of that example. The parser finds it by the first
+    /// word.
     pub(crate) line: Option<(&'static str, &'static str)>,
     pub(crate) section: Section,
     pub(crate) listed_at: u8,
@@ -104,7 +106,8 @@ pub struct About {
 }
 
 impl About {
-    /// Describes an optional setting without a line in stories or a field in the form. The shrinker resets it.
+    /// Describes an optional setting without a line in stories or a field in the form. The shrinker resets
+    /// it.
     pub(super) const fn new(kind: ValueKind) -> About {
         About {
             kind,
@@ -136,7 +139,8 @@ impl About {
         About { section, ..self }
     }
 
-    /// Sets the line's position in its section of the language reference, and so in the error that lists all lines.
+    /// Sets the line's position in its section of the language reference, and so in the error that lists all
+    /// lines.
     pub(super) const fn listed_at(self, position: u8) -> About {
         About { listed_at: position, ..self }
     }
@@ -171,10 +175,12 @@ pub enum Section {
     Costs,
 }
 
-/// When the shrinker tries to reset a setting. The order of its attempts decides which counterexample it finds.
+/// When the shrinker tries to reset a setting. The order of its attempts decides which counterexample it
+/// finds.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Shrinking {
-    /// In the attempt with this number, counted from 1 without gaps. Settings with the same number are reset together.
+    /// In the attempt with this number, counted from 1 without gaps. Settings with the same number are reset
+    /// together.
     Attempt(u8),
     /// In an attempt of its own after the numbered ones, in the table's order.
     Last,
@@ -265,8 +271,8 @@ impl Field {
 
 /// Declares [`Config`], its default and [`SETTINGS`].
 ///
-/// A row of `saved` is `field "jsonName": Type = default => about;`, where `about` is an [`About`]. A row of `unsaved` is
-/// only a field with its default.
+/// A row of `saved` is `field "jsonName": Type = default => about;`, where `about` is an [`About`]. A row of
+/// `unsaved` is only a field with its default.
 macro_rules! settings {
     (
         saved {$(

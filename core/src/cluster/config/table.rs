@@ -1,11 +1,11 @@
 //! The table of a cluster's settings. A new setting is one row here, and the code that gives it meaning.
 //!
-//! From a row follow the field of [`Config`], its default and its JSON, its line in a story, its TypeScript type, its
-//! shrinking, and its field in the page's form. The doc comment is also that of the TypeScript type. `setting.rs` explains
-//! the parts of a row.
+//! From a row follow the field of [`Config`], its default and its JSON, its line in a story, its TypeScript
+//! type, its shrinking, and its field in the page's form. The doc comment is also that of the TypeScript
+//! type. `setting.rs` explains the parts of a row.
 //!
-//! A new row goes last, under the switch, and saved runs omit its default; `parallel_write` is an example. It needs
-//! neither `listed_at`, `written_at` nor `shrinking`: without them it comes after the older settings.
+//! A new row goes last, under the switch, and saved runs omit its default; `parallel_write` is an example. It
+//! needs neither `listed_at`, `written_at` nor `shrinking`: without them it comes after the older settings.
 
 use super::setting::Group::{self, Network, Nodes, Raft};
 use super::setting::Shrinking::{Attempt, Never, WithTimes};
@@ -36,8 +36,8 @@ pub(super) const MAX_SEED: u64 = (1 << 53) - 1;
 
 settings! {
     saved {
-        /// The number of Raft servers, 1 to 101. It may be 0 if the cluster has `others` or a `protocol`, or has
-        /// workers, a plain coordinator and no clients.
+        /// The number of Raft servers, 1 to 101. It may be 0 if the cluster has `others` or a `protocol`, or
+        /// has workers, a plain coordinator and no clients.
         servers "servers": u16 = 5 => About::new(Number).required()
             .line("servers 5", "how many servers there are")
             .listed_at(1).written_at(1).shrinking(Never)
@@ -58,22 +58,24 @@ settings! {
             .listed_at(4).written_at(3).shrinking(Never)
             .field(Field::new(Nodes, 3, "Clients").max(6));
 
-        /// The number of MapReduce workers, 0 to 32. A cluster with workers also has a coordinator and a store.
+        /// The number of MapReduce workers, 0 to 32. A cluster with workers also has a coordinator and a
+        /// store.
         workers "workers": u16 = 4 => About::new(Number).required()
             .line("workers 4", "how many workers; none if not said")
             .listed_at(5).written_at(4).shrinking(Attempt(10)).reset_by(|config| config.workers = 0)
             .field(Field::new(Nodes, 4, "MapReduce workers").max(10));
 
-        /// The number of nodes of each other kind, by the kind's name, such as `participant`; at most 32 of each.
-        /// A sharded service has `replica` (three for each group), `controller` and `user`. In JavaScript, only
-        /// `splitbrain/extras` runs one.
+        /// The number of nodes of each other kind, by the kind's name, such as `participant`; at most 32 of
+        /// each. A sharded service has `replica` (three for each group), `controller` and `user`. In
+        /// JavaScript, only `splitbrain/extras` runs one.
         #[serde(skip_serializing_if = "BTreeMap::is_empty")]
         others "others": BTreeMap<String, u16> = BTreeMap::new() => About::new(NodeCounts)
             .written_at(5).shrinking(Never);
 
-        /// A protocol that a user has written in JavaScript, and the number of nodes that run it, 1 to 25. The
-        /// cluster then has only those nodes and their client. With `quiet`, the requests that the protocol plans
-        /// are left out. In JavaScript, only `splitbrain/extras` runs one: see `setProtocolInterpreter`.
+        /// A protocol that a user has written in JavaScript, and the number of nodes that run it, 1 to 25.
+        /// The cluster then has only those nodes and their client. With `quiet`, the requests that the
+        /// protocol plans are left out. In JavaScript, only `splitbrain/extras` runs one: see
+        /// `setProtocolInterpreter`.
         #[serde(skip_serializing_if = "Option::is_none")]
         protocol "protocol": Option<Protocol> = None =>
             About::new(Object("{ nodes: number; script: { code: string }; quiet?: boolean }")).shrinking(Never);
@@ -129,7 +131,8 @@ settings! {
             .listed_at(12).written_at(13).shrinking(WithTimes)
             .field(Field::new(Raft, 2, "Election timeout, ms").unit(MILLISECOND));
 
-        /// The size of a server's Raft state, in bytes, near which it takes a snapshot; `null` if it never does.
+        /// The size of a server's Raft state, in bytes, near which it takes a snapshot; `null` if it never
+        /// does.
         max_raft_state "maxRaftState": Option<u64> = None => About::new(Amount("bytes")).nullable()
             .line("snapshot-near 800 bytes", "servers take a snapshot when their state on disk nears this size")
             .listed_at(24).written_at(14).shrinking(Attempt(4))
@@ -166,8 +169,8 @@ settings! {
             .field(Field::new(Raft, 4, "Leader checks its quorum")
                 .title("A leader that no majority answers steps down"));
 
-        /// The protection against repeated requests: client sessions, or versions of the keys, as in MIT's labs
-        /// since 2025.
+        /// The protection against repeated requests: client sessions, or versions of the keys, as in MIT's
+        /// labs since 2025.
         #[serde(skip_serializing_if = "Service::is_default")]
         service "service": Service = Service::Sessions => About::new(Choice(&["sessions", "versions"]))
             .line("service versions",
@@ -177,8 +180,8 @@ settings! {
                 .title("With sessions the servers remember each client's last request (§8). \
                     With versions a put names the version that it replaces, as in the course since 2025"));
 
-        /// The way to answer reads: through the log, after a majority has confirmed the leader, under a lease, or
-        /// locally. Local reads switch the rule `reads-through-the-log` off.
+        /// The way to answer reads: through the log, after a majority has confirmed the leader, under a
+        /// lease, or locally. Local reads switch the rule `reads-through-the-log` off.
         reads "reads": Reads = Reads::Log => About::new(Choice(&["log", "read-index", "lease", "local"]))
             .line("reads log", "how reads are answered; also `read-index`, `lease` and `local`")
             .listed_at(19).written_at(31).shrinking(Attempt(12))
@@ -192,7 +195,8 @@ settings! {
             .line("lease-drift 10000 ppm", "how much a lease allows clocks to differ")
             .listed_at(21).written_at(32).shrinking(Attempt(12));
 
-        /// The interval at which a leader checks whether its lease has ended; `null` if it checks at every read.
+        /// The interval at which a leader checks whether its lease has ended; `null` if it checks at every
+        /// read.
         #[serde(skip_serializing_if = "Option::is_none")]
         lease_look "leaseLook": Option<Span> = None => About::new(Time).nullable()
             .line("lease-look 5 s",
@@ -208,7 +212,8 @@ settings! {
             .line("task-timeout 10 s", "when a task is reassigned")
             .listed_at(29).written_at(33).shrinking(Attempt(11));
 
-        /// The time after which an idle worker may begin a backup attempt at a running task; `null` for no backups.
+        /// The time after which an idle worker may begin a backup attempt at a running task; `null` for no
+        /// backups.
         backup_after "backupAfter": Option<Span> = None => About::new(Time).nullable()
             .line("backup-after 5 s", "when a task gets a second worker near the end of a job")
             .listed_at(30).written_at(34).shrinking(Attempt(11))
@@ -217,13 +222,14 @@ settings! {
                 .title("Near the end of a job, a task that has run for this long is also given to a second worker \
                     (§3.6); empty for never"));
 
-        /// Where map tasks keep their output: in the shared file system, or on the disk of the worker that ran them.
+        /// Where map tasks keep their output: in the shared file system, or on the disk of the worker that
+        /// ran them.
         intermediate "intermediate": Disks = Disks::Shared => About::new(Choice(&["shared", "local"]))
             .line("intermediate local", "what map tasks write stays on their workers' disks; also `shared`")
             .listed_at(32).written_at(35).shrinking(Attempt(11));
 
-        /// One MapReduce coordinator as in the paper, or one with a standby that takes over after a crash. Two need
-        /// servers, because they keep their state in the key/value service.
+        /// One MapReduce coordinator as in the paper, or one with a standby that takes over after a crash.
+        /// Two need servers, because they keep their state in the key/value service.
         coordinator "coordinator": Coordination = Coordination::Plain => About::new(Choice(&["plain", "replicated"]))
             .line("coordinator replicated", "the coordinator's state is in the servers' log; also `plain`")
             .listed_at(31).written_at(36).shrinking(Attempt(11))
@@ -231,22 +237,22 @@ settings! {
                 .title("Plain: a crash of the coordinator ends the job (§3.3). \
                     Replicated: the Raft servers keep its state"));
 
-        /// The host that executes committed commands: the key/value service, or a tester that proposes commands
-        /// itself.
+        /// The host that executes committed commands: the key/value service, or a tester that proposes
+        /// commands itself.
         host "host": Host = Host::Service => About::new(Choice(&["service", "tester"]))
             .line("host tester", "there is no service: commands are handed to a server with `start`; also `service`")
             .listed_at(26).written_at(37).shrinking(Never);
 
-        /// The guest, a user's own Raft program, that all servers run; left out if they run our Raft. In JavaScript,
-        /// see `setGuestProgram`.
+        /// The guest, a user's own Raft program, that all servers run; left out if they run our Raft. In
+        /// JavaScript, see `setGuestProgram`.
         #[serde(skip_serializing_if = "Option::is_none")]
         program "program": Option<Program> = None =>
             About::new(Object("{ name: string; hash: string }")).shrinking(Never);
 
-        /// The options with which the guest is run. Set the first three for a new run: the servers' dates differ by
-        /// about an hour each, `Snapshot` is called between two commands, as in MIT's tests, and a goroutine that
-        /// waits in a loop lets the others run. With `service` the program is a whole key/value service, and the
-        /// clients run its `Clerk`.
+        /// The options with which the guest is run. Set the first three for a new run: the servers' dates
+        /// differ by about an hour each, `Snapshot` is called between two commands, as in MIT's tests, and a
+        /// goroutine that waits in a loop lets the others run. With `service` the program is a whole
+        /// key/value service, and the clients run its `Clerk`.
         #[serde(skip_serializing_if = "GuestOptions::is_default")]
         seating "seating": GuestOptions = GuestOptions::default() =>
             About::new(Object("{ datesApart?: boolean; snapshotsBetween?: boolean; parksBusyWaits?: boolean; \
@@ -270,8 +276,8 @@ settings! {
             .section(Section::Checks)
             .written_at(39).shrinking(Never);
 
-        /// True if a new leader appends a no-op entry, so that it commits the entries of earlier terms without
-        /// waiting for a command (§8).
+        /// True if a new leader appends a no-op entry, so that it commits the entries of earlier terms
+        /// without waiting for a command (§8).
         #[cfg(splitbrain_unstable)]
         #[serde(skip_serializing_if = "is_default")]
         no_op "noOp": bool = false => About::new(Switch)
@@ -281,8 +287,8 @@ settings! {
                 .title("A new leader appends an empty entry, \
                     so it commits the entries of earlier terms without waiting for a command (§8)"));
 
-        /// True if the run's fingerprint leaves out the texts and lines of the errors in users' code, which a later
-        /// release may word otherwise. Set it for a new run.
+        /// True if the run's fingerprint leaves out the texts and lines of the errors in users' code, which a
+        /// later release may word otherwise. Set it for a new run.
         #[cfg(splitbrain_unstable)]
         #[serde(skip_serializing_if = "is_default")]
         stable_fingerprint "stableFingerprint": bool = false => About::new(Switch)
@@ -290,8 +296,8 @@ settings! {
                 "the run's fingerprint leaves out the texts and lines of errors in a program")
             .listed_at(33).written_at(22).shrinking(Never);
 
-        /// The state in which each server starts; empty if all start with empty logs. `log` has the term of each
-        /// entry, and `term` is by default the highest of all.
+        /// The state in which each server starts; empty if all start with empty logs. `log` has the term of
+        /// each entry, and `term` is by default the highest of all.
         #[cfg(splitbrain_unstable)]
         #[serde(skip_serializing_if = "Vec::is_empty")]
         logs "logs": Vec<super::initial::ServerState> = Vec::new() =>
@@ -306,7 +312,8 @@ settings! {
                 Write one line for each server, in place of `servers`")
             .listed_at(2).written_at(20).shrinking(Never);
 
-        /// The bytes that each node can send in a second, and also receive: 1,000 to 10^12, or `null` for no limit.
+        /// The bytes that each node can send in a second, and also receive: 1,000 to 10^12, or `null` for no
+        /// limit.
         #[cfg(splitbrain_unstable)]
         #[serde(skip_serializing_if = "Option::is_none")]
         bandwidth "bandwidth": Option<u64> = None => About::new(Bandwidth).nullable()
@@ -322,8 +329,8 @@ settings! {
             .line("disk-bandwidth 100 MB/s", "how fast each disk writes").section(Section::Costs)
             .written_at(28);
 
-        /// The racks or regions in which the nodes stand; `null` if all links are alike. In JavaScript, see also
-        /// `Playground.preset`.
+        /// The racks or regions in which the nodes stand; `null` if all links are alike. In JavaScript, see
+        /// also `Playground.preset`.
         #[cfg(splitbrain_unstable)]
         #[serde(skip_serializing_if = "Option::is_none")]
         topology "topology": Option<super::topology::Topology> = None => About::new(Sites).nullable()
@@ -339,7 +346,8 @@ settings! {
                 .title("Entries that arrive during a disk write share the next write and one message \
                     (dissertation §10.2.2)"));
 
-        /// True if a leader writes entries to its disk while it sends them to its followers (dissertation §10.2.1).
+        /// True if a leader writes entries to its disk while it sends them to its followers (dissertation
+        /// §10.2.1).
         #[cfg(splitbrain_unstable)]
         #[serde(skip_serializing_if = "is_default")]
         parallel_write "parallelWrite": bool = false => About::new(Switch)
@@ -368,12 +376,12 @@ settings! {
     }
 
     unsaved {
-        /// Runs the MapReduce programs that users write. The caller who opens the run supplies it; it is not saved
-        /// with the run.
+        /// Runs the MapReduce programs that users write. The caller who opens the run supplies it; it is not
+        /// saved with the run.
         engine: Engine = Engine::default();
 
-        /// Runs the guest that `program` names. The caller who opens the run supplies it, because a saved run has
-        /// no code.
+        /// Runs the guest that `program` names. The caller who opens the run supplies it, because a saved run
+        /// has no code.
         guests: Option<Guests> = None;
 
         /// Loads `protocol`. The caller who opens the run supplies it; it is not saved with the run.

@@ -1,4 +1,5 @@
-//! Tests of every row of the table of settings. Those of stories and of the shrinker also use [`other_values`].
+//! Tests of every row of the table of settings. Those of stories and of the shrinker also use
+//! [`other_values`].
 
 use super::Config;
 use super::setting::{SETTINGS, Setting, ValueKind};
@@ -7,7 +8,8 @@ use alloc::vec;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
 
-/// Returns copies of `base` that differ from it in one setting, with that setting. Each setting has at least one.
+/// Returns copies of `base` that differ from it in one setting, with that setting. Each setting has at least
+/// one.
 pub(crate) fn other_values(base: &Config) -> Vec<(&'static Setting, Config)> {
     let mut changed = Vec::new();
     for setting in SETTINGS {
@@ -64,7 +66,8 @@ fn each_setting_survives_json_under_its_name() {
     }
 }
 
-/// An earlier release refuses a field that it does not know, so a new setting must be omitted while it has its default.
+/// An earlier release refuses a field that it does not know, so a new setting must be omitted while it has
+/// its default.
 #[test]
 fn the_default_configuration_is_saved_as_it_was_released() {
     let released = concat!(

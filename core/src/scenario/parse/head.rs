@@ -52,8 +52,8 @@ const TITLE: &[Syntax<LineReader>] = &[
     ),
 ];
 
-/// The lines that say what the page shows. They change nothing in the run, and `Scenario` may not gain a field, so
-/// `read_head` keeps their values.
+/// The lines that say what the page shows. They change nothing in the run, and `Scenario` may not gain a
+/// field, so `read_head` keeps their values.
 const SHOWN: &[Syntax<LineReader>] = &[
     Syntax::new(
         "picture service",
@@ -77,7 +77,8 @@ const BREAKS: &[Syntax<LineReader>] = &[Syntax::new(
     "breaks state-machine-safety",
     "these properties will be violated, and without a rule off no others",
     |rest, scenario| {
-        // If the nodes run a user's protocol, the line lists that protocol's properties, in quotes, and no built-in properties.
+        // If the nodes run a user's protocol, the line lists that protocol's properties, in quotes, and no
+        // built-in properties.
         match scenario.config.loaded() {
             Ok(Some(program)) => scenario.breaks_claims = claims(rest, &program)?,
             _ => scenario.breaks = rest.split_whitespace().map(fact::property).collect::<Read<_>>()?,
@@ -110,8 +111,8 @@ fn examples(table: &[Syntax<LineReader>]) -> Vec<Example> {
     table.iter().map(|syntax| (syntax.example, syntax.means)).collect()
 }
 
-/// Parses a line of the head, stores its setting in `scenario`, and returns true. Returns false if the line does not
-/// belong to the head. `word` is the line's first word, `rest` the others.
+/// Parses a line of the head, stores its setting in `scenario`, and returns true. Returns false if the line
+/// does not belong to the head. `word` is the line's first word, `rest` the others.
 pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bool> {
     // `disk S1 takes …` is a statement, not a setting.
     if word == "disk" && rest.contains(" takes ") {
@@ -167,7 +168,8 @@ pub(super) fn unknown(word: &str) -> String {
     )
 }
 
-/// Parses the address of a report. The page makes a link of it, so it must be a plain one: `https://`, the name of a site, and a path.
+/// Parses the address of a report. The page makes a link of it, so it must be a plain one: `https://`, the
+/// name of a site, and a path.
 fn address(text: &str) -> Read<String> {
     let site =
         text.strip_prefix("https://").and_then(|rest| rest.split(['/', '?', '#']).next()).unwrap_or_default();

@@ -16,7 +16,8 @@ pub(super) fn examples(section: Section) -> Vec<(&'static str, &'static str)> {
     in_section.filter_map(|setting| setting.about.line).collect()
 }
 
-/// Parses a line into `config`, and returns true. Returns false if no setting has a line that begins with `word`.
+/// Parses a line into `config`, and returns true. Returns false if no setting has a line that begins with
+/// `word`.
 pub(super) fn apply(word: &str, rest: &str, config: &mut Config) -> Read<bool> {
     if let Some(setting) = SETTINGS.iter().find(|setting| setting.word() == Some(word)) {
         return read(setting, rest, config).map(|()| true);

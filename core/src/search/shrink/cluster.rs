@@ -1,6 +1,7 @@
 //! The edits that only the playground's cluster has: fewer nodes, plainer settings, fewer planned requests.
 //!
-//! The shrinker calls an edit with 0, 1, 2 and so on until it returns none, so an edit with a single candidate answers only to 0.
+//! The shrinker calls an edit with 0, 1, 2 and so on until it returns none, so an edit with a single
+//! candidate answers only to 0.
 
 use super::case::{Broken, Case, Planned};
 use super::edits::{Edit, halve_pause};
@@ -17,7 +18,8 @@ use alloc::vec::Vec;
 
 /// Returns the edits for a cluster in which the property `name` breaks, in the order in which they are tried.
 pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
-    // The edits to try before and after those that leave out actions. `config.protocol` is none for a cluster of Raft or MapReduce.
+    // The edits to try before and after those that leave out actions. `config.protocol` is none for a cluster
+    // of Raft or MapReduce.
     let (first, last): (&[Edit<Watch>], &[Edit<Watch>]) = match config.protocol {
         Some(_) if needs_requests(config, name) => (&[Edit::new(seed_as_setting)], &[Edit::new(halve_pause)]),
         Some(_) => (&[Edit::new(requests_as_acts), Edit::new(seed_as_setting)], &[Edit::new(halve_pause)]),
@@ -30,12 +32,14 @@ pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
     [first, &Edit::fewer_acts(), last].concat()
 }
 
-/// Returns true if a property breaks in a run without faults and without requests. Such a property counts on the planned requests, and a
-/// run without them would break it for a reason that says nothing about the protocol.
+/// Returns true if a property breaks in a run without faults and without requests. Such a property counts on
+/// the planned requests, and a run without them would break it for a reason that says nothing about the
+/// protocol.
 fn needs_requests(config: &Config, claim: &str) -> bool {
     let protocol = config.protocol.clone().map(|protocol| Protocol { quiet: true, ..protocol });
     Attack::<Watch>::open(&Config { protocol, ..config.clone() }).is_ok_and(|mut run| {
-        // Runs for a second with no kind of fault allowed. `recover` then runs on until all properties are checked.
+        // Runs for a second with no kind of fault allowed. `recover` then runs on until all properties are
+        // checked.
         run.inject(0, Span::secs(1), &[]);
         run.recover(config.latency);
         run.subject.verdicts().named(claim).is_some()
@@ -69,7 +73,8 @@ fn with_reset(config: &Config, settings: &[&Setting]) -> Config {
     config
 }
 
-/// Keeps only the last `2 << position` actions, which then begin soon after the first election; none if there are no more than that.
+/// Keeps only the last `2 << position` actions, which then begin soon after the first election; none if there
+/// are no more than that.
 fn keep_last_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let kept = 2_usize << position;
     (kept < best.case.acts.len()).then(|| best.case.with_last_acts(kept))
@@ -81,15 +86,15 @@ fn fewer_clients(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option
     Some(case.without(node, Config { clients: case.config.clients - 1, ..case.config.clone() }))
 }
 
-/// Leaves out the server with the index `position`; none if there is no such server, or if fewer than three would remain. A majority of two
-/// servers is both, and few people run such a cluster.
+/// Leaves out the server with the index `position`; none if there is no such server, or if fewer than three
+/// would remain. A majority of two servers is both, and few people run such a cluster.
 fn fewer_servers(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let node = case.config.roster().servers().nth(position).filter(|_| case.config.servers > 3)?;
     Some(case.without(node, Config { servers: case.config.servers - 1, ..case.config.clone() }))
 }
 
-/// Lets messages, writes and timeouts take the usual time, and scales the times of the actions as the election timeout changes.
-/// None if the times are the usual ones already, or `position` is not 0.
+/// Lets messages, writes and timeouts take the usual time, and scales the times of the actions as the
+/// election timeout changes. None if the times are the usual ones already, or `position` is not 0.
 fn reset_timing(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let config = with_reset(&case.config, &settings_with(Shrinking::WithTimes));
     if position > 0 || config == case.config {
@@ -103,11 +108,13 @@ fn reset_timing(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<
     Some(Case { acts: acts.collect(), config, end: rescale(case.end) })
 }
 
-/// Replaces the requests that a user's protocol plans by actions, so that they can be left out one by one; none if that was done already.
+/// Replaces the requests that a user's protocol plans by actions, so that they can be left out one by one;
+/// none if that was done already.
 fn requests_as_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
     case.config.protocol.as_mut().filter(|protocol| position == 0 && !protocol.quiet)?.quiet = true;
-    // The client's list `asked` has every request, planned or made by an action, so the old actions would be duplicates.
+    // The client's list `asked` has every request, planned or made by an action, so the old actions would be
+    // duplicates.
     case.acts.retain(|Planned { act, .. }| {
         act.clock_offset().is_some() || !matches!(act, Act::Request { .. } | Act::Ask { .. })
     });
@@ -122,19 +129,19 @@ fn requests_as_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>
                 value: (*request.value).into(),
             },
         };
-        // The request goes before the other actions of its time, but after the requests that were already inserted for that time.
+        // The request goes before the other actions of its time, but after the requests that were already
+        // inserted for that time.
         let earlier = case.acts.partition_point(|planned| planned.at < asked.at);
-        let index = earlier
-            + case.acts[earlier..]
-                .iter()
-                .take_while(|one| one.at == asked.at && matches!(one.act, Act::Request { .. }))
-                .count();
+        let is_simultaneous_request =
+            |one: &&Planned<Act>| one.at == asked.at && matches!(one.act, Act::Request { .. });
+        let index = earlier + case.acts[earlier..].iter().take_while(is_simultaneous_request).count();
         case.acts.insert(index, Planned { at: asked.at, steps_before: 0, act, flight: None });
     }
     Some(case)
 }
 
-/// Saves one action: moves the seed of a `Reseed` action at time zero into the configuration; none if the run does not begin with one.
+/// Saves one action: moves the seed of a `Reseed` action at time zero into the configuration; none if the run
+/// does not begin with one.
 fn seed_as_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
     let first = case.acts.first().filter(|first| position == 0 && first.at == Time::ZERO)?;
@@ -145,7 +152,8 @@ fn seed_as_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>>
 }
 
 impl Case<Watch> {
-    /// Returns this case for the smaller cluster `config`, without the node `gone` and the acts on it. Higher node ids go down by one.
+    /// Returns this case for the smaller cluster `config`, without the node `gone` and the acts on it. Higher
+    /// node ids go down by one.
     fn without(&self, gone: NodeId, config: Config) -> Self {
         // Returns a node's id in the smaller cluster; none for the node that is removed.
         let new_id = |node: NodeId| match node {
@@ -156,7 +164,8 @@ impl Case<Watch> {
         let acts = self.acts.iter().filter_map(|planned| {
             let mut planned = planned.clone();
             if let Some(target) = &mut planned.flight {
-                (target.from, target.to) = (new_id(target.from)?, new_id(target.to)?);
+                target.from = new_id(target.from)?;
+                target.to = new_id(target.to)?;
             }
             // `renumber` is false for an action that makes no sense without the removed node.
             renumber(&mut planned.act, &new_id).then_some(planned)
@@ -165,8 +174,8 @@ impl Case<Watch> {
         Case { acts: acts.collect(), config, end: self.end }
     }
 
-    /// Returns a copy with only the last `kept` actions, and those earlier ones that start a client's load. The kept actions move back in
-    /// time, so that they begin right after the first election.
+    /// Returns a copy with only the last `kept` actions, and those earlier ones that start a client's load.
+    /// The kept actions move back in time, so that they begin right after the first election.
     fn with_last_acts(&self, kept: usize) -> Self {
         let (before, last_acts) = self.acts.split_at(self.acts.len() - kept);
         // The longest plus the shortest election timeout: by then the first leader is usually elected.

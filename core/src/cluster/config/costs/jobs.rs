@@ -5,15 +5,16 @@ use crate::cluster::Config;
 use crate::node::NodeId;
 use crate::protocols::mapreduce;
 
-/// Word count, which emits the most of the built-in programs, writes this many bytes of pairs for a byte of text.
+/// Word count, which emits the most of the built-in programs, writes this many bytes of pairs for a byte of
+/// text.
 const GROWTH: u64 = 5;
 /// Leaves room for a partition that is larger than the average.
 const MARGIN: u64 = 2;
 const MAX_TIMEOUT: Span = Span::secs(3_600);
 
 impl Config {
-    /// Returns a timeout that the tasks of a job meet on healthy workers: a multiple of the lab's ten seconds, and at most an hour.
-    /// `splits` has the size of each split in bytes.
+    /// Returns a timeout that the tasks of a job meet on healthy workers: a multiple of the lab's ten
+    /// seconds, and at most an hour. `splits` has the size of each split in bytes.
     pub fn task_timeout_for(&self, splits: &[u32], reduce_tasks: u32) -> Span {
         let worker = mapreduce::Config::new(NodeId(0), NodeId(0));
         let round_trip = 2 * self.longest_latency().min(MAX_TIMEOUT).0;
@@ -29,21 +30,24 @@ impl Config {
 
         let map = time(largest * GROWTH, reduces);
         let reduce = MARGIN * time(total * GROWTH / reduces, splits.len() as u64);
-        // A sort of lines that begin alike, or a program with few keys, sends a little more than its whole input to one task.
+        // A sort of lines that begin alike, or a program with few keys, sends a little more than its whole
+        // input to one task.
         let skewed = time(total + total / 4, 0);
 
         let slowest = map.max(reduce).max(skewed).max(1);
         Span(slowest.next_multiple_of(worker.timeout.0)).min(MAX_TIMEOUT)
     }
 
-    /// Returns for how many retry periods a piece can be queued, if every worker has as many pieces under way as it may.
+    /// Returns for how many retry periods a piece can be queued, if every worker has as many pieces under way
+    /// as it may.
     pub(in crate::cluster) fn queue_periods(&self, worker: &mapreduce::Config) -> u32 {
         let queued = self.transfer_time(u64::from(worker.window) * u64::from(worker.chunk));
         let distance = self.longest_latency() - self.latency.1;
         ((queued + distance + distance).0 / worker.retry.0.0) as u32
     }
 
-    /// Returns how long a worker needs to send and write so many bytes, if all workers share the slowest link.
+    /// Returns how long a worker needs to send and write so many bytes, if all workers share the slowest
+    /// link.
     fn transfer_time(&self, bytes: u64) -> Span {
         let time = |rate: Option<u64>| rate.map_or(0, |rate| bytes * 1_000_000 / rate.max(1));
         let on_slowest_link = time(self.bandwidth).max(time(self.uplink()));

@@ -14,7 +14,8 @@ use topology::Topology;
 /// 1 Gbit/s in bytes per second, as in the MapReduce paper (§5.1) and the dissertation (chapter 10).
 const GIGABIT: u64 = 125_000_000;
 
-/// Regions of Azure, each with its median round trips to the earlier ones in milliseconds, for the 30 days to 2 July 2026.
+/// Regions of Azure, each with its median round trips to the earlier ones in milliseconds, for the 30 days to
+/// 2 July 2026.
 const REGIONS: [(&str, &[u16]); 5] = [
     ("East US", &[]),
     ("West US", &[73]),
@@ -31,13 +32,14 @@ pub enum MapReduce {
     /// MIT's lab: tasks time out one by one, and reduce tasks begin after the last map task.
     #[default]
     Lab,
-    /// The paper: the coordinator pings workers, maps run near their input, and reduce tasks fetch while maps run.
+    /// The paper: the coordinator pings workers, maps run near their input, and reduce tasks fetch while maps
+    /// run.
     Paper,
 }
 
 impl Config {
-    /// Returns this configuration with the network, the disks and the election timeout of a preset: `one-data-centre`, `three-regions`,
-    /// `five-regions` or `racks`.
+    /// Returns this configuration with the network, the disks and the election timeout of a preset:
+    /// `one-data-centre`, `three-regions`, `five-regions` or `racks`.
     pub fn with_preset(mut self, name: &str) -> Result<Config, String> {
         let short = Config::default().election_timeout;
         // Across regions an election needs more time. This is etcd's default.

@@ -21,10 +21,12 @@ pub struct Topology {
     pub sites: Vec<String>,
     /// The round trip between each two sites. Half of it is added to the latency of a message.
     pub round_trips: Vec<Vec<Span>>,
-    /// The sites of nodes, both by name. Otherwise the first node of each kind is in the first site, the second in the second, and so on.
+    /// The sites of nodes, both by name. Otherwise the first node of each kind is in the first site, the
+    /// second in the second, and so on.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub placement: BTreeMap<String, String>,
-    /// The bytes that a site can send to all others in a second, and also receive from them; left out for no limit.
+    /// The bytes that a site can send to all others in a second, and also receive from them; left out for no
+    /// limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bandwidth: Option<u64>,
 }
@@ -144,7 +146,8 @@ impl Config {
         Ok(vec![inside, outside])
     }
 
-    /// Returns this configuration, whose nodes are those of `larger` that `is_kept` selects, with each node in the site that it had there.
+    /// Returns this configuration, whose nodes are those of `larger` that `is_kept` selects, with each node
+    /// in the site that it had there.
     pub(crate) fn with_sites_of(mut self, larger: &Config, is_kept: &dyn Fn(NodeId) -> bool) -> Config {
         let Some(topology) = &mut self.topology else { return self };
         topology.placement.clear();

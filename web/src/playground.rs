@@ -6,7 +6,9 @@
 
 use crate::frame;
 use crate::javascript::clock::Deadline;
-use crate::javascript::convert::{budget, give, take, take_if_any, text, time, whole, whole_if_any};
+use crate::javascript::convert::{
+    budget, from_js, optional_from_js, optional_whole_number, text, time, to_js, whole_number,
+};
 use crate::javascript::error::Code;
 use crate::javascript::names_and_times;
 use crate::kv::{history, latency, operations, state_machines};
@@ -21,7 +23,7 @@ use splitbrain::sim::timeline::Target;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-pub(crate) type Answer = Result<JsValue, JsError>;
+pub(crate) type JsResult = Result<JsValue, JsError>;
 
 /// The time limit for finding the causes of a step, in milliseconds.
 const WHY_BUDGET_MS: f64 = 250.0;
@@ -57,7 +59,7 @@ fn known_texts(texts: &JsValue) -> Result<Vec<String>, JsError> {
     if texts.is_undefined() {
         return Ok(Vec::new());
     }
-    let texts: Vec<KnownText> = take("a list of texts", texts)?;
+    let texts: Vec<KnownText> = from_js("a list of texts", texts)?;
     Ok(texts.into_iter().map(|known| known.text).collect())
 }
 
@@ -69,7 +71,7 @@ impl Playground {
     ) -> Result<Playground, JsError> {
         // A config names only servers, and their numbers are the same in every cluster.
         let servers = Config { servers: 101, clients: 0, workers: 0, ..Config::default() }.roster();
-        let config = names_and_times::take("a config", config, servers)?;
+        let config = names_and_times::from_js("a config", config, servers)?;
         Ok(Playground { run: Run::open(config)? })
     }
 
@@ -83,18 +85,18 @@ impl Playground {
         programs: bool,
     ) -> Result<Playground, JsError> {
         let json = text("a saved run", json)?;
-        Ok(Playground { run: Run::from_script(&json, known_texts(texts)?, programs)? })
+        Ok(Playground { run: Run::from_saved_run(&json, known_texts(texts)?, programs)? })
     }
 
     /// Returns the default config.
     #[wasm_bindgen(js_name = defaultConfig, unchecked_return_type = "Config")]
-    pub fn default_config() -> Answer {
-        Ok(give(&Config::default())?)
+    pub fn default_config() -> JsResult {
+        Ok(to_js(&Config::default())?)
     }
 
     /// Returns the settings of a typical deployment, to be spread into a config.
     #[wasm_bindgen(unchecked_return_type = "Preset")]
-    pub fn preset(#[wasm_bindgen(unchecked_param_type = "PresetName")] name: &JsValue) -> Answer {
+    pub fn preset(#[wasm_bindgen(unchecked_param_type = "PresetName")] name: &JsValue) -> JsResult {
         #[derive(serde::Serialize)]
         #[serde(rename_all = "camelCase")]
         struct Preset {
@@ -108,25 +110,25 @@ impl Playground {
         let name = text("the name of a preset", name)?;
         let Config { latency, disk_latency, election_timeout, bandwidth, disk_bandwidth, topology, .. } =
             Config::default().with_preset(&name).map_err(|why| Code::InvalidArgument.because(why))?;
-        Ok(give(&Preset { latency, disk_latency, election_timeout, bandwidth, disk_bandwidth, topology })?)
+        Ok(to_js(&Preset { latency, disk_latency, election_timeout, bandwidth, disk_bandwidth, topology })?)
     }
 
     /// Returns the config of this run.
     #[wasm_bindgen(unchecked_return_type = "Config")]
-    pub fn config(&self) -> Answer {
-        Ok(give(self.run.bare_timeline().config())?)
+    pub fn config(&self) -> JsResult {
+        Ok(to_js(self.run.bare_timeline().config())?)
     }
 
     /// Takes one step forward.
     #[wasm_bindgen(unchecked_return_type = "Moment")]
-    pub fn step(&mut self) -> Answer {
-        Ok(give(&self.run.step())?)
+    pub fn step(&mut self) -> JsResult {
+        Ok(to_js(&self.run.step())?)
     }
 
     /// Goes back by exactly one step. At the beginning this does nothing.
     #[wasm_bindgen(js_name = stepBack, unchecked_return_type = "Moment")]
-    pub fn step_back(&mut self) -> Answer {
-        Ok(give(&self.run.step_back())?)
+    pub fn step_back(&mut self) -> JsResult {
+        Ok(to_js(&self.run.step_back())?)
     }
 
     /// Runs forward to a time, or until the optional budget in real milliseconds is used up. Each call makes some progress, even with a
@@ -136,10 +138,10 @@ impl Playground {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "Micros")] at: &JsValue,
         #[wasm_bindgen(js_name = budgetMs, unchecked_optional_param_type = "number")] budget_ms: &JsValue,
-    ) -> Answer {
+    ) -> JsResult {
         let at = time(at)?;
         let deadline = Deadline::after(budget(budget_ms)?);
-        Ok(give(&self.run.run_until(at, || deadline.is_ahead())?)?)
+        Ok(to_js(&self.run.run_until(at, || deadline.has_time_left())?)?)
     }
 
     /// Goes to any moment of this branch. Stops early when the optional budget in real milliseconds is used up: then call it again until the result
@@ -150,10 +152,10 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "Micros")] at: &JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "number | undefined")] step: &JsValue,
         #[wasm_bindgen(js_name = budgetMs, unchecked_optional_param_type = "number")] budget_ms: &JsValue,
-    ) -> Answer {
-        let to = Target { at: time(at)?, step: whole_if_any("a step", step)? };
+    ) -> JsResult {
+        let to = Target { at: time(at)?, step: optional_whole_number("a step", step)? };
         let deadline = Deadline::after(budget(budget_ms)?);
-        Ok(give(&self.run.seek(to, || deadline.is_ahead())?)?)
+        Ok(to_js(&self.run.seek(to, || deadline.has_time_left())?)?)
     }
 
     /// Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a new branch and switches to it.
@@ -161,9 +163,9 @@ impl Playground {
     pub fn act(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "WithNames<Action>")] action: &JsValue,
-    ) -> Answer {
-        let act = names_and_times::take("an action", action, self.roster())?;
-        Ok(give(&self.run.act(act)?)?)
+    ) -> JsResult {
+        let act = names_and_times::from_js("an action", action, self.roster())?;
+        Ok(to_js(&self.run.act(act)?)?)
     }
 
     /// Has the next answer to a client dropped as soon as it is in flight, which is recorded as an ordinary action. `null` withdraws the
@@ -173,7 +175,7 @@ impl Playground {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "WithNames<ReplyDrop> | null")] how: &JsValue,
     ) -> Result<(), JsError> {
-        let how = names_and_times::take("a way to drop a reply", how, self.roster())?;
+        let how = names_and_times::from_js("a way to drop a reply", how, self.roster())?;
         Ok(self.run.drop_next_reply(how)?)
     }
 
@@ -185,15 +187,15 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "string")] json: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "{ name: string; text: string }[]")] texts: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "string")] label: &JsValue,
-    ) -> Answer {
+    ) -> JsResult {
         let (json, label) = (text("a saved run", json)?, text("a label", label)?);
-        Ok(give(&self.run.branch(&json, known_texts(texts)?, label)?)?)
+        Ok(to_js(&self.run.branch(&json, known_texts(texts)?, label)?)?)
     }
 
     /// Returns all branches, oldest first.
     #[wasm_bindgen(unchecked_return_type = "Branch[]")]
-    pub fn branches(&self) -> Answer {
-        Ok(give(&moment::branches(&self.run))?)
+    pub fn branches(&self) -> JsResult {
+        Ok(to_js(&moment::branches(&self.run))?)
     }
 
     /// Switches to the beginning of another branch. Call `seek` to go on from there.
@@ -202,14 +204,14 @@ impl Playground {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "number")] id: &JsValue,
     ) -> Result<(), JsError> {
-        let branch = whole("a branch", id)?;
+        let branch = whole_number("a branch", id)?;
         Ok(self.run.switch(branch)?)
     }
 
     /// Returns everything that the page draws of the present moment.
     #[wasm_bindgen(unchecked_return_type = "Frame")]
-    pub fn frame(&self) -> Answer {
-        Ok(give(&frame::frame(&self.run, None))?)
+    pub fn frame(&self) -> JsResult {
+        Ok(to_js(&frame::frame(&self.run, None))?)
     }
 
     /// Like `frame`, with a hint that suits the system that the user looks at.
@@ -217,8 +219,8 @@ impl Playground {
     pub fn frame_for(
         &self,
         #[wasm_bindgen(unchecked_param_type = "\"raft\" | \"kv\" | \"mapreduce\" | null")] focus: &JsValue,
-    ) -> Answer {
-        Ok(give(&frame::frame(&self.run, take_if_any("the name of a system", focus)?))?)
+    ) -> JsResult {
+        Ok(to_js(&frame::frame(&self.run, optional_from_js("the name of a system", focus)?))?)
     }
 
     /// Returns up to `count` entries of every server's log, starting with index `from` (the first index is 1). More than 1,000
@@ -228,17 +230,17 @@ impl Playground {
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] from: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue,
-    ) -> Answer {
-        let (from, count) = (whole("an index", from)?, whole("a number of entries", count)?);
-        Ok(give(&logs::logs(&self.run, from, count))?)
+    ) -> JsResult {
+        let (from, count) = (whole_number("an index", from)?, whole_number("a number of entries", count)?);
+        Ok(to_js(&logs::logs(&self.run, from, count))?)
     }
 
     /// Returns the latest operations of clients, newest first, each with its path through the cluster. Returns at most
     /// `count`, and never more than 256.
     #[wasm_bindgen(unchecked_return_type = "Way[]")]
-    pub fn operations(&self, #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue) -> Answer {
-        let count = whole("a number of operations", count)?;
-        Ok(give(&operations::operations(&self.run, count))?)
+    pub fn operations(&self, #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue) -> JsResult {
+        let count = whole_number("a number of operations", count)?;
+        Ok(to_js(&operations::operations(&self.run, count))?)
     }
 
     /// Like `operations`, with further ones that a steady load would push out of that list. The reply to a write is `ok`, not `done`.
@@ -247,10 +249,10 @@ impl Playground {
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "WithNames<FurtherOperations>")] further: &JsValue,
-    ) -> Answer {
-        let count = whole("a number of operations", count)?;
-        let further = names_and_times::take("a choice of operations", further, self.roster())?;
-        Ok(give(&operations::operations_with(&self.run, count, further))?)
+    ) -> JsResult {
+        let count = whole_number("a number of operations", count)?;
+        let further = names_and_times::from_js("a choice of operations", further, self.roster())?;
+        Ok(to_js(&operations::operations_with(&self.run, count, further))?)
     }
 
     /// Returns the operations that overlap the time from `from` to `to`, with their linearization points, up to the present moment. If
@@ -262,10 +264,10 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "Micros")] to: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] limit: &JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "boolean")] shorten: &JsValue,
-    ) -> Answer {
+    ) -> JsResult {
         let (from, to) = (time(from)?, time(to)?);
-        let limit = whole("a number of operations", limit)?;
-        Ok(give(&history::between(self.run.timeline().subject(), from, to, limit, shorten.is_truthy()))?)
+        let limit = whole_number("a number of operations", limit)?;
+        Ok(to_js(&history::between(self.run.timeline().subject(), from, to, limit, shorten.is_truthy()))?)
     }
 
     /// Returns the snapshot, some keys and the session table of every server.
@@ -273,14 +275,14 @@ impl Playground {
     pub fn state_machines(
         &self,
         #[wasm_bindgen(unchecked_param_type = "MachineQuery")] query: &JsValue,
-    ) -> Answer {
-        Ok(give(&state_machines::machines(&self.run, &take("a choice of keys", query)?))?)
+    ) -> JsResult {
+        Ok(to_js(&state_machines::state_machines(&self.run, &from_js("a choice of keys", query)?))?)
     }
 
     /// Returns how many answers clients received over time, and how long they had waited, up to the present moment.
     #[wasm_bindgen(unchecked_return_type = "Service")]
-    pub fn service(&self) -> Answer {
-        Ok(give(&latency::service(&self.run))?)
+    pub fn service(&self) -> JsResult {
+        Ok(to_js(&latency::service(&self.run))?)
     }
 
     /// Returns the throughput and the latencies in the periods of `service` that begin at `from` or later and before `to`, up to the
@@ -290,15 +292,18 @@ impl Playground {
         &self,
         #[wasm_bindgen(unchecked_param_type = "Micros")] from: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "Micros")] to: &JsValue,
-    ) -> Answer {
-        Ok(give(&latency::service_between(&self.run, time(from)?, time(to)?))?)
+    ) -> JsResult {
+        Ok(to_js(&latency::service_between(&self.run, time(from)?, time(to)?))?)
     }
 
     /// Splits the latency of the operation that returned in this step into network, disk and waiting. Returns null if `clientHistory` has
     /// no such operation, or if the servers run a user's Raft. This replays the operation, so do not call it for every frame.
     #[wasm_bindgen(js_name = operationTime, unchecked_return_type = "OperationTime | null")]
-    pub fn operation_time(&self, #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue) -> Answer {
-        Ok(give(&latency::operation_time(&self.run, whole("a step", step)?))?)
+    pub fn operation_time(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue,
+    ) -> JsResult {
+        Ok(to_js(&latency::operation_time(&self.run, whole_number("a step", step)?))?)
     }
 
     /// Returns the steps of this branch after step `step`, up to the present moment, oldest first. If there are more than
@@ -308,37 +313,37 @@ impl Playground {
         &self,
         #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] limit: &JsValue,
-    ) -> Answer {
-        let (step, limit) = (whole("a step", step)?, whole("a number of steps", limit)?);
-        Ok(give(&steps::since(&self.run, step, limit))?)
+    ) -> JsResult {
+        let (step, limit) = (whole_number("a step", step)?, whole_number("a number of steps", limit)?);
+        Ok(to_js(&steps::since(&self.run, step, limit))?)
     }
 
     /// Returns a step, then the step that caused it, then the cause of that one, and so on: at most 64 steps.
     #[wasm_bindgen(unchecked_return_type = "ToldStep[]")]
-    pub fn why(&self, #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue) -> Answer {
-        let step = whole("a step", step)?;
+    pub fn why(&self, #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue) -> JsResult {
+        let step = whole_number("a step", step)?;
         let deadline = Deadline::after(WHY_BUDGET_MS);
-        Ok(give(&steps::why(&self.run, step, || deadline.is_ahead())?)?)
+        Ok(to_js(&steps::why(&self.run, step, || deadline.has_time_left())?)?)
     }
 
     /// Returns all checked properties with their present state.
     #[wasm_bindgen(unchecked_return_type = "Check[]")]
-    pub fn checks(&self) -> Answer {
-        Ok(give(&checks::checks(&self.run))?)
+    pub fn checks(&self) -> JsResult {
+        Ok(to_js(&checks::checks(&self.run))?)
     }
 
     /// Returns all achievements, the instructive events that a user can cause in free play, with their occurrences in this run.
     #[wasm_bindgen(unchecked_return_type = "Feat[]")]
-    pub fn feats(&self) -> Answer {
-        Ok(give(&achievements::achievements(&self.run))?)
+    pub fn feats(&self) -> JsResult {
+        Ok(to_js(&achievements::achievements(&self.run))?)
     }
 
     /// Returns the timeline marks of this branch, starting with number `since` (the first number is 0). The list of a branch
     /// only grows.
     #[wasm_bindgen(unchecked_return_type = "Mark[]")]
-    pub fn marks(&self, #[wasm_bindgen(unchecked_param_type = "number")] since: &JsValue) -> Answer {
-        let since = whole("a number of marks", since)?;
-        Ok(give(&marks::marks(&self.run, since))?)
+    pub fn marks(&self, #[wasm_bindgen(unchecked_param_type = "number")] since: &JsValue) -> JsResult {
+        let since = whole_number("a number of marks", since)?;
+        Ok(to_js(&marks::marks(&self.run, since))?)
     }
 
     /// Returns the timeline marks that will follow up to the time `at` if the user does not act before. Looks less far if the budget in
@@ -348,27 +353,27 @@ impl Playground {
         &self,
         #[wasm_bindgen(unchecked_param_type = "Micros")] at: &JsValue,
         #[wasm_bindgen(js_name = budgetMs, unchecked_optional_param_type = "number")] budget_ms: &JsValue,
-    ) -> Answer {
+    ) -> JsResult {
         let at = time(at)?;
         let deadline = Deadline::after(budget(budget_ms)?);
-        Ok(give(&marks::ahead(&self.run, at, || deadline.is_ahead()))?)
+        Ok(to_js(&marks::forecast(&self.run, at, || deadline.has_time_left()))?)
     }
 
     /// Returns all rules of the protocols that a user can switch off, and whether each is on.
     #[wasm_bindgen(unchecked_return_type = "Rule[]")]
-    pub fn rules(&self) -> Answer {
-        Ok(give(&rules::rules(&self.run))?)
+    pub fn rules(&self) -> JsResult {
+        Ok(to_js(&rules::rules(&self.run))?)
     }
 
     /// Returns this branch of the run as a saved run: versioned JSON with the present moment as `saved`.
     pub fn script(&self) -> Result<String, JsError> {
-        Ok(self.run.script()?)
+        Ok(self.run.saved_run()?)
     }
 
     /// Returns any branch of the run as a saved run, with the furthest moment of the branch as `saved`.
     #[wasm_bindgen(js_name = scriptOf)]
     pub fn script_of(&self, branch: u32) -> Result<String, JsError> {
-        Ok(self.run.script_of(branch)?)
+        Ok(self.run.saved_run_of(branch)?)
     }
 
     /// Returns a hash of all steps up to the present moment, as 16 hexadecimal digits. It shows whether two runs took the same steps.

@@ -1,7 +1,7 @@
 //! The messages that are on their way.
 
 use crate::kv::operations::OperationId;
-use crate::raft::server::console_reply;
+use crate::raft::server::describe_for_console;
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::addons::workshop::scripted;
@@ -136,7 +136,7 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 },
                 answer: match of_service {
                     Some(kv::Message::Reply { outcome: Outcome::Done(answer), .. }) => {
-                        Some(console_reply(answer, None))
+                        Some(describe_for_console(answer, None))
                     }
                     _ => None,
                 },

@@ -159,9 +159,10 @@ pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
     let (latest_event, headline_kind) = headline_for(world, watch, focus);
     let broken = watch.verdicts().violations().len() as u32;
     // A user's protocol has its own properties, and one more: that no node fails.
-    let checked =
-        watch.claims().map_or(watched(watch).count(), |claims| claims.program().properties().len() + 1)
-            as u32;
+    let checked = watch
+        .claims()
+        .map_or(checked_properties(watch).count(), |claims| claims.program().properties().len() + 1)
+        as u32;
     Frame {
         moment: timeline.now().into(),
         end: timeline.end().into(),
@@ -176,19 +177,19 @@ pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
         mismatch: timeline.mismatch().map(|mismatch| mismatch.to_string()),
         nodes: node::nodes(world, watch, timeline.config()),
         flights: flight::flights(world),
-        links: links(world),
-        qualities: qualities(world, timeline.config()),
+        links: closed_links(world),
+        qualities: unusual_qualities(world, timeline.config()),
         verdict: Verdict { holds: checked.saturating_sub(broken), broken },
-        worst: worst(watch),
+        worst: worst_violation(watch),
         linearizability: history::linearizability(watch),
-        dropping: run.dropping(),
+        dropping: run.reply_drop(),
         job: job::job(world, watch),
         protocol: protocol::frame(world, watch),
         shards: shards::frame(world, watch),
     }
 }
 
-fn worst(watch: &Watch) -> Option<Worst> {
+fn worst_violation(watch: &Watch) -> Option<Worst> {
     let violation = watch.verdicts().worst().filter(|violation| violation.claim.is_none())?;
     let (text, nodes) = describe_violation(watch, violation);
     let is_in_figure_3 = violation.property.is_in_figure_3();
@@ -210,7 +211,7 @@ fn members(world: &World<Member>, watch: &Watch) -> Members {
 
 /// Returns the properties that are checked while a user watches a run. Liveness properties are left out: something must happen
 /// within a time after the faults have stopped, and a user may cause more faults at any time. Sweeps check them, and runs that ask for them.
-pub(crate) fn watched(watch: &Watch) -> impl Iterator<Item = Property> {
+pub(crate) fn checked_properties(watch: &Watch) -> impl Iterator<Item = Property> {
     use Property::{CountersEqualSequential, NoTaskForgotten, OutputEqualsSequential, TaskCommittedOnce};
     let roster = watch.roster();
     let is_of_jobs =
@@ -231,7 +232,7 @@ pub(crate) fn watched(watch: &Watch) -> impl Iterator<Item = Property> {
 }
 
 /// Returns the links whose quality differs from the run's configuration.
-fn qualities(world: &World<Member>, config: &Config) -> Vec<LinkQuality> {
+fn unusual_qualities(world: &World<Member>, config: &Config) -> Vec<LinkQuality> {
     let usual = config.quality();
     let all = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
     all.filter(|(from, to)| from != to)
@@ -254,7 +255,7 @@ fn per_mille(ratio: Ratio) -> u32 {
 }
 
 /// Returns the links that are cut or hold their messages.
-fn links(world: &World<Member>) -> Vec<Link> {
+fn closed_links(world: &World<Member>) -> Vec<Link> {
     let all = world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
     all.filter_map(|(from, to)| {
         let state = match world.gate(from, to) {

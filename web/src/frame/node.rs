@@ -192,10 +192,10 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
             disk: world.disk(id).map_or((0, 0), |disk| (disk.latency.0.0, disk.latency.1.0)),
             stalled: world.disk(id).is_some_and(|disk| disk.stalled),
             durable: matches!(roster.kind(id), Some(Kind::Server))
-                .then(|| Durable::of(server::durable(world, id))),
+                .then(|| Durable::of(server::durable_state(world, id))),
             server: view
                 .and_then(View::of::<kv::Server>)
-                .map(|view| server::server(view, server::durable(world, id))),
+                .map(|view| server::server(view, server::durable_state(world, id))),
             client: match (world.node(id), view) {
                 (Some(Member::Client(clerk)), Some(View::Client(view))) => {
                     Some(client::client(clerk, view, roster))

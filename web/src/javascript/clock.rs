@@ -19,7 +19,7 @@ impl Deadline {
     }
 
     /// Returns true if there is time left.
-    pub fn is_ahead(&self) -> bool {
+    pub fn has_time_left(&self) -> bool {
         now(self.clock.as_ref()) < self.at
     }
 }

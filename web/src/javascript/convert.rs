@@ -24,7 +24,7 @@ const MAX_VALUES: u32 = 1_000_000;
 const MAX_DEPTH: u32 = 64;
 
 /// The largest integer up to which JavaScript numbers are exact.
-const SAFE: f64 = 9_007_199_254_740_991.0;
+const MAX_SAFE_INTEGER: f64 = 9_007_199_254_740_991.0;
 
 #[wasm_bindgen]
 extern "C" {
@@ -35,12 +35,12 @@ extern "C" {
 
 /// Converts a JavaScript value to a `T`. Fails if it is not plain data of that type, or is too large or too deeply nested. `what` names the
 /// value in the error, for example "an action".
-pub fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, CallError> {
-    typed(what, plain(what, value)?)
+pub fn from_js<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, CallError> {
+    parse_plain_data(what, to_plain_data(what, value)?)
 }
 
-/// The first half of `take`: copies a JavaScript value as plain data.
-pub(crate) fn plain(what: &str, value: &JsValue) -> Result<Value, CallError> {
+/// The first half of `from_js`: copies a JavaScript value as plain data.
+pub(crate) fn to_plain_data(what: &str, value: &JsValue) -> Result<Value, CallError> {
     let copy = structured_clone(value).map_err(|_| invalid(what, "it cannot be copied as plain data"))?;
     // TypeScript's optional fields may be `undefined` or `null`: both are taken as left out.
     let limits = Limits { levels: MAX_DEPTH, values: MAX_VALUES, nulls: false };
@@ -48,8 +48,8 @@ pub(crate) fn plain(what: &str, value: &JsValue) -> Result<Value, CallError> {
         .map_err(|error| invalid(what, error.to_string().trim_start_matches("Error: ")))
 }
 
-/// The second half of `take`: reads plain data as a `T`.
-pub(crate) fn typed<T: DeserializeOwned>(what: &str, value: Value) -> Result<T, CallError> {
+/// The second half of `from_js`: reads plain data as a `T`.
+pub(crate) fn parse_plain_data<T: DeserializeOwned>(what: &str, value: Value) -> Result<T, CallError> {
     json::understand(value).map_err(|error| invalid(what, &error.to_string()))
 }
 
@@ -57,14 +57,17 @@ fn invalid(what: &str, why: &str) -> CallError {
     Code::InvalidArgument.because(format!("this is not {what}: {why}"))
 }
 
-/// Like `take`, but returns none for `undefined` and `null`.
-pub(crate) fn take_if_any<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<Option<T>, CallError> {
-    if value.is_undefined() || value.is_null() { Ok(None) } else { take(what, value).map(Some) }
+/// Like `from_js`, but returns none for `undefined` and `null`.
+pub(crate) fn optional_from_js<T: DeserializeOwned>(
+    what: &str,
+    value: &JsValue,
+) -> Result<Option<T>, CallError> {
+    if value.is_undefined() || value.is_null() { Ok(None) } else { from_js(what, value).map(Some) }
 }
 
 /// Converts a value into a JavaScript value. `None` becomes `null`. A map becomes a `Map`, because a key such as `__proto__` would do
 /// harm in an object.
-pub(crate) fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, CallError> {
+pub(crate) fn to_js<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, CallError> {
     let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
     value
         .serialize(&serializer)
@@ -84,9 +87,11 @@ pub fn text(what: &str, value: &JsValue) -> Result<String, CallError> {
 }
 
 /// Reads a whole number from 0 to 2^53 - 1, such as a step number. Fails for any other value, which the error calls `what`.
-pub fn whole(what: &str, value: &JsValue) -> Result<u64, CallError> {
+pub fn whole_number(what: &str, value: &JsValue) -> Result<u64, CallError> {
     match value.as_f64() {
-        Some(number) if (0.0..=SAFE).contains(&number) && number.trunc() == number => Ok(number as u64),
+        Some(number) if (0.0..=MAX_SAFE_INTEGER).contains(&number) && number.trunc() == number => {
+            Ok(number as u64)
+        }
         _ => Err(Code::InvalidArgument.because(format!(
             "{what} must be a whole number from 0 to 2^53 - 1, and is {}",
             describe_value(value)
@@ -94,9 +99,9 @@ pub fn whole(what: &str, value: &JsValue) -> Result<u64, CallError> {
     }
 }
 
-/// Like `whole`, but returns none for `undefined` and `null`.
-pub(crate) fn whole_if_any(what: &str, value: &JsValue) -> Result<Option<u64>, CallError> {
-    if value.is_undefined() || value.is_null() { Ok(None) } else { whole(what, value).map(Some) }
+/// Like `whole_number`, but returns none for `undefined` and `null`.
+pub(crate) fn optional_whole_number(what: &str, value: &JsValue) -> Result<Option<u64>, CallError> {
+    if value.is_undefined() || value.is_null() { Ok(None) } else { whole_number(what, value).map(Some) }
 }
 
 /// Reads a time, and rounds it to a microsecond.
@@ -111,7 +116,7 @@ pub(crate) fn time(value: &JsValue) -> Result<Time, CallError> {
 
 /// Returns the nearest whole number; none unless the number is from 0 to 2^53 - 1.
 pub(crate) fn rounded(number: f64) -> Option<u64> {
-    (0.0..=SAFE).contains(&number).then(|| number.round_ties_even() as u64)
+    (0.0..=MAX_SAFE_INTEGER).contains(&number).then(|| number.round_ties_even() as u64)
 }
 
 /// Reads how long a call may work, in milliseconds of real time: at most ten minutes, or without a limit for `undefined` and `Infinity`.

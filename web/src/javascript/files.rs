@@ -1,8 +1,8 @@
 //! The files that users bring: their decoding and their size limits.
 
-use crate::javascript::convert::give;
+use crate::javascript::convert::to_js;
 use crate::javascript::error::{CallError, Code};
-use crate::playground::Answer;
+use crate::playground::JsResult;
 use serde::Serialize;
 use splitbrain::addons::histories;
 use splitbrain::base::text;
@@ -32,21 +32,21 @@ struct SizeLimits {
 /// Decodes a text file in UTF-8, UTF-16 or Windows-1252. Throws an error that says what the file is if it is no text.
 // The name `decodeText` is taken by a function in the code that wasm-bindgen generates.
 #[wasm_bindgen(js_name = decodeTextFile, unchecked_return_type = "DecodedText")]
-pub fn decode_text_file(bytes: &[u8]) -> Answer {
+pub fn decode_text_file(bytes: &[u8]) -> JsResult {
     let decoded = text::decode(bytes).map_err(|why| Code::InvalidFile.because(why.to_string()))?;
     let text = decoded.text.replace("\r\n", "\n").replace('\r', "\n");
-    Ok(give(&DecodedText { text, note: decoded.note })?)
+    Ok(to_js(&DecodedText { text, note: decoded.note })?)
 }
 
 /// Returns the size limits of files, so that a larger file can be refused before it is read.
 #[wasm_bindgen(js_name = sizeLimits, unchecked_return_type = "SizeLimits")]
-pub fn size_limits() -> Answer {
-    Ok(give(&SizeLimits { history: histories::MAX_FILE_BYTES as u32, log: text::MAX_BYTES as u32 })?)
+pub fn size_limits() -> JsResult {
+    Ok(to_js(&SizeLimits { history: histories::MAX_FILE_BYTES as u32, log: text::MAX_BYTES as u32 })?)
 }
 
 /// Parses a saved run. If the text is another kind of file that Splitbrain reads, the error names that kind.
 pub fn read_saved_run(text: &str) -> Result<SavedRun<Watch>, CallError> {
-    SavedRun::from_json(text).map_err(|error| match other_kind(text) {
+    SavedRun::from_json(text).map_err(|error| match guess_file_kind(text) {
         Some(kind) => {
             Code::InvalidSavedRun.because(format!("this is not a Splitbrain run, but looks like {kind}"))
         }
@@ -54,7 +54,7 @@ pub fn read_saved_run(text: &str) -> Result<SavedRun<Watch>, CallError> {
     })
 }
 
-fn other_kind(text: &str) -> Option<&'static str> {
+fn guess_file_kind(text: &str) -> Option<&'static str> {
     let beginning = text[..text.floor_char_boundary(1000)].trim_start_matches('\u{feff}');
     let has = |words: &[&str]| words.iter().any(|word| beginning.contains(word));
     if has(&["\"splitbrain\"", "\"acts\""]) {

@@ -1,7 +1,7 @@
 //! Reads configs, actions and queries as a caller writes them: with names for nodes, and with fractions in times. The core gets whole
 //! numbers, so a saved run is the same either way.
 
-use crate::javascript::convert::{plain, rounded, typed};
+use crate::javascript::convert::{parse_plain_data, rounded, to_plain_data};
 use crate::javascript::error::{CallError, Code};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -28,11 +28,15 @@ const NODE_FIELDS: &str = "node client from to vote voters groups";
 /// The fields that hold times, apart from the settings that the table declares as times.
 const TIME_FIELDS: &str = "by every delay hurry roundTrips";
 
-/// Like [`crate::javascript::convert::take`], but accepts the names of the nodes of `roster`, and rounds times.
-pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue, roster: Roster) -> Result<T, CallError> {
-    let mut value = plain(what, value)?;
+/// Like [`crate::javascript::convert::from_js`], but accepts the names of the nodes of `roster`, and rounds times.
+pub(crate) fn from_js<T: DeserializeOwned>(
+    what: &str,
+    value: &JsValue,
+    roster: Roster,
+) -> Result<T, CallError> {
+    let mut value = to_plain_data(what, value)?;
     normalize("", &mut value, roster)?;
-    typed(what, value)
+    parse_plain_data(what, value)
 }
 
 /// Returns the node with this name. The error lists the names.

@@ -1,7 +1,7 @@
 //! The history of the clients, for the timeline: their operations with linearization points, and the verdict on it.
 
 use crate::kv::operations::{Returned, When};
-use crate::raft::server::console_reply;
+use crate::raft::server::describe_for_console;
 use crate::run::moment::Micros;
 use serde::Serialize;
 use splitbrain::base::time::Time;
@@ -125,7 +125,7 @@ fn interval(interval: &linearization::Interval, shorten: bool) -> Interval {
         returned: interval
             .returned
             .as_ref()
-            .map(|returned| Returned::new(&interval.op, returned, console_reply, shorten)),
+            .map(|returned| Returned::new(&interval.op, returned, describe_for_console, shorten)),
         abandoned: interval.abandoned.map(When::from),
         point: interval.point.map(|point| LinearizationPoint {
             at: point.moment.at.0,

@@ -1,6 +1,6 @@
 //! The latest operations of clients, each with its path through the cluster. The page draws that path.
 
-use crate::raft::server::{DescribeReply, console_reply, reply};
+use crate::raft::server::{DescribeReply, describe_for_console, describe_reply};
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
@@ -199,15 +199,20 @@ impl Returned {
 
 /// Returns the latest `count` operations, newest first.
 pub(crate) fn operations(run: &Run, count: u64) -> Vec<Way> {
-    select(run, count, FurtherOperations::default(), reply)
+    selected_operations(run, count, FurtherOperations::default(), describe_reply)
 }
 
 /// Returns the latest `count` operations and the `further` ones, newest first, with the replies that a console prints.
 pub(crate) fn operations_with(run: &Run, count: u64, further: FurtherOperations) -> Vec<Way> {
-    select(run, count, further, console_reply)
+    selected_operations(run, count, further, describe_for_console)
 }
 
-fn select(run: &Run, count: u64, further: FurtherOperations, describe: DescribeReply) -> Vec<Way> {
+fn selected_operations(
+    run: &Run,
+    count: u64,
+    further: FurtherOperations,
+    describe: DescribeReply,
+) -> Vec<Way> {
     let mut asked_left = further.asked.unwrap_or(0);
     let latest = (0..).zip(run.timeline().subject().operations().traced());
     let wanted = latest.filter(|(position, operations::Traced { operation, .. })| {

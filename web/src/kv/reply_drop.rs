@@ -69,7 +69,7 @@ impl ReplyDrop {
 mod tests {
     use super::*;
     use crate::kv::operations;
-    use crate::kv::state_machines::{MachineQuery, machines};
+    use crate::kv::state_machines::{MachineQuery, state_machines};
     use crate::raft::logs;
     use crate::run::Run;
     use crate::run::marks;
@@ -84,7 +84,7 @@ mod tests {
         run.drop_next_reply(Some(ReplyDrop { client: None, isolate })).unwrap();
         run.act(Act::Append { client: NodeId(3), key: "x".into(), value: "b".into() }).unwrap();
         while !run.run_until(Time(8_000_000), || false).unwrap().done {}
-        assert_eq!(run.dropping(), None);
+        assert_eq!(run.reply_drop(), None);
         assert_eq!(operations::operations(&run, 1)[0].returned.as_ref().unwrap().kind, "ok");
         run
     }
@@ -97,7 +97,7 @@ mod tests {
             let outcomes: Vec<_> = row.entries.iter().filter_map(|entry| entry.outcome).collect();
             assert_eq!(outcomes, [Executed, Skipped][..1 + usize::from(isolate)], "seed {seed}");
             let query = MachineQuery { keys: 1, ..MachineQuery::default() };
-            assert!(machines(&run, &query).iter().all(|machine| machine.keys[0].value == "b"));
+            assert!(state_machines(&run, &query).iter().all(|machine| machine.keys[0].value == "b"));
             let kinds: Vec<_> = marks::marks(&run, 0).iter().map(|mark| mark.kind).collect();
             assert!(
                 ["lost-reply", "retry", "duplicate"].iter().all(|kind| kinds.contains(kind)),
@@ -115,19 +115,19 @@ mod tests {
         for (client, until, is_dropped) in [(other, 5_000_000, false), (named, 8_000_000, true)] {
             run.act(Act::Append { client, key: "x".into(), value: "b".into() }).unwrap();
             while !run.run_until(Time(until), || false).unwrap().done {}
-            assert_eq!(run.dropping().is_none(), is_dropped, "{client:?}");
+            assert_eq!(run.reply_drop().is_none(), is_dropped, "{client:?}");
         }
     }
 
     #[test]
     fn a_dropped_reply_is_replayed_and_going_back_withdraws_a_request() {
         let mut run = retried(1, true);
-        let mut again = Run::from_script(&run.script().unwrap(), Vec::new(), false).unwrap();
+        let mut again = Run::from_saved_run(&run.saved_run().unwrap(), Vec::new(), false).unwrap();
         again.run_until(Time(8_000_000), || true).unwrap();
         assert_eq!(again.timeline().world().fingerprint(), run.timeline().world().fingerprint());
         assert!(run.drop_next_reply(Some(ReplyDrop { client: Some(NodeId(0)), isolate: false })).is_err());
         run.drop_next_reply(Some(ReplyDrop::default())).unwrap();
         run.step_back();
-        assert_eq!(run.dropping(), None);
+        assert_eq!(run.reply_drop(), None);
     }
 }

@@ -1,6 +1,6 @@
 //! The state machine of every server: its snapshot, some keys of its store, and its session table.
 
-use crate::raft::server::{Session, console_reply, cut, durable, sessions};
+use crate::raft::server::{Session, abbreviate, describe_for_console, durable_state, sessions};
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::{Deserialize, Serialize};
@@ -87,14 +87,14 @@ pub struct StoredKey {
     pub written: Option<u64>,
 }
 
-pub(crate) fn machines(run: &Run, query: &MachineQuery) -> Vec<StateMachine> {
+pub(crate) fn state_machines(run: &Run, query: &MachineQuery) -> Vec<StateMachine> {
     let (world, watch) = (run.timeline().world(), run.timeline().subject());
     let empty = state_machine::StateMachine::default();
     let machine = |server| {
         let view = running_server(world, server);
         let snapshot = match view {
             Some(view) => view.raft.snapshot.as_ref(),
-            None => durable(world, server).and_then(|state| state.snapshot.as_ref()),
+            None => durable_state(world, server).and_then(|state| state.snapshot.as_ref()),
         };
         let record = snapshot.and_then(|snapshot| watch.replicas().snapshot(server, snapshot.index));
         let (store, table, applied) = match (view, record) {
@@ -118,7 +118,7 @@ pub(crate) fn machines(run: &Run, query: &MachineQuery) -> Vec<StateMachine> {
             key_count: store.len(),
             keys,
             more,
-            sessions: sessions(table, console_reply),
+            sessions: sessions(table, describe_for_console),
         }
     };
     watch.roster().servers().map(machine).collect()
@@ -141,7 +141,7 @@ fn keys(store: &Store, recent: &[(&Text, u64)], query: &MachineQuery) -> (Vec<St
     let named = query.key.as_deref().map(Text::from);
     let prefix = Text::from(query.prefix.as_deref().unwrap_or_default());
     let written = recent.iter().map(|&(key, _)| key).filter(|key| key.as_str().starts_with(prefix.as_str()));
-    let text: fn(&str) -> String = if query.whole { str::to_owned } else { cut };
+    let text: fn(&str) -> String = if query.whole { str::to_owned } else { abbreviate };
     let mut chosen: Vec<&Text> = Vec::new();
     let mut keys = Vec::new();
     for key in named.iter().chain(written).chain(store.with_prefix(&prefix).map(|(key, _)| key)) {
@@ -179,7 +179,7 @@ mod tests {
     fn keys(run: &Run, keys: u32, key: Option<&str>, prefix: Option<&str>) -> (Vec<String>, bool) {
         let query =
             MachineQuery { keys, key: key.map(String::from), prefix: prefix.map(String::from), whole: false };
-        let machine = machines(run, &query).remove(0);
+        let machine = state_machines(run, &query).remove(0);
         (machine.keys.into_iter().map(|stored| stored.key).collect(), machine.more)
     }
 
@@ -199,7 +199,7 @@ mod tests {
         ];
         assert_eq!(latest.map(|mut ways| ways.remove(0).returned.unwrap().reply), ["done", "ok"]);
         run.act(Fault::Crash { node: SERVER }.into()).unwrap();
-        let machine = machines(&run, &MachineQuery::default()).remove(0);
+        let machine = state_machines(&run, &MachineQuery::default()).remove(0);
         assert_eq!((machine.on_disk, machine.applied, machine.key_count), (true, 4, 4));
         assert_eq!((machine.sessions[0].number, machine.snapshot.map(|one| one.from)), (4, Some(None)));
         assert_eq!(machine.sessions[0].reply.as_deref(), Some("ok"));

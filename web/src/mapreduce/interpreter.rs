@@ -63,7 +63,13 @@ struct Response<D, P> {
 
 impl Interpreter for JsInterpreter {
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
-        ask::<IgnoredAny, IgnoredAny>(&Request { code, module: None::<()>, call, console: false }).0
+        call_interpreter::<IgnoredAny, IgnoredAny>(&Request {
+            code,
+            module: None::<()>,
+            call,
+            console: false,
+        })
+        .0
     }
 
     fn run_module(&self, module: &Module, call: &Call<'_>) -> Result<(Answer, Details), Failure> {
@@ -71,7 +77,7 @@ impl Interpreter for JsInterpreter {
             return Err(unavailable("a module needs the `Playground` of splitbrain/extras"));
         }
         let request = Request { code: &module.code.text(), module: Some(module), call, console: false };
-        let (answer, details, _) = ask::<Details, Printed>(&request);
+        let (answer, details, _) = call_interpreter::<Details, Printed>(&request);
         Ok((answer?, details))
     }
 }
@@ -79,13 +85,13 @@ impl Interpreter for JsInterpreter {
 /// Makes one call of a user's program, past the cache of any run. Also returns its details, and what it printed even if it failed.
 pub fn run_with_console(program: &Program, call: &Call<'_>) -> (Result<Answer, Failure>, Details, Printed) {
     let code = &program.code().map(Bytes::text).unwrap_or_default();
-    ask(&Request { code, module: program.module(), call, console: true })
+    call_interpreter(&Request { code, module: program.module(), call, console: true })
 }
 
-fn ask<D: DeserializeOwned + Default, P: DeserializeOwned + Default>(
+fn call_interpreter<D: DeserializeOwned + Default, P: DeserializeOwned + Default>(
     request: &impl Serialize,
 ) -> (Result<Answer, Failure>, D, P) {
-    let read = exchange(request).and_then(|response| {
+    let read = send_request(request).and_then(|response| {
         let (pairs, rest) = take_pairs(&response).unzip();
         let response =
             json::read(&rest.unwrap_or(response)).map_err(|error| unavailable(&error.to_string()))?;
@@ -103,7 +109,7 @@ fn ask<D: DeserializeOwned + Default, P: DeserializeOwned + Default>(
 
 /// Sends a request to the page's interpreter as JSON, and returns its response. Fails as `Unavailable` if no interpreter is set or it gives
 /// no text. A trap of the interpreter is thrown on to JavaScript.
-fn exchange(request: &impl Serialize) -> Result<String, Failure> {
+fn send_request(request: &impl Serialize) -> Result<String, Failure> {
     let request = serde_json::to_string(request).map_err(|error| unavailable(&error.to_string()))?;
     let run = INTERPRETER
         .with_borrow(Option::clone)

@@ -237,7 +237,7 @@ pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
             .iter()
             .map(|(name, value)| Counter { name: name.to_owned(), value })
             .collect(),
-        equal: verdict(view, watch),
+        equal: output_is_equal(view, watch),
         unportable: !watch.is_portable(),
     })
 }
@@ -250,7 +250,7 @@ pub fn phase(view: &JobView) -> Stage {
 
 /// Returns whether the output equals that of a sequential run; none until the job's whole chain is done.
 #[must_use]
-pub fn verdict(view: &JobView, watch: &Watch) -> Option<bool> {
+pub fn output_is_equal(view: &JobView, watch: &Watch) -> Option<bool> {
     watch.output_is_equal(view.id).filter(|_| !view.stage.is_between_steps())
 }
 
@@ -261,7 +261,7 @@ pub(crate) fn worker(view: &WorkerView) -> Worker {
             number: attempt.task.number,
             attempt: attempt.attempt,
             started_at: view.since.0,
-            stage: stage(view.doing),
+            stage: attempt_stage(view.doing),
         }),
         doing: describe_activity(view.doing),
         done: view.done,
@@ -288,7 +288,7 @@ fn task(task: mapreduce::Task, input: String) -> Task {
 
 /// Names the step that a worker's attempt has reached; `idle` if it makes none.
 #[must_use]
-pub fn stage(doing: Activity) -> &'static str {
+pub fn attempt_stage(doing: Activity) -> &'static str {
     match doing {
         Activity::Asking | Activity::Waiting | Activity::Resting | Activity::Gone => "idle",
         Activity::Reading { .. } => "reading",

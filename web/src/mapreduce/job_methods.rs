@@ -1,11 +1,11 @@
 //! The methods of [`Playground`] for MapReduce jobs.
 
-use crate::javascript::convert::{give, take, text, whole};
+use crate::javascript::convert::{from_js, text, to_js, whole_number};
 use crate::javascript::error::Code;
 use crate::javascript::names_and_times;
 use crate::mapreduce::interpreter::engine;
 use crate::mapreduce::job::{self, latest_job};
-use crate::playground::{Answer, Playground};
+use crate::playground::{JsResult, Playground};
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::Serialize;
@@ -26,12 +26,14 @@ impl Playground {
     /// Checks that a user's MapReduce program in JavaScript loads and has its functions, without running a job. Returns the problem, or
     /// undefined if there is none.
     #[wasm_bindgen(js_name = checkScript, unchecked_return_type = "ScriptProblem | undefined")]
-    pub fn check_script(&self, #[wasm_bindgen(unchecked_param_type = "string")] code: &JsValue) -> Answer {
+    pub fn check_script(&self, #[wasm_bindgen(unchecked_param_type = "string")] code: &JsValue) -> JsResult {
         let code = mapreduce::Bytes::from(text("a program", code)?.as_str());
         // `engine()` runs users' programs in the page's JavaScript interpreter.
         match engine().ask(&code, &Call::Check) {
             Ok(_) => Ok(JsValue::UNDEFINED),
-            Err(Failure { message, line, column, .. }) => Ok(give(&ScriptProblem { message, line, column })?),
+            Err(Failure { message, line, column, .. }) => {
+                Ok(to_js(&ScriptProblem { message, line, column })?)
+            }
         }
     }
 
@@ -39,8 +41,8 @@ impl Playground {
     /// undefined if there is none. A failure on a single record is not reported if the job skips bad records. Throws if the job's size is
     /// not allowed.
     #[wasm_bindgen(js_name = tryJob, unchecked_return_type = "ScriptProblem | undefined")]
-    pub fn try_job(&self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
-        let input: job::JobInput = take("a job", job)?;
+    pub fn try_job(&self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> JsResult {
+        let input: job::JobInput = from_js("a job", job)?;
         let skips_bad_records = input.skip_bad_records;
         let job = input.job();
         check_size(&job)?;
@@ -48,7 +50,7 @@ impl Playground {
             Err(Failure { kind, message, line, column, .. })
                 if !(skips_bad_records && kind.is_of_a_record()) =>
             {
-                Ok(give(&ScriptProblem { message, line, column })?)
+                Ok(to_js(&ScriptProblem { message, line, column })?)
             }
             _ => Ok(JsValue::UNDEFINED),
         }
@@ -59,7 +61,7 @@ impl Playground {
     pub fn run_locally(
         #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
     ) -> Result<String, JsError> {
-        let input: job::JobInput = take("a job", job)?;
+        let input: job::JobInput = from_js("a job", job)?;
         let (job, engine) = (input.job(), engine());
         job.check(&engine).map_err(|error| Code::InvalidArgument.because(error.to_string()))?;
         let local = local::run(&job, &engine)
@@ -73,38 +75,38 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "Partial<Config>")] config: &JsValue,
         #[wasm_bindgen(js_name = splitBytes, unchecked_param_type = "number[]")] split_bytes: &JsValue,
         #[wasm_bindgen(js_name = reduceTasks, unchecked_param_type = "number")] reduce_tasks: &JsValue,
-    ) -> Answer {
-        let config: Config = take("a config", config)?;
-        let splits: Vec<u32> = take("the sizes of splits", split_bytes)?;
+    ) -> JsResult {
+        let config: Config = from_js("a config", config)?;
+        let splits: Vec<u32> = from_js("the sizes of splits", split_bytes)?;
         let reduce_tasks =
-            u32::try_from(whole("a number of reduce tasks", reduce_tasks)?).unwrap_or(u32::MAX);
-        Ok(give(&config.task_timeout_for(&splits, reduce_tasks).0)?)
+            u32::try_from(whole_number("a number of reduce tasks", reduce_tasks)?).unwrap_or(u32::MAX);
+        Ok(to_js(&config.task_timeout_for(&splits, reduce_tasks).0)?)
     }
 
     /// Submits a MapReduce job at the present moment.
     #[wasm_bindgen(unchecked_return_type = "Moment")]
-    pub fn submit(&mut self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
-        let input: job::JobInput = take("a job", job)?;
-        Ok(give(&self.run.submit(&input)?)?)
+    pub fn submit(&mut self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> JsResult {
+        let input: job::JobInput = from_js("a job", job)?;
+        Ok(to_js(&self.run.submit(&input)?)?)
     }
 
     /// Returns the output of the last job, or undefined if the job is not done.
     #[wasm_bindgen(js_name = jobOutput, unchecked_return_type = "JobOutput | undefined")]
-    pub fn job_output(&self) -> Answer {
-        output(&self.run).map_or(Ok(JsValue::UNDEFINED), |output| Ok(give(&output)?))
+    pub fn job_output(&self) -> JsResult {
+        output(&self.run).map_or(Ok(JsValue::UNDEFINED), |output| Ok(to_js(&output)?))
     }
 
     /// Returns the attempts at the tasks of the last job, in the order in which they began. Only the last 4,096 attempts are
     /// kept.
     #[wasm_bindgen(unchecked_return_type = "Attempt[]")]
-    pub fn attempts(&self) -> Answer {
-        Ok(give(&attempts(&self.run))?)
+    pub fn attempts(&self) -> JsResult {
+        Ok(to_js(&attempts(&self.run))?)
     }
 
     /// Returns all files in the shared file system and on the workers' disks, except for the inputs.
     #[wasm_bindgen(unchecked_return_type = "StoredFile[]")]
-    pub fn files(&self) -> Answer {
-        Ok(give(&files(&self.run))?)
+    pub fn files(&self) -> JsResult {
+        Ok(to_js(&files(&self.run))?)
     }
 
     /// Returns up to `count` bytes of the file `name` on the disk of the node `at` as text, starting with byte `from`. Returns an empty
@@ -119,9 +121,10 @@ impl Playground {
         let at = match at.as_string() {
             Some(name) => names_and_times::node(&name, self.roster())?,
             // A number that is too large becomes that of a node that does not exist, so the result is an empty text.
-            None => NodeId(u16::try_from(whole("a node", at)?).unwrap_or(u16::MAX)),
+            None => NodeId(u16::try_from(whole_number("a node", at)?).unwrap_or(u16::MAX)),
         };
-        let (from, count) = (whole("a place in a file", from)?, whole("a number of bytes", count)?);
+        let (from, count) =
+            (whole_number("a place in a file", from)?, whole_number("a number of bytes", count)?);
         Ok(file(&self.run, at, &text("a file's name", name)?, from, count))
     }
 }
@@ -265,7 +268,7 @@ fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
 fn output(run: &Run) -> Option<JobOutput> {
     let (world, watch) = (run.timeline().world(), run.timeline().subject());
     let view = latest_job(world, watch.roster())?;
-    let equal = job::verdict(view, watch)?;
+    let equal = job::output_is_equal(view, watch)?;
     let Some(View::Store(store)) = world.view(watch.roster().store()?) else { return None };
     let files: Vec<OutputFile> = outputs(store, view).collect();
     let lines = files.iter().map(|file| file.text.lines().count() as u64).sum();

@@ -1,6 +1,6 @@
 //! A section of every server's log. The entries of all servers are aligned by index.
 
-use crate::raft::server::{cut, durable};
+use crate::raft::server::{abbreviate, durable_state};
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::Serialize;
@@ -91,7 +91,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     // Builds one server's row: from its memory if it is up, otherwise from its disk. A guest is a user's own Raft program. Only it can read
     // what it has saved, so its whole log is shown as durable.
     let row = |server: NodeId| {
-        let state = durable(world, server);
+        let state = durable_state(world, server);
         let (disk, is_guest) =
             (state.map_or(&empty_log, |state| &state.log), state.is_some_and(HardState::is_saved_by_guest));
         let (log, commit_index, last_applied) = match world.view(server) {
@@ -138,7 +138,7 @@ fn entry(link: &Link<Command>, outcome: Option<ApplyResult>, names: Names<'_>, n
             Content::Command(Command { op: Op::Put { key, value }, .. })
                 if key.is_empty() && value.as_str().starts_with('{') =>
             {
-                cut(value.as_str())
+                abbreviate(value.as_str())
             }
             // `op` and `short` format the entry as text: `put x 1`, or `members S1 S2 S3`.
             Content::Command(command) => op(&command.op),
@@ -149,7 +149,7 @@ fn entry(link: &Link<Command>, outcome: Option<ApplyResult>, names: Names<'_>, n
         client: command.map(|command| command.session.client),
         number: command.map(|command| command.number),
         life: command.map(|command| command.session.incarnation),
-        key: command.map(|command| cut(command.op.key().as_str())),
+        key: command.map(|command| abbreviate(command.op.key().as_str())),
         outcome,
     }
 }

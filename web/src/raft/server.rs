@@ -12,10 +12,10 @@ use splitbrain::sim::World;
 use tsify::Tsify;
 
 /// The largest number of keys of a store that are shown.
-const KEYS: usize = 200;
+const MAX_KEYS: usize = 200;
 
 /// The largest number of characters of a key or value that are shown.
-const SHOWN: usize = 120;
+const MAX_CHARACTERS: usize = 120;
 
 /// A server that is not down.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
@@ -153,7 +153,7 @@ impl Durable {
 }
 
 /// Returns the Raft state on a server's disk. `None` if the disk is empty, or if the node is not a server.
-pub(crate) fn durable(world: &World<Member>, server: NodeId) -> Option<&HardState<Command>> {
+pub(crate) fn durable_state(world: &World<Member>, server: NodeId) -> Option<&HardState<Command>> {
     match world.durable(server)?.get(&File::Server(raft::File::State))? {
         Content::Server(state) => Some(state),
         _ => None,
@@ -188,10 +188,12 @@ pub(crate) fn server(view: &ServerView, durable: Option<&HardState<Command>>) ->
         store: view
             .store
             .iter()
-            .take(KEYS)
-            .map(|(key, stored)| (cut(key.as_str()), cut(stored.value.as_str()), stored.version))
+            .take(MAX_KEYS)
+            .map(|(key, stored)| {
+                (abbreviate(key.as_str()), abbreviate(stored.value.as_str()), stored.version)
+            })
             .collect(),
-        sessions: sessions(&view.sessions, reply),
+        sessions: sessions(&view.sessions, describe_reply),
         waiting: view
             .waiting
             .iter()
@@ -231,7 +233,7 @@ fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgr
 }
 
 /// Returns the latest session of each client. A client that crashed begins a new session. This relies on `table` being sorted by
-/// client, and then oldest first. `describe` is [`reply`] or [`console_reply`].
+/// client, and then oldest first. `describe` is [`describe_reply`] or [`describe_for_console`].
 pub(crate) fn sessions(table: &Sessions, describe: DescribeReply) -> Vec<Session> {
     let mut latest: Vec<Session> = Vec::new();
     for (session, last) in table.iter().filter(|(session, _)| is_followed(**session)) {
@@ -254,26 +256,26 @@ pub(crate) fn sessions(table: &Sessions, describe: DescribeReply) -> Vec<Session
 
 /// Formats a reply for the page: the value that was read, or the result of a write. If `op` is known to be a put with a version, a refusal
 /// gets its name from MIT's labs.
-pub(crate) fn reply(reply: &Reply, op: Option<&Op>) -> String {
+pub(crate) fn describe_reply(reply: &Reply, op: Option<&Op>) -> String {
     match reply {
         Reply::NotEqual if matches!(op, Some(Op::PutAt { .. })) => "another version (ErrVersion)".to_owned(),
         Reply::Value(None) if matches!(op, Some(Op::PutAt { .. })) => "no such key (ErrNoKey)".to_owned(),
         // `ErrMaybe` in MIT's labs: the client cannot know whether its put was executed.
         Reply::Maybe => "maybe (ErrMaybe)".to_owned(),
-        _ => reply.describe(cut),
+        _ => reply.describe(abbreviate),
     }
 }
 
-/// Like [`reply`], but a write gets `ok`. The released calls keep `done`, because programs have had no other way to recognise success.
-pub(crate) fn console_reply(answer: &Reply, op: Option<&Op>) -> String {
-    if *answer == Reply::Done { "ok".to_owned() } else { reply(answer, op) }
+/// Like [`describe_reply`], but a write gets `ok`. The released calls keep `done`, because programs have had no other way to recognise success.
+pub(crate) fn describe_for_console(answer: &Reply, op: Option<&Op>) -> String {
+    if *answer == Reply::Done { "ok".to_owned() } else { describe_reply(answer, op) }
 }
 
 pub(crate) type DescribeReply = fn(&Reply, Option<&Op>) -> String;
 
-/// Cuts a text after 120 characters (`SHOWN`), and marks the cut with "…".
-pub fn cut(text: &str) -> String {
-    match text.char_indices().nth(SHOWN) {
+/// Cuts a text after 120 characters (`MAX_CHARACTERS`), and marks the cut with "…".
+pub fn abbreviate(text: &str) -> String {
+    match text.char_indices().nth(MAX_CHARACTERS) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
     }

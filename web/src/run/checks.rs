@@ -1,7 +1,7 @@
 //! The properties that are checked during a run, with their present state.
 
 use crate::addons::protocol::{Breach, only_with_protocols};
-use crate::frame::watched;
+use crate::frame::checked_properties;
 use crate::run::Run;
 use crate::run::moment::Micros;
 use serde::Serialize;
@@ -74,8 +74,8 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
         Check { name, sentence, citation, holds: violation.is_none(), violation, claim }
     };
     let Some(claims) = watch.claims() else {
-        // `watched` leaves out liveness properties, because the user may cause another fault at any time.
-        return watched(watch)
+        // `checked_properties` leaves out liveness properties, because the user may cause another fault at any time.
+        return checked_properties(watch)
             .map(|property| check(property.name(), property.sentence(), property.citation(), None))
             .collect();
     };

@@ -74,7 +74,7 @@ mod tests {
     use super::*;
     use crate::frame;
     use crate::kv::reply_drop::ReplyDrop;
-    use crate::kv::state_machines::{MachineQuery, machines};
+    use crate::kv::state_machines::{MachineQuery, state_machines};
     use crate::kv::{history, operations};
     use crate::raft::logs;
     use crate::run::Run;
@@ -104,13 +104,13 @@ mod tests {
             operations::operations_with(run, 256, Default::default()),
             crate::kv::latency::service(run),
             history::between(run.timeline().subject(), Time::ZERO, Time(run.now().at), 2_000, false),
-            machines(run, &MachineQuery { keys: 10, ..MachineQuery::default() }),
+            state_machines(run, &MachineQuery { keys: 10, ..MachineQuery::default() }),
             logs::logs(run, 1, 100),
             achievements::achievements(run),
             checks::checks(run),
             moment::branches(run),
             steps::since(run, 0, 20),
-            run.script().unwrap(),
+            run.saved_run().unwrap(),
         ])
     }
 
@@ -154,7 +154,7 @@ mod tests {
         let mut run = Run::open(config()).unwrap();
         act(&mut run, Act::Put { client: NodeId(3), key: "x".into(), value: "1".into() });
         wait(&mut run, 1_000);
-        assert!(checks::checks(&run).iter().all(|check| check.holds) && run.script().is_ok());
+        assert!(checks::checks(&run).iter().all(|check| check.holds) && run.saved_run().is_ok());
         assert_eq!(run.bare_timeline().subject().operations().iter().count(), 0);
         assert_eq!(run.timeline().subject().operations().iter().count(), 1);
     }

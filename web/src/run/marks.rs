@@ -53,18 +53,18 @@ pub struct Ahead {
 }
 
 /// Returns the marks that the run would get up to the time `at`, without moving the run. Stops earlier if `keep_going` returns false.
-pub(crate) fn ahead(run: &Run, at: Time, mut keep_going: impl FnMut() -> bool) -> Ahead {
+pub(crate) fn forecast(run: &Run, at: Time, mut keep_going: impl FnMut() -> bool) -> Ahead {
     let (until, marks) = run.timeline().look_ahead(at.min(MAX_TIME), &mut keep_going);
-    Ahead { until: until.0, marks: marks.iter().map(|event| mark_in(run, event)).collect() }
+    Ahead { until: until.0, marks: marks.iter().map(|event| mark_with_action(run, event)).collect() }
 }
 
 /// Returns the timeline's marks on the current branch of the run, without the first `since`, so that the page can fetch only new ones.
 pub(crate) fn marks(run: &Run, since: u64) -> Vec<Mark> {
     let since = usize::try_from(since).unwrap_or(usize::MAX);
-    run.timeline().marks().skip(since).map(|event| mark_in(run, event)).collect()
+    run.timeline().marks().skip(since).map(|event| mark_with_action(run, event)).collect()
 }
 
-fn mark_in(run: &Run, event: &CoreMark) -> Mark {
+fn mark_with_action(run: &Run, event: &CoreMark) -> Mark {
     let timeline = run.timeline();
     let action = match event.highlight() {
         Some(_) => timeline.action_at(event.step),
@@ -189,8 +189,8 @@ mod tests {
             run.act(fault.into()).unwrap();
         }
         run.seek(Target { at: Time(1), step: None }, || true).unwrap();
-        let forecast = ahead(&run, Time(4_000_000), || true).marks;
-        for marks in [marks(&run, 0), forecast] {
+        let expected = forecast(&run, Time(4_000_000), || true).marks;
+        for marks in [marks(&run, 0), expected] {
             let faults: Vec<_> = marks.iter().filter(|mark| mark.kind == "fault").collect();
             let actions: Vec<_> = faults.iter().filter_map(|mark| mark.action).collect();
             assert_eq!(actions, ["pause", "resume", "isolate", "crash"]);

@@ -35,8 +35,8 @@ pub struct Run {
     labels: Vec<String>,
     /// The hashes of the texts that are bundled with the page. A saved run contains only the hashes of these texts.
     bundled: BTreeSet<Hash>,
-    seeking: Option<Seek>,
-    dropping: Option<ReplyDrop>,
+    unfinished_seek: Option<Seek>,
+    reply_drop: Option<ReplyDrop>,
 }
 
 /// A seek that may take several calls.
@@ -65,19 +65,19 @@ impl Run {
     /// Opens a saved run at its beginning. If the saved run contains only the hash of a text, the text is taken from `texts`. If the saved run
     /// contains a user's MapReduce program and `programs` is false, no user's MapReduce program runs in this run, not even one that is
     /// submitted later.
-    pub fn from_script(json: &str, texts: Vec<String>, programs: bool) -> Result<Run, CallError> {
-        let mut script = read_saved_run(json)?;
+    pub fn from_saved_run(json: &str, texts: Vec<String>, programs: bool) -> Result<Run, CallError> {
+        let mut saved = read_saved_run(json)?;
         // A job has `code` only if a user wrote its program. Unless they are set below, `engine` and `runtime` have no interpreter.
-        let holds_program = |act: &Act| matches!(act, Act::Submit { job } if job.spec().app.code().is_some());
-        if programs || !script.acts.iter().any(|recorded| holds_program(&recorded.act)) {
-            script.config.engine = engine();
+        let has_program = |act: &Act| matches!(act, Act::Submit { job } if job.spec().app.code().is_some());
+        if programs || !saved.acts.iter().any(|recorded| has_program(&recorded.act)) {
+            saved.config.engine = engine();
         }
         if programs {
-            script.config.runtime = runtime();
+            saved.config.runtime = runtime();
         }
-        script.config.guests = current_guest();
-        let bundled = resolve_texts(&mut script, texts)?;
-        let timeline = Timeline::from_saved_run_with(script, Watch::with_highlights)
+        saved.config.guests = current_guest();
+        let bundled = resolve_texts(&mut saved, texts)?;
+        let timeline = Timeline::from_saved_run_with(saved, Watch::with_highlights)
             .map_err(|why| Code::InvalidSavedRun.because(why))?;
         Ok(Run::from_timeline(timeline.into(), bundled))
     }
@@ -85,14 +85,14 @@ impl Run {
     /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it leaves the present branch. The
     /// saved run must have the same config as this run.
     pub fn branch(&mut self, json: &str, texts: Vec<String>, label: String) -> Result<Moment, CallError> {
-        let mut script = read_saved_run(json)?;
+        let mut saved = read_saved_run(json)?;
         // JSON cannot hold what runs users' code (see `open`), so the saved run gets that from this run.
         let config = self.timeline.bare().config();
-        (script.config.engine, script.config.guests) = (config.engine.clone(), config.guests.clone());
-        script.config.runtime = config.runtime.clone();
-        self.bundled.extend(resolve_texts(&mut script, texts)?);
-        (self.seeking, self.dropping) = (None, None);
-        self.timeline.recorded_mut().branch(script).map_err(|why| Code::InvalidSavedRun.because(why))?;
+        (saved.config.engine, saved.config.guests) = (config.engine.clone(), config.guests.clone());
+        saved.config.runtime = config.runtime.clone();
+        self.bundled.extend(resolve_texts(&mut saved, texts)?);
+        (self.unfinished_seek, self.reply_drop) = (None, None);
+        self.timeline.recorded_mut().branch(saved).map_err(|why| Code::InvalidSavedRun.because(why))?;
         self.labels.push(label);
         Ok(self.now())
     }
@@ -104,7 +104,7 @@ impl Run {
 
     /// Wraps a timeline that has only its first branch. `bundled` has the hashes of the page's own texts that its jobs read.
     fn from_timeline(timeline: Deferred, bundled: BTreeSet<Hash>) -> Run {
-        Run { timeline, labels: Vec::new(), bundled, seeking: None, dropping: None }
+        Run { timeline, labels: Vec::new(), bundled, unfinished_seek: None, reply_drop: None }
     }
 
     /// Returns the timeline of the run, with its marks and records. The first call may have to replay the run.
@@ -145,7 +145,7 @@ impl Run {
 
     /// Goes back by exactly one step.
     pub fn step_back(&mut self) -> Moment {
-        self.dropping = None;
+        self.reply_drop = None;
         self.timeline.recorded_mut().step_back();
         self.now()
     }
@@ -168,38 +168,38 @@ impl Run {
         let now = self.timeline.bare().now();
         let is_in_the_past = to.at < now.at || to.step.is_some_and(|step| step < now.step);
         // `from` only serves to measure the progress. A seek that takes several calls keeps it; a seek into the past counts from time 0.
-        let from = match self.seeking.take() {
-            Some(seeking) if seeking.to == to => seeking.from,
+        let from = match self.unfinished_seek.take() {
+            Some(seek) if seek.to == to => seek.from,
             _ if is_in_the_past => (Time::ZERO, 0),
             _ => (now.at, now.step),
         };
         if is_in_the_past {
-            self.dropping = None;
+            self.reply_drop = None;
             self.timeline.recorded_mut();
         }
         let done = self.advance_until_dropped(to, &mut keep_going)
             && self.timeline.bare_mut().seek(to, &mut keep_going);
         let thousandths = if done { 1_000 } else { self.progress_in_thousandths(from, to) };
-        self.seeking = (!done).then_some(Seek { to, from });
+        self.unfinished_seek = (!done).then_some(Seek { to, from });
         Ok(Progress { done, moment: self.now(), thousandths })
     }
 
     /// Returns the request to drop the next reply, until a reply was dropped.
-    pub fn dropping(&self) -> Option<ReplyDrop> {
-        self.dropping
+    pub fn reply_drop(&self) -> Option<ReplyDrop> {
+        self.reply_drop
     }
 
     /// Has the next reply to a client dropped as soon as it is in flight, or with none withdraws that request. Going back in time withdraws
     /// it too.
     pub fn drop_next_reply(&mut self, how: Option<ReplyDrop>) -> Result<(), CallError> {
         how.map_or(Ok(()), |how| how.check(self.timeline.bare().subject().roster()))?;
-        self.dropping = how;
+        self.reply_drop = how;
         Ok(())
     }
 
     /// Takes single steps towards `to` while a reply is to be dropped. Returns false if `keep_going` stopped that.
     fn advance_until_dropped(&mut self, to: Target, keep_going: &mut dyn FnMut() -> bool) -> bool {
-        while self.dropping.is_some()
+        while self.reply_drop.is_some()
             && to.step.is_none_or(|step| self.timeline.bare().now().step < step)
             && (self.drop_reply_in_flight() || self.timeline.bare_mut().step(to.at))
         {
@@ -212,10 +212,10 @@ impl Run {
 
     /// Drops the reply that was asked for, if it is in flight now. Returns true if it was.
     fn drop_reply_in_flight(&mut self) -> bool {
-        let Some(faults) = self.dropping.and_then(|how| how.faults(self.timeline.bare().world())) else {
+        let Some(faults) = self.reply_drop.and_then(|how| how.faults(self.timeline.bare().world())) else {
             return false;
         };
-        self.dropping = None;
+        self.reply_drop = None;
         // Only a run that has reached its limit of actions refuses these.
         faults.into_iter().all(|fault| self.act(fault.into()).is_ok())
     }
@@ -238,7 +238,7 @@ impl Run {
         let is_job = matches!(act, Act::Submit { .. });
         let timeline = if is_job { self.timeline.recorded_mut() } else { self.timeline.bare_mut() };
         timeline.act(act).map_err(|why| Code::Refused.because(why))?;
-        self.seeking = None;
+        self.unfinished_seek = None;
         let branch = self.timeline.bare().now().branch as usize;
         // A branch without a label is new: it is labelled with the description of this action and its time.
         if branch > self.labels.len() {
@@ -275,7 +275,7 @@ impl Run {
 
     /// Switches to the beginning of another branch.
     pub fn switch(&mut self, branch: u64) -> Result<(), CallError> {
-        (self.seeking, self.dropping) = (None, None);
+        (self.unfinished_seek, self.reply_drop) = (None, None);
         let known = self.timeline.bare().branches().count();
         match u32::try_from(branch) {
             Ok(branch) => {
@@ -287,42 +287,42 @@ impl Run {
     }
 
     /// Returns the current branch as a saved run, the JSON from which a run is replayed. Its field `saved` is the present moment.
-    pub fn script(&self) -> Result<String, CallError> {
-        self.script_to_json(self.timeline.bare().saved_run())
+    pub fn saved_run(&self) -> Result<String, CallError> {
+        self.json_of(self.timeline.bare().saved_run())
     }
 
     /// Returns any branch as a saved run, with its furthest moment as `saved`.
-    pub fn script_of(&self, branch: u32) -> Result<String, CallError> {
-        let script = self.timeline.bare().saved_run_of(branch);
-        self.script_to_json(
-            script.ok_or_else(|| Code::InvalidArgument.because(format!("there is no branch {branch}")))?,
+    pub fn saved_run_of(&self, branch: u32) -> Result<String, CallError> {
+        let saved = self.timeline.bare().saved_run_of(branch);
+        self.json_of(
+            saved.ok_or_else(|| Code::InvalidArgument.because(format!("there is no branch {branch}")))?,
         )
     }
 
     /// Writes a saved run as JSON, with hashes in place of the bundled texts.
-    fn script_to_json(&self, mut script: SavedRun<Watch>) -> Result<String, CallError> {
-        for recorded in &mut script.acts {
+    fn json_of(&self, mut saved: SavedRun<Watch>) -> Result<String, CallError> {
+        for recorded in &mut saved.acts {
             if let Act::Submit { job } = &mut recorded.act {
                 // The closure says which texts to keep. The other inputs keep only their hash.
                 *job = job.without_texts(|input| !self.bundled.contains(&input.hash));
             }
         }
-        Ok(script.to_json()?)
+        Ok(saved.to_json()?)
     }
 }
 
 /// Adds to the jobs of a saved run those of `texts` that it names only by their hashes, and returns these hashes. Fails if a text is missing.
-fn resolve_texts(script: &mut SavedRun<Watch>, texts: Vec<String>) -> Result<BTreeSet<Hash>, CallError> {
+fn resolve_texts(saved: &mut SavedRun<Watch>, texts: Vec<String>) -> Result<BTreeSet<Hash>, CallError> {
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();
     let mut bundled = BTreeSet::new();
-    for recorded in &mut script.acts {
+    for recorded in &mut saved.acts {
         if let Act::Submit { job } = &mut recorded.act {
             // `resolved` calls the closure only for the inputs that have no text.
             *job = job.resolved(|_, hash| {
                 bundled.insert(hash);
                 texts.iter().find(|text| text.hash() == hash).cloned()
             });
-            if let Err(JobError::MissingText(name)) = job.check(&script.config.engine) {
+            if let Err(JobError::MissingText(name)) = job.check(&saved.config.engine) {
                 return Err(Code::InvalidSavedRun.because(format!(
                     "this run names the text of `{name}` without holding it, and it is not among the texts that are here: add it"
                 )));

@@ -14,7 +14,7 @@ use tsify::Tsify;
 const MAX_STEPS: u64 = 500;
 
 /// The largest number of steps in a chain of causes.
-const CAUSES: usize = 64;
+const MAX_CAUSES: usize = 64;
 
 /// A step as the page describes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
@@ -62,7 +62,7 @@ pub(crate) fn since(run: &Run, step: u64, limit: u64) -> Vec<ToldStep> {
     let roster = run.timeline().subject().roster();
     let limit = limit.min(MAX_STEPS) as usize;
     let newest = run.timeline().trace().rev().take_while(|traced| traced.number > step).take(limit);
-    let mut steps: Vec<ToldStep> = newest.map(|step| for_page(step, roster)).collect();
+    let mut steps: Vec<ToldStep> = newest.map(|step| convert_step(step, roster)).collect();
     steps.reverse();
     steps
 }
@@ -80,9 +80,9 @@ pub(crate) fn why(
         Code::InvalidArgument
             .because(format!("there is no step {step} in this branch: it has 1 to {}", timeline.end().step))
     })?;
-    let (mut steps, mut is_blamed) = (vec![for_page(&step, roster)], false);
+    let (mut steps, mut is_blamed) = (vec![convert_step(&step, roster)], false);
     while let Some(cause) = step.caused_by().and_then(|cause| timeline.step_at(cause))
-        && steps.len() < CAUSES
+        && steps.len() < MAX_CAUSES
     {
         if !is_blamed
             && let Some((fault, text)) = blame(timeline, &step, &cause)
@@ -91,7 +91,7 @@ pub(crate) fn why(
             told.fault = Some(BlamedFault { number: fault.after + 1, at: fault.at.0, text });
             is_blamed = true;
         }
-        steps.push(for_page(&cause, roster));
+        steps.push(convert_step(&cause, roster));
         step = cause;
         if !keep_going() {
             break;
@@ -100,7 +100,7 @@ pub(crate) fn why(
     Ok(steps)
 }
 
-fn for_page(step: &Step<Member>, roster: Roster) -> ToldStep {
+fn convert_step(step: &Step<Member>, roster: Roster) -> ToldStep {
     let description = describe_step(step, roster);
     ToldStep {
         number: step.number,

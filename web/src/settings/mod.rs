@@ -7,8 +7,8 @@
 #[cfg(any(target_arch = "wasm32", test))]
 mod typescript;
 
-use crate::javascript::convert::give;
-use crate::playground::{Answer, Playground};
+use crate::javascript::convert::to_js;
+use crate::playground::{JsResult, Playground};
 use serde::Serialize;
 use serde_json::Value;
 use splitbrain::cluster::Config;
@@ -98,8 +98,8 @@ struct FormField {
 impl Playground {
     /// Returns the settings that the page's form for a new run offers, with their labels and limits.
     #[wasm_bindgen(js_name = formFields, unchecked_return_type = "FormField[]")]
-    pub fn form_fields() -> Answer {
-        Ok(give(&form_fields())?)
+    pub fn form_fields() -> JsResult {
+        Ok(to_js(&form_fields())?)
     }
 }
 

@@ -1,8 +1,8 @@
 //! The first difference between two branches of a run.
 
 use crate::addons::go::guest::guests;
-use crate::give;
 use crate::saved_run::read;
+use crate::to_js;
 use splitbrain::cluster::difference::difference as first_difference;
 use splitbrain_web::javascript::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -45,5 +45,5 @@ pub fn difference(here: &str, there: &str, texts: Vec<String>, programs: bool) -
     let rewinds = true;
     here.config.guests = here.config.program.as_ref().and_then(|_| guests(rewinds));
     (there.config.engine, there.config.guests) = (here.config.engine.clone(), here.config.guests.clone());
-    give(&first_difference(here, there).map_err(|why| Code::InvalidSavedRun.error(why))?)
+    to_js(&first_difference(here, there).map_err(|why| Code::InvalidSavedRun.error(why))?)
 }

@@ -16,7 +16,7 @@ pub mod write_story;
 mod saved_run;
 pub mod addons;
 
-use splitbrain_player::give;
+use splitbrain_player::to_js;
 use splitbrain_web::javascript::error::Code;
 use wasm_bindgen::JsError;
 

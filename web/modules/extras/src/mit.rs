@@ -1,7 +1,7 @@
 //! The tests of MIT's course on distributed systems: the list of all tests, and running one of them.
 
 use crate::addons::go::guest::named_guest;
-use crate::{give, seed_of};
+use crate::{seed_of, to_js};
 use serde::Serialize;
 use splitbrain_mit::{self as mit, Figures, Options, Outcome, Report, Verdict};
 use splitbrain_web::javascript::error::Code;
@@ -97,7 +97,7 @@ fn list(tests: impl Iterator<Item = &'static mit::Test>) -> Result<JsValue, JsEr
         function: test.function,
         handout: test.handout,
     };
-    give(&tests.map(entry).collect::<Vec<_>>())
+    to_js(&tests.map(entry).collect::<Vec<_>>())
 }
 
 /// Runs the test called `name` with this seed, and returns its report and the recorded run. The rules of the protocols that `without` names
@@ -124,7 +124,7 @@ pub fn run(
     };
     let outcome = outcome.map_err(|why| Code::InvalidArgument.error(why))?;
     let script = script_of(&outcome)?;
-    give(&LabOutcome { property: outcome.violated_property(), report: outcome.report, script })
+    to_js(&LabOutcome { property: outcome.violated_property(), report: outcome.report, script })
 }
 
 pub(crate) fn test_named(name: &str) -> Result<&'static mit::Test, JsError> {

@@ -4,7 +4,7 @@ use splitbrain::cluster::Act;
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::scenario::write_showing;
 use splitbrain_player::story::parse_script;
-use splitbrain_web::javascript::convert::take;
+use splitbrain_web::javascript::convert::from_js;
 use splitbrain_web::javascript::error::Code;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -30,7 +30,7 @@ pub fn write_story(
     programs: Option<bool>,
     shown: Option<Shown>,
 ) -> Result<String, JsError> {
-    let shown = shown.map(|shown| take("what a story shows", &shown)).transpose()?.unwrap_or_default();
+    let shown = shown.map(|shown| from_js("what a story shows", &shown)).transpose()?.unwrap_or_default();
     let run = parse_script(script, programs)?;
     // A story gets the interpreter only for a module, so it would not replay such a job.
     let is_script =

@@ -1,6 +1,6 @@
 //! The space-time diagram of a run for the page. The events cross as columns of numbers: there can be two hundred thousand of them.
 
-use crate::give;
+use crate::to_js;
 use js_sys::{Array, Float64Array, Object, Uint8Array, Uint16Array, Uint32Array};
 use serde::Serialize;
 use splitbrain::base::time::Time;
@@ -112,7 +112,7 @@ impl Diagram {
     /// # Errors
     /// If the text is not a saved run.
     pub fn open(script: &str, texts: Vec<String>, programs: bool) -> Result<Diagram, JsError> {
-        let run = Run::from_script(script, texts, programs)?.into_timeline();
+        let run = Run::from_saved_run(script, texts, programs)?.into_timeline();
         Ok(Diagram { diagram: CoreDiagram::new(run) })
     }
 
@@ -123,7 +123,7 @@ impl Diagram {
     /// # Errors
     /// If the text is not a saved run.
     pub fn follow(&mut self, script: &str, texts: Vec<String>, programs: bool) -> Result<(), JsError> {
-        self.diagram.follow(Run::from_script(script, texts, programs)?.into_timeline());
+        self.diagram.follow(Run::from_saved_run(script, texts, programs)?.into_timeline());
         Ok(())
     }
 
@@ -167,7 +167,7 @@ impl Diagram {
             from: outage.from.0 as f64,
             to: outage.to.map(|to| to.0 as f64),
         });
-        give(&outages.collect::<Vec<_>>())
+        to_js(&outages.collect::<Vec<_>>())
     }
 
     /// Describes the step numbered `step`; null if there is none. With `to`, describes the step's message to that node that did not arrive.
@@ -176,7 +176,7 @@ impl Diagram {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "DiagramTold | null")]
     pub fn tell(&self, step: f64, to: Option<u16>) -> Result<JsValue, JsError> {
-        give(&self.diagram.describe(step as u64, to.map(NodeId)))
+        to_js(&self.diagram.describe(step as u64, to.map(NodeId)))
     }
 
     /// Returns what led to the violation of a protocol's property; null if the property has held as far as the diagram goes.
@@ -185,7 +185,7 @@ impl Diagram {
     /// None that a caller could cause.
     #[wasm_bindgen(js_name = causalChain, unchecked_return_type = "CausalChain | null")]
     pub fn causal_chain(&self, property: &str) -> Result<JsValue, JsError> {
-        give(&self.diagram.causal_chain(property))
+        to_js(&self.diagram.causal_chain(property))
     }
 
     /// Returns the names for the numbers in the columns `what` and `kind` of `DiagramEvents`.
@@ -214,7 +214,7 @@ fn names_for_page(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue
         letter: kind.letter,
         reply: kind.is_reply,
     });
-    give(&DiagramWords { whats: EventKind::NAMES, kinds: kinds.collect() })
+    to_js(&DiagramWords { whats: EventKind::NAMES, kinds: kinds.collect() })
 }
 
 /// Converts events to a JavaScript object with one typed array for each field. A missing value is -1, or the largest unsigned value.

@@ -8,7 +8,7 @@ use serde::Serialize;
 use wasm_bindgen::{JsError, JsValue};
 
 /// Converts a value into a JavaScript value. `None` becomes `null`, and a map becomes a `Map`.
-pub fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
+pub fn to_js<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
     let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
     value.serialize(&serializer).map_err(|error| JsError::new(&error.to_string()))
 }

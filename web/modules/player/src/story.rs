@@ -1,7 +1,7 @@
 //! A story: a scenario that was run, with its texts and questions and the moment of each. If it ends with a goal, the user goes on
 //! from there, and the checker says how far that run has come.
 
-use crate::give;
+use crate::to_js;
 use serde::Serialize;
 use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::Watch;
@@ -172,7 +172,7 @@ struct StoryProgram {
 #[wasm_bindgen(js_name = storyConfig, unchecked_return_type = "Config")]
 pub fn story_config(text: &str) -> Result<JsValue, JsValue> {
     let Head { config, .. } = Head::read(text).map_err(syntax_error)?;
-    // `give` would make a `Map` of `config.others`.
+    // `to_js` would make a `Map` of `config.others`.
     js_sys::JSON::parse(&serde_json::to_string(&config).map_err(JsError::from)?)
 }
 
@@ -183,7 +183,7 @@ pub fn story_config(text: &str) -> Result<JsValue, JsValue> {
 #[wasm_bindgen(js_name = storyProgram, unchecked_return_type = "StoryProgram | null")]
 pub fn story_program(text: &str, code: Option<String>, nodes: Option<u16>) -> Result<JsValue, JsError> {
     let source = Source::read(text, supplied_protocol(code, nodes).as_ref()).map_err(syntax_error)?;
-    give(&source.map(|source| StoryProgram {
+    to_js(&source.map(|source| StoryProgram {
         code: source.protocol.script.code.to_string(),
         nodes: source.protocol.nodes,
         shelf: source.shelved.map(|shelved| shelved.name),
@@ -279,7 +279,7 @@ pub fn story(
     });
     let goal = goal.zip(telling.solution);
     let shown = Head::read(text).map_err(syntax_error)?.shown;
-    give(&Story {
+    to_js(&Story {
         title: scenario.title,
         paper: scenario.paper,
         report: scenario.report,
@@ -307,13 +307,13 @@ pub fn story(
 /// If the saved run is not a run, or the line is not an action that can be done at that moment.
 #[wasm_bindgen(unchecked_return_type = "Action[]")]
 pub fn acts(script: &str, line: &str, programs: Option<bool>) -> Result<JsValue, JsError> {
-    give(&scenario::acts(parse_script(script, programs)?, line).map_err(|why| Code::Refused.error(why))?)
+    to_js(&scenario::acts(parse_script(script, programs)?, line).map_err(|why| Code::Refused.error(why))?)
 }
 
 /// Returns every kind of line that a scenario can have, with examples, as a reference for authors.
 #[wasm_bindgen(unchecked_return_type = "Forms[]")]
 pub fn language() -> Result<JsValue, JsError> {
-    give(&scenario::language())
+    to_js(&scenario::language())
 }
 
 /// Converts a story's multiple-choice question for the page, with the right choice and the moments of question and answer.
@@ -398,6 +398,6 @@ pub fn judge(
         };
         let spent = judged.spent.iter().sum();
         let due = judged.due.map(|due| due.0);
-        give(&Judged { state, at: at.0, step, spent, done: judged.spent, why: judged.why, due })
+        to_js(&Judged { state, at: at.0, step, spent, done: judged.spent, why: judged.why, due })
     })
 }

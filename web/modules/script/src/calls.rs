@@ -16,7 +16,7 @@ use crate::console::Console;
 use crate::failure::{failure, of_limit, shown, with_advice};
 use crate::limits::{Limits, WEIGHT_OF_A_TEXT};
 use crate::meter::{Limit, Meter};
-use crate::output::Ledger;
+use crate::output::Output;
 use crate::program::{Functions, Program, ProgramResult};
 use crate::sandbox::engine;
 use crate::shortcuts::Shortcuts;
@@ -45,31 +45,31 @@ pub(crate) struct Outcome {
 fn run(code: &str, module: Option<&Module>, call: &Call<'_>, with_shortcuts: bool) -> Outcome {
     let limits = module.map_or_else(|| Limits::of(code, call), |module| Limits::of_module(module, call));
     let meter = Rc::new(Meter::new(limits));
-    let ledger = Rc::new(if module.is_some() { Ledger::of_module(meter) } else { Ledger::new(meter) });
+    let output = Rc::new(if module.is_some() { Output::of_module(meter) } else { Output::new(meter) });
     let details = RefCell::default();
     let console = Rc::new(Console::default());
-    let shortcuts = with_shortcuts.then(|| Shortcuts::new(Rc::clone(&ledger), limits.steps));
+    let shortcuts = with_shortcuts.then(|| Shortcuts::new(Rc::clone(&output), limits.steps));
     // Setting up an engine can fail only for lack of memory.
     let out_of_memory = |_| of_limit(Limit::Memory);
-    let answer = engine(&ledger.meter).map_err(out_of_memory).and_then(|engine| {
+    let answer = engine(&output.meter).map_err(out_of_memory).and_then(|engine| {
         engine.with(|ctx| {
-            console.install(&ctx, &ledger.meter).map_err(out_of_memory)?;
-            let (program, functions) = Program::read(&ctx, code, module, &ledger, shortcuts.as_ref())?;
-            Session { program, ledger: Rc::clone(&ledger), console: &console, details: &details }
+            console.install(&ctx, &output.meter).map_err(out_of_memory)?;
+            let (program, functions) = Program::read(&ctx, code, module, &output, shortcuts.as_ref())?;
+            Session { program, output: Rc::clone(&output), console: &console, details: &details }
                 .answer(&functions, call)
         })
     });
     let shortcuts_failed = shortcuts.is_some_and(|shortcuts| shortcuts.have_failed());
-    let answer = answer.map_err(|failure| with_advice(failure, module.and(ledger.meter.exceeded()), limits));
+    let answer = answer.map_err(|failure| with_advice(failure, module.and(output.meter.exceeded()), limits));
     let mut details = details.into_inner();
-    details.notes = ledger.take_notes();
+    details.notes = output.take_notes();
     Outcome { answer, details, printed: console.take(), shortcuts_failed }
 }
 
 /// A loaded program that answers one call.
 struct Session<'a, 'js> {
     program: Program<'a, 'js>,
-    ledger: Rc<Ledger>,
+    output: Rc<Output>,
     console: &'a Console,
     details: &'a RefCell<Details>,
 }
@@ -97,7 +97,7 @@ impl<'js> Session<'_, 'js> {
                 self.combine_or_reduce("reduce", &functions.reduce, groups, *skipping, &mut answer)?
             }
         }
-        answer.counters = self.ledger.take_counters();
+        answer.counters = self.output.take_counters();
         Ok(answer)
     }
 
@@ -113,7 +113,7 @@ impl<'js> Session<'_, 'js> {
         let emit = self.program.emit()?;
         // Maps one record. If that fails, removes what it has emitted and counted.
         let map_record = |&(key, value): &(&str, &str)| {
-            let pairs_before = self.ledger.pairs();
+            let pairs_before = self.output.pairs();
             let returned = self.program.call("map", map, (key, value, emit.clone()));
             returned
                 .and_then(|returned| match self.program.kind(&returned)?.as_deref() {
@@ -123,23 +123,23 @@ impl<'js> Session<'_, 'js> {
                     )),
                     _ => Ok(()),
                 })
-                .inspect_err(|_| self.ledger.discard(pairs_before))
+                .inspect_err(|_| self.output.discard(pairs_before))
         };
         let mut pairs_of_first = 0;
         for (index, record) in (0..).zip(records) {
             self.console.begin(index);
-            let pairs_before = self.ledger.pairs();
+            let pairs_before = self.output.pairs();
             self.finish_item(map_record(record), index, skipping, answer)?;
-            self.details.borrow_mut().emitted.push((self.ledger.pairs() - pairs_before) as u32);
+            self.details.borrow_mut().emitted.push((self.output.pairs() - pairs_before) as u32);
             if index == 0 {
-                pairs_of_first = self.ledger.pairs();
+                pairs_of_first = self.output.pairs();
             }
         }
-        answer.pairs = self.ledger.take_pairs(0);
+        answer.pairs = self.output.take_pairs(0);
         self.console.close();
         let Some(first) = records.first() else { return Ok(()) };
         self.check_same_answer("map", first.0, answer, map_record(first), |(), answer| {
-            self.ledger.take_pairs(0) == answer.pairs[..pairs_of_first]
+            self.output.take_pairs(0) == answer.pairs[..pairs_of_first]
         })
     }
 
@@ -195,15 +195,15 @@ impl<'js> Session<'_, 'js> {
             let returned = self
                 .program
                 .call(name, function, (self.program.key(key)?, values))
-                .inspect_err(|_| self.ledger.discard(0))?;
-            let emitted = self.ledger.pairs() as u32;
+                .inspect_err(|_| self.output.discard(0))?;
+            let emitted = self.output.pairs() as u32;
             let text = match name {
                 // A combine's result goes into an intermediate file, and may be a list or an object. A reduce's result is plain text.
                 "combine" => self.program.value(&returned)?,
                 _ => self.program.text(key, &returned)?,
             };
             // Each text also counts for a fixed number of bytes, so that empty texts are not free.
-            match emitted > 0 || self.ledger.meter.put_out(text.len() + WEIGHT_OF_A_TEXT) {
+            match emitted > 0 || self.output.meter.put_out(text.len() + WEIGHT_OF_A_TEXT) {
                 true => Ok((text, emitted)),
                 false => Err(of_limit(Limit::Output)),
             }
@@ -234,15 +234,15 @@ impl<'js> Session<'_, 'js> {
         match outcome {
             Ok(result) => {
                 // `keep` adds this record's counts to the totals. `exceeded` names an exceeded limit, here that on the number of counters.
-                self.ledger.keep();
-                if self.ledger.meter.exceeded().is_some() {
+                self.output.keep();
+                if self.output.meter.exceeded().is_some() {
                     return Err(Failure { record: Some(index), ..of_limit(Limit::Counters) });
                 }
                 Ok(Some(result))
             }
             Err(failure) if skipping && failure.kind.is_of_a_record() => {
                 // Drops only the record's counts. `map` has removed its pairs already.
-                self.ledger.discard(self.ledger.pairs());
+                self.output.discard(self.output.pairs());
                 answer.skipped.push(index);
                 Ok(None)
             }

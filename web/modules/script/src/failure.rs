@@ -6,7 +6,7 @@ use crate::limits::{
     Limits, MAX_COUNTER_NAME_BYTES, MAX_COUNTERS, MAX_MESSAGE_BYTES, SPARE_STEPS, WEIGHT_OF_A_TEXT,
 };
 use crate::meter::Limit;
-use crate::output::Ledger;
+use crate::output::Output;
 use crate::unsupported;
 
 /// The file name of the program in the engine. It appears in every stack trace.
@@ -73,12 +73,12 @@ pub(crate) fn with_advice(failure: Failure, limit: Option<Limit>, limits: Limits
 }
 
 /// Returns the failure for an exception in the program `code`, with its line and column, from the exception's text and stack trace.
-/// `ledger` tells whether this crate threw it, because a function such as `emit` was used wrongly.
-pub(crate) fn of_thrown(code: &str, ledger: &Ledger, text: &str, stack: &str) -> Failure {
+/// `output` tells whether this crate threw it, because a function such as `emit` was used wrongly.
+pub(crate) fn of_thrown(code: &str, output: &Output, text: &str, stack: &str) -> Failure {
     let position = position(stack).map(|(line, column)| (line, utf16_column(code, line, column)));
     // The text has the form `TypeError: message`. A message of this crate is shown without the class.
     let our_message =
-        text.split_once(": ").map(|(_, message)| message).filter(|message| ledger.is_complaint(message));
+        text.split_once(": ").map(|(_, message)| message).filter(|message| output.is_complaint(message));
     // `Wrong` is a wrong use of a function, and `Thrown` any other exception. `absent` adds why a name such as `Date` is missing here.
     let (kind, message) = match our_message {
         Some(message) => (FailureKind::Wrong, message.to_string()),

@@ -9,7 +9,7 @@ use splitbrain::protocols::mapreduce::script::{Call, Failure, FailureKind};
 use crate::failure::{failure, of_limit, of_thrown};
 use crate::limits::Limits;
 use crate::meter::{Limit, Meter};
-use crate::output::Ledger;
+use crate::output::Output;
 use crate::sandbox::{engine, prepare_globals, program, script};
 
 const DRIVER: &str = include_str!("model.js");
@@ -22,7 +22,7 @@ pub struct Model {
     describe_exception: Persistent<Function<'static>>,
     engine: Context,
     /// Its `meter` counts the engine's steps and memory, and records a limit that was exceeded.
-    ledger: Rc<Ledger>,
+    output: Rc<Output>,
     code: String,
 }
 
@@ -34,22 +34,22 @@ impl Model {
         // The limits are those of a MapReduce call without input.
         let meter = Rc::new(Meter::new(Limits::of(code, &Call::Check)));
         let engine = engine(&meter).map_err(out_of_memory)?;
-        let ledger = Rc::new(Ledger::new(meter));
+        let output = Rc::new(Output::new(meter));
         let (driver, describe_exception) = engine.with(|ctx| {
-            let helpers = prepare_globals(&ctx, &ledger).map_err(out_of_memory)?;
+            let helpers = prepare_globals(&ctx, &output).map_err(out_of_memory)?;
             // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
-            let driver = ledger.meter.within(|| {
+            let driver = output.meter.within(|| {
                 ctx.eval_with_options::<Value, _>(code, program())?;
                 ctx.eval_with_options::<Function, _>(DRIVER, script("splitbrain", true))?
                     .call::<_, Object>((helpers.write,))
             });
-            let driver = value_or_message(&ctx, driver, &helpers.describe_exception, code, &ledger)?;
+            let driver = value_or_message(&ctx, driver, &helpers.describe_exception, code, &output)?;
             Ok::<_, String>((
                 Persistent::save(&ctx, driver),
                 Persistent::save(&ctx, helpers.describe_exception),
             ))
         })?;
-        Ok(Model { driver, describe_exception, engine, ledger, code: code.into() })
+        Ok(Model { driver, describe_exception, engine, output, code: code.into() })
     }
 
     /// Returns the state before the first operation.
@@ -72,13 +72,13 @@ impl Model {
     fn call(&self, name: &str, state: &str, operation: &str) -> Result<Option<String>, String> {
         // The limit grows with the size of the input, like that of a map over one record.
         let input = Call::Map { records: &[(state, operation)], skipping: false };
-        self.ledger.meter.refuel(Limits::of(&self.code, &input).steps);
+        self.output.meter.refuel(Limits::of(&self.code, &input).steps);
         self.engine.with(|ctx| {
             let describe_exception =
                 self.describe_exception.clone().restore(&ctx).expect("it is a value of this engine");
             let driver = self.driver.clone().restore(&ctx);
             let result = driver.and_then(|driver| driver.get::<_, Function>(name)?.call((state, operation)));
-            value_or_message(&ctx, result, &describe_exception, &self.code, &self.ledger)
+            value_or_message(&ctx, result, &describe_exception, &self.code, &self.output)
         })
     }
 }
@@ -90,14 +90,14 @@ fn value_or_message<'js, T>(
     result: rquickjs::Result<T>,
     describe_exception: &Function<'js>,
     code: &str,
-    ledger: &Ledger,
+    output: &Output,
 ) -> Result<T, String> {
     let result =
         result.map_err(|error| match describe_exception.call::<_, Vec<String>>((ctx.catch(),)).as_deref() {
-            Ok([message, stack]) if error.is_exception() => of_thrown(code, ledger, message, stack),
+            Ok([message, stack]) if error.is_exception() => of_thrown(code, output, message, stack),
             _ => failure(FailureKind::Program, "it cannot be read as JavaScript in UTF-8"),
         });
-    match ledger.meter.exceeded() {
+    match output.meter.exceeded() {
         Some(limit) => Err(format_failure(&Failure {
             line: result.err().and_then(|failure| failure.line),
             ..of_limit(limit)

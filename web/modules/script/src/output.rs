@@ -16,7 +16,7 @@ use crate::meter::{Limit, Meter};
 /// The largest integer up to which JavaScript and JSON are exact.
 const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
 
-pub(crate) struct Ledger {
+pub(crate) struct Output {
     pub(crate) meter: Rc<Meter>,
     /// True while a function of the program is running. At other times the program cannot emit or count.
     running: Cell<bool>,
@@ -33,9 +33,9 @@ pub(crate) struct Ledger {
     spare_steps: Cell<u64>,
 }
 
-impl Ledger {
+impl Output {
     pub(crate) fn new(meter: Rc<Meter>) -> Self {
-        Ledger {
+        Output {
             meter,
             running: Cell::new(false),
             pairs: RefCell::default(),
@@ -49,7 +49,7 @@ impl Ledger {
     }
 
     pub(crate) fn of_module(meter: Rc<Meter>) -> Self {
-        Ledger { steps_a_pair: STEPS_A_PAIR, spare_steps: Cell::new(SPARE_STEPS), ..Ledger::new(meter) }
+        Output { steps_a_pair: STEPS_A_PAIR, spare_steps: Cell::new(SPARE_STEPS), ..Output::new(meter) }
     }
 
     pub(crate) fn note(&self, text: String) {

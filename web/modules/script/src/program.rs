@@ -14,7 +14,7 @@ use crate::failure::{failure, of_limit, of_thrown, shown};
 use crate::limits::STEPS_A_CALL;
 use crate::meter::Limit;
 use crate::module;
-use crate::output::Ledger;
+use crate::output::Output;
 use crate::sandbox::{Helpers, called, complain, prepare_globals, program, script, stop};
 use crate::shortcuts::Shortcuts;
 
@@ -39,7 +39,7 @@ type Converted = Result<std::result::Result<String, &'static str>>;
 pub(crate) struct Program<'a, 'js> {
     ctx: Ctx<'js>,
     code: &'a str,
-    ledger: Rc<Ledger>,
+    output: Rc<Output>,
     /// JavaScript helpers that were set up before the program ran, so that it cannot replace them. `write` makes JSON of plain data.
     helpers: Helpers<'js>,
     shortcuts: Option<&'a Rc<Shortcuts>>,
@@ -60,16 +60,16 @@ impl<'a, 'js> Program<'a, 'js> {
         ctx: &Ctx<'js>,
         code: &'a str,
         module: Option<&Module>,
-        ledger: &Rc<Ledger>,
+        output: &Rc<Output>,
         shortcuts: Option<&'a Rc<Shortcuts>>,
     ) -> ProgramResult<(Self, Functions<'js>)> {
         // `prepare_globals` prepares the globals, such as `count`. It can fail only for lack of memory.
-        let helpers = prepare_globals(ctx, ledger).map_err(|_| of_limit(Limit::Memory))?;
+        let helpers = prepare_globals(ctx, output).map_err(|_| of_limit(Limit::Memory))?;
         if let Some(shortcuts) = shortcuts {
             shortcuts.replace_exec(ctx, &helpers.exec).map_err(|_| of_limit(Limit::Memory))?;
         }
         let mut loaded =
-            Program { ctx: ctx.clone(), code, ledger: Rc::clone(ledger), helpers, shortcuts, step: None };
+            Program { ctx: ctx.clone(), code, output: Rc::clone(output), helpers, shortcuts, step: None };
         if code.contains('\0') {
             return Err(failure(
                 FailureKind::Program,
@@ -89,7 +89,7 @@ impl<'a, 'js> Program<'a, 'js> {
     }
 
     fn load_module(&mut self, module: &Module) -> ProgramResult<Functions<'js>> {
-        let step = self.settle(module::load(&self.ctx, module, &self.ledger))?;
+        let step = self.settle(module::load(&self.ctx, module, &self.output))?;
         self.check_no_pending_jobs("the program")?;
         self.step = Some(step.clone());
         Ok(Functions {
@@ -111,7 +111,7 @@ impl<'a, 'js> Program<'a, 'js> {
     /// Decodes a key of an intermediate file.
     pub(crate) fn key(&self, key: &str) -> ProgramResult<Value<'js>> {
         self.settle(match keys::json(key).filter(|_| self.step.is_some()) {
-            Some(json) => self.ledger.meter.within(|| self.ctx.json_parse(json)),
+            Some(json) => self.output.meter.within(|| self.ctx.json_parse(json)),
             None => key.into_js(&self.ctx),
         })
     }
@@ -120,7 +120,7 @@ impl<'a, 'js> Program<'a, 'js> {
     fn run_top_level(&self) -> ProgramResult<Functions<'js>> {
         // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
         let done: Result<Value> =
-            self.ledger.meter.within(|| self.ctx.eval_with_options(self.code, program()));
+            self.output.meter.within(|| self.ctx.eval_with_options(self.code, program()));
         self.settle(done)?;
         self.check_no_pending_jobs("the program")?;
         // Our own code runs in strict mode and under another file name, so that errors are not placed in the user's program.
@@ -145,12 +145,12 @@ impl<'a, 'js> Program<'a, 'js> {
         })
     }
 
-    /// Creates the JavaScript function `emit(key, value)` that the program's `map` gets. It adds pairs to the ledger.
+    /// Creates the JavaScript function `emit(key, value)` that the program's `map` gets. It adds pairs to the output.
     pub(crate) fn emit(&self) -> ProgramResult<Function<'js>> {
-        let ledger = Rc::clone(&self.ledger);
+        let output = Rc::clone(&self.output);
         // The Rust side of `emit`. `emitter` wraps it, and supplies the argument `write`.
         let add_pair = move |ctx: Ctx<'js>, key: Value<'js>, value: Value<'js>, write: Function<'js>| {
-            emit(&ctx, &ledger, &key, &value, &write)
+            emit(&ctx, &output, &key, &value, &write)
         };
         let made = match &self.step {
             Some(step) => step.get("emit"),
@@ -173,9 +173,9 @@ impl<'a, 'js> Program<'a, 'js> {
         arguments: A,
     ) -> ProgramResult<Value<'js>> {
         // The program may emit and count only between `begin` and `end`.
-        self.ledger.begin();
+        self.output.begin();
         let returned: ProgramResult<Value> = self.settle(function.call(arguments));
-        self.ledger.end();
+        self.output.end();
         let returned = returned?;
         if returned.is_promise() {
             let sentence = format!(
@@ -193,7 +193,7 @@ impl<'a, 'js> Program<'a, 'js> {
         match self.step {
             None => text(),
             Some(_) if value.is_undefined() => {
-                Ok(self.ledger.take_pairs(0).into_iter().map(|(_, line)| line).collect())
+                Ok(self.output.take_pairs(0).into_iter().map(|(_, line)| line).collect())
             }
             Some(_) => Ok([key, " ", &text()?, "\n"].concat()),
         }
@@ -203,9 +203,9 @@ impl<'a, 'js> Program<'a, 'js> {
     pub(crate) fn value(&self, value: &Value<'js>) -> ProgramResult<String> {
         if self.step.is_some() {
             let List((text, is_json)) = self.settle(value.get())?;
-            return Ok(module::encode(self.settle(module::text(&self.ledger, &text))?, is_json));
+            return Ok(module::encode(self.settle(module::text(&self.output, &text))?, is_json));
         }
-        self.text_or_failure(encode(&self.ctx, &self.ledger, value, &self.helpers.write), "combine", VALUES)
+        self.text_or_failure(encode(&self.ctx, &self.output, value, &self.helpers.write), "combine", VALUES)
     }
 
     /// Returns the text of what the function `name` has returned. If there is none, the failure says which values are `allowed`.
@@ -240,7 +240,7 @@ impl<'a, 'js> Program<'a, 'js> {
             }
         }
         json.push(']');
-        self.settle(self.ledger.meter.within(|| self.helpers.parse.call((json,))))
+        self.settle(self.output.meter.within(|| self.helpers.parse.call((json,))))
     }
 
     /// Fails if the program has left promise jobs for later, because a function must do all its work before it returns. It finds the jobs
@@ -249,7 +249,7 @@ impl<'a, 'js> Program<'a, 'js> {
         let mut had_jobs = false;
         while self.ctx.execute_pending_job() {
             had_jobs = true;
-            if !self.ledger.meter.charge(STEPS_A_CALL) {
+            if !self.output.meter.charge(STEPS_A_CALL) {
                 break;
             }
         }
@@ -277,7 +277,7 @@ impl<'a, 'js> Program<'a, 'js> {
                 failure(FailureKind::Thrown, error.to_string())
             }
         });
-        let Some(limit) = self.ledger.meter.exceeded() else { return result };
+        let Some(limit) = self.output.meter.exceeded() else { return result };
         let (line, column) = result.err().map_or((None, None), |thrown| (thrown.line, thrown.column));
         Err(Failure { line, column, ..of_limit(limit) })
     }
@@ -287,7 +287,7 @@ impl<'a, 'js> Program<'a, 'js> {
         let parts: Result<Object> = self.helpers.describe_exception.call((thrown.clone(),));
         let texts = parts.and_then(|parts| Ok((parts.get::<_, String>(0)?, parts.get::<_, String>(1)?)));
         match texts {
-            Ok((message, stack)) => of_thrown(self.code, &self.ledger, &message, &stack),
+            Ok((message, stack)) => of_thrown(self.code, &self.output, &message, &stack),
             Err(_) => {
                 self.ctx.catch();
                 failure(FailureKind::Thrown, "something was thrown that cannot be read")
@@ -338,12 +338,12 @@ const VALUES: &str = "a text, a finite number, true, false, or a list or a plain
 /// Encodes a value for an intermediate file. If the value is not allowed there, the inner error says what it is. A text stays as it is and
 /// everything else becomes JSON, so that people can read the files of a job. A text that could be taken for JSON becomes JSON, too. `write`
 /// is the JavaScript function that makes JSON of plain data.
-fn encode<'js>(ctx: &Ctx<'js>, ledger: &Ledger, value: &Value<'js>, write: &Function<'js>) -> Converted {
+fn encode<'js>(ctx: &Ctx<'js>, output: &Output, value: &Value<'js>, write: &Function<'js>) -> Converted {
     if value.is_big_int() {
         return Ok(Err("a bigint, of which String(value) makes a text"));
     }
     if value.is_object() && !value.is_function() {
-        let json: Value = ledger.meter.within(|| write.call((value.clone(),)))?;
+        let json: Value = output.meter.within(|| write.call((value.clone(),)))?;
         if json.is_string() {
             return text_of(ctx, &json);
         }
@@ -376,29 +376,29 @@ pub(crate) fn quoted(text: &str) -> String {
     serde_json::to_string(text).expect("a text is always JSON")
 }
 
-/// Implements the program's `emit(key, value)`: checks both, and adds the pair to the ledger.
+/// Implements the program's `emit(key, value)`: checks both, and adds the pair to the output.
 fn emit<'js>(
     ctx: &Ctx<'js>,
-    ledger: &Ledger,
+    output: &Output,
     key: &Value<'js>,
     value: &Value<'js>,
     write: &Function<'js>,
 ) -> Result<()> {
     // Charges steps for this call, and throws the message if no function of the program is running.
-    called(ctx, ledger, "emit can be called only while the map runs that it was given to")?;
+    called(ctx, output, "emit can be called only while the map runs that it was given to")?;
     let key = text_of(ctx, key)?.map_err(|what| {
-        complain(ctx, ledger, format!("the key given to emit is {what}: it takes {TEXTS}"))
+        complain(ctx, output, format!("the key given to emit is {what}: it takes {TEXTS}"))
     })?;
-    let value = encode(ctx, ledger, value, write)?.map_err(|what| {
-        complain(ctx, ledger, format!("the value given to emit is {what}: it takes {VALUES}"))
+    let value = encode(ctx, output, value, write)?.map_err(|what| {
+        complain(ctx, output, format!("the value given to emit is {what}: it takes {VALUES}"))
     })?;
-    add_pair(ctx, ledger, key, false, value)
+    add_pair(ctx, output, key, false, value)
 }
 
-/// Adds a pair to the ledger. Throws if a string key has a line break, or if a limit is exceeded.
+/// Adds a pair to the output. Throws if a string key has a line break, or if a limit is exceeded.
 pub(crate) fn add_pair(
     ctx: &Ctx<'_>,
-    ledger: &Ledger,
+    output: &Output,
     key: String,
     is_json_key: bool,
     value: String,
@@ -407,10 +407,10 @@ pub(crate) fn add_pair(
         let key = shown(&key);
         let sentence =
             format!("the key \"{key}\" holds a line break: a key and its value are one line of the output");
-        return Err(complain(ctx, ledger, sentence));
+        return Err(complain(ctx, output, sentence));
     }
     // False means that a limit is exceeded, and `stop` throws the error for that.
-    match ledger.emit(key, value) {
+    match output.emit(key, value) {
         true => Ok(()),
         false => Err(stop(ctx)),
     }

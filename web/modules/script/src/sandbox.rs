@@ -13,7 +13,7 @@ use crate::limits::{STACK, STEPS_A_CALL};
 use crate::math;
 use crate::memory::Counted;
 use crate::meter::Meter;
-use crate::output::Ledger;
+use crate::output::Output;
 use crate::trace::note;
 use crate::unsupported::RANDOM;
 
@@ -68,24 +68,24 @@ pub(crate) struct Helpers<'js> {
 
 /// Prepares a new context for a program: adds `count`, makes `Math.random` throw, and makes errors and built-in functions cost steps.
 /// Returns the JavaScript helpers that Rust calls later.
-pub(crate) fn prepare_globals<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Helpers<'js>> {
-    let ledger_for_pay = Rc::clone(ledger);
+pub(crate) fn prepare_globals<'js>(ctx: &Ctx<'js>, output: &Rc<Output>) -> Result<Helpers<'js>> {
+    let output_for_pay = Rc::clone(output);
     // fuel.js calls this to charge for the work of built-in functions.
     let pay = Function::new(ctx.clone(), move |ctx: Ctx<'js>, steps: f64| {
-        match ledger_for_pay.meter.charge(steps as u64) {
+        match output_for_pay.meter.charge(steps as u64) {
             true => Ok(()),
             false => Err(stop(&ctx)),
         }
     })?;
-    let ledger_for_within = Rc::clone(ledger);
+    let output_for_within = Rc::clone(output);
     // fuel.js calls this to run a built-in function that recurses with a smaller stack.
     let within = Function::new(ctx.clone(), move |work: Function<'js>| -> Result<Value<'js>> {
-        ledger_for_within.meter.within(|| work.call(()))
+        output_for_within.meter.within(|| work.call(()))
     })?;
-    let ledger_for_count = Rc::clone(ledger);
+    let output_for_count = Rc::clone(output);
     let count =
         Function::new(ctx.clone(), move |ctx: Ctx<'js>, name: Opt<Value<'js>>, by: Opt<Value<'js>>| {
-            count(&ctx, &ledger_for_count, name.0, by.0)
+            count(&ctx, &output_for_count, name.0, by.0)
         })?
         .with_name("count")?
         .with_length(1)?;
@@ -95,7 +95,7 @@ pub(crate) fn prepare_globals<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Resul
     .with_name("random")?;
 
     // `note` installs the hook that charges for each new error. It returns the function that formats a stack trace.
-    let trace = note(ctx, ledger)?;
+    let trace = note(ctx, output)?;
     let helpers: Object = SANDBOX.evaluate(ctx)?.call((count, throwing_random, trace))?;
     let exec = regexp_prototype(ctx)?.get("exec")?;
     let swap_debt = FUEL.evaluate(ctx)?.call((pay, within))?;
@@ -133,31 +133,31 @@ pub(crate) fn stop(ctx: &Ctx<'_>) -> Error {
 }
 
 /// Throws an error of this crate to the program. The message says what was wrong and how to correct it.
-pub(crate) fn complain(ctx: &Ctx<'_>, ledger: &Ledger, message: String) -> Error {
+pub(crate) fn complain(ctx: &Ctx<'_>, output: &Output, message: String) -> Error {
     // The engine cuts off messages after 255 bytes.
     debug_assert!(message.len() < 256, "a sentence of ours is short");
-    // The ledger remembers the message and returns it, so that this error can later be told from the program's own errors.
-    Exception::throw_type(ctx, &ledger.complain(message))
+    // The output remembers the message and returns it, so that this error can later be told from the program's own errors.
+    Exception::throw_type(ctx, &output.complain(message))
 }
 
 /// Begins a call from the program into Rust, such as `emit` or `count`: charges steps for it. Throws the message `error_if_not_running` if
 /// none of the program's functions is running, as in its top-level code.
-pub(crate) fn called(ctx: &Ctx<'_>, ledger: &Ledger, error_if_not_running: &str) -> Result<()> {
-    if !ledger.meter.charge(STEPS_A_CALL) {
+pub(crate) fn called(ctx: &Ctx<'_>, output: &Output, error_if_not_running: &str) -> Result<()> {
+    if !output.meter.charge(STEPS_A_CALL) {
         return Err(stop(ctx));
     }
-    if ledger.is_running() { Ok(()) } else { Err(complain(ctx, ledger, error_if_not_running.into())) }
+    if output.is_running() { Ok(()) } else { Err(complain(ctx, output, error_if_not_running.into())) }
 }
 
 /// Implements the program's `count(name, by = 1)`: checks both, and adds to the counter.
 fn count<'js>(
     ctx: &Ctx<'js>,
-    ledger: &Ledger,
+    output: &Output,
     name: Option<Value<'js>>,
     by: Option<Value<'js>>,
 ) -> Result<()> {
-    called(ctx, ledger, "count can be called only while map, combine, partition or reduce runs")?;
-    let refuse = |why: &str| Err(complain(ctx, ledger, why.into()));
+    called(ctx, output, "count can be called only while map, combine, partition or reduce runs")?;
+    let refuse = |why: &str| Err(complain(ctx, output, why.into()));
     let Some(name) = name.as_ref().and_then(Value::as_string) else {
         return refuse("count takes a name first, which is a text: count(\"words\")");
     };
@@ -175,8 +175,8 @@ fn count<'js>(
     let Ok(name) = name.to_string() else {
         return refuse("the name of a count is a whole text, without half a surrogate pair");
     };
-    // The ledger returns false if a limit is exceeded, such as that on the number of counters or on the length of their names.
-    match ledger.count(&name, by) {
+    // The output returns false if a limit is exceeded, such as that on the number of counters or on the length of their names.
+    match output.count(&name, by) {
         true => Ok(()),
         false => Err(stop(ctx)),
     }

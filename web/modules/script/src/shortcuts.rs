@@ -16,7 +16,7 @@ use rquickjs::{Ctx, Function, Result};
 use crate::direct::owned;
 use crate::limits::STEPS_A_CALL;
 use crate::meter::Limit;
-use crate::output::Ledger;
+use crate::output::Output;
 use crate::program::looks_like_json;
 use crate::sandbox::regexp_prototype;
 
@@ -27,20 +27,20 @@ const STEPS_AN_EXEC: u64 = 110;
 const STEPS_AN_EMIT: u64 = STEPS_A_CALL + 2;
 
 pub(crate) struct Shortcuts {
-    ledger: Rc<Ledger>,
+    output: Rc<Output>,
     /// Steps that the first shortcut costs besides. Ticks and fuel.js charge late and round down, and this covers the difference.
     margin: Cell<Option<u64>>,
 }
 
 impl Shortcuts {
     /// Creates the shortcuts for a call that may use `steps`.
-    pub(crate) fn new(ledger: Rc<Ledger>, steps: u64) -> Rc<Self> {
-        Rc::new(Shortcuts { ledger, margin: Cell::new(Some(steps / 100)) })
+    pub(crate) fn new(output: Rc<Output>, steps: u64) -> Rc<Self> {
+        Rc::new(Shortcuts { output, margin: Cell::new(Some(steps / 100)) })
     }
 
     /// Returns true if the call must be made again without shortcuts.
     pub(crate) fn have_failed(&self) -> bool {
-        self.margin.get().is_none() && self.ledger.meter.exceeded().is_some()
+        self.margin.get().is_none() && self.output.meter.exceeded().is_some()
     }
 
     /// Replaces `RegExp.prototype.exec` by a shortcut to the engine's own `exec`. It takes no step.
@@ -79,7 +79,7 @@ impl Shortcuts {
     unsafe fn charged<'a>(ctx: *mut JSContext, steps: u64) -> &'a Shortcuts {
         // SAFETY: `function` has set the pointer.
         let this = unsafe { &*qjs::JS_GetContextOpaque(ctx).cast::<Shortcuts>() };
-        this.ledger.meter.charge(steps + this.margin.take().unwrap_or(0));
+        this.output.meter.charge(steps + this.margin.take().unwrap_or(0));
         this
     }
 
@@ -94,12 +94,12 @@ impl Shortcuts {
     ) -> JSValue {
         // SAFETY: the caller's promise is passed on.
         unsafe {
-            if self.ledger.meter.exceeded().is_some() {
+            if self.output.meter.exceeded().is_some() {
                 return qjs::JS_Throw(ctx, qjs::JS_UNDEFINED);
             }
             let result = qjs::JS_Call(ctx, inner, this, count, given);
             if qjs::JS_IsException(result) {
-                self.ledger.meter.exceed(Limit::Steps);
+                self.output.meter.exceed(Limit::Steps);
             }
             result
         }
@@ -136,12 +136,12 @@ unsafe extern "C" fn quick_emit(
     // SAFETY: the engine passes the function's data, and at least as many arguments as its length says.
     unsafe {
         let shortcuts = Shortcuts::charged(ctx, 0);
-        let ledger = &shortcuts.ledger;
-        if ledger.is_running()
+        let output = &shortcuts.output;
+        if output.is_running()
             && let Some(value) = usual_value(ctx, *given.add(1))
             && let Some(key) = text(ctx, *given).filter(|key| key.bytes().all(|byte| byte != b'\n'))
-            && ledger.meter.charge(STEPS_AN_EMIT)
-            && ledger.emit(key, value)
+            && output.meter.charge(STEPS_AN_EMIT)
+            && output.emit(key, value)
         {
             return qjs::JS_UNDEFINED;
         }

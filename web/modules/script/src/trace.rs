@@ -16,17 +16,17 @@ use rquickjs::{Ctx, Function, Object, Result, Value, qjs};
 use crate::direct::OwnScript;
 use crate::limits::{STACK, STACK_TO_NOTE, STEPS_AN_ERROR};
 use crate::meter::Limit;
-use crate::output::Ledger;
+use crate::output::Output;
 
 static TRACE: OwnScript = OwnScript::new(include_str!("trace.js"));
 
-/// Installs the hook that the engine calls for each new error, which reports to the meter of `ledger`, the counter of a program's limits.
+/// Installs the hook that the engine calls for each new error, which reports to the meter of `output`, the counter of a program's limits.
 /// Returns the JavaScript function that gives the stack trace of an error as a text.
-pub(crate) fn note<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Function<'js>> {
-    let ledger = Rc::clone(ledger);
+pub(crate) fn note<'js>(ctx: &Ctx<'js>, output: &Rc<Output>) -> Result<Function<'js>> {
+    let output = Rc::clone(output);
     // The hook: charges steps for the error, and records an overflow of the stack. The stack frames in `frames` pass unchanged.
     let on_error = move |hook: FuncArg<Object<'js>>, error: Value<'js>, frames: Value<'js>| {
-        let meter = &ledger.meter;
+        let meter = &output.meter;
         meter.charge(STEPS_AN_ERROR);
         with_extra_stack(error.ctx(), || {
             if error.is_error() && call_hook_method(&hook, "ranOut", &error) {

@@ -1,10 +1,10 @@
 //! Questions about a drawing of Raft logs. Each function takes the rows as text, and throws if it cannot read them.
 
-use crate::{give, seed_of};
+use crate::{seed_of, to_js};
 use serde::Serialize;
 use splitbrain_questions::{Candidacy, Contradiction, Drawing, EntryVerdict};
 use splitbrain_web::Playground;
-use splitbrain_web::javascript::convert::take;
+use splitbrain_web::javascript::convert::from_js;
 use splitbrain_web::javascript::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -29,7 +29,7 @@ fn parse(rows: &str) -> Result<Drawing, JsError> {
 #[wasm_bindgen(js_name = askAboutLogs, unchecked_return_type = "DrawingAnswers")]
 pub fn ask_about_logs(rows: &str) -> Result<JsValue, JsError> {
     let drawing = parse(rows)?;
-    give(&DrawingAnswers {
+    to_js(&DrawingAnswers {
         assumptions: drawing.assumptions(),
         contradictions: drawing.contradictions(),
         candidacies: drawing.candidacies(),
@@ -41,7 +41,7 @@ pub fn ask_about_logs(rows: &str) -> Result<JsValue, JsError> {
 /// Searches for a run from empty logs to these.
 #[wasm_bindgen(js_name = canArise, unchecked_return_type = "Reachability")]
 pub fn can_arise(rows: &str) -> Result<JsValue, JsError> {
-    give(&parse(rows)?.reachability())
+    to_js(&parse(rows)?.reachability())
 }
 
 /// Returns a story in which the server of this row, from 0, asks for votes.
@@ -61,7 +61,7 @@ pub fn loss_story(rows: &str, term: u32, column: usize) -> Result<String, JsErro
 pub fn rows_of_drawing(
     #[wasm_bindgen(unchecked_param_type = "Drawing")] drawing: &JsValue,
 ) -> Result<String, JsError> {
-    Ok(take::<Drawing>("a drawing", drawing)?.to_string())
+    Ok(from_js::<Drawing>("a drawing", drawing)?.to_string())
 }
 
 /// Returns the rows of a run's present moment.

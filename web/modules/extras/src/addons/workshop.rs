@@ -1,7 +1,7 @@
 //! Protocols that users write in JavaScript. Their interpreter is another WebAssembly module, which is passed to this one as a function.
 
-use crate::give;
 use crate::saved_run::read;
+use crate::to_js;
 use js_sys::Function;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -123,7 +123,7 @@ pub fn try_protocol(code: &str, nodes: u16) -> Result<JsValue, JsError> {
     let outline = program.as_ref().map(|program| program.outline().clone()).unwrap_or_default();
     let assumptions = program.iter().flat_map(|program| program.assumptions().list());
     let names = program.iter().flat_map(|program| (0..nodes).map(|node| program.node_name(NodeId(node))));
-    give(&ProtocolTrial {
+    to_js(&ProtocolTrial {
         assumptions: assumptions
             .map(|one| StatedAssumption { id: one.id.to_string(), title: one.title.clone(), line: one.line })
             .collect(),
@@ -165,5 +165,5 @@ pub fn with_protocol(script: &str, code: &str, nodes: u16) -> Result<JsValue, Js
     let config =
         Config { protocol: Some(Protocol { quiet, ..Protocol::new(code, nodes) }), ..script.config.clone() };
     let (script, left_out) = rerun(&script, config).map_err(|why| Code::InvalidArgument.error(why))?;
-    give(&Rerun { script: script.to_json()?, left_out })
+    to_js(&Rerun { script: script.to_json()?, left_out })
 }

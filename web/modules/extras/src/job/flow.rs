@@ -15,7 +15,7 @@ use splitbrain::protocols::mapreduce::{
 };
 use splitbrain::sim::{Status, World};
 use splitbrain_web::Playground;
-use splitbrain_web::mapreduce::job::{phase, stage, verdict};
+use splitbrain_web::mapreduce::job::{attempt_stage, output_is_equal, phase};
 use splitbrain_web::run::moment::Micros;
 use tsify::Tsify;
 
@@ -232,7 +232,7 @@ pub(super) fn flow(run: &Playground, job: Option<&Snapshot>, sizes: &mut SplitSi
             attempt,
             beside: beside.map(|assignment| assignment.task.into()),
             dead: coordinator(world, head).is_some_and(|view| view.dead.contains(&id)),
-            doing: view.map(|view| stage(view.doing)),
+            doing: view.map(|view| attempt_stage(view.doing)),
         }
     });
     let splits = job.map(|job| sizes.splits(world, job)).unwrap_or_default();
@@ -271,7 +271,7 @@ pub(super) fn flow(run: &Playground, job: Option<&Snapshot>, sizes: &mut SplitSi
             skipped_records: view.counters.get(Counters::SKIPPED),
             partition_bytes,
             bytes,
-            equal: verdict(view, watch),
+            equal: output_is_equal(view, watch),
             chain: job.chain(),
             failed: view.failure.as_ref().map(|failed| failed.task.into()),
             version: job.version(),

@@ -19,12 +19,12 @@ mod notes;
 mod problems;
 mod preview;
 
-use crate::give;
+use crate::to_js;
 use flow::{FlowSender, SplitSizes};
 use lineage::{LineageProgress, LineageSearch};
 use snapshot::{DownDisks, Snapshot};
 use splitbrain_web::javascript::clock::Deadline;
-use splitbrain_web::javascript::convert::{budget, take, text, whole};
+use splitbrain_web::javascript::convert::{budget, from_js, text, whole_number};
 use splitbrain_web::mapreduce::job::JobInput;
 use splitbrain_web::{Playground, engine};
 use table::Tables;
@@ -56,14 +56,14 @@ impl JobReader {
     /// Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no workers.
     #[wasm_bindgen(unchecked_return_type = "Flow | null")]
     pub fn flow(&mut self, run: &Playground) -> Answer {
-        give(&flow::flow(run, self.snapshot(run).as_ref(), &mut self.split_sizes))
+        to_js(&flow::flow(run, self.snapshot(run).as_ref(), &mut self.split_sizes))
     }
 
     /// Like `flow`, but leaves out what the caller has from the update with the number `serial`.
     #[wasm_bindgen(js_name = flowSince, unchecked_return_type = "FlowUpdate | null")]
     pub fn flow_since(&mut self, run: &Playground, serial: u32) -> Answer {
         let flow = flow::flow(run, self.snapshot(run).as_ref(), &mut self.split_sizes);
-        give(&flow.map(|flow| self.sender.update(flow, serial)))
+        to_js(&flow.map(|flow| self.sender.update(flow, serial)))
     }
 
     /// Returns some records of a file, or some groups of a reduce task; null if there is no job.
@@ -73,20 +73,20 @@ impl JobReader {
         run: &Playground,
         #[wasm_bindgen(unchecked_param_type = "RecordQuery")] query: &JsValue,
     ) -> Answer {
-        let query = take("a query of records", query)?;
-        give(&self.snapshot(run).map(|job| self.tables.page(&job, &query)))
+        let query = from_js("a query of records", query)?;
+        to_js(&self.snapshot(run).map(|job| self.tables.page(&job, &query)))
     }
 
     /// Returns every record of a small job; null if there is no job, or if it has more than `limit` input lines or pairs.
     #[wasm_bindgen(js_name = allRecords, unchecked_return_type = "AllRecords | null")]
     pub fn all_records(&mut self, run: &Playground, limit: u32) -> Answer {
-        give(&self.snapshot(run).and_then(|job| overview::all_records(&job, limit as usize)))
+        to_js(&self.snapshot(run).and_then(|job| overview::all_records(&job, limit as usize)))
     }
 
     /// Returns the keys with the most pairs in the intermediate files of a reduce task; null if there is no job.
     #[wasm_bindgen(js_name = heaviestKeys, unchecked_return_type = "HeavyKeys | null")]
     pub fn heaviest_keys(&mut self, run: &Playground, reduce: u32, limit: u32) -> Answer {
-        give(&self.snapshot(run).map(|job| overview::heaviest_keys(&job, reduce, limit as usize)))
+        to_js(&self.snapshot(run).map(|job| overview::heaviest_keys(&job, reduce, limit as usize)))
     }
 
     /// Follows a key through the job to its end, or for about `milliseconds` of real time; null if there is no job. Call it again until the answer has a
@@ -105,19 +105,19 @@ impl JobReader {
             return Ok(JsValue::NULL);
         };
         while search.advance() {
-            if !deadline.is_ahead() {
+            if !deadline.has_time_left() {
                 let fraction = search.fraction();
                 self.search = Some(search);
-                return give(&LineageProgress { fraction, lineage: None });
+                return to_js(&LineageProgress { fraction, lineage: None });
             }
         }
-        give(&LineageProgress { fraction: 1.0, lineage: Some(search.finish(&mut self.tables)) })
+        to_js(&LineageProgress { fraction: 1.0, lineage: Some(search.finish(&mut self.tables)) })
     }
 
     /// Returns why the job failed and which records it skipped, with the records quoted; null if there is no job.
     #[wasm_bindgen(unchecked_return_type = "JobProblems | null")]
     pub fn problems(&mut self, run: &Playground) -> Answer {
-        give(&self.snapshot(run).map(|job| problems::of_job(&job)))
+        to_js(&self.snapshot(run).map(|job| problems::of_job(&job)))
     }
 
     /// Returns sentences about a module's job: code that has no effect, and a combiner that changes results or their rounding.
@@ -134,8 +134,8 @@ impl JobReader {
         run: &Playground,
         #[wasm_bindgen(unchecked_param_type = "TaskRef")] task: &JsValue,
     ) -> Answer {
-        let task: tasks::TaskRef = take("a task", task)?;
-        give(&self.snapshot(run).map(|job| problems::of_task(&job, task.into())))
+        let task: tasks::TaskRef = from_js("a task", task)?;
+        to_js(&self.snapshot(run).map(|job| problems::of_task(&job, task.into())))
     }
 
     fn snapshot(&mut self, run: &Playground) -> Option<Snapshot> {
@@ -146,7 +146,7 @@ impl JobReader {
 /// Returns the bytes that the latest job has read, shuffled and written so far; null if there is no job.
 #[wasm_bindgen(js_name = jobBytes, unchecked_return_type = "JobBytes | null")]
 pub fn job_bytes(run: &Playground) -> Answer {
-    give(&Snapshot::of(run, &mut DownDisks::default()).map(|job| tasks::Tasks::of(&job).bytes))
+    to_js(&Snapshot::of(run, &mut DownDisks::default()).map(|job| tasks::Tasks::of(&job).bytes))
 }
 
 /// Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints for each.
@@ -155,16 +155,16 @@ pub fn preview_job(
     #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "number")] limit: &JsValue,
 ) -> Answer {
-    let job: JobInput = take("a job", job)?;
-    let limit = usize::try_from(whole("a number of records", limit)?).unwrap_or(usize::MAX);
-    give(&preview::preview(&job.job(), limit, &engine()))
+    let job: JobInput = from_js("a job", job)?;
+    let limit = usize::try_from(whole_number("a number of records", limit)?).unwrap_or(usize::MAX);
+    to_js(&preview::preview(&job.job(), limit, &engine()))
 }
 
 /// Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted; null if there is none. Throws
 /// if the job's size is not allowed.
 #[wasm_bindgen(js_name = findJobProblem, unchecked_return_type = "JobProblem | null")]
 pub fn find_job_problem(#[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
-    let job = take::<JobInput>("a job", job)?.job();
+    let job = from_js::<JobInput>("a job", job)?.job();
     splitbrain_web::mapreduce::job_methods::check_size(&job)?;
-    give(&problems::first_of(&job, &engine()))
+    to_js(&problems::first_of(&job, &engine()))
 }

@@ -6,7 +6,7 @@ use splitbrain::cluster::attempts::End;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::locality::Locality;
 use splitbrain::protocols::mapreduce::{Activity, File, Phase, Rule, Task, TaskId, TaskState};
-use splitbrain_web::mapreduce::job::stage;
+use splitbrain_web::mapreduce::job::attempt_stage;
 use splitbrain_web::run::moment::Micros;
 use std::collections::BTreeMap;
 use tsify::Tsify;
@@ -303,7 +303,7 @@ impl Tasks {
         };
         let (since, until) = running.work.map(|timer| (timer.set_at.0, timer.due.0)).unzip();
         attempt.activity = Some(AttemptActivity {
-            doing: stage(running.doing),
+            doing: attempt_stage(running.doing),
             done,
             total,
             awaited: progress.awaited.len() as u32,

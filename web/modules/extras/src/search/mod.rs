@@ -36,7 +36,7 @@ macro_rules! export_advance {
             #[wasm_bindgen(unchecked_return_type = $progress)]
             pub fn advance(&mut self, milliseconds: f64) -> Result<wasm_bindgen::JsValue, JsError> {
                 let done = super::work_for(milliseconds, || self.step());
-                crate::give(&self.progress(done)?)
+                crate::to_js(&self.progress(done)?)
             }
         }
     };

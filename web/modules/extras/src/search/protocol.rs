@@ -1,7 +1,7 @@
 //! Random search of a protocol from its beginning, under its assumptions or under all but one.
 
 use super::work_for;
-use crate::{give, seed_of};
+use crate::{seed_of, to_js};
 use serde::{Deserialize, Serialize};
 use splitbrain::addons::workshop::scripted::{AssumptionId, Protocol};
 use splitbrain::cluster::Config;
@@ -127,7 +127,7 @@ pub fn search_protocol(
         let count = *totals.discarded.get(&assumption.id)?;
         Some(DiscardedRuns { id: assumption.id.to_string(), title: assumption.title.clone(), count })
     });
-    give(&SearchBatch {
+    to_js(&SearchBatch {
         runs: totals.runs,
         given_up: totals.given_up,
         discarded_by: discarded_by.collect(),

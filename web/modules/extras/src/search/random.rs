@@ -1,7 +1,7 @@
 //! Random search: continues a run from its current moment, under the faults that a seed draws.
 
 use super::protocol::FaultCount;
-use crate::{give, seed_of};
+use crate::{seed_of, to_js};
 use serde::Serialize;
 use splitbrain::check::Violation;
 use splitbrain::search::odds;
@@ -126,7 +126,7 @@ pub fn futures(
             faults: totals.map(|totals| FaultCount::all(&totals, &model, &options.troubles)),
         }
     });
-    give(&runs.collect::<Vec<_>>())
+    to_js(&runs.collect::<Vec<_>>())
 }
 
 /// Simulates the random run of one seed, and returns it as a saved run that opens at its end.
@@ -148,7 +148,7 @@ pub fn future(
 /// None that a caller could cause.
 #[wasm_bindgen(unchecked_return_type = "Share[]")]
 pub fn shares(hits: Vec<u32>, of: u32) -> Result<JsValue, JsError> {
-    give(&hits.into_iter().map(|hits| odds::share(hits, of)).collect::<Vec<_>>())
+    to_js(&hits.into_iter().map(|hits| odds::share(hits, of)).collect::<Vec<_>>())
 }
 
 fn parse_options(terms: JsValue) -> Result<Options, JsError> {

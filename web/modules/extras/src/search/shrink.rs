@@ -1,7 +1,7 @@
 //! Shrinks a counterexample.
 
 use super::{refused, work_for};
-use crate::give;
+use crate::to_js;
 use serde::Serialize;
 use splitbrain::check::Property;
 use splitbrain::search::protocol::confirm;
@@ -84,7 +84,7 @@ impl Smaller {
     #[wasm_bindgen(unchecked_return_type = "SmallRun")]
     pub fn result(&self) -> Result<JsValue, JsError> {
         let script = self.0.saved_run();
-        give(&SmallRun {
+        to_js(&SmallRun {
             acts: script.acts.len(),
             servers: script.config.servers,
             clients: script.config.clients,

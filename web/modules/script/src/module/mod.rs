@@ -7,7 +7,7 @@ use splitbrain::protocols::mapreduce::{Module, keys};
 
 use crate::direct::{OwnScript, add_date};
 use crate::failure::shortened;
-use crate::output::Ledger;
+use crate::output::Output;
 use crate::program::{add_pair, looks_like_json, quoted};
 use crate::sandbox::{called, complain, program, script};
 
@@ -23,33 +23,33 @@ const NOT_RUNNING: &str = "emit can be called only while the function runs that 
 type Text<'js> = rquickjs::String<'js>;
 
 /// Runs a module's top-level code, and returns its present step.
-pub(crate) fn load<'js>(ctx: &Ctx<'js>, module: &Module, ledger: &Rc<Ledger>) -> Result<Object<'js>> {
+pub(crate) fn load<'js>(ctx: &Ctx<'js>, module: &Module, output: &Rc<Output>) -> Result<Object<'js>> {
     let host = Object::new(ctx.clone())?;
     macro_rules! define {
-        ($name:literal, $ledger:ident, $function:expr) => {
-            let $ledger = Rc::clone(ledger);
+        ($name:literal, $output:ident, $function:expr) => {
+            let $output = Rc::clone(output);
             host.set($name, Function::new(ctx.clone(), $function)?)?;
         };
     }
-    define!("evaluate", ledger, move |ctx: Ctx<'js>, code: String| -> Result<Value<'js>> {
-        ledger.meter.within(|| ctx.eval_with_options(code, program()))
+    define!("evaluate", output, move |ctx: Ctx<'js>, code: String| -> Result<Value<'js>> {
+        output.meter.within(|| ctx.eval_with_options(code, program()))
     });
-    define!("refuse", ledger, move |ctx: Ctx<'js>, message: String| -> Result<()> {
-        Err(complain(&ctx, &ledger, shortened(&message, MAX_REFUSAL_BYTES)))
+    define!("refuse", output, move |ctx: Ctx<'js>, message: String| -> Result<()> {
+        Err(complain(&ctx, &output, shortened(&message, MAX_REFUSAL_BYTES)))
     });
-    define!("note", ledger, move |text: String| ledger.note(text));
-    define!("givePair", ledger, move |ctx: Ctx<'js>,
+    define!("note", output, move |text: String| output.note(text));
+    define!("givePair", output, move |ctx: Ctx<'js>,
                                       key: Text<'js>,
                                       is_json_key: bool,
                                       value: Text<'js>,
                                       is_json_value: bool| {
-        called(&ctx, &ledger, NOT_RUNNING)?;
-        let (key, value) = (text(&ledger, &key)?, encode(text(&ledger, &value)?, is_json_value));
-        add_pair(&ctx, &ledger, if is_json_key { keys::of_json(&key) } else { key }, is_json_key, value)
+        called(&ctx, &output, NOT_RUNNING)?;
+        let (key, value) = (text(&output, &key)?, encode(text(&output, &value)?, is_json_value));
+        add_pair(&ctx, &output, if is_json_key { keys::of_json(&key) } else { key }, is_json_key, value)
     });
-    define!("giveLine", ledger, move |ctx: Ctx<'js>, line: Text<'js>| {
-        called(&ctx, &ledger, NOT_RUNNING)?;
-        add_pair(&ctx, &ledger, String::new(), false, text(&ledger, &line)? + "\n")
+    define!("giveLine", output, move |ctx: Ctx<'js>, line: Text<'js>| {
+        called(&ctx, &output, NOT_RUNNING)?;
+        add_pair(&ctx, &output, String::new(), false, text(&output, &line)? + "\n")
     });
     // A word of a comment may be no valid name.
     let look_up = |ctx: Ctx<'js>, name: String| -> Option<Value<'js>> {
@@ -64,9 +64,9 @@ pub(crate) fn load<'js>(ctx: &Ctx<'js>, module: &Module, ledger: &Rc<Ledger>) ->
     step_of.call((loaded,))
 }
 
-pub(crate) fn text(ledger: &Ledger, text: &Text<'_>) -> Result<String> {
+pub(crate) fn text(output: &Output, text: &Text<'_>) -> Result<String> {
     let message = "a string has half a surrogate pair in it, which toWellFormed() replaces";
-    text.to_string().map_err(|_| complain(text.ctx(), ledger, message.into()))
+    text.to_string().map_err(|_| complain(text.ctx(), output, message.into()))
 }
 
 /// Returns a value as an intermediate file holds it.

@@ -19,7 +19,7 @@ use super::register::{self, Finding};
 use super::write::{MAX_TEXT_BYTES, Writer};
 use crate::failure::shortened;
 use crate::limits::STEPS_A_CALL;
-use crate::output::Ledger;
+use crate::output::Output;
 use crate::sandbox::{complain, stop};
 
 /// The most messages, answers, timers and notes of one step.
@@ -73,21 +73,21 @@ impl CallContext {
     }
 }
 
-/// The state that the functions share. The ledger counts the program's steps and remembers our own error messages.
+/// The state that the functions share. The output counts the program's steps and remembers our own error messages.
 #[derive(Clone)]
 struct Host {
     call_context: Rc<RefCell<CallContext>>,
-    ledger: Rc<Ledger>,
+    output: Rc<Output>,
 }
 
 /// Returns the functions that api.js calls, as an object.
 pub(super) fn functions<'js>(
     ctx: &Ctx<'js>,
     call_context: &Rc<RefCell<CallContext>>,
-    ledger: &Rc<Ledger>,
+    output: &Rc<Output>,
 ) -> Result<Object<'js>> {
     let (object, host) =
-        (Object::new(ctx.clone())?, Host { call_context: call_context.clone(), ledger: ledger.clone() });
+        (Object::new(ctx.clone())?, Host { call_context: call_context.clone(), output: output.clone() });
     macro_rules! functions {
         ($($name:ident($($argument:ident: $type:ty),*);)+) => {$(
             let shared = host.clone();
@@ -128,7 +128,7 @@ impl Host {
     /// Throws `message` as an error in the program, and marks it as one of our own explanations.
     fn refuse(&self, ctx: &Ctx<'_>, message: String) -> Result<()> {
         // The engine cuts off error messages after 255 bytes.
-        Err(complain(ctx, &self.ledger, shortened(&message, 250)))
+        Err(complain(ctx, &self.output, shortened(&message, 250)))
     }
 
     /// Throws like `refuse`, and blames a line of the protocol that is not running now. Line 0 stands for none.
@@ -231,7 +231,7 @@ impl Host {
     /// Notes the wrong answer if the history is not linearizable. Throws if the checker cannot tell.
     fn linearizable(&self, ctx: &Ctx<'_>, requests: Vec<register::Request>, initial: String) -> Result<bool> {
         let (finding, steps) = register::check(&requests, &initial);
-        if !self.ledger.meter.charge(steps / 4) {
+        if !self.output.meter.charge(steps / 4) {
             return Err(stop(ctx));
         }
         match finding {
@@ -378,13 +378,13 @@ impl Host {
         self.charge_for_text(ctx, written.as_ref().map_or(MAX_TEXT_BYTES, |text| text.len()))?;
         // The closure would name another field that shares a list or an object. That is only checked for fields, so it is never called.
         written.map_err(|refusal| match refusal.sentence(&name(), |_| String::new()) {
-            Ok(sentence) => complain(ctx, &self.ledger, shortened(&sentence, 250)),
+            Ok(sentence) => complain(ctx, &self.output, shortened(&sentence, 250)),
             Err(thrown) => thrown,
         })
     }
 
     /// Charges steps for converting a text of this length. Stops the program if its steps are used up.
     fn charge_for_text(&self, ctx: &Ctx<'_>, bytes: usize) -> Result<()> {
-        if self.ledger.meter.charge(STEPS_A_CALL / 3 + bytes as u64 / 8) { Ok(()) } else { Err(stop(ctx)) }
+        if self.output.meter.charge(STEPS_A_CALL / 3 + bytes as u64 / 8) { Ok(()) } else { Err(stop(ctx)) }
     }
 }

@@ -22,7 +22,7 @@ use crate::direct::OwnScript;
 use crate::failure::{PROGRAM, shortened};
 use crate::limits::Limits;
 use crate::meter::{Limit, Meter};
-use crate::output::Ledger;
+use crate::output::Output;
 use crate::sandbox::{Helpers, engine, prepare_globals, script};
 
 static API: OwnScript = OwnScript::new(include_str!("api.js"));
@@ -53,7 +53,7 @@ pub(super) struct Engine {
     describe_exception: Persistent<Function<'static>>,
     context: Context,
     /// Its `meter` counts steps and memory; `refuel` sets the steps that are left.
-    ledger: Rc<Ledger>,
+    output: Rc<Output>,
     call_context: Rc<RefCell<CallContext>>,
     /// True if a handler has left work for later, which nothing would ever do.
     used_promises: Rc<Cell<bool>>,
@@ -129,13 +129,13 @@ impl Engine {
         context
             .runtime()
             .set_host_promise_rejection_tracker(Some(Box::new(move |_, _, _, _| rejected.set(true))));
-        let ledger = Rc::new(Ledger::new(meter));
+        let output = Rc::new(Output::new(meter));
         let (driver, handle, check, class_of, describe_exception) = context.with(|ctx| {
-            let helpers = prepare_globals(&ctx, &ledger).map_err(out_of_memory)?;
+            let helpers = prepare_globals(&ctx, &output).map_err(out_of_memory)?;
             let describe_exception = helpers.describe_exception.clone();
             // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
-            let loaded = ledger.meter.within(|| {
-                let driver = run_top_level(&ctx, code, steps, &call_context, &ledger, &helpers)?;
+            let loaded = output.meter.within(|| {
+                let driver = run_top_level(&ctx, code, steps, &call_context, &output, &helpers)?;
                 // Keeps a function of api.js for later tasks.
                 let save =
                     |name| driver.get::<_, Function>(name).map(|function| Persistent::save(&ctx, function));
@@ -148,7 +148,7 @@ impl Engine {
                 ))
             });
             // `blamed` is the line that a check after loading has found, such as that of a variable outside of the handlers.
-            value_or_error(&ctx, loaded, &describe_exception, &ledger, code)
+            value_or_error(&ctx, loaded, &describe_exception, &output, code)
                 .map_err(|error| ProtocolError { line: error.line.or(call_context.borrow().blamed), ..error })
         })?;
         let code = code.into();
@@ -159,7 +159,7 @@ impl Engine {
             class_of,
             describe_exception,
             context,
-            ledger,
+            output,
             call_context,
             used_promises,
             code,
@@ -176,7 +176,7 @@ impl Engine {
 
     /// Returns true if the engine must not be used again, because a task has exceeded a limit or left a promise behind.
     pub(super) fn is_spent(&self) -> bool {
-        self.ledger.meter.exceeded().is_some() || self.used_promises.get()
+        self.output.meter.exceeded().is_some() || self.used_promises.get()
     }
 
     /// Does a task within so many steps: returns what the protocol declares, calls a handler, checks properties, labels a node, or looks up a
@@ -184,7 +184,7 @@ impl Engine {
     pub(super) fn run(&self, task: &Task, steps: u64) -> Result<Answer, ProtocolError> {
         let line = if let Task::Handle(call) = task { self.line_of(call.handler) } else { None };
         let answer = self.context.with(|ctx| {
-            self.ledger.meter.begin(steps);
+            self.output.meter.begin(steps);
             match task {
                 Task::Load => Ok(Answer::Loaded(self.call_context.borrow().outline.clone())),
                 Task::Handle(call) => self.handle(&ctx, call, steps).map(Answer::Handled),
@@ -225,11 +225,11 @@ impl Engine {
     /// Answers a query within so many steps; none if it is unknown.
     pub(super) fn query(&self, query: &Query, steps: u64) -> Result<Option<Reply>, ProtocolError> {
         let reply = self.context.with(|ctx| {
-            self.ledger.meter.begin(steps);
+            self.output.meter.begin(steps);
             Ok(match query {
                 Query::Declarations => {
                     let mut declarations = self.call_context.borrow().declarations.clone();
-                    declarations.reads_clock = self.ledger.meter.within(|| reads_clock(&ctx, &self.code));
+                    declarations.reads_clock = self.output.meter.within(|| reads_clock(&ctx, &self.code));
                     Some(Reply::Declared(declarations))
                 }
                 Query::Evaluate { conditions, states, asked, surroundings } => {
@@ -254,7 +254,7 @@ impl Engine {
                 // An exceeded limit is reported instead of the field.
                 self.value_or_error(ctx, Ok(()))?;
                 // Recording the line of each access costs steps, so the second call gets more.
-                self.ledger.meter.refuel(100 * steps);
+                self.output.meter.refuel(100 * steps);
                 let line = self
                     .call_handler_once(ctx, call, true)
                     .err()
@@ -322,7 +322,7 @@ impl Engine {
     /// Evaluates a condition on the states in the call context, and returns whether it holds and which fields it read. A property that
     /// throws does not hold. One that exceeds a limit ends the task, because the engine is then spent.
     fn check(&self, ctx: &Ctx<'_>, condition: Condition, steps: u64) -> Result<Evaluation, ProtocolError> {
-        self.ledger.meter.refuel(steps);
+        self.output.meter.refuel(steps);
         let unknown = || ProtocolError::new(None, "the protocol has no such property");
         let (property, line) = self.index_and_line(condition).ok_or_else(unknown)?;
         let holds = self.check.clone().restore(ctx).and_then(|check| check.call((property,)));
@@ -398,7 +398,7 @@ impl Engine {
                 ctx,
                 result,
                 &self.describe_exception.clone().restore(ctx).expect("it is a value of this engine"),
-                &self.ledger,
+                &self.output,
                 &self.code,
             ),
         }
@@ -427,10 +427,10 @@ fn run_top_level<'js>(
     code: &str,
     steps: u64,
     call_context: &Rc<RefCell<CallContext>>,
-    ledger: &Rc<Ledger>,
+    output: &Rc<Output>,
     Helpers { describe_exception, swap_debt, .. }: &Helpers<'js>,
 ) -> rquickjs::Result<Object<'js>> {
-    let (host, meter) = (functions(ctx, call_context, ledger)?, &ledger.meter);
+    let (host, meter) = (functions(ctx, call_context, output)?, &output.meter);
     let names = call_context.borrow().names.clone();
     let arguments = (host.clone(), describe_exception.clone(), names, STATE.evaluate(ctx)?);
     let driver: Object = API.evaluate(ctx)?.call(arguments)?;
@@ -463,15 +463,15 @@ fn value_or_error<'js, T>(
     ctx: &Ctx<'js>,
     result: rquickjs::Result<T>,
     describe_exception: &Function<'js>,
-    ledger: &Ledger,
+    output: &Output,
     code: &str,
 ) -> Result<T, ProtocolError> {
     let result =
         result.map_err(|error| match describe_exception.call::<_, Vec<String>>((ctx.catch(),)).as_deref() {
-            Ok([message, stack]) if error.is_exception() => of_thrown(ledger, message, stack),
+            Ok([message, stack]) if error.is_exception() => of_thrown(output, message, stack),
             _ => ProtocolError::new(None, "it has a text that is no Unicode, or a zero byte"),
         });
-    match ledger.meter.exceeded() {
+    match output.meter.exceeded() {
         Some(limit) => {
             let line = result.err().and_then(|error| error.line);
             // The engine knows no line for an empty loop such as `while (true) {}`, so the source is searched for one.

@@ -5,7 +5,7 @@ use splitbrain::addons::workshop::scripted::ProtocolError;
 use crate::failure::{position, shortened};
 use crate::limits::MAX_MESSAGE_BYTES;
 use crate::meter::Limit;
-use crate::output::Ledger;
+use crate::output::Output;
 use crate::unsupported;
 
 /// Returns the error of a protocol that exceeded a limit in this line, if the line is known. It is portable if it happens on every
@@ -41,12 +41,12 @@ pub(super) fn empty_loop(code: &str, from: Option<u32>) -> Option<u32> {
     loops.map(|(at, _)| code[..at].matches('\n').count() as u32 + 1).filter(|&line| Some(line) >= from).min()
 }
 
-/// Returns the error for an exception, from its text and its stack trace. `ledger` tells whether this crate threw it; such a message
+/// Returns the error for an exception, from its text and its stack trace. `output` tells whether this crate threw it; such a message
 /// needs no further explanation.
-pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> ProtocolError {
+pub(super) fn of_thrown(output: &Output, text: &str, stack: &str) -> ProtocolError {
     // The text has the form `TypeError: message`. A message of this crate is shown without the class.
     let our_message =
-        text.split_once(": ").map(|(_, message)| message).filter(|message| ledger.is_complaint(message));
+        text.split_once(": ").map(|(_, message)| message).filter(|message| output.is_complaint(message));
     let message = match (our_message, explain(text)) {
         (Some(our_message), _) => our_message.to_string(),
         (None, Some(why)) => format!("{text}: {why}"),

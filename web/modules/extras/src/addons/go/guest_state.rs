@@ -1,6 +1,6 @@
 //! What can be seen inside the program of a user that runs as a server.
 
-use crate::give;
+use crate::to_js;
 use serde::Serialize;
 use splitbrain::addons::go::goroutines::{self, Goroutine};
 use splitbrain::cluster::evidence::guest;
@@ -40,7 +40,7 @@ pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
     let world = run.run().timeline().world();
     // A guest is the user's program on a server. `tell` returns two texts: its state and its goroutines' stacks.
     let dump = guest(world, NodeId(node)).map(|guest| guest.tell(world.now()));
-    give(&dump.as_ref().map(|[state, goroutines]| Inside {
+    to_js(&dump.as_ref().map(|[state, goroutines]| Inside {
         state,
         goroutines,
         stacks: goroutines::read(goroutines),
@@ -56,7 +56,7 @@ pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
 pub fn printed(run: &Playground, node: u16) -> Result<JsValue, JsError> {
     // The run's checkers (`subject`) keep the printed texts, so the texts outlast a crash of the server.
     let texts = run.run().timeline().subject().evidence().printed(NodeId(node));
-    give(
+    to_js(
         &texts
             .map(|printed| Printed {
                 at: printed.moment.at.0,

@@ -3,7 +3,7 @@
 use crate::addons::go::guest::{named_guest, take_limit};
 use crate::addons::go::trial::{BrokenRule, Ran, run_under_faults};
 use crate::mit::{script_of, test_named};
-use crate::{give, seed_of};
+use crate::{seed_of, to_js};
 use serde::Serialize;
 use splitbrain::check::Violation;
 use splitbrain_mit::{self as mit, Candidate, Class, Figures, Finding, Verdict};
@@ -84,7 +84,7 @@ impl Judgement {
 pub fn judge_test(name: &str, seed: f64, program: String, year: u32) -> Result<JsValue, JsError> {
     let (program, year) = (named_guest(program)?, u16::try_from(year).unwrap_or(u16::MAX));
     let judgement = test_named(name)?.judge(seed_of(seed)?, year, &Candidate::new(&program, &take_limit));
-    give(&Judgement::of(judgement.map_err(|why| Code::InvalidArgument.error(why))?)?)
+    to_js(&Judgement::of(judgement.map_err(|why| Code::InvalidArgument.error(why))?)?)
 }
 
 /// Like `trial`, but returns the class and the cause of a failure. The course has no such test, so the class is never `course`.
@@ -105,5 +105,5 @@ pub fn judge_under_faults(seed: f64, program: String, seconds: u32) -> Result<Js
             Judgement { verdict, finding, figures: Figures { took, ..Figures::default() }, servers, script }
         }
     };
-    give(&judgement)
+    to_js(&judgement)
 }

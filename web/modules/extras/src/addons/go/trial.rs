@@ -2,7 +2,7 @@
 
 use crate::addons::go::guest::{named_guest, service_form, take_limit};
 use crate::mit::script_of;
-use crate::{give, seed_of};
+use crate::{seed_of, to_js};
 use serde::Serialize;
 use splitbrain::base::time::Span;
 use splitbrain::check::{Property, Violation};
@@ -127,7 +127,7 @@ pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsErro
             Trial { seed, broken, took: outcome.report.figures.took.0, script }
         }
     };
-    give(&trial)
+    to_js(&trial)
 }
 
 /// A run that has ended, by its [`Source`].

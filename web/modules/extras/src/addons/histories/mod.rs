@@ -8,7 +8,7 @@ mod counter;
 
 use crate::addons::histories::own_model::{OwnModel, Scripted};
 use crate::addons::histories::record::drawn_record;
-use crate::give;
+use crate::to_js;
 use counter::is_counter;
 use js_sys::Function;
 use serde::{Deserialize, Serialize};
@@ -17,7 +17,7 @@ use splitbrain::check::linearizable::{Checker, Failure, Model, Operation, Specif
 use splitbrain::protocols::kv::Session;
 use splitbrain_mit::Diagnosis;
 use splitbrain_web::javascript::error::Code;
-use splitbrain_web::raft::server::cut;
+use splitbrain_web::raft::server::abbreviate;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -240,13 +240,13 @@ impl History {
     pub fn operations(&self) -> Result<JsValue, JsError> {
         // Only the page of one of MIT's tests has a record. It also lists operations that could not be parsed.
         if let Some(record) = &self.file.record {
-            return give(&crate::addons::histories::record::operations(
+            return to_js(&crate::addons::histories::record::operations(
                 record,
                 &self.file.history.operations,
             ));
         }
         let drawn = |(place, operation): (usize, &Operation)| self.operation_for_page(place, operation);
-        give(&self.file.history.operations.iter().enumerate().map(drawn).collect::<Vec<_>>())
+        to_js(&self.file.history.operations.iter().enumerate().map(drawn).collect::<Vec<_>>())
     }
 
     /// If the history was read from the page of one of MIT's tests, returns what that has besides its operations: the test's name, its
@@ -257,7 +257,7 @@ impl History {
     #[wasm_bindgen(unchecked_return_type = "TestRecord | null")]
     pub fn record(&self) -> Result<JsValue, JsError> {
         let Some(record) = &self.file.record else { return Ok(JsValue::NULL) };
-        give(&drawn_record(record, self.file.model))
+        to_js(&drawn_record(record, self.file.model))
     }
 
     /// Checks if the history is linearizable, in at most `steps` steps, and returns the verdict on the whole and on each key. Calls
@@ -281,7 +281,7 @@ impl History {
             doubt: self.doubt(&judge),
             shortage: shortage(&judge),
         };
-        Ok(give(&answer)?)
+        Ok(to_js(&answer)?)
     }
 
     /// Names the bug in the history of one of MIT's tests. Null for any other history, or if `steps` steps find no wrong answer.
@@ -292,7 +292,7 @@ impl History {
     pub fn diagnose(&self, steps: u32) -> Result<JsValue, JsError> {
         let mut checker = self.file.checker().within(self.memory << 20);
         checker.advance(steps.into());
-        give(&checker.failed().and_then(|(_, failure)| Diagnosis::of_file(&self.file, failure.blamed)))
+        to_js(&checker.failed().and_then(|(_, failure)| Diagnosis::of_file(&self.file, failure.blamed)))
     }
 
     /// Checks the history in at most `steps` steps, and returns the verdict as text.
@@ -309,7 +309,7 @@ impl History {
     ) -> Result<JsValue, JsValue> {
         let (file, judge) = (&self.file, self.run_checker(steps, progress)?);
         let drawing = draws.then(|| porcupine::write(&file.history.operations, &judge));
-        Ok(give(&HistoryReport {
+        Ok(to_js(&HistoryReport {
             verdict: verdict_word(&judge),
             text: file.report(&judge),
             drawing,
@@ -423,8 +423,8 @@ impl History {
     fn operation_for_page(&self, place: usize, operation: &Operation) -> HistoryOperation {
         let mut drawn = HistoryOperation {
             process: operation.process as f64,
-            key: operation.key.as_ref().map(|key| cut(key.as_str())),
-            text: cut(&operation.to_string()),
+            key: operation.key.as_ref().map(|key| abbreviate(key.as_str())),
+            text: abbreviate(&operation.to_string()),
             reads: self.own.as_ref().map_or(operation.call.is_read(), |own| own.reads(operation)),
             called: operation.called as f64,
             returned: operation.returned.as_ref().map(|&(at, _)| at as f64),
@@ -473,7 +473,7 @@ fn verdict_word(judge: &Checker<'_>) -> &'static str {
 /// blame.
 fn judged_key(judge: &Checker<'_>, part: &splitbrain::check::linearizable::Part) -> JudgedKey {
     let mut key = JudgedKey {
-        key: part.key.as_ref().map(|key| cut(key.as_str())),
+        key: part.key.as_ref().map(|key| abbreviate(key.as_str())),
         operations: part.operations.len() as u32,
         verdict: "undecided",
         orders: Vec::new(),
@@ -508,7 +508,7 @@ fn format_values(held: &[Value]) -> String {
     let format_value = |value: &Value| match value {
         None => "nil".to_owned(),
         Some(text) if text.is_empty() => "\"\"".to_owned(),
-        Some(text) => cut(text.as_str()),
+        Some(text) => abbreviate(text.as_str()),
     };
-    cut(&held.iter().map(format_value).collect::<Vec<_>>().join(" "))
+    abbreviate(&held.iter().map(format_value).collect::<Vec<_>>().join(" "))
 }

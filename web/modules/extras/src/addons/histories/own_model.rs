@@ -1,7 +1,7 @@
 //! A user's model in JavaScript, as the history checker calls it.
 
 use splitbrain::check::linearizable::{Call, Operation, Reply, Specification};
-use splitbrain_web::raft::server::cut;
+use splitbrain_web::raft::server::abbreviate;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -85,7 +85,7 @@ impl Scripted {
                 error.set_message(&format!(
                     "{} (at `{}`)",
                     String::from(error.message()),
-                    cut(&operation.to_string())
+                    abbreviate(&operation.to_string())
                 ));
             }
             self.error.replace(Some(thrown));
@@ -122,7 +122,7 @@ impl Specification for Scripted {
 
     /// Returns the state's text, shortened for display.
     fn describe(&self, state: &String) -> String {
-        cut(state)
+        abbreviate(state)
     }
 
     /// Returns the bytes that a state has allocated, for the search's memory limit.

@@ -4,7 +4,7 @@ use crate::addons::histories::HistoryOperation;
 use serde::Serialize;
 use splitbrain::addons::histories::record::{Note, Record, Times};
 use splitbrain::check::linearizable::{Model, Operation};
-use splitbrain_web::raft::server::cut;
+use splitbrain_web::raft::server::abbreviate;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -53,7 +53,7 @@ pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
     let time_divisor = time_divisor(record);
     // Converts a note's times to the page's unit, and shortens the name of its row.
     let note = |note: &Note| Note {
-        tag: cut(&note.tag),
+        tag: abbreviate(&note.tag),
         from: note.from / time_divisor,
         to: note.to / time_divisor,
         ..note.clone()
@@ -76,8 +76,8 @@ pub(crate) fn operations(record: &Record, understood: &[Operation]) -> Vec<Histo
         let operation = understood.get(place);
         HistoryOperation {
             process: bar.client as f64,
-            key: operation.and_then(|operation| operation.key.as_ref()).map(|key| cut(key.as_str())),
-            text: cut(&operation.map_or_else(|| bar.description.clone(), ToString::to_string)),
+            key: operation.and_then(|operation| operation.key.as_ref()).map(|key| abbreviate(key.as_str())),
+            text: abbreviate(&operation.map_or_else(|| bar.description.clone(), ToString::to_string)),
             reads: operation.is_some_and(|operation| operation.call.is_read()),
             called: (bar.called / time_divisor) as f64,
             returned: Some((bar.returned / time_divisor) as f64),

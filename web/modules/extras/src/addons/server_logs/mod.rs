@@ -2,7 +2,7 @@
 
 pub mod play;
 
-use crate::give;
+use crate::to_js;
 use js_sys::{Float64Array, Int32Array, Object, Reflect, Uint8Array, Uint32Array};
 use serde::Serialize;
 use splitbrain_logs::{Fact, Kind, Logs, Message, meanings};
@@ -106,7 +106,7 @@ impl ServerLogs {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "LogsReport")]
     pub fn report(&self) -> Result<JsValue, JsError> {
-        give(&self.logs.report())
+        to_js(&self.logs.report())
     }
 
     /// Returns the facts of the chosen part.
@@ -136,14 +136,14 @@ impl ServerLogs {
                 Int32Array::from(&*column(facts, |fact| fact.message.map_or(-1, |message| message as i32)))
                     .into(),
             ),
-            ("kinds", give(Kind::NAMES.as_slice())?),
+            ("kinds", to_js(Kind::NAMES.as_slice())?),
             (
                 "messages",
-                give(
+                to_js(
                     Message::LOOKS.map(|(name, letter, reply)| LogMessage { name, letter, reply }).as_slice(),
                 )?,
             ),
-            ("origin", give(&part.origin.map(|origin| origin as f64))?),
+            ("origin", to_js(&part.origin.map(|origin| origin as f64))?),
             ("hasClock", part.has_clock.into()),
         ];
         let object = Object::new();
@@ -160,7 +160,7 @@ impl ServerLogs {
     #[wasm_bindgen(unchecked_return_type = "LogPlace")]
     pub fn place(&self, fact: usize) -> Result<JsValue, JsError> {
         let missing = || Code::InvalidArgument.error(format!("There is no fact {fact}."));
-        give(&self.logs.part().facts.get(fact).ok_or_else(missing)?.place)
+        to_js(&self.logs.part().facts.get(fact).ok_or_else(missing)?.place)
     }
 
     /// Describes a fact of the chosen part in one sentence. Returns an empty text if there is no such fact.
@@ -179,7 +179,7 @@ impl ServerLogs {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "LogSentence[]")]
     pub fn sentences(&self) -> Result<JsValue, JsError> {
-        give(self.logs.sentences())
+        to_js(self.logs.sentences())
     }
 
     /// Returns the meanings that a sentence can be given.
@@ -188,7 +188,7 @@ impl ServerLogs {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "LogMeaning[]")]
     pub fn meanings(&self) -> Result<JsValue, JsError> {
-        give(&meanings())
+        to_js(&meanings())
     }
 
     /// Returns the log pattern that gives a sentence a meaning. `fields` names what each of its slots is.

@@ -1,7 +1,7 @@
 //! "Play this here": the elections of a log as a story, which our Raft has played before it is handed out.
 
 use crate::addons::server_logs::ServerLogs;
-use crate::give;
+use crate::to_js;
 use splitbrain::scenario::Scenario;
 use splitbrain_logs::play::play;
 use splitbrain_web::javascript::error::Code;
@@ -27,6 +27,6 @@ impl ServerLogs {
             .map_err(|why| ours(why.to_string()))?
             .run()
             .map_err(|why| ours(why.to_string()))?;
-        give(&played)
+        to_js(&played)
     }
 }

@@ -25,6 +25,10 @@ mod events;
 mod arguments;
 mod order;
 mod timestamp;
+#[doc(hidden)]
+pub mod csv;
+#[doc(hidden)]
+pub mod calendar;
 mod describe;
 mod malformed;
 #[cfg(test)]

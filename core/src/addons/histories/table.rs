@@ -1,6 +1,7 @@
 //! Jepsen's events as a spreadsheet saves them: a row of column names, and then a row for each event.
 
 use super::Malformed;
+use super::csv::unquote;
 use super::datum::{Datum, ParseError, shown};
 use super::jepsen_log::mentions_event;
 use super::reading::Reading;
@@ -228,16 +229,12 @@ fn is_ambiguous(cell: &str) -> bool {
 
 /// Removes the first CSV row (RFC 4180) from `text` and returns its cells. Blanks around a quoted cell are allowed.
 fn take_row(text: &mut &str, separator: char) -> Result<Vec<Cell>, ParseError> {
-    let (mut row, mut cell, mut is_in_quotes) = (Vec::new(), Cell::default(), false);
+    let mut row = Vec::new();
+    let mut cell = Cell::default();
     // U+FEFF is the byte order mark, and U+001A is the end-of-file mark of DOS.
     let mut characters = text.trim_start_matches(['\u{feff}', '\u{1a}']).chars();
     while let Some(character) = characters.next() {
         match character {
-            '"' if is_in_quotes && characters.as_str().starts_with('"') => {
-                cell.text.extend(characters.next())
-            }
-            '"' if is_in_quotes => is_in_quotes = false,
-            _ if is_in_quotes => cell.text.push(character),
             '\n' | '\r' => break,
             _ if character == separator => row.push(core::mem::take(&mut cell)),
             _ if cell.is_quoted && character.is_whitespace() => {}
@@ -248,13 +245,14 @@ fn take_row(text: &mut &str, separator: char) -> Result<Vec<Cell>, ParseError> {
                 ));
             }
             '"' if cell.text.trim().is_empty() => {
-                (cell, is_in_quotes) = (Cell { text: String::new(), is_quoted: true }, true);
+                let (quoted, Some(rest)) = unquote(characters.as_str()) else {
+                    return Err(("a closing quotation mark".into(), "the end of the text".into()));
+                };
+                cell = Cell { text: quoted.into_owned(), is_quoted: true };
+                characters = rest.chars();
             }
             _ => cell.text.push(character),
         }
-    }
-    if is_in_quotes {
-        return Err(("a closing quotation mark".into(), "the end of the text".into()));
     }
     *text = characters.as_str();
     row.push(cell);

@@ -1,5 +1,6 @@
 //! The times of events, as numbers in any unit or as dates.
 
+use super::calendar::day_number;
 use super::number;
 use alloc::format;
 
@@ -53,10 +54,8 @@ fn date_and_time(text: &str) -> Option<Timestamp> {
 fn days(date: &str) -> Option<i64> {
     let (year, rest) = date.split_once(['-', '/']).filter(|(year, _)| year.len() == 4)?;
     let (month, day) = rest.split_once(['-', '/'])?;
-    // Years begin in March here, so that the leap day is the last day.
-    let months = small(year)? * 12 + small(month)? - 3;
-    let (year, month) = (months / 12, months % 12);
-    Some(year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + small(day)?)
+    let months_since_march = small(year)? * 12 + small(month)? - 3;
+    Some(day_number(months_since_march / 12, months_since_march % 12, small(day)?))
 }
 
 /// Parses a time zone such as `Z`, `+02:00` or `-0500`.

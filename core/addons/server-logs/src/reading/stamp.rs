@@ -1,5 +1,6 @@
 //! Time stamps, in the formats in which programs write them.
 
+use splitbrain::addons::histories::calendar::{UNIX_EPOCH, day_number};
 use std::ops::Range;
 
 pub(crate) const SECOND: i64 = 1_000_000;
@@ -174,10 +175,12 @@ fn date_before(bytes: &[u8], at: usize) -> Option<(i64, Calendar, usize)> {
 
 /// Returns the days from 1970 to a date.
 fn days(year: i64, month: i64, day: i64) -> Option<i64> {
-    // Years are counted from March, so that a leap day is the last of its year.
-    let (years, months) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    let days = years * 365 + years / 4 - years / 100 + years / 400 + (153 * months + 2) / 5 + day - 719_469;
-    ((1..=12).contains(&month) && (1..=31).contains(&day)).then_some(days)
+    if !(1..=12).contains(&month) || !(1..=31).contains(&day) {
+        return None;
+    }
+    let (year_from_march, month_from_march) =
+        if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
+    Some(day_number(year_from_march, month_from_march, day) - UNIX_EPOCH)
 }
 
 /// Reads `Z`, `UTC`, `+02:00` or `-0700`. Returns how far the zone is ahead of UTC, and its length.

@@ -3,6 +3,7 @@
 use super::Record;
 use crate::reading::fields::{Fields, HostSource, Key};
 use crate::reading::json::position_of;
+use splitbrain::addons::histories::csv::unquote;
 use std::borrow::Cow;
 
 const MAX_HEADER_BYTES: usize = 16_384;
@@ -81,23 +82,24 @@ impl Table {
     }
 }
 
-/// Returns a row's first cell, and the other cells if there are any. Fails with the cell's beginning if its closing quote is missing.
+/// Returns a row's first cell, and the other cells if there are any. Fails with the cell's beginning if its
+/// closing quote is missing.
 fn cell(row: &str, separator: char) -> Result<(Cow<'_, str>, Option<&str>), String> {
-    let Some(mut rest) = row.strip_prefix('"') else {
-        return Ok(row
-            .split_once(separator)
-            .map_or((row.into(), None), |(cell, rest)| (cell.into(), Some(rest))));
+    let Some(quoted) = row.strip_prefix('"') else {
+        return Ok(match row.split_once(separator) {
+            Some((cell, others)) => (cell.into(), Some(others)),
+            None => (row.into(), None),
+        });
     };
-    let mut value = String::with_capacity(rest.len());
-    while let Some(at) = position_of(rest.as_bytes(), *b"\"\n\r") {
-        value.push_str(&rest[..at]);
-        let (letter, length) = match rest.as_bytes()[at..] {
-            [b'"', b'"', ..] => ('"', 2),
-            [b'"', ..] => return Ok((value.into(), rest[at..].split_once(separator).map(|(_, rest)| rest))),
-            _ => (' ', 1),
-        };
-        value.push(letter);
-        rest = &rest[at + length..];
+
+    let (mut cell, after_quote) = unquote(quoted);
+    // A message is read as one line. `position_of` is a quick search for three bytes.
+    if position_of(cell.as_bytes(), *b"\n\r\r").is_some() {
+        cell = cell.replace(['\n', '\r'], " ").into();
     }
-    Err(value + rest)
+    let Some(after_quote) = after_quote else { return Err(cell.into_owned()) };
+
+    // Any text between the closing quote and the separator is ignored.
+    let others = after_quote.split_once(separator).map(|(_, others)| others);
+    Ok((cell, others))
 }

@@ -20,8 +20,10 @@ pub struct Drawing {
     pub indexes: Vec<u64>,
 }
 
-/// Returns the last term and the length, by which §5.4.1 decides which log is more up to date.
-pub(crate) fn rank(log: &[u64]) -> (u64, usize) {
+/// A log's last term and its length, by which §5.4.1 decides which log is more up to date.
+pub(crate) type Rank = (u64, usize);
+
+pub(crate) fn rank(log: &[u64]) -> Rank {
     (log.last().copied().unwrap_or(0), log.len())
 }
 

@@ -9,7 +9,7 @@ use serde::Serialize;
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct Candidacy {
-    /// True if a majority of the whole cluster votes for it.
+    /// True if a majority of the whole cluster votes for the candidate.
     pub wins: bool,
     /// The answer of each server, in order; empty if the candidate has crashed.
     pub votes: Vec<PredictedVote>,
@@ -19,7 +19,7 @@ pub struct Candidacy {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct PredictedVote {
-    /// False also if the server has crashed.
+    /// True if the server grants its vote. A crashed server does not.
     pub granted: bool,
     /// A sentence with the reason.
     pub why: String,
@@ -28,38 +28,51 @@ pub struct PredictedVote {
 impl Drawing {
     /// Returns the candidacy of each server.
     pub fn candidacies(&self) -> Vec<Candidacy> {
-        let candidacy = |candidate: usize| {
-            let asked = self.those(|_| !self.servers[candidate].crashed);
-            let votes: Vec<_> = asked.into_iter().map(|voter| self.vote(candidate, voter)).collect();
-            Candidacy { wins: votes.iter().filter(|vote| vote.granted).count() >= self.majority(), votes }
-        };
-        (0..self.servers.len()).map(candidacy).collect()
+        (0..self.servers.len()).map(|candidate| self.candidacy(candidate)).collect()
+    }
+
+    fn candidacy(&self, candidate: usize) -> Candidacy {
+        if self.servers[candidate].crashed {
+            return Candidacy { wins: false, votes: Vec::new() };
+        }
+        let votes: Vec<_> = (0..self.servers.len()).map(|voter| self.vote(candidate, voter)).collect();
+        let granted = votes.iter().filter(|vote| vote.granted).count();
+        Candidacy { wins: granted >= self.majority(), votes }
     }
 
     fn vote(&self, candidate: usize, voter: usize) -> PredictedVote {
-        let (asked, own) = (rank(&self.servers[candidate].log), rank(&self.servers[voter].log));
-        let granted = own <= asked && !self.servers[voter].crashed;
-        let (vote, term, length) =
-            if granted { ("yes", "lower", "shorter") } else { ("no", "higher", "longer") };
-        let why = match own {
-            _ if self.servers[voter].crashed => "has crashed".into(),
+        let candidate_rank = rank(&self.servers[candidate].log);
+        let voter_rank = rank(&self.servers[voter].log);
+        let has_crashed = self.servers[voter].crashed;
+        let granted = voter_rank <= candidate_rank && !has_crashed;
+
+        let why = match voter_rank {
+            _ if has_crashed => "has crashed".into(),
             _ if voter == candidate => "votes for itself".into(),
-            _ if own == asked => "votes yes: its log is equally up to date".into(),
+            _ if voter_rank == candidate_rank => "votes yes: its log is equally up to date".into(),
             (0, _) => "votes yes: its log is empty".into(),
-            (last, _) if last == asked.0 => {
-                format!("votes {vote}: its log ends in the same term and is {length}")
-            }
-            (last, _) => format!("votes {vote}: its last entry has a {term} term, {last}"),
+            (last_term, _) if last_term == candidate_rank.0 => match granted {
+                true => "votes yes: its log ends in the same term and is shorter".into(),
+                false => "votes no: its log ends in the same term and is longer".into(),
+            },
+            (last_term, _) => match granted {
+                true => format!("votes yes: its last entry has a lower term, {last_term}"),
+                false => format!("votes no: its last entry has a higher term, {last_term}"),
+            },
         };
         PredictedVote { granted, why: format!("{} {why}.", self.names[voter]) }
     }
 
     /// Returns a story in which this server asks for votes, whether it wins or not.
     pub fn election_story(&self, candidate: usize) -> Result<String, String> {
-        let found = self.candidacies().into_iter().nth(candidate).filter(|found| !found.votes.is_empty());
-        let Candidacy { wins, votes } = found.ok_or("Only a running server can be a candidate.")?;
+        if self.servers.get(candidate).is_none_or(|server| server.crashed) {
+            return Err("Only a running server can be a candidate.".into());
+        }
+        let Candidacy { wins, votes } = self.candidacy(candidate);
+        let voters = self.those(|voter| votes[voter].granted);
+
         let mut story = Story::from_drawing(self, &format!("Can {} win?", self.names[candidate]))?;
-        story.open_election(candidate, &self.those(|voter| votes[voter].granted), wins);
+        story.open_election(candidate, &voters, wins);
         story.confirmed()
     }
 }

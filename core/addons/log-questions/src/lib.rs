@@ -1,7 +1,8 @@
-//! Answers three questions about a drawing of Raft logs: who can win, which entries are safe, and whether the state can arise.
+//! Answers three questions about a drawing of Raft logs: who can win, which entries are safe, and whether the
+//! state can arise.
 //!
-//! The reasoning is about terms, voters and prefixes of logs, and knows no messages. Each "can" becomes a story, which the engine runs before it
-//! is handed out. Each "cannot" is an argument.
+//! The reasoning is about terms, voters and prefixes of logs, and knows no messages. Each "can" becomes a
+//! story, which the engine runs before it is handed out. Each "cannot" is an argument.
 
 mod drawing;
 mod parse;

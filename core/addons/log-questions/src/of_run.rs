@@ -10,7 +10,8 @@ use splitbrain::protocols::raft::{self, HardState, Log, Role};
 use splitbrain::sim::timeline::Timeline;
 use std::collections::BTreeSet;
 
-/// Of longer logs, only the columns that decide the answers are drawn.
+/// The length up to which logs are drawn whole. Of longer logs, only the columns that decide the answers
+/// are drawn.
 const MAX_WHOLE: u64 = 20;
 
 impl Drawing {
@@ -20,63 +21,87 @@ impl Drawing {
         if run.config().servers == 0 || run.config().program.is_some() {
             return Err("This run has no servers with the built-in Raft.".into());
         }
+
         let applied = run.subject().checkers().0.applied_log();
-        let first = roster.first_members();
-        let members = applied.members().map_or(&first, |members| members);
+        let first_members = roster.first_members();
+        let members = applied.members().map_or(&first_members, |members| members);
         let states: Vec<_> = members.voters.iter().map(|&id| state_of(run, id)).collect();
-        let is_changing = |log: &Log<Command>| {
-            log.last_term() >= applied.last_term()
-                && log.members() != log.members_at(applied.last_index().min(log.last_index()))
-        };
-        if members.next.is_some() || states.iter().any(|(_, log)| is_changing(log)) {
+        if members.next.is_some() || states.iter().any(|(_, log)| has_pending_change(log, applied)) {
             return Err("A membership change is in progress. Ask again when it is committed.".into());
         }
+
         let longest = states.iter().map(|(_, log)| log.last_index()).max().unwrap_or(0);
-        let mut columns: BTreeSet<u64> = (1..=longest).take_while(|_| longest <= MAX_WHOLE).collect();
-        for (state, log) in &states {
-            let mut index = log.last_index();
-            columns.extend([state.commit, index]);
-            while let Some(term) = log
-                .term_at(index)
-                .filter(|&term| index > log.base_index() && applied.term_at(index) != Some(term))
-            {
-                index = log.last_before_term(term, index);
-                columns.extend([index, index + 1]);
-            }
+        let is_whole = longest <= MAX_WHOLE;
+        let mut columns = deciding_indexes(&states, applied);
+        if is_whole {
+            columns.extend(1..=longest);
         }
-        columns.remove(&0);
-        let servers = states.into_iter().map(|(mut state, log)| {
-            let term =
-                |&index: &u64| log.term_at(index).or(applied.term_at(index)).unwrap_or(log.base_term()).0;
-            state.log = columns.range(..=log.last_index()).map(term).collect();
+
+        let mut servers = Vec::new();
+        for (mut state, log) in states {
+            let drawn = columns.range(..=log.last_index());
+            state.log = drawn.map(|&index| term_at(&log, applied, index)).collect();
             state.commit = columns.range(..=state.commit).count() as u64;
-            state.vote = members
-                .voters
-                .iter()
-                .position(|&id| Some(id) == state.vote && !state.leader)
-                .map(|at| NodeId(at as u16));
-            state
-        });
-        Ok(Drawing {
-            names: members.voters.iter().map(|&id| roster.name(id)).collect(),
-            servers: servers.collect(),
-            indexes: columns.into_iter().filter(|_| longest > MAX_WHOLE).collect(),
-        })
+            // A drawing names a vote by its row. A leader's vote for itself is implied.
+            let voted_row = members.voters.iter().position(|&id| Some(id) == state.vote);
+            state.vote = voted_row.filter(|_| !state.leader).map(|row| NodeId(row as u16));
+            servers.push(state);
+        }
+
+        let names = members.voters.iter().map(|&id| roster.name(id)).collect();
+        let indexes = if is_whole { Vec::new() } else { columns.into_iter().collect() };
+        Ok(Drawing { names, servers, indexes })
     }
 }
 
+/// Returns a server's log, and its other state with the run's own indexes and node numbers.
 fn state_of(run: &Timeline<Watch>, id: NodeId) -> (ServerState, Log<Command>) {
     let mut state = ServerState::default();
-    if let Some(view) = run.world().view(id).and_then(|view| view.of::<Server>()).map(|view| &view.raft) {
-        (state.term, state.vote, state.commit) =
-            (Some(view.current_term.0), view.voted_for, view.commit_index);
-        state.leader = matches!(view.role, Role::Leader { .. });
-        return (state, view.log.clone());
+    if let Some(server) = run.world().view(id).and_then(|view| view.of::<Server>()) {
+        state.term = Some(server.raft.current_term.0);
+        state.vote = server.raft.voted_for;
+        state.commit = server.raft.commit_index;
+        state.leader = matches!(server.raft.role, Role::Leader { .. });
+        return (state, server.raft.log.clone());
     }
-    let saved = match run.world().disk(id).and_then(|disk| disk.files.get(&File::Server(raft::File::State))) {
+
+    let file = run.world().disk(id).and_then(|disk| disk.files.get(&File::Server(raft::File::State)));
+    let saved = match file {
         Some(Content::Server(saved)) => saved.clone(),
         _ => HardState::default(),
     };
-    (state.term, state.vote, state.crashed) = (Some(saved.current_term.0), saved.voted_for, true);
+    state.term = Some(saved.current_term.0);
+    state.vote = saved.voted_for;
+    state.crashed = true;
     (state, saved.log)
+}
+
+/// Returns true if the log has a membership change that is not applied yet, but still can be.
+fn has_pending_change(log: &Log<Command>, applied: &Log<Command>) -> bool {
+    let last_applied = applied.last_index().min(log.last_index());
+    log.last_term() >= applied.last_term() && log.members() != log.members_at(last_applied)
+}
+
+/// Returns the indexes that decide the answers: the end and the commit index of each log, and both sides of
+/// each change of term among its entries that are not applied.
+fn deciding_indexes(states: &[(ServerState, Log<Command>)], applied: &Log<Command>) -> BTreeSet<u64> {
+    let mut indexes = BTreeSet::new();
+    for (state, log) in states {
+        let mut index = log.last_index();
+        indexes.extend([state.commit, index]);
+        while index > log.base_index()
+            && let Some(term) = log.term_at(index)
+            && applied.term_at(index) != Some(term)
+        {
+            index = log.last_before_term(term, index);
+            indexes.extend([index, index + 1]);
+        }
+    }
+    indexes.remove(&0);
+    indexes
+}
+
+/// Returns the term of a log's entry, also if a snapshot has replaced that entry.
+fn term_at(log: &Log<Command>, applied: &Log<Command>, index: u64) -> u64 {
+    log.term_at(index).or(applied.term_at(index)).unwrap_or(log.base_term()).0
 }

@@ -1,7 +1,7 @@
 //! Whether a state can arise from empty logs.
 
 use crate::Drawing;
-use crate::invariants::{Contradiction, contradiction};
+use crate::invariants::Contradiction;
 use crate::search::{Goal, Outcome, Search};
 use crate::story::Story;
 use serde::Serialize;
@@ -9,9 +9,12 @@ use serde::Serialize;
 const MAX_SERVERS: usize = 9;
 const MAX_ENTRIES: usize = 100;
 const MAX_TERM: u64 = 100;
+
 /// If the drawing leaves the present term open, this many later terms are tried.
 const LATER_TERMS: u64 = 3;
-/// The simplest histories are tried first: those with few leaders and entries that have left no trace.
+
+/// The limits, in the order in which they are tried, on the leaders and entries that have left no trace in
+/// the drawing. So the simplest histories are found first.
 const HIDDEN: [usize; 6] = [0, 1, 2, 3, 5, usize::MAX];
 
 /// The answer to whether a state can arise.
@@ -26,9 +29,9 @@ pub enum Reachability {
         /// The run, in the scenario language.
         story: String,
     },
-    /// No run ends in it.
+    /// No run ends in this state.
     Impossible {
-        /// At least one.
+        /// The arguments. There is at least one.
         reasons: Vec<Contradiction>,
     },
     /// Neither a run nor a contradiction was found.
@@ -39,58 +42,80 @@ pub enum Reachability {
 }
 
 impl Drawing {
-    /// Searches for a run that ends in this state. In it, the entries up to each commit index are committed, but the commit indexes may differ.
+    /// Searches for a run that ends in this state. In that run, the entries up to each commit index are
+    /// committed, but the commit indexes may differ.
     pub fn reachability(&self) -> Reachability {
-        let (reasons, latest) = (self.contradictions(), self.latest_term());
-        let not_found = |why: &str| Reachability::NotFound { why: why.into() };
-        let certain = self.without_assumed_terms();
+        let without_assumptions = self.without_assumed_terms();
+        let reasons = self.contradictions();
         if let Some(Contradiction { why, .. }) = reasons.first() {
-            return match certain.contradictions() {
-                none if none.is_empty() => not_found(&format!(
+            if without_assumptions.contradictions().is_empty() {
+                let why = format!(
                     "It cannot arise with the assumed terms. {why} Add “term” to a row to try another."
-                )),
-                _ => Reachability::Impossible { reasons },
-            };
+                );
+                return Reachability::NotFound { why };
+            }
+            return Reachability::Impossible { reasons };
         }
+
+        let latest = self.latest_term();
         if self.servers.len() > MAX_SERVERS || self.entries().len() > MAX_ENTRIES || latest > MAX_TERM {
-            return not_found(&format!(
-                "The search handles at most {MAX_SERVERS} servers, {MAX_ENTRIES} different entries and {MAX_TERM} terms."
-            ));
+            let why = format!(
+                "The search handles at most {MAX_SERVERS} servers, {MAX_ENTRIES} different entries \
+                 and {MAX_TERM} terms."
+            );
+            return Reachability::NotFound { why };
         }
-        let is_closed = self.servers.iter().all(|one| one.term.is_some())
-            || self.servers.iter().any(|one| one.leader && one.term == Some(latest));
-        let last = if is_closed { latest } else { latest + LATER_TERMS };
+
+        let is_last_term_given = self.servers.iter().all(|server| server.term.is_some())
+            || self.servers.iter().any(|server| server.leader && server.term == Some(latest));
+        let last_term = if is_last_term_given { latest } else { latest + LATER_TERMS };
+        let is_exhausted = match self.search_up_to(last_term) {
+            Outcome::Found(campaigns) => {
+                return Story::of_history(self, &campaigns)
+                    .unwrap_or_else(|why| Reachability::NotFound { why });
+            }
+            Outcome::Exhausted { .. } => true,
+            Outcome::GaveUp => false,
+        };
+
+        // If columns are left out, their entries could explain the state.
+        if self.indexes.is_empty() {
+            if let Some(reason) = without_assumptions.impossible_election(latest) {
+                return Reachability::Impossible { reasons: vec![reason] };
+            }
+            // The search does not try every moment at which a given vote could have been cast.
+            let has_votes = self.servers.iter().any(|server| server.vote.is_some());
+            if is_exhausted && is_last_term_given && !has_votes && without_assumptions == *self {
+                return Reachability::Impossible { reasons: vec![self.no_history(last_term)] };
+            }
+        }
+        let why =
+            format!("No invariant rules it out, but a limited search up to term {last_term} found no run.");
+        Reachability::NotFound { why }
+    }
+
+    /// Runs ever wider searches. Returns the first history that is found, or else the outcome of the widest.
+    fn search_up_to(&self, last_term: u64) -> Outcome {
+        let latest = self.latest_term();
         let mut outcome = Outcome::GaveUp;
         for hidden in HIDDEN {
-            for last in (latest..=last).take(hidden.saturating_add(1)) {
-                outcome = Search::new(self, Goal::State, last).run(hidden);
-                if let Outcome::Found(campaigns) = &outcome {
-                    return Story::of_history(self, campaigns).unwrap_or_else(|why| not_found(&why));
+            for final_term in (latest..=last_term).take(hidden.saturating_add(1)) {
+                outcome = Search::new(self, Goal::State, final_term).run(hidden);
+                if matches!(outcome, Outcome::Found(_)) {
+                    return outcome;
                 }
             }
         }
-        // Entries that are not drawn could explain the state.
-        let reason = self.indexes.is_empty().then(|| {
-            certain
-                .impossible_election(latest)
-                .or_else(|| self.no_history(&outcome, last).filter(|_| is_closed && certain == *self))
-        });
-        match reason.flatten() {
-            Some(reason) => Reachability::Impossible { reasons: vec![reason] },
-            None => not_found(&format!(
-                "No invariant rules it out, but a limited search up to term {last} found no run."
-            )),
-        }
+        outcome
     }
 
-    /// Leaves out the leaders and votes whose terms are not given.
+    /// Returns the drawing without the leaders and votes whose terms are not given.
     fn without_assumed_terms(&self) -> Drawing {
         let mut drawing = self.clone();
-        drawing
-            .servers
-            .iter_mut()
-            .filter(|one| one.term.is_none())
-            .for_each(|one| (one.leader, one.vote) = (false, None));
+        for server in drawing.servers.iter_mut().filter(|server| server.term.is_none()) {
+            server.leader = false;
+            server.vote = None;
+        }
         drawing
     }
 
@@ -100,31 +125,28 @@ impl Drawing {
             return None;
         };
         let cells = self.cells_of(term);
-        let log = match *cells.first()? {
-            (_, 0) => "an empty log".into(),
-            (s, at) => format!("a log that ended at index {at} in term {}", self.servers[s].log[at - 1]),
+        let &(row, column) = cells.first()?;
+        let log = match self.servers[row].log[..column].last() {
+            None => "an empty log".into(),
+            Some(last_term) => format!("a log that ended at index {column} in term {last_term}"),
         };
         let why = format!(
-            "The leader of term {term} was elected with {log}. However the earlier terms went, no server with that log could get {} of {} votes by then. If the cluster has more servers, add their rows.",
+            "The leader of term {term} was elected with {log}. However the earlier terms went, no server \
+             with that log could get {} of {} votes by then. If the cluster has more servers, add their rows.",
             self.majority(),
             self.servers.len()
         );
-        contradiction("Election restriction (§5.4.1)", &cells, why)
+        Some(Contradiction::new("Election restriction (§5.4.1)", &cells, why))
     }
 
-    fn no_history(&self, outcome: &Outcome, last: u64) -> Option<Contradiction> {
-        // The search does not try every moment at which a given vote could have been cast.
-        let is_proof =
-            matches!(outcome, Outcome::Exhausted { .. }) && self.servers.iter().all(|one| one.vote.is_none());
-        let ends: Vec<_> = self
-            .servers
-            .iter()
-            .enumerate()
-            .filter_map(|(s, one)| Some((s, one.log.len().checked_sub(1)?)))
-            .collect();
+    /// Returns the argument that a complete search has found no run. It marks the last entry of each log.
+    fn no_history(&self, last_term: u64) -> Contradiction {
+        let last_cell = |row: usize| Some((row, self.servers[row].log.len().checked_sub(1)?));
+        let cells: Vec<_> = (0..self.servers.len()).filter_map(last_cell).collect();
         let why = format!(
-            "Every choice of leaders, voters and replicated entries up to term {last} was tried, and none ends in this state. Later terms may make it possible."
+            "Every choice of leaders, voters and replicated entries up to term {last_term} was tried, and \
+             none ends in this state. Later terms may make it possible."
         );
-        contradiction("Election restriction (§5.4.1)", &ends, why).filter(|_| is_proof)
+        Contradiction::new("Election restriction (§5.4.1)", &cells, why)
     }
 }

@@ -1,7 +1,7 @@
 //! Which entries can still be lost (§5.4.2). An entry is identified by the log that ends with it.
 
 use crate::Drawing;
-use crate::drawing::rank;
+use crate::drawing::{Rank, rank};
 use crate::story::{Campaign, Story};
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -11,11 +11,11 @@ use std::collections::BTreeSet;
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 #[serde(rename_all = "kebab-case")]
 pub enum Safety {
-    /// Every future leader has it.
+    /// Every future leader has the entry.
     Safe,
-    /// Some run removes it from all logs.
+    /// Some run removes the entry from all logs.
     CanBeLost,
-    /// Neither an argument nor such a run was found.
+    /// Neither an argument for its safety nor a run that loses it was found.
     Unknown,
 }
 
@@ -23,9 +23,9 @@ pub enum Safety {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
 pub struct EntryVerdict {
-    /// Their term.
+    /// The term of the entries.
     pub term: u64,
-    /// The first and the last of their columns, from 0.
+    /// The first and the last column of the entries, from 0.
     pub columns: (usize, usize),
     /// The verdict.
     pub safety: Safety,
@@ -34,17 +34,19 @@ pub struct EntryVerdict {
 }
 
 impl Drawing {
-    /// Returns the verdicts on all entries, by term; none if the drawing has contradictions. Crashed servers may restart.
+    /// Returns the verdicts on all entries, by term; none if the drawing has contradictions. Crashed servers
+    /// may restart.
     pub fn entry_verdicts(&self) -> Vec<EntryVerdict> {
-        let mut verdicts: Vec<EntryVerdict> = Vec::new();
         if !self.contradictions().is_empty() {
-            return verdicts;
+            return Vec::new();
         }
+        let mut verdicts: Vec<EntryVerdict> = Vec::new();
         for entry in self.entries() {
-            let ((term, length), (safety, why)) = (rank(entry), self.verdict(entry));
+            let (term, column) = term_and_column(entry);
+            let (safety, why) = self.verdict(entry);
             match verdicts.last_mut() {
-                Some(last) if last.term == term && last.why == why => last.columns.1 = length - 1,
-                _ => verdicts.push(EntryVerdict { term, columns: (length - 1, length - 1), safety, why }),
+                Some(last) if last.term == term && last.why == why => last.columns.1 = column,
+                _ => verdicts.push(EntryVerdict { term, columns: (column, column), safety, why }),
             }
         }
         verdicts
@@ -52,55 +54,66 @@ impl Drawing {
 
     /// Returns a story that removes the entry of this term and column from all logs.
     pub fn loss_story(&self, term: u64, column: usize) -> Result<String, String> {
-        let entry = self
-            .entries()
-            .into_iter()
-            .find(|entry| (entry[entry.len() - 1], entry.len() - 1) == (term, column));
-        let campaigns = entry
-            .and_then(|entry| self.way_to_lose(entry))
-            .ok_or("No run is known that loses this entry.")?;
+        let entry = self.entries().into_iter().find(|entry| term_and_column(entry) == (term, column));
+        let Some(campaigns) = entry.and_then(|entry| self.way_to_lose(entry)) else {
+            return Err("No run is known that loses this entry.".into());
+        };
+
         let what = format!("entry {} of term {term}", column + 1);
         let mut story = Story::from_drawing(self, &format!("How {what} can be lost"))?;
         story.restart_crashed();
-        campaigns.iter().for_each(|campaign| story.play(campaign));
+        for campaign in &campaigns {
+            story.play(campaign);
+        }
         story.conclude(&format!("No log has {what} now. It was never committed, so no rule was broken."));
         story.confirmed()
     }
 
     /// Returns the distinct entries, by term and index.
     pub(crate) fn entries(&self) -> Vec<&[u64]> {
-        let prefixes =
-            self.servers.iter().flat_map(|server| (1..=server.log.len()).map(|n| &server.log[..n]));
-        prefixes
-            .map(|entry| (rank(entry), entry))
-            .collect::<BTreeSet<_>>()
-            .into_iter()
-            .map(|(_, entry)| entry)
-            .collect()
+        let mut ranked = BTreeSet::new();
+        for server in &self.servers {
+            for length in 1..=server.log.len() {
+                let entry = &server.log[..length];
+                ranked.insert((rank(entry), entry));
+            }
+        }
+        ranked.into_iter().map(|(_, entry)| entry).collect()
+    }
+
+    /// Returns the servers whose logs have the entry.
+    pub(crate) fn holders(&self, entry: &[u64]) -> Vec<usize> {
+        self.those(|server| self.servers[server].log.starts_with(entry))
+    }
+
+    /// Returns the servers whose logs do not have the entry.
+    fn lacking(&self, entry: &[u64]) -> Vec<usize> {
+        self.those(|server| !self.servers[server].log.starts_with(entry))
     }
 
     fn verdict(&self, entry: &[u64]) -> (Safety, String) {
         if let Some(servers) = self.blocking_set(entry) {
-            let why = match servers.len() == self.servers.len() {
-                true => "Every server has it.".into(),
-                false => format!(
-                    "Every majority includes one of {}, and no log without this entry is up to date enough for their votes.",
-                    self.list(&servers)
-                ),
-            };
+            if servers.len() == self.servers.len() {
+                return (Safety::Safe, "Every server has it.".into());
+            }
+            let why = format!(
+                "Every majority includes one of {}, and no log without this entry is up to date enough for \
+                 their votes.",
+                self.list(&servers)
+            );
             return (Safety::Safe, why);
         }
+
         let campaigns = self.way_to_lose(entry).unwrap_or_default();
-        let Some((Campaign { candidate, voters, .. }, before)) = campaigns.split_last() else {
-            return (
-                Safety::Unknown,
-                "Safe in the next election. No proof or counterexample was found for later ones.".into(),
-            );
+        let Some((last, earlier)) = campaigns.split_last() else {
+            let why = "Safe in the next election. No proof or counterexample was found for later ones.";
+            return (Safety::Unknown, why.into());
         };
-        let (name, when) = (&self.names[*candidate], if before.is_empty() { "" } else { " later" });
-        let why = match voters {
+        let name = &self.names[last.candidate];
+        let why = match &last.voters {
             None => format!("The leader, {name}, can overwrite it."),
             Some(voters) => {
+                let when = if earlier.is_empty() { "" } else { " later" };
                 format!("{name} does not have it, and can{when} be elected by {}.", self.list(voters))
             }
         };
@@ -109,22 +122,37 @@ impl Drawing {
 
     /// Returns servers that keep every log without the entry from winning, for ever.
     ///
-    /// Take a rank that no log without the entry exceeds. If every majority has a log above that rank, the next leader is above it. A leader can
-    /// make a follower less up to date, by overwriting its tail with older entries. But if all logs above the rank agree up to it, they stay above.
+    /// Take a rank that no log without the entry exceeds. If every majority has a log above that rank, the
+    /// next leader is above it. A leader can make a follower less up to date, by overwriting its tail with
+    /// older entries. But if all logs above the rank agree up to it, they stay above.
     fn blocking_set(&self, entry: &[u64]) -> Option<Vec<usize>> {
-        let (terms, log) = (self.terms(), |s: usize| &self.servers[s].log);
-        let highest = |s: usize| if self.leads(s) { (terms[s], usize::MAX) } else { rank(log(s)) };
-        let lacking = self.those(|s| !log(s).starts_with(entry));
-        let least = lacking.into_iter().map(highest).fold((rank(entry).0, entry.len() - 1), Ord::max);
-        let bounds: BTreeSet<_> = (0..terms.len()).map(|s| highest(s).max(least)).chain([least]).collect();
-        bounds.into_iter().find_map(|bound| {
-            let above = self.those(|s| rank(log(s)) > bound);
-            let parts: BTreeSet<_> =
-                self.those(|s| highest(s) > bound).into_iter().map(|s| up_to(log(s), bound)).collect();
-            (terms.len() - above.len() < self.majority() && parts.len() == 1).then_some(above)
-        })
+        let terms = self.terms();
+        let log = |server: usize| &self.servers[server].log;
+        // A leader can append any number of entries without an election.
+        let highest_rank =
+            |server: usize| if self.leads(server) { (terms[server], usize::MAX) } else { rank(log(server)) };
+
+        let (term, length) = rank(entry);
+        let just_below_entry = (term, length - 1);
+        let lowest_bound = self.lacking(entry).into_iter().map(highest_rank).fold(just_below_entry, Ord::max);
+        let mut bounds = BTreeSet::from([lowest_bound]);
+        bounds.extend((0..self.servers.len()).map(highest_rank).filter(|&bound| bound > lowest_bound));
+
+        for bound in bounds {
+            let above = self.those(|server| rank(log(server)) > bound);
+            let is_in_every_majority = self.servers.len() - above.len() < self.majority();
+
+            let may_get_above = self.those(|server| highest_rank(server) > bound);
+            let prefixes: BTreeSet<_> =
+                may_get_above.iter().map(|&server| up_to(log(server), bound)).collect();
+            if is_in_every_majority && prefixes.len() == 1 {
+                return Some(above);
+            }
+        }
+        None
     }
 
+    /// Returns campaigns after which no log has the entry; none if it is safe, or if no plan here works.
     pub(crate) fn way_to_lose(&self, entry: &[u64]) -> Option<Vec<Campaign>> {
         if self.blocking_set(entry).is_some() {
             return None;
@@ -132,43 +160,61 @@ impl Drawing {
         let mut start = Future {
             logs: self.servers.iter().map(|server| server.log.clone()).collect(),
             terms: self.terms(),
-            leaders: self.those(|s| self.leads(s)),
+            leaders: self.those(|server| self.leads(server)),
             campaigns: Vec::new(),
         };
-        let lacking = self.those(|s| !self.servers[s].log.starts_with(entry));
-        let finish = |future: Future, winner: usize| {
-            let future = future.lead(winner, 1, None, |_, log| log.starts_with(entry))?;
-            (!future.logs.iter().any(|log| log.starts_with(entry))).then_some(future.campaigns)
-        };
-        for &leader in lacking.iter().filter(|&&s| self.leads(s)) {
-            if let Some(campaigns) = finish(start.clone(), leader) {
+        let lacking = self.lacking(entry);
+
+        // A present leader overwrites the entry. If it cannot, it at least makes its own log more up to date.
+        for &leader in lacking.iter().filter(|&&server| self.leads(server)) {
+            if let Some(campaigns) = start.clone().overwrite(entry, leader) {
                 return Some(campaigns);
             }
-            start = start.lead(leader, 1, None, |_, _| false)?;
+            start = start.append_alone(leader)?;
         }
-        let winner = lacking.into_iter().max_by_key(|&s| rank(&start.logs[s]))?;
+
+        // The most up-to-date server without the entry is elected.
+        let winner = lacking.into_iter().max_by_key(|&server| rank(&start.logs[server]))?;
+        if let Some(campaigns) = start.clone().overwrite(entry, winner) {
+            return Some(campaigns);
+        }
+
+        // Another leader first makes the logs that would refuse the winner less up to date.
         let bound = rank(&start.logs[winner]);
-        let set_back = |future: Future, leader: usize| {
-            let length = up_to(&future.logs[leader], bound).len();
-            finish(future.lead(leader, 0, Some(length), |_, log| rank(log) > bound)?, winner)
+        let after_set_back = |leader: usize| start.clone().set_back(leader, bound)?.overwrite(entry, winner);
+        if let Some(campaigns) = (0..self.servers.len()).find_map(after_set_back) {
+            return Some(campaigns);
+        }
+
+        // A log that extends that leader's older entries is cut back to them only after a rival has
+        // overwritten it.
+        let after_rival = |leader: usize, rival: usize| {
+            let future = start.clone().append_alone(leader)?;
+            let future = future.lead(rival, 1, None, |server, log| server != leader && rank(log) > bound)?;
+            future.set_back(leader, bound)?.overwrite(entry, winner)
         };
-        // A log that extends the leader's older entries is cut back to them only after a rival has overwritten it.
-        let with_rival = |leader: usize, rival: usize| {
-            let future = start.clone().lead(leader, 1, None, |_, _| false)?;
-            set_back(future.lead(rival, 1, None, |s, log| s != leader && rank(log) > bound)?, leader)
-        };
-        let all = || 0..self.servers.len();
-        finish(start.clone(), winner)
-            .or_else(|| all().find_map(|leader| set_back(start.clone(), leader)))
-            .or_else(|| all().find_map(|leader| all().find_map(|rival| with_rival(leader, rival))))
+        for leader in 0..self.servers.len() {
+            if let Some(campaigns) = (0..self.servers.len()).find_map(|rival| after_rival(leader, rival)) {
+                return Some(campaigns);
+            }
+        }
+        None
     }
 }
 
-/// Returns the longest prefix whose rank is at most this.
-fn up_to(log: &[u64], bound: (u64, usize)) -> &[u64] {
-    &log[..(1..=log.len()).take_while(|&n| rank(&log[..n]) <= bound).count()]
+/// Returns an entry's term, and its column from 0.
+fn term_and_column(entry: &[u64]) -> (u64, usize) {
+    let (term, length) = rank(entry);
+    (term, length - 1)
 }
 
+/// Returns the longest prefix whose rank is at most `bound`.
+fn up_to(log: &[u64], bound: Rank) -> &[u64] {
+    let length = (1..=log.len()).take_while(|&length| rank(&log[..length]) <= bound).count();
+    &log[..length]
+}
+
+/// The state of the servers after some planned campaigns.
 #[derive(Clone)]
 pub(crate) struct Future {
     pub(crate) logs: Vec<Vec<u64>>,
@@ -179,38 +225,69 @@ pub(crate) struct Future {
 }
 
 impl Future {
-    /// Lets a server lead, append entries, and send its log up to a length; none if it cannot be elected.
+    /// Lets a server lead and append entries; none if it cannot be elected. It sends its log, or the first
+    /// `sent_length` entries, to each follower for whose number and log `reaches` is true.
     pub(crate) fn lead(
         mut self,
         leader: usize,
         appends: usize,
-        length: Option<usize>,
+        sent_length: Option<usize>,
         reaches: impl Fn(usize, &[u64]) -> bool,
     ) -> Option<Future> {
-        let others: Vec<_> = (0..self.logs.len()).filter(|&s| s != leader).collect();
-        let mut voters = None;
-        if !self.leaders.contains(&leader) {
-            let willing: Vec<_> =
-                others.iter().copied().filter(|&s| rank(&self.logs[s]) <= rank(&self.logs[leader])).collect();
-            if willing.len() < self.logs.len() / 2 {
-                return None;
-            }
-            let term = self.terms.iter().max()? + 1;
-            willing.iter().chain([&leader]).for_each(|&s| self.terms[s] = term);
-            voters = Some(willing);
-        }
+        let voters = if self.leaders.contains(&leader) { None } else { Some(self.elect(leader)?) };
         let term = self.terms[leader];
         self.logs[leader].extend(vec![term; appends]);
-        let sent = self.logs[leader][..length.unwrap_or(self.logs[leader].len())].to_vec();
+
+        let sent_length = sent_length.unwrap_or(self.logs[leader].len());
+        let sent = self.logs[leader][..sent_length].to_vec();
         let mut copies = Vec::new();
-        for s in others {
-            if self.terms[s] <= term && reaches(s, &self.logs[s]) && !self.logs[s].starts_with(&sent) {
-                (self.terms[s], self.logs[s]) = (term, sent.clone());
-                copies.push((s, sent.len()));
+        for follower in (0..self.logs.len()).filter(|&server| server != leader) {
+            let log = &self.logs[follower];
+            if self.terms[follower] <= term && reaches(follower, log) && !log.starts_with(&sent) {
+                self.terms[follower] = term;
+                self.logs[follower] = sent.clone();
+                copies.push((follower, sent_length));
             }
         }
-        self.leaders.retain(|&s| self.terms[s] != term);
+
+        self.leaders.retain(|&server| self.terms[server] != term);
         self.campaigns.push(Campaign { term, candidate: leader, voters, appends, copies });
         Some(self)
+    }
+
+    /// Elects the candidate in a new term, and returns its other voters; none if they are too few.
+    fn elect(&mut self, candidate: usize) -> Option<Vec<usize>> {
+        let candidate_rank = rank(&self.logs[candidate]);
+        let grants_vote = |&server: &usize| server != candidate && rank(&self.logs[server]) <= candidate_rank;
+        let voters: Vec<_> = (0..self.logs.len()).filter(grants_vote).collect();
+        if voters.len() < self.logs.len() / 2 {
+            return None;
+        }
+
+        let term = self.terms.iter().max()? + 1;
+        self.terms[candidate] = term;
+        for &voter in &voters {
+            self.terms[voter] = term;
+        }
+        Some(voters)
+    }
+
+    /// Lets a server lead and append one entry, which reaches no follower.
+    fn append_alone(self, leader: usize) -> Option<Future> {
+        self.lead(leader, 1, None, |_, _| false)
+    }
+
+    /// Lets a server lead and send its entries up to the rank `bound` to the logs above that rank.
+    fn set_back(self, leader: usize, bound: Rank) -> Option<Future> {
+        let sent_length = up_to(&self.logs[leader], bound).len();
+        self.lead(leader, 0, Some(sent_length), |_, log| rank(log) > bound)
+    }
+
+    /// Lets a server lead and send a new entry to the logs that have `entry`. Returns all campaigns if no
+    /// log has `entry` then.
+    fn overwrite(self, entry: &[u64], leader: usize) -> Option<Vec<Campaign>> {
+        let future = self.lead(leader, 1, None, |_, log| log.starts_with(entry))?;
+        let is_lost = !future.logs.iter().any(|log| log.starts_with(entry));
+        is_lost.then_some(future.campaigns)
     }
 }

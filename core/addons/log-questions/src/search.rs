@@ -1,22 +1,35 @@
 //! A depth-first search for the elections that lead to a state.
 //!
-//! A server ignores earlier terms, so any run can be reordered to go term by term: a majority elects a leader, it appends entries, and each
-//! follower accepts some prefix of its log. The search chooses the leader and the voters, but not the prefixes. It keeps the set of logs that
-//! each server could have, and picks one of each set afterwards, from the last term backwards.
+//! A server ignores earlier terms, so any run can be reordered to go term by term: a majority elects a
+//! leader, it appends entries, and each follower accepts some prefix of its log. The search chooses the
+//! leader and the voters, but not the prefixes. It keeps the set of logs that each server could have, and
+//! picks one of each set afterwards, from the last term backwards.
+//!
+//! A leader or an entry is *hidden* if it has left no trace in the drawing.
 
 use crate::Drawing;
-use crate::drawing::rank;
+use crate::drawing::{Rank, rank};
 use crate::story::Campaign;
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
 const MAX_STATES: usize = 30_000;
 
-/// A set of positions in `Search::logs`.
+/// A position in `Search::logs`.
+type LogId = usize;
+
+const EMPTY_LOG: LogId = 0;
+
+/// A set of [`LogId`]s, with a bit for each.
 type Logs = u128;
 
+/// A set of servers, with a bit for each.
+type Servers = u128;
+
+/// What a history must achieve.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Goal {
+    /// The history ends in the drawn state.
     State,
     /// Every drawn entry has existed at some time.
     Entries,
@@ -28,13 +41,14 @@ pub(crate) enum Outcome {
     Exhausted {
         term: u64,
     },
+    /// The search has reached its limit of states or of logs.
     GaveUp,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 struct Log {
-    rank: (u64, usize),
-    /// With the empty log and itself.
+    rank: Rank,
+    /// The prefixes of this log, including the empty log and the whole log.
     prefixes: Logs,
 }
 
@@ -42,38 +56,407 @@ struct Log {
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct State {
     term: u64,
+    /// The logs that each server could have.
     possible: Vec<Logs>,
+    /// The highest index that is committed.
     commit: usize,
-    /// How many more leaders and entries may be used that the drawing does not show.
+    /// The number of hidden leaders and entries that may still be used.
     hidden: usize,
 }
 
-/// A leader's log at its election and at the end of its term.
+/// A leader's log during its term.
 #[derive(Clone, Copy)]
-struct Span {
-    base: usize,
-    tip: usize,
+struct Leadership {
+    elected_with: LogId,
+    ends_with: LogId,
 }
 
-/// The logs at the start of some term, and the campaigns from there on, latest first.
-type Found = (Vec<usize>, Vec<Campaign>);
+/// The part of a history from the start of some term to the end.
+struct History {
+    /// The log of each server at the start of that term.
+    logs: Vec<LogId>,
+    /// The campaigns, latest first.
+    campaigns: Vec<Campaign>,
+}
 
 pub(crate) struct Search<'a> {
     drawing: &'a Drawing,
     goal: Goal,
     /// The empty log, each prefix of a drawn log, and then the logs that end in hidden entries.
     logs: Vec<Log>,
-    drawn: usize,
-    /// Each server's log and highest term at the end.
-    ends: Vec<usize>,
-    terms: Vec<u64>,
-    /// By term, if the drawing shows its entries or its leader.
-    spans: Vec<Option<Span>>,
+    /// The first log that ends in a hidden entry.
+    first_hidden: LogId,
+    /// The log that each server must have at the end.
+    final_logs: Vec<LogId>,
+    /// The highest term that each server may reach.
+    final_terms: Vec<u64>,
+    /// The leadership of each term, if the drawing shows that term's entries or its leader.
+    leaderships: Vec<Option<Leadership>>,
+    /// The states that were visited, each with its hidden logs.
     seen: HashSet<(State, Vec<Log>)>,
     states_left: usize,
-    furthest: u64,
+    /// The highest term that the search has reached.
+    furthest_term: u64,
 }
 
+impl<'a> Search<'a> {
+    /// Prepares a search in which servers without a given term may reach `last_term`.
+    pub(crate) fn new(drawing: &'a Drawing, goal: Goal, last_term: u64) -> Search<'a> {
+        let mut drawn_logs: Vec<&[u64]> = vec![&[]];
+        drawn_logs.extend(drawing.entries());
+        let id_of = |log: &[u64]| drawn_logs.partition_point(|drawn| rank(drawn) < rank(log));
+
+        let mut logs = Vec::new();
+        for log in &drawn_logs {
+            let prefixes = (0..=log.len()).map(|length| id_of(&log[..length]));
+            logs.push(Log { rank: rank(log), prefixes: set_of(prefixes) });
+        }
+        let final_logs: Vec<_> = drawing.servers.iter().map(|server| id_of(&server.log)).collect();
+
+        let latest = drawing.latest_term();
+        let mut final_terms = drawing.terms();
+        for (server, term) in drawing.servers.iter().zip(&mut final_terms) {
+            if server.term.is_none() && *term == latest {
+                *term = last_term;
+            }
+        }
+
+        // The logs are sorted by rank, so the first one of a term has that leader's first entry.
+        let mut leaderships = vec![None; last_term as usize + 1];
+        for (id, log) in drawn_logs.iter().enumerate().skip(1) {
+            let (term, length) = rank(log);
+            let first = Leadership { elected_with: id_of(&log[..length - 1]), ends_with: id };
+            leaderships[term as usize].get_or_insert(first).ends_with = id;
+        }
+        if goal == Goal::State {
+            for leader in drawing.those(|server| drawing.servers[server].leader) {
+                let log = final_logs[leader];
+                let without_entries = Leadership { elected_with: log, ends_with: log };
+                leaderships[final_terms[leader] as usize].get_or_insert(without_entries);
+            }
+        }
+
+        Search {
+            drawing,
+            goal,
+            first_hidden: logs.len(),
+            logs,
+            final_logs,
+            final_terms,
+            leaderships,
+            seen: HashSet::new(),
+            states_left: MAX_STATES,
+            furthest_term: 0,
+        }
+    }
+
+    /// Searches for a history with at most this many hidden leaders and entries.
+    pub(crate) fn run(mut self, hidden: usize) -> Outcome {
+        let possible = vec![only(EMPTY_LOG); self.final_logs.len()];
+        match self.visit(State { term: 1, possible, commit: 0, hidden }) {
+            Some(history) => Outcome::Found(history.campaigns.into_iter().rev().collect()),
+            None if self.states_left == 0 => Outcome::GaveUp,
+            None => Outcome::Exhausted { term: self.furthest_term },
+        }
+    }
+
+    /// Searches for the rest of a history from the start of a term.
+    fn visit(&mut self, state: State) -> Option<History> {
+        self.states_left = self.states_left.checked_sub(1)?;
+        self.furthest_term = self.furthest_term.max(state.term);
+        if self.goal == Goal::State && !self.servers().all(|server| self.can_end(&state, server)) {
+            return None;
+        }
+        let Some(&drawn) = self.leaderships.get(state.term as usize) else {
+            // The last term is over.
+            return Some(History { logs: self.final_logs.clone(), campaigns: Vec::new() });
+        };
+        let hidden_logs = self.logs[self.first_hidden..].to_vec();
+        if !self.seen.insert((state.clone(), hidden_logs)) {
+            return None;
+        }
+
+        match drawn {
+            Some(leadership) => self.try_hidden_entries(&state, leadership),
+            None => self.try_no_leader(state.clone()).or_else(|| self.try_hidden_leader(state)),
+        }
+    }
+
+    /// Returns false if a server can no longer get its drawn log and commit index, even if it never has to
+    /// vote.
+    fn can_end(&self, state: &State, server: usize) -> bool {
+        let is_past_final_term = state.term > self.final_terms[server];
+        if is_past_final_term && self.drawing.servers[server].commit > state.commit as u64 {
+            return false;
+        }
+        if state.hidden > 0 && !is_past_final_term {
+            return true;
+        }
+
+        let mut possible = state.possible[server];
+        for term in state.term..=self.final_terms[server] {
+            if let Some(leadership) = self.leaderships[term as usize] {
+                possible = self.after_replication(possible, leadership.ends_with);
+            }
+        }
+        has(possible, self.final_logs[server])
+    }
+
+    /// Tries a term in which no candidate wins.
+    fn try_no_leader(&mut self, mut state: State) -> Option<History> {
+        let rivals = self.rivals(&mut state, None)?;
+        let mut history = self.visit(State { term: state.term + 1, ..state })?;
+        history.campaigns.extend(rivals);
+        Some(history)
+    }
+
+    /// Tries a hidden leader with each log that some server could have. Drawn and up-to-date logs go first.
+    fn try_hidden_leader(&mut self, mut state: State) -> Option<History> {
+        state.hidden = state.hidden.checked_sub(1)?;
+        let of_any_server = state.possible.iter().fold(0, |union, logs| union | logs);
+        let mut logs: Vec<LogId> = members(of_any_server).collect();
+        logs.sort_by_key(|log| Reverse((self.final_logs.contains(log), *log)));
+
+        let mut leaderships = logs.into_iter().map(|log| Leadership { elected_with: log, ends_with: log });
+        leaderships.find_map(|leadership| self.try_hidden_entries(&state, leadership))
+    }
+
+    /// Tries a term with no hidden entry, then with one, and so on. Two hidden entries differ only if a later
+    /// hidden leader forks between them, which limits their number.
+    fn try_hidden_entries(&mut self, state: &State, mut leadership: Leadership) -> Option<History> {
+        let later_terms = &self.leaderships[state.term as usize + 1..];
+        let forks = later_terms.iter().filter(|drawn| drawn.is_none()).count();
+        let known_logs = self.logs.len();
+
+        let mut found = self.try_leaders(state, leadership);
+        for count in 1..=state.hidden.min(1 + forks) {
+            if found.is_some() {
+                break;
+            }
+            let Some(longer) = self.add_hidden_entry(leadership.ends_with, state.term) else { break };
+            leadership.ends_with = longer;
+            found = self.try_leaders(&State { hidden: state.hidden - count, ..state.clone() }, leadership);
+        }
+
+        self.logs.truncate(known_logs);
+        found
+    }
+
+    /// Adds the log that is `log` with one more entry of this term. Gives the search up if a set has no bit
+    /// left for it.
+    fn add_hidden_entry(&mut self, log: LogId, term: u64) -> Option<LogId> {
+        let id = self.logs.len();
+        if id == Logs::BITS as usize || self.states_left == 0 {
+            self.states_left = 0;
+            return None;
+        }
+        let Log { rank: (_, length), prefixes } = self.logs[log];
+        self.logs.push(Log { rank: (term, length + 1), prefixes: prefixes | only(id) });
+        Some(id)
+    }
+
+    /// Tries each server that could have this leadership.
+    fn try_leaders(&mut self, state: &State, leadership: Leadership) -> Option<History> {
+        let mut leaders = self.drawing.those(|server| {
+            has(state.possible[server], leadership.elected_with) && self.may_vote(state.term, server, server)
+        });
+        // A leader usually keeps its entries, so the servers that end with them go first.
+        leaders.sort_by_key(|&server| {
+            let final_log = self.final_logs[server];
+            let keeps_entries = has(self.logs[final_log].prefixes, leadership.ends_with);
+            Reverse((keeps_entries, final_log))
+        });
+        leaders.into_iter().find_map(|leader| self.try_voters(state.clone(), leadership, leader))
+    }
+
+    /// Tries each majority that could elect this leader.
+    fn try_voters(&mut self, mut state: State, leadership: Leadership, leader: usize) -> Option<History> {
+        let Leadership { elected_with, ends_with } = leadership;
+        let term = state.term;
+        let rivals = self.rivals(&mut state, Some(leader))?;
+
+        // A voter's log is not more up to date than the candidate's (§5.4.1).
+        let leader_rank = self.logs[elected_with].rank;
+        let not_ahead = |&logs: &Logs| self.with_rank(logs, |rank| rank <= leader_rank);
+        let if_voter: Vec<Logs> = state.possible.iter().map(not_ahead).collect();
+        let eligible =
+            self.servers_where(|server| if_voter[server] != 0 && self.may_vote(term, server, leader));
+        let required = self.supporters(term, leader) | only(leader);
+
+        for voters in self.majorities(required, eligible) {
+            let at_election =
+                |server: usize| if has(voters, server) { if_voter[server] } else { state.possible[server] };
+            let at_end = |server: usize| match server {
+                _ if server == leader => only(ends_with),
+                _ if self.final_terms[server] < term => at_election(server),
+                _ => self.after_replication(at_election(server), ends_with),
+            };
+            let next = State { term: term + 1, possible: self.servers().map(at_end).collect(), ..state };
+            let Some(mut history) = self.try_commits(next, ends_with, leader) else { continue };
+
+            // The rest of the history is found. Go back from the logs that it needs to the start of this term.
+            let mut copies = Vec::new();
+            for (server, log) in history.logs.iter_mut().enumerate() {
+                if server != leader && !has(at_election(server), *log) {
+                    copies.push((server, self.length(*log)));
+                    *log = self.before_replication(at_election(server), *log);
+                }
+            }
+            history.logs[leader] = elected_with;
+
+            history.campaigns.push(Campaign {
+                term,
+                candidate: leader,
+                voters: Some(members(voters & !only(leader)).collect()),
+                appends: self.length(ends_with) - self.length(elected_with),
+                copies,
+            });
+            history.campaigns.extend(rivals);
+            return Some(history);
+        }
+        None
+    }
+
+    /// Goes on to the next term, with or without first committing up to a drawn commit index. A commit takes
+    /// an entry of the leader's term on a majority (§5.4.2).
+    fn try_commits(&mut self, next: State, leader_log: LogId, leader: usize) -> Option<History> {
+        let leader_term = next.term - 1;
+        let prefixes = self.logs[leader_log].prefixes;
+        for commit in self.wanted_commits(leader_log, next.commit) {
+            let long_enough = self.with_rank(prefixes, |rank| rank >= (leader_term, commit));
+            let eligible = self.servers_where(|server| next.possible[server] & long_enough != 0);
+            for holders in self.majorities(only(leader), eligible) {
+                let mut committed = State { commit, ..next.clone() };
+                for holder in members(holders) {
+                    committed.possible[holder] &= long_enough;
+                }
+                if let Some(history) = self.visit(committed) {
+                    return Some(history);
+                }
+            }
+        }
+        self.visit(next)
+    }
+
+    /// Returns the drawn commit indexes above `committed` whose entries the leader has, highest first.
+    fn wanted_commits(&self, leader_log: LogId, committed: usize) -> Vec<usize> {
+        if self.goal != Goal::State {
+            return Vec::new();
+        }
+        let mut indexes = Vec::new();
+        for (server, &final_log) in self.drawing.servers.iter().zip(&self.final_logs) {
+            let commit = server.commit as usize;
+            // The empty log is one of the common prefixes.
+            let common_prefixes = self.logs[leader_log].prefixes & self.logs[final_log].prefixes;
+            if commit > committed && commit < common_prefixes.count_ones() as usize {
+                indexes.push(commit);
+            }
+        }
+        indexes.sort_unstable_by_key(|&index| Reverse(index));
+        indexes.dedup();
+        indexes
+    }
+
+    /// Returns the campaigns of the losers that have drawn votes in this term, and keeps only the logs that
+    /// allow those votes. Returns none if the votes are impossible.
+    fn rivals(&self, state: &mut State, leader: Option<usize>) -> Option<Vec<Campaign>> {
+        let term = state.term;
+        let mut campaigns = Vec::new();
+        for candidate in self.servers() {
+            let supporters = self.supporters(term, candidate);
+            if Some(candidate) == leader || supporters == 0 {
+                continue;
+            }
+            let voters: Vec<_> = members(supporters & !only(candidate)).collect();
+            let ranks = voters.iter().map(|&voter| self.likely_rank(state, voter, leader.is_some()));
+            let bound = ranks.max().unwrap_or_default();
+
+            for &voter in &voters {
+                state.possible[voter] = self.with_rank(state.possible[voter], |rank| rank <= bound);
+            }
+            state.possible[candidate] = self.with_rank(state.possible[candidate], |rank| rank >= bound);
+
+            let must_win = self.drawing.servers[candidate].leader && self.final_terms[candidate] == term;
+            if must_win || state.possible[candidate] == 0 {
+                return None;
+            }
+            campaigns.push(Campaign { term, candidate, voters: Some(voters), ..Campaign::default() });
+        }
+        Some(campaigns)
+    }
+
+    /// Guesses the rank of a voter's log in its final term. Without a leader in that term, the voter has its
+    /// final log already. Otherwise the guess is the lowest possible rank.
+    fn likely_rank(&self, state: &State, voter: usize, has_leader: bool) -> Rank {
+        let possible = state.possible[voter];
+        let final_log = self.final_logs[voter];
+        let is_settled = !has_leader && has(possible, final_log);
+        let log = if is_settled { final_log } else { possible.trailing_zeros() as LogId };
+        self.logs[log].rank
+    }
+
+    /// Returns the drawn vote of a server in this term.
+    fn drawn_vote(&self, term: u64, server: usize) -> Option<usize> {
+        if self.goal != Goal::State || self.final_terms[server] != term {
+            return None;
+        }
+        let drawn = &self.drawing.servers[server];
+        if drawn.leader { Some(server) } else { drawn.vote.map(|vote| vote.index()) }
+    }
+
+    /// Returns the servers whose drawn vote in this term is for the candidate.
+    fn supporters(&self, term: u64, candidate: usize) -> Servers {
+        self.servers_where(|server| self.drawn_vote(term, server) == Some(candidate))
+    }
+
+    fn may_vote(&self, term: u64, voter: usize, candidate: usize) -> bool {
+        self.final_terms[voter] >= term
+            && self.drawn_vote(term, voter).is_none_or(|vote| vote == candidate)
+            // A server with supporters is a candidate, so it has voted for itself.
+            && (voter == candidate || self.supporters(term, voter) == 0)
+    }
+
+    /// Returns the smallest majorities of `eligible` that include `required`.
+    fn majorities(&self, required: Servers, eligible: Servers) -> impl Iterator<Item = Servers> + use<> {
+        let size = required.count_ones().max(self.drawing.majority() as u32);
+        (required..=eligible).filter(move |&set| {
+            is_subset(set, eligible) && is_subset(required, set) && set.count_ones() == size
+        })
+    }
+
+    /// Returns the logs that a follower with one of the logs `before` can have after hearing a leader. A
+    /// prefix of the follower's own log changes nothing (§5.3).
+    fn after_replication(&self, before: Logs, leader_log: LogId) -> Logs {
+        let held_by_all = members(before).fold(Logs::MAX, |common, log| common & self.logs[log].prefixes);
+        before | (self.logs[leader_log].prefixes & !held_by_all)
+    }
+
+    /// Picks the one of the logs `before` that a leader has replaced by `after`. It prefers a prefix of
+    /// `after`, and then a later log.
+    fn before_replication(&self, before: Logs, after: LogId) -> LogId {
+        let replaceable = members(before).filter(|&old| !has(self.logs[old].prefixes, after));
+        replaceable.max_by_key(|&old| (has(self.logs[after].prefixes, old), old)).unwrap_or(EMPTY_LOG)
+    }
+
+    /// Returns those of the logs whose rank passes the test.
+    fn with_rank(&self, logs: Logs, test: impl Fn(Rank) -> bool) -> Logs {
+        set_of(members(logs).filter(|&log| test(self.logs[log].rank)))
+    }
+
+    fn length(&self, log: LogId) -> usize {
+        self.logs[log].rank.1
+    }
+
+    fn servers(&self) -> std::ops::Range<usize> {
+        0..self.final_logs.len()
+    }
+
+    fn servers_where(&self, test: impl Fn(usize) -> bool) -> Servers {
+        set_of(self.servers().filter(|&server| test(server)))
+    }
+}
+
+/// Returns the members of a set, lowest first.
 fn members(mut set: u128) -> impl Iterator<Item = usize> {
     std::iter::from_fn(move || {
         let member = set.trailing_zeros() as usize;
@@ -83,244 +466,18 @@ fn members(mut set: u128) -> impl Iterator<Item = usize> {
 }
 
 fn set_of(members: impl IntoIterator<Item = usize>) -> u128 {
-    members.into_iter().fold(0, |set, member| set | 1 << member)
+    members.into_iter().fold(0, |set, member| set | only(member))
+}
+
+/// Returns the set with this one member.
+fn only(member: usize) -> u128 {
+    1 << member
 }
 
 fn has(set: u128, member: usize) -> bool {
-    set >> member & 1 == 1
+    set & only(member) != 0
 }
 
-impl<'a> Search<'a> {
-    /// Servers without a given term may reach the term `last`.
-    pub(crate) fn new(drawing: &'a Drawing, goal: Goal, last: u64) -> Search<'a> {
-        let entries = [vec![&[][..]], drawing.entries()].concat();
-        let find = |log: &[u64]| entries.partition_point(|entry| rank(entry) < rank(log));
-        let log = |entry: &&[u64]| Log {
-            rank: rank(entry),
-            prefixes: set_of((0..=entry.len()).map(|n| find(&entry[..n]))),
-        };
-        let ends: Vec<_> = drawing.servers.iter().map(|server| find(&server.log)).collect();
-        let (mut terms, latest) = (drawing.terms(), drawing.latest_term());
-        for s in drawing.those(|s| drawing.servers[s].term.is_none() && terms[s] == latest) {
-            terms[s] = last;
-        }
-        let mut spans = vec![None; last as usize + 1];
-        for (tip, entry) in entries.iter().enumerate().skip(1) {
-            let base = find(&entry[..entry.len() - 1]);
-            spans[rank(entry).0 as usize].get_or_insert(Span { base, tip }).tip = tip;
-        }
-        for s in drawing.those(|s| drawing.servers[s].leader && goal == Goal::State) {
-            spans[terms[s] as usize].get_or_insert(Span { base: ends[s], tip: ends[s] });
-        }
-        let (logs, drawn) = (entries.iter().map(log).collect(), entries.len());
-        Search {
-            drawing,
-            goal,
-            logs,
-            drawn,
-            ends,
-            terms,
-            spans,
-            seen: HashSet::new(),
-            states_left: MAX_STATES,
-            furthest: 0,
-        }
-    }
-
-    pub(crate) fn run(mut self, hidden: usize) -> Outcome {
-        match self.visit(State { term: 1, possible: vec![1; self.ends.len()], commit: 0, hidden }) {
-            Some((_, campaigns)) => Outcome::Found(campaigns.into_iter().rev().collect()),
-            None if self.states_left == 0 => Outcome::GaveUp,
-            None => Outcome::Exhausted { term: self.furthest },
-        }
-    }
-
-    fn visit(&mut self, state: State) -> Option<Found> {
-        self.states_left = self.states_left.checked_sub(1)?;
-        self.furthest = self.furthest.max(state.term);
-        if self.goal == Goal::State && !(0..self.ends.len()).all(|s| self.can_end(&state, s)) {
-            return None;
-        }
-        let Some(&drawn) = self.spans.get(state.term as usize) else {
-            return Some((self.ends.clone(), Vec::new()));
-        };
-        if !self.seen.insert((state.clone(), self.logs[self.drawn..].into())) {
-            return None;
-        }
-        if let Some(span) = drawn {
-            return self.append(state, span);
-        }
-        self.elect_nobody(state.clone()).or_else(|| {
-            let hidden = state.hidden.checked_sub(1)?;
-            let mut bases: Vec<_> = members(state.possible.iter().fold(0, |all, set| all | set)).collect();
-            bases.sort_by_key(|base| Reverse((self.ends.contains(base), *base)));
-            bases
-                .into_iter()
-                .find_map(|base| self.append(State { hidden, ..state.clone() }, Span { base, tip: base }))
-        })
-    }
-
-    /// Returns false if a server cannot get its drawn log and commit index any more, even if it never has to vote.
-    fn can_end(&self, state: &State, s: usize) -> bool {
-        let is_over = state.term > self.terms[s];
-        if is_over && self.drawing.servers[s].commit > state.commit as u64 {
-            return false;
-        }
-        let later = (state.term..=self.terms[s]).filter_map(|term| self.spans[term as usize]);
-        state.hidden > 0 && !is_over
-            || has(later.fold(state.possible[s], |set, span| self.after(set, span.tip)), self.ends[s])
-    }
-
-    /// Returns the logs that a follower can have after hearing a leader. A prefix of its own log changes nothing (§5.3).
-    fn after(&self, before: Logs, tip: usize) -> Logs {
-        before
-            | self.logs[tip].prefixes
-                & !members(before).fold(Logs::MAX, |common, log| common & self.logs[log].prefixes)
-    }
-
-    fn filter(&self, set: Logs, test: impl Fn((u64, usize)) -> bool) -> Logs {
-        set_of(members(set).filter(|&log| test(self.logs[log].rank)))
-    }
-
-    /// Tries a term with no hidden entry, then with one, and so on. Two of them differ only if a later hidden leader forks between them.
-    fn append(&mut self, state: State, mut span: Span) -> Option<Found> {
-        let forks = self.spans[state.term as usize + 1..].iter().filter(|span| span.is_none()).count();
-        let known = self.logs.len();
-        let found = (0..=state.hidden.min(1 + forks)).find_map(|count| {
-            if count > 0 {
-                let (Log { rank, prefixes }, tip) = (self.logs[span.tip], self.logs.len());
-                if tip == Logs::BITS as usize || self.states_left == 0 {
-                    self.states_left = 0;
-                    return None;
-                }
-                self.logs.push(Log { rank: (state.term, rank.1 + 1), prefixes: prefixes | 1 << tip });
-                span.tip = tip;
-            }
-            let mut leaders =
-                self.drawing.those(|s| has(state.possible[s], span.base) && self.may_vote(state.term, s, s));
-            // A leader usually keeps its entries.
-            leaders
-                .sort_by_key(|&s| Reverse((has(self.logs[self.ends[s]].prefixes, span.tip), self.ends[s])));
-            leaders.into_iter().find_map(|leader| {
-                self.elect(State { hidden: state.hidden - count, ..state.clone() }, span, leader)
-            })
-        });
-        self.logs.truncate(known);
-        found
-    }
-
-    /// Returns the drawn vote of a server in this term.
-    fn vote(&self, term: u64, s: usize) -> Option<usize> {
-        let server = &self.drawing.servers[s];
-        let vote = if server.leader { Some(s) } else { server.vote.map(|vote| vote.index()) };
-        vote.filter(|_| self.terms[s] == term && self.goal == Goal::State)
-    }
-
-    fn supporters(&self, term: u64, candidate: usize) -> u128 {
-        set_of((0..self.ends.len()).filter(|&s| self.vote(term, s) == Some(candidate)))
-    }
-
-    fn may_vote(&self, term: u64, s: usize, candidate: usize) -> bool {
-        self.terms[s] >= term
-            && self.vote(term, s).is_none_or(|vote| vote == candidate)
-            && (s == candidate || self.supporters(term, s) == 0)
-    }
-
-    /// Returns the campaigns of the other servers that have drawn votes in this term, and keeps only logs that allow those votes.
-    fn rivals(&self, state: &mut State, leader: Option<usize>) -> Option<Vec<Campaign>> {
-        let term = state.term;
-        let campaign = |candidate: usize| {
-            let voters: Vec<_> = members(self.supporters(term, candidate) & !(1 << candidate)).collect();
-            let likely = |&s: &usize| {
-                let settled =
-                    Some(self.ends[s]).filter(|&end| leader.is_none() && has(state.possible[s], end));
-                self.logs[settled.unwrap_or(state.possible[s].trailing_zeros() as usize)].rank
-            };
-            let bound = voters.iter().map(likely).max().unwrap_or_default();
-            voters
-                .iter()
-                .for_each(|&s| state.possible[s] = self.filter(state.possible[s], |rank| rank <= bound));
-            state.possible[candidate] = self.filter(state.possible[candidate], |rank| rank >= bound);
-            let must_win = self.drawing.servers[candidate].leader && self.terms[candidate] == term;
-            (state.possible[candidate] != 0 && !must_win).then(|| Campaign {
-                term,
-                candidate,
-                voters: Some(voters),
-                ..Campaign::default()
-            })
-        };
-        self.drawing
-            .those(|s| Some(s) != leader && self.supporters(term, s) != 0)
-            .into_iter()
-            .map(campaign)
-            .collect()
-    }
-
-    fn elect_nobody(&mut self, mut state: State) -> Option<Found> {
-        let rivals = self.rivals(&mut state, None)?;
-        let (logs, campaigns) = self.visit(State { term: state.term + 1, ..state })?;
-        Some((logs, [campaigns, rivals].concat()))
-    }
-
-    /// Returns the smallest majorities of `eligible` that include `required`.
-    fn majorities(&self, required: u128, eligible: u128) -> impl Iterator<Item = u128> + use<> {
-        let size = required.count_ones().max(self.drawing.majority() as u32);
-        (required..=eligible)
-            .filter(move |set| set & !eligible == 0 && required & !set == 0 && set.count_ones() == size)
-    }
-
-    fn elect(&mut self, mut state: State, Span { base, tip }: Span, leader: usize) -> Option<Found> {
-        let (term, all) = (state.term, 0..self.ends.len());
-        let rivals = self.rivals(&mut state, Some(leader))?;
-        let behind: Vec<_> =
-            state.possible.iter().map(|&set| self.filter(set, |rank| rank <= self.logs[base].rank)).collect();
-        let eligible = set_of(all.clone().filter(|&s| behind[s] != 0 && self.may_vote(term, s, leader)));
-        self.majorities(self.supporters(term, leader) | 1 << leader, eligible).find_map(|voters| {
-            let before = |s: usize| if has(voters, s) { behind[s] } else { state.possible[s] };
-            let after = |s: usize| if self.terms[s] < term { before(s) } else { self.after(before(s), tip) };
-            let possible = all.clone().map(|s| if s == leader { 1 << tip } else { after(s) }).collect();
-            let (mut logs, mut campaigns) =
-                self.commit(State { term: term + 1, possible, ..state }, tip, leader)?;
-            let mut copies = Vec::new();
-            for (s, log) in
-                logs.iter_mut().enumerate().filter(|(s, log)| *s != leader && !has(before(*s), **log))
-            {
-                let Log { rank, prefixes } = self.logs[*log];
-                copies.push((s, rank.1));
-                let replaced = members(before(s)).filter(|&old| !has(self.logs[old].prefixes, *log));
-                *log = replaced.max_by_key(|&old| (has(prefixes, old), old)).unwrap_or(0);
-            }
-            logs[leader] = base;
-            let (voters, appends) = (
-                Some(members(voters ^ 1 << leader).collect()),
-                self.logs[tip].rank.1 - self.logs[base].rank.1,
-            );
-            campaigns.push(Campaign { term, candidate: leader, voters, appends, copies });
-            Some((logs, [campaigns, rivals.clone()].concat()))
-        })
-    }
-
-    /// Goes on to the next term, with or without first committing up to a drawn commit index. That takes an entry of the leader's term (§5.4.2).
-    fn commit(&mut self, next: State, tip: usize, leader: usize) -> Option<Found> {
-        let Log { prefixes, .. } = self.logs[tip];
-        let mut indexes: Vec<_> = (self.drawing.servers.iter().zip(&self.ends))
-            .filter(|(server, end)| {
-                server.commit < u64::from((prefixes & self.logs[**end].prefixes).count_ones())
-            })
-            .map(|(server, _)| server.commit as usize)
-            .filter(|&index| index > next.commit && self.goal == Goal::State)
-            .collect();
-        indexes.sort_unstable_by_key(|&index| Reverse(index));
-        indexes.dedup();
-        let found = indexes.into_iter().find_map(|commit| {
-            let enough = self.filter(prefixes, |rank| rank >= (next.term - 1, commit));
-            let eligible = set_of((0..self.ends.len()).filter(|&s| next.possible[s] & enough != 0));
-            self.majorities(1 << leader, eligible).find_map(|holders| {
-                let mut next = State { commit, ..next.clone() };
-                members(holders).for_each(|s| next.possible[s] &= enough);
-                self.visit(next)
-            })
-        });
-        found.or_else(|| self.visit(next))
-    }
+fn is_subset(part: u128, whole: u128) -> bool {
+    part & !whole == 0
 }

@@ -5,9 +5,18 @@ use crate::{Drawing, Reachability};
 use splitbrain::scenario::Scenario;
 use std::collections::BTreeSet;
 
-/// No timer fires by itself. A message carries one entry, so that cutting a link stops a follower at any index.
-const SETTINGS: &str = "panel logs\nclients 0\nhost tester\nlatency 10 ms\ndisk 1 ms\nelection-timeout 59 s to 60 s\nentries-per-message 1";
-/// Longer than a request and its reply take.
+/// The head of every story. No timer fires by itself. A message carries one entry, so that cutting a link
+/// stops a follower at any index.
+const SETTINGS: &str = "\
+panel logs
+clients 0
+host tester
+latency 10 ms
+disk 1 ms
+election-timeout 59 s to 60 s
+entries-per-message 1";
+
+/// A line that waits longer than a request and its reply take.
 const SETTLE: &str = "wait 25 ms";
 
 /// What one candidate does in one term.
@@ -15,31 +24,28 @@ const SETTLE: &str = "wait 25 ms";
 pub(crate) struct Campaign {
     pub(crate) term: u64,
     pub(crate) candidate: usize,
-    /// Without the candidate itself; none if it is leader already.
+    /// The other servers that vote for the candidate; none if it is leader already.
     pub(crate) voters: Option<Vec<usize>>,
+    /// The number of entries that it appends as leader.
     pub(crate) appends: usize,
     /// Each follower whose log changes, with its new length.
     pub(crate) copies: Vec<(usize, usize)>,
 }
 
+/// A story that is being written, with the state of the servers after its last line.
 pub(crate) struct Story<'a> {
     drawing: &'a Drawing,
     lines: Vec<String>,
     logs: Vec<Vec<u64>>,
     terms: Vec<u64>,
-    /// The servers that are leader in their own view. Their outgoing links are cut, except while they replicate.
+    /// The servers that are leader in their own view. Their outgoing links are cut, except while they
+    /// replicate.
     leaders: BTreeSet<usize>,
-    commands: u8,
+    /// The place in the alphabet of the next command, which is one letter.
+    next_command: u8,
 }
 
-fn id(server: usize) -> String {
-    format!("S{}", server + 1)
-}
-
-fn ids(servers: &[usize]) -> String {
-    servers.iter().map(|&server| id(server)).collect::<Vec<_>>().join(" ")
-}
-
+/// Adds a formatted line to a story.
 macro_rules! add {
     ($story:expr, $($format:tt)+) => {{
         let line = format!($($format)+);
@@ -50,28 +56,30 @@ macro_rules! add {
 impl<'a> Story<'a> {
     fn new(drawing: &'a Drawing, title: &str) -> Story<'a> {
         let count = drawing.servers.len();
-        let lines = vec![format!("title {title}\nservers {count}\n{SETTINGS}")];
         Story {
             drawing,
-            lines,
+            lines: vec![format!("title {title}\nservers {count}\n{SETTINGS}")],
             logs: vec![Vec::new(); count],
             terms: vec![0; count],
             leaders: BTreeSet::new(),
-            commands: 0,
+            next_command: 0,
         }
     }
 
+    /// Begins a story in which the servers start in the drawn state.
     pub(crate) fn from_drawing(drawing: &'a Drawing, title: &str) -> Result<Story<'a>, String> {
         if let Some(found) = drawing.contradictions().pop() {
             return Err(format!("No run can start from this state. {}", found.why));
         }
+
         let mut story = Story { terms: drawing.terms(), ..Story::new(drawing, title) };
-        for (s, server) in drawing.servers.iter().enumerate() {
-            add!(story, "log {}: {}", id(s), server.format(&|vote| id(vote.index())));
-            story.logs[s].clone_from(&server.log);
+        for (server, drawn) in drawing.servers.iter().enumerate() {
+            add!(story, "log {}: {}", name_of(server), drawn.format(&|vote| name_of(vote.index())));
+            story.logs[server].clone_from(&drawn.log);
         }
         story.introduce("The servers start with your logs.");
-        for leader in drawing.those(|s| drawing.leads(s)) {
+
+        for leader in drawing.those(|server| drawing.leads(server)) {
             story.leaders.insert(leader);
             story.reach_only(leader, &[]);
         }
@@ -79,231 +87,323 @@ impl<'a> Story<'a> {
         Ok(story)
     }
 
+    /// Writes and confirms the story in which the campaigns lead from empty logs to the drawn state.
     pub(crate) fn of_history(drawing: &Drawing, campaigns: &[Campaign]) -> Result<Reachability, String> {
         let mut story = Story::new(drawing, "How this state can arise");
-        let mut steps = Vec::new();
         story.introduce("All logs start empty.");
-        let servers = || drawing.servers.iter().enumerate();
-        let (wanted, mut committed) = (servers().map(|(_, server)| server.commit).max().unwrap_or(0), 0);
-        for (at, campaign) in campaigns.iter().enumerate() {
+
+        let mut steps = Vec::new();
+        let mut committed = 0;
+        for (position, campaign) in campaigns.iter().enumerate() {
             let leader = campaign.candidate;
             story.play(campaign);
-            steps.push(story.summary(campaign, &|s| drawing.names[s].clone()));
-            let is_held = |&n: &usize| {
-                let entry = &story.logs[leader][..n];
-                entry[n - 1] == campaign.term
-                    && story.logs.iter().filter(|log| log.starts_with(entry)).count() >= drawing.majority()
-            };
-            if let Some(index) = (1..=story.logs[leader].len()).rfind(is_held) {
-                add!(story, "expect commit of {} is {index}", id(leader));
+            steps.push(story.summary(campaign, &|server| drawing.names[server].clone()));
+
+            if let Some(index) = story.commit_index(leader, campaign.term) {
+                add!(story, "expect commit of {} is {index}", name_of(leader));
                 committed = committed.max(index as u64);
             }
-            if !drawing.servers[leader].leader
-                || campaigns[at + 1..].iter().any(|later| later.candidate == leader)
-            {
+
+            let campaigns_again = campaigns[position + 1..].iter().any(|later| later.candidate == leader);
+            if campaigns_again || !drawing.servers[leader].leader {
                 story.depose(leader);
             }
         }
-        for (s, server) in servers() {
-            if let Some(term) = server.term {
-                story.time_out_alone(s, term);
-                add!(story, "expect term of {} is {term}", id(s));
-            }
-            story
-                .lines
-                .extend(server.vote.map(|vote| format!("expect {} voted for {}", id(s), id(vote.index()))));
-            story.lines.extend(server.leader.then(|| format!("expect {} leads", id(s))));
-            story.logs[s].clone_from(&server.log);
-        }
-        story.expect_logs();
-        story.lines.extend(
-            drawing.those(|s| drawing.servers[s].crashed).into_iter().map(|s| format!("crash {}", id(s))),
-        );
-        add!(story, "> These are your logs.");
+        story.end_in_drawn_state();
+
         let latest = drawing.latest_term();
         if story.terms.iter().any(|&term| term > latest) {
             steps.push(format!(
                 "This run goes past term {latest}. To rule that out, give each server its term."
             ));
         }
-        if committed < wanted {
+        if drawing.servers.iter().any(|server| server.commit > committed) {
             return Err(unconfirmed("too few entries are committed"));
         }
         Ok(Reachability::Reachable { steps, story: story.confirmed()? })
     }
 
-    fn introduce(&mut self, sentence: &str) {
-        let sentence = match &self.drawing.indexes[..] {
-            [] => sentence.into(),
-            indexes => format!("{sentence} Your indexes {} are numbered from 1.", spaced(indexes)),
+    /// Returns the index of the leader's last entry of this term that is on a majority.
+    fn commit_index(&self, leader: usize, term: u64) -> Option<usize> {
+        let is_committed = |&index: &usize| {
+            let entry = &self.logs[leader][..index];
+            let copies = self.logs.iter().filter(|log| log.starts_with(entry)).count();
+            entry[index - 1] == term && copies >= self.drawing.majority()
         };
-        let renamed = self.drawing.those(|s| self.drawing.names[s] != id(s));
-        let names = list(renamed.into_iter().map(|s| format!("{} is {}", self.drawing.names[s], id(s))));
-        add!(self, "\n> {sentence}{}", if names.is_empty() { names } else { format!(" Here {names}.") });
+        (1..=self.logs[leader].len()).rfind(is_committed)
+    }
+
+    /// Brings each server to its drawn term, expects the drawn state, and crashes the crashed servers.
+    fn end_in_drawn_state(&mut self) {
+        for (server, drawn) in self.drawing.servers.iter().enumerate() {
+            let name = name_of(server);
+            if let Some(term) = drawn.term {
+                self.time_out_alone(server, term);
+                add!(self, "expect term of {name} is {term}");
+            }
+            if let Some(vote) = drawn.vote {
+                add!(self, "expect {name} voted for {}", name_of(vote.index()));
+            }
+            if drawn.leader {
+                add!(self, "expect {name} leads");
+            }
+            self.logs[server].clone_from(&drawn.log);
+        }
+        self.expect_logs();
+
+        for server in self.crashed() {
+            add!(self, "crash {}", name_of(server));
+        }
+        add!(self, "> These are your logs.");
+    }
+
+    /// Adds the first narration, which also says how the story's indexes and names differ from the drawing's.
+    fn introduce(&mut self, sentence: &str) {
+        let Drawing { names, indexes, .. } = self.drawing;
+        let mut narration = sentence.to_owned();
+        if !indexes.is_empty() {
+            narration += &format!(" Your indexes {} are numbered from 1.", spaced(indexes));
+        }
+
+        let renamed = self.drawing.those(|server| names[server] != name_of(server));
+        if !renamed.is_empty() {
+            let pairs = renamed.into_iter().map(|server| format!("{} is {}", names[server], name_of(server)));
+            narration += &format!(" Here {}.", list(pairs));
+        }
+        add!(self, "\n> {narration}");
     }
 
     pub(crate) fn restart_crashed(&mut self) {
-        let crashed = self.drawing.those(|s| self.drawing.servers[s].crashed);
-        self.lines.extend(crashed.into_iter().map(|s| format!("restart {}", id(s))));
+        for server in self.crashed() {
+            add!(self, "restart {}", name_of(server));
+        }
     }
 
-    /// Lets a candidate ask all servers. `voters` includes itself.
+    fn crashed(&self) -> Vec<usize> {
+        self.drawing.those(|server| self.drawing.servers[server].crashed)
+    }
+
+    /// Lets a candidate ask all servers. `voters` includes the candidate.
     pub(crate) fn open_election(&mut self, candidate: usize, voters: &[usize], wins: bool) {
         for leader in self.leaders.clone() {
             self.depose(leader);
-            add!(self, "> {} restarts, so it is no longer leader.", id(leader));
+            add!(self, "> {} restarts, so it is no longer leader.", name_of(leader));
         }
-        let (latest, name) = (self.terms.iter().copied().max().unwrap_or(0), id(candidate));
+
+        let name = name_of(candidate);
+        let latest = self.terms.iter().copied().max().unwrap_or(0);
         self.time_out_alone(candidate, latest);
-        add!(
-            self,
-            "fire {name} election\nwait 5 ms\n> {name} times out and asks for votes in term {}.\nwait 20 ms",
-            latest + 1
-        );
-        for s in self.drawing.those(|s| !self.drawing.servers[s].crashed) {
-            add!(self, "expect {} voted for {}", id(s), if voters.contains(&s) { &name } else { "nobody" });
+        add!(self, "fire {name} election");
+        add!(self, "wait 5 ms");
+        add!(self, "> {name} times out and asks for votes in term {}.", latest + 1);
+        add!(self, "wait 20 ms");
+
+        for server in self.drawing.those(|server| !self.drawing.servers[server].crashed) {
+            let vote = if voters.contains(&server) { &name } else { "nobody" };
+            add!(self, "expect {} voted for {vote}", name_of(server));
         }
+
         let (fact, result) = if wins { ("leads", "wins") } else { ("stands", "loses") };
-        let names = list(voters.iter().map(|&s| id(s)));
-        add!(
-            self,
-            "expect {name} {fact}\n> {name} {result} with {} of {} votes: {names}.",
-            voters.len(),
-            self.logs.len()
-        );
+        let names = list(voters.iter().map(|&voter| name_of(voter)));
+        add!(self, "expect {name} {fact}");
+        add!(self, "> {name} {result} with {} of {} votes: {names}.", voters.len(), self.logs.len());
     }
 
+    /// Adds the lines of a campaign: the election, the new entries and their replication.
     pub(crate) fn play(&mut self, campaign: &Campaign) {
-        let Campaign { term, candidate, ref voters, appends, ref copies } = *campaign;
-        let name = id(candidate);
-        copies.iter().for_each(|&(s, _)| self.depose(s));
-        if let Some(voters) = voters {
-            voters.iter().chain([&candidate]).for_each(|&s| self.depose(s));
-            self.time_out_alone(candidate, term - 1);
-            self.reach_only(candidate, voters);
-            add!(self, "fire {name} election\n{SETTLE}");
-            voters.iter().chain([&candidate]).for_each(|&s| self.terms[s] = term);
-            if self.wins(voters) {
-                add!(self, "expect {name} leads");
-                self.leaders.insert(candidate);
-                self.links("cut", candidate, voters);
-            } else {
-                self.reach_all(candidate);
-            }
+        let Campaign { term, candidate, .. } = *campaign;
+        for &(follower, _) in &campaign.copies {
+            self.depose(follower);
         }
-        for _ in 0..appends {
-            add!(self, "start {name} {}\nwait 2 ms", char::from(b'a' + self.commands));
-            self.commands = (self.commands + 1) % 26;
-            self.logs[candidate].push(term);
+        if let Some(voters) = &campaign.voters {
+            self.elect(candidate, voters, term);
+        }
+
+        for _ in 0..campaign.appends {
+            self.append(candidate, term);
         }
         add!(self, "{SETTLE}");
-        for length in copies.iter().map(|&(_, length)| length).collect::<BTreeSet<_>>().into_iter().rev() {
-            let followers = self.drawing.those(|s| copies.contains(&(s, length)));
-            // Followers that stop short of the leader's last entry go one at a time, or the quicker one would get too much.
-            for group in
-                followers.chunks(if length == self.logs[candidate].len() { followers.len() } else { 1 })
-            {
-                self.links("open", candidate, group);
-                add!(self, "fire {name} heartbeat");
-                for &s in group {
-                    (self.terms[s], self.logs[s]) = (term, self.logs[candidate][..length].into());
-                    add!(self, "until terms of {} are {}", id(s), spaced(&self.logs[s]));
-                }
-                self.links("cut", candidate, group);
-                add!(self, "{SETTLE}");
+
+        for (length, followers) in self.followers_by_length(campaign) {
+            // Followers that stop short of the leader's last entry go one at a time, or the quicker one would
+            // get too much.
+            let group_size = if length == self.logs[candidate].len() { followers.len() } else { 1 };
+            for group in followers.chunks(group_size) {
+                self.replicate(candidate, term, group, length);
             }
         }
-        add!(self, "> {}", self.summary(campaign, &id));
+        add!(self, "> {}", self.summary(campaign, &name_of));
     }
 
+    /// Lets a candidate ask only these other servers for their votes.
+    fn elect(&mut self, candidate: usize, voters: &[usize], term: u64) {
+        let name = name_of(candidate);
+        for &voter in voters {
+            self.depose(voter);
+        }
+        self.depose(candidate);
+
+        self.time_out_alone(candidate, term - 1);
+        self.reach_only(candidate, voters);
+        add!(self, "fire {name} election");
+        add!(self, "{SETTLE}");
+        self.terms[candidate] = term;
+        for &voter in voters {
+            self.terms[voter] = term;
+        }
+
+        if self.wins(voters) {
+            add!(self, "expect {name} leads");
+            self.leaders.insert(candidate);
+            self.links("cut", candidate, voters);
+        } else {
+            self.reach_all(candidate);
+        }
+    }
+
+    fn append(&mut self, leader: usize, term: u64) {
+        add!(self, "start {} {}", name_of(leader), char::from(b'a' + self.next_command));
+        add!(self, "wait 2 ms");
+        self.next_command = (self.next_command + 1) % 26;
+        self.logs[leader].push(term);
+    }
+
+    /// Opens the links from the leader to the followers until these have its first `length` entries.
+    fn replicate(&mut self, leader: usize, term: u64, followers: &[usize], length: usize) {
+        self.links("open", leader, followers);
+        add!(self, "fire {} heartbeat", name_of(leader));
+        for &follower in followers {
+            self.terms[follower] = term;
+            self.logs[follower] = self.logs[leader][..length].to_vec();
+            add!(self, "until terms of {} are {}", name_of(follower), spaced(&self.logs[follower]));
+        }
+        self.links("cut", leader, followers);
+        add!(self, "{SETTLE}");
+    }
+
+    /// Groups the followers whose logs change by their new length, longest first.
+    fn followers_by_length(&self, campaign: &Campaign) -> Vec<(usize, Vec<usize>)> {
+        let lengths: BTreeSet<_> = campaign.copies.iter().map(|&(_, length)| length).collect();
+        let mut groups = Vec::new();
+        for length in lengths.into_iter().rev() {
+            let followers = self.drawing.those(|server| campaign.copies.contains(&(server, length)));
+            groups.push((length, followers));
+        }
+        groups
+    }
+
+    /// Returns true if these other servers and the candidate are a majority.
     fn wins(&self, voters: &[usize]) -> bool {
         voters.len() + 1 >= self.drawing.majority()
     }
 
-    fn summary(
-        &self,
-        Campaign { term, candidate, voters, appends, copies }: &Campaign,
-        name: &dyn Fn(usize) -> String,
-    ) -> String {
-        let names = |servers: &[usize]| list(servers.iter().map(|&s| name(s)));
-        let election = match voters.as_deref() {
+    /// Describes a campaign that has just been played, in one or two sentences.
+    fn summary(&self, campaign: &Campaign, name: &dyn Fn(usize) -> String) -> String {
+        let Campaign { term, candidate, appends, .. } = *campaign;
+        let names = |servers: &[usize]| list(servers.iter().copied().map(name));
+
+        let election = match campaign.voters.as_deref() {
             None => "is still leader".into(),
             Some([]) => "votes for itself".into(),
             Some(voters) if self.wins(voters) => format!("is elected by {}", names(voters)),
             Some(voters) => format!("gets votes only from itself and {}", names(voters)),
         };
-        let length = self.logs[*candidate].len();
+        let last_index = self.logs[candidate].len();
         let appended = match appends {
             0 => String::new(),
-            1 => format!(", and appends entry {length}"),
-            _ => format!(", and appends entries {}–{length}", length + 1 - appends),
+            1 => format!(", and appends entry {last_index}"),
+            _ => format!(", and appends entries {}–{last_index}", last_index + 1 - appends),
         };
-        let lengths: BTreeSet<_> = copies.iter().map(|&(_, length)| length).collect();
-        let sent = lengths
-            .into_iter()
-            .rev()
-            .map(|n| format!("{} up to index {n}", names(&self.drawing.those(|s| copies.contains(&(s, n))))));
-        let sent = if copies.is_empty() {
-            String::new()
-        } else {
-            format!(" Its log reaches {}.", sent.collect::<Vec<_>>().join("; "))
-        };
-        format!("Term {term}: {} {election}{appended}.{sent}", name(*candidate))
-    }
+        let mut summary = format!("Term {term}: {} {election}{appended}.", name(candidate));
 
-    fn time_out_alone(&mut self, server: usize, term: u64) {
-        if self.terms[server] < term {
-            self.reach_only(server, &[]);
-            (self.terms[server]..term).for_each(|_| add!(self, "fire {} election", id(server)));
-            add!(self, "until saved term of {} is {term}", id(server));
-            // Without other servers it would win.
-            self.lines.extend((self.logs.len() == 1).then(|| "crash S1\nrestart S1".into()));
-            add!(self, "{SETTLE}");
-            self.reach_all(server);
-            self.terms[server] = term;
+        let mut reached = Vec::new();
+        for (length, followers) in self.followers_by_length(campaign) {
+            reached.push(format!("{} up to index {length}", names(&followers)));
         }
+        if !reached.is_empty() {
+            summary += &format!(" Its log reaches {}.", reached.join("; "));
+        }
+        summary
     }
 
+    /// Raises a server's term to `term`, by elections of which no other server hears.
+    fn time_out_alone(&mut self, server: usize, term: u64) {
+        if self.terms[server] >= term {
+            return;
+        }
+        self.reach_only(server, &[]);
+        for _ in self.terms[server]..term {
+            add!(self, "fire {} election", name_of(server));
+        }
+        add!(self, "until saved term of {} is {term}", name_of(server));
+        // The only server of a cluster wins these elections.
+        if self.logs.len() == 1 {
+            add!(self, "crash S1");
+            add!(self, "restart S1");
+        }
+        add!(self, "{SETTLE}");
+        self.reach_all(server);
+        self.terms[server] = term;
+    }
+
+    /// Restarts the server if it is a leader, which makes it a follower.
     fn depose(&mut self, server: usize) {
         if self.leaders.remove(&server) {
-            add!(self, "crash {0}\n{SETTLE}\nrestart {0}\nwait 1 ms", id(server));
+            let name = name_of(server);
+            add!(self, "crash {name}");
+            add!(self, "{SETTLE}");
+            add!(self, "restart {name}");
+            add!(self, "wait 1 ms");
             self.reach_all(server);
         }
     }
 
     fn reach_only(&mut self, from: usize, to: &[usize]) {
-        self.links("cut", from, &self.drawing.those(|s| s != from && !to.contains(&s)));
+        let others = self.drawing.those(|server| server != from && !to.contains(&server));
+        self.links("cut", from, &others);
     }
 
     fn reach_all(&mut self, from: usize) {
-        self.links("open", from, &self.drawing.those(|s| s != from));
+        let others = self.drawing.those(|server| server != from);
+        self.links("open", from, &others);
     }
 
+    /// Adds a line that cuts or opens the links from one server to others.
     fn links(&mut self, verb: &str, from: usize, to: &[usize]) {
         if !to.is_empty() {
-            add!(self, "{verb} {} -> {}", id(from), ids(to));
+            let receivers: Vec<_> = to.iter().map(|&server| name_of(server)).collect();
+            add!(self, "{verb} {} -> {}", name_of(from), receivers.join(" "));
         }
     }
 
     fn expect_logs(&mut self) {
-        for (s, log) in self.logs.iter().enumerate() {
+        for (server, log) in self.logs.iter().enumerate() {
             match log.is_empty() {
-                true => add!(self, "expect log of {} is 0", id(s)),
-                false => add!(self, "expect terms of {} are {}", id(s), spaced(log)),
+                true => add!(self, "expect log of {} is 0", name_of(server)),
+                false => add!(self, "expect terms of {} are {}", name_of(server), spaced(log)),
             }
         }
     }
 
+    /// Expects the planned logs, heals the network, and ends with this narration.
     pub(crate) fn conclude(&mut self, sentence: &str) {
         self.expect_logs();
-        add!(self, "heal\n> {sentence}");
+        add!(self, "heal");
+        add!(self, "> {sentence}");
     }
 
+    /// Runs the story, and returns its text if all its expectations are met.
     pub(crate) fn confirmed(self) -> Result<String, String> {
         let text = self.lines.join("\n") + "\nexpect all properties hold\n";
-        Scenario::parse(&text).map_err(unconfirmed)?.run().map_err(unconfirmed)?;
+        let scenario = Scenario::parse(&text).map_err(unconfirmed)?;
+        scenario.run().map_err(unconfirmed)?;
         Ok(text)
     }
+}
+
+/// Returns the name that a story has for the server of this row.
+fn name_of(server: usize) -> String {
+    format!("S{}", server + 1)
 }
 
 fn unconfirmed(why: impl std::fmt::Display) -> String {

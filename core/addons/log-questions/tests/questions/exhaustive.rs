@@ -10,7 +10,7 @@ struct Server {
     leads: bool,
 }
 
-/// Sorted, because the servers are interchangeable.
+/// The three servers. They are sorted, because they are interchangeable.
 type State = [Server; 3];
 
 fn would_vote(voter: &Server, candidate: &Server) -> bool {
@@ -37,17 +37,23 @@ fn successors(state: &State, max_term: u64, max_length: usize) -> Vec<State> {
         if one.leads && one.log.len() < max_length {
             step(&|next| next[a].log.push(one.term));
         }
-        for (b, other) in
-            state.iter().enumerate().filter(|(b, other)| *b != a && !other.leads && other.term <= one.term)
-        {
+        for (b, other) in state.iter().enumerate() {
+            if b == a || other.leads || other.term > one.term {
+                continue;
+            }
             if one.term < max_term && would_vote(other, one) {
                 step(&|next| {
-                    (next[a].leads, next[a].term, next[b].term) = (true, one.term + 1, one.term + 1)
+                    next[a].leads = true;
+                    next[a].term = one.term + 1;
+                    next[b].term = one.term + 1;
                 });
             }
             let matched = one.log.iter().zip(&other.log).take_while(|(x, y)| x == y).count();
             if one.leads && matched < one.log.len() {
-                step(&|next| (next[b].term, next[b].log) = (one.term, one.log[..=matched].into()));
+                step(&|next| {
+                    next[b].term = one.term;
+                    next[b].log = one.log[..=matched].into();
+                });
             }
         }
     }
@@ -55,31 +61,31 @@ fn successors(state: &State, max_term: u64, max_length: usize) -> Vec<State> {
 }
 
 fn reachable(max_length: usize) -> HashSet<State> {
-    let (mut seen, mut open) = (HashSet::from([State::default()]), vec![State::default()]);
+    let mut seen = HashSet::from([State::default()]);
+    let mut open = vec![State::default()];
     while let Some(state) = open.pop() {
         open.extend(successors(&state, 3, max_length).into_iter().filter(|next| seen.insert(next.clone())));
     }
     seen
 }
 
+/// Returns the bit that stands for an entry in a set of entries.
 fn bit(index: usize, term: u64) -> u64 {
     1 << (8 * index as u64 + term)
 }
 
-/// The entries that some log has in every future of up to five terms.
+/// Returns the set of entries that some log has in every future of up to five terms.
 fn always_kept(state: &State, known: &mut HashMap<State, u64>) -> u64 {
-    known.get(state).copied().unwrap_or_else(|| {
-        let held = state
-            .iter()
-            .flat_map(|one| (1..).zip(&one.log))
-            .fold(0, |all, (index, &term)| all | bit(index, term));
-        let kept = successors(state, 5, 4)
-            .iter()
-            .filter(|&next| next != state)
-            .fold(held, |kept, next| kept & always_kept(next, known));
-        known.insert(state.clone(), kept);
-        kept
-    })
+    if let Some(&kept) = known.get(state) {
+        return kept;
+    }
+    let entries = state.iter().flat_map(|server| (1..).zip(&server.log));
+    let mut kept = entries.fold(0, |set, (index, &term)| set | bit(index, term));
+    for next in successors(state, 5, 4).iter().filter(|&next| next != state) {
+        kept &= always_kept(next, known);
+    }
+    known.insert(state.clone(), kept);
+    kept
 }
 
 fn drawing_of(state: &State) -> Drawing {
@@ -92,6 +98,7 @@ fn drawing_of(state: &State) -> Drawing {
 /// Every state with up to three terms and three entries in which each log is in order.
 fn small_states() -> Vec<State> {
     let mut servers = Vec::new();
+    // A code has two bits for each of three entries, two for the term, and one for the role.
     for code in 0..512 {
         let log: Vec<u64> =
             [code & 3, code >> 2 & 3, code >> 4 & 3].into_iter().filter(|&term| term > 0).collect();
@@ -100,8 +107,16 @@ fn small_states() -> Vec<State> {
     servers.retain(|one| one.log.is_sorted() && one.log.last() <= Some(&one.term));
     servers.sort();
     servers.dedup();
-    let triples = (0..servers.len()).flat_map(|c| (0..=c).flat_map(move |b| (0..=b).map(move |a| [a, b, c])));
-    triples.map(|triple| triple.map(|at| servers[at].clone())).collect()
+
+    let mut states = Vec::new();
+    for c in 0..servers.len() {
+        for b in 0..=c {
+            for a in 0..=b {
+                states.push([servers[a].clone(), servers[b].clone(), servers[c].clone()]);
+            }
+        }
+    }
+    states
 }
 
 #[test]
@@ -120,13 +135,11 @@ fn the_winners_and_the_safe_entries_are_those_of_the_model() {
     let mut states = Vec::from_iter(reachable(3));
     states.sort();
     for state in states.into_iter().step_by(stride()) {
-        let (drawing, kept) = (drawing_of(&state), always_kept(&state, &mut known));
+        let drawing = drawing_of(&state);
+        let kept = always_kept(&state, &mut known);
         for (server, candidacy) in state.iter().zip(drawing.candidacies()) {
-            assert_eq!(
-                candidacy.wins,
-                state.iter().filter(|voter| would_vote(voter, server)).count() >= 2,
-                "{drawing}"
-            );
+            let votes = state.iter().filter(|voter| would_vote(voter, server)).count();
+            assert_eq!(candidacy.wins, votes >= 2, "{drawing}");
             for (index, term) in (1..).zip(&server.log) {
                 let expected = if kept & bit(index, *term) == 0 { Safety::CanBeLost } else { Safety::Safe };
                 assert!(entries(&drawing, expected).contains(&(index, *term)), "{drawing}{index} {term}");

@@ -7,7 +7,7 @@ use splitbrain::scenario::Scenario;
 use splitbrain::sim::timeline::Timeline;
 use splitbrain::swarm::{Plan, Profile, Run, profile::SWARM};
 
-/// Five servers under random faults, once a second.
+/// Returns a drawing for each second of a run of five servers under random faults.
 fn states(seed: u64, think: (u64, u64)) -> Vec<Drawing> {
     let profile = Profile { servers: &[(5, 1)], mapreduce: 0, changes: 0, think, ..SWARM };
     let mut run =
@@ -51,10 +51,22 @@ fn in_long_runs_every_entry_has_a_verdict_and_the_committed_are_safe() {
 
 #[test]
 fn a_service_goes_on_from_given_logs_and_its_leader_restarts_as_a_follower() {
-    let story = "title t\nlog S1: 1 3 leader commit 1\nlog S2: 1 2 2 crashed\nlog S3: 1 vote S1
+    let story = "\
+        title t
+        log S1: 1 3 leader commit 1
+        log S2: 1 2 2 crashed
+        log S3: 1 vote S1
         expect S1 leads and commit of S1 is 1 and term of S3 is 3 and S3 voted for S1
-        put C1 x 1\nuntil C1 has the answer done\nrestart S2\nexpect terms of S2 are 1 2 2\nuntil terms of S2 are 1 3 3
-        crash S1\nrestart S1\nexpect S1 follows and commit of S1 is 0\nuntil a leader\nexpect all properties hold";
+        put C1 x 1
+        until C1 has the answer done
+        restart S2
+        expect terms of S2 are 1 2 2
+        until terms of S2 are 1 3 3
+        crash S1
+        restart S1
+        expect S1 follows and commit of S1 is 0
+        until a leader
+        expect all properties hold";
     let saved = Scenario::parse(story).unwrap().run().unwrap().timeline.saved_run();
     let written = splitbrain::scenario::write(&saved, "t").unwrap();
     assert_eq!(Scenario::parse(&written).unwrap().config.logs, saved.config.logs);

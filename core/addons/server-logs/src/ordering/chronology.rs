@@ -174,7 +174,7 @@ impl Sorting {
         for tie in all.chunk_by(|a, b| at(a.0).time == at(b.0).time) {
             let mut seen = BTreeMap::new();
             for &(index, run) in tie {
-                if tie.len() > 1 && *seen.entry(at(index).print).or_insert(run) != run {
+                if tie.len() > 1 && *seen.entry(at(index).fingerprint).or_insert(run) != run {
                     sorting.repeated.push(index);
                 } else {
                     let stretch = jumps.partition_point(|&jump| jump <= index);
@@ -202,7 +202,7 @@ fn doubt_falls(facts: &mut [Timed], file: &File, is_sorted: bool) {
             .iter()
             .rev()
             .take(REACH)
-            .any(|other| (other.time, other.print) == (low.time, low.print));
+            .any(|other| (other.time, other.fingerprint) == (low.time, low.fingerprint));
         // A store mixes the lines from before and after a clock was set back, and leaves no trace of it.
         let restarts =
             facts[high + 1..facts.len().min(index + 2)].iter().any(|timed| timed.fact.kind == Kind::Starts);

@@ -1,62 +1,90 @@
-//! What a follower says about its leader yields to that server's own log.
+//! Corrects what a follower says about its leader, if that server's own log contradicts it.
 //!
 //! Old versions of etcd take the sender of any message with a higher term for the leader, even of a reply.
 
 use crate::model::fact::{Fact, Kind, Message, Part, Role};
 use std::collections::BTreeMap;
 
+/// A server and a term.
+type ServerTerm = (u32, u64);
+
+/// What the latest lines of one server have said about others.
+#[derive(Clone, Default)]
+struct Hearsay {
+    /// The sender and the term of a reply with a higher term that the server has just received.
+    reply: Option<ServerTerm>,
+    /// The server that it wrongly takes for the leader.
+    false_leader: Option<u32>,
+}
+
 /// Removes the leader from each fact that names a server which did not lead.
 pub(super) fn drop_false_leaders(part: &mut Part) {
-    let led = own_accounts(part);
-    // For each writer: the sender and the term of a reply that it has just received, and the false leader that it believes in.
-    let (mut replies, mut believed) = (vec![None; part.servers.len()], vec![None; part.servers.len()]);
+    let has_led = own_accounts(part);
+    let mut by_writer = vec![Hearsay::default(); part.servers.len()];
     for fact in &mut part.facts {
-        let (reply, believed) = (&mut replies[fact.server as usize], &mut believed[fact.server as usize]);
+        let hearsay = &mut by_writer[fact.server as usize];
         match (fact.kind, fact.other.zip(fact.term)) {
             (Kind::Follows, Some(claim)) => {
-                let has_only_replied = reply.take() == Some(claim);
-                *believed = fact.other.take_if(|_| led.get(&claim).map_or(has_only_replied, |led| !led));
-                part.false_leaders += usize::from(believed.is_some());
+                let has_only_replied = hearsay.reply.take() == Some(claim);
+                let is_false = has_led.get(&claim).map_or(has_only_replied, |has_led| !has_led);
+                hearsay.false_leader = if is_false { fact.other.take() } else { None };
+                part.false_leaders += usize::from(is_false);
             }
-            (Kind::Receives, _) => {
-                *reply = fact.other.zip(fact.message_term.get()).filter(|_| is_higher_reply(fact))
-            }
+            (Kind::Receives, _) => hearsay.reply = reply_with_higher_term(fact),
             (Kind::NoLeader | Kind::TimesOut, _) => {
-                *reply = None;
-                fact.other.take_if(|lost| believed.take() == Some(*lost));
+                hearsay.reply = None;
+                // The line names the leader that the server has lost.
+                if fact.other.is_some() && fact.other == hearsay.false_leader.take() {
+                    fact.other = None;
+                }
             }
-            (Kind::Votes | Kind::Refuses, _) => *reply = None,
+            (Kind::Votes | Kind::Refuses, _) => hearsay.reply = None,
             _ => {}
         }
     }
 }
 
-fn is_higher_reply(fact: &Fact) -> bool {
-    matches!(fact.message, Some(Message::AppendReply | Message::VoteReply))
-        && fact.message_term.get() > fact.term
+/// Returns the sender and the term of a received message, if it is a reply from a higher term.
+fn reply_with_higher_term(fact: &Fact) -> Option<ServerTerm> {
+    let is_reply = matches!(fact.message, Some(Message::AppendReply | Message::VoteReply));
+    let message_term = fact.message_term.get();
+    if is_reply && message_term > fact.term { fact.other.zip(message_term) } else { None }
 }
 
 /// Returns for a server and a term whether the server led it, if its own lines tell.
-fn own_accounts(part: &Part) -> BTreeMap<(u32, u64), bool> {
+fn own_accounts(part: &Part) -> BTreeMap<ServerTerm, bool> {
     let shows_wins = part.facts.iter().any(|fact| fact.kind == Kind::Leads);
-    let (mut led, mut lasts) = (BTreeMap::new(), vec![None::<&Fact>; part.servers.len()]);
+    let mut has_led = BTreeMap::new();
+    let mut latest_facts = vec![None::<&Fact>; part.servers.len()];
+
     for fact in part.facts.iter().filter(|fact| fact.role.is_some() || fact.kind == Kind::Votes) {
-        let last = lasts[fact.server as usize].replace(fact);
+        let previous = latest_facts[fact.server as usize].replace(fact);
         let Some(term) = fact.term else { continue };
         if fact.role == Some(Role::Leader) {
-            led.insert((fact.server, term), true);
+            has_led.insert((fact.server, term), true);
             continue;
         }
-        let left = last.and_then(|last| last.term).filter(|&left| left < term && fact.is_current);
-        let yields = match fact.kind {
+
+        // The term that the server leaves with this fact.
+        let old_term =
+            previous.and_then(|previous| previous.term).filter(|&old| old < term && fact.is_current);
+        let supports_another = match fact.kind {
             Kind::Votes => !fact.inferred && fact.other != Some(fact.server),
-            Kind::Follows => fact.other.is_some() || (shows_wins && left.is_some()),
+            Kind::Follows => fact.other.is_some() || (shows_wins && old_term.is_some()),
             _ => false,
         };
-        let lost = left.filter(|_| shows_wins && last.is_some_and(|last| last.kind == Kind::Stands));
-        for term in yields.then_some(term).into_iter().chain(lost) {
-            led.entry((fact.server, term)).or_insert(false);
+        if supports_another {
+            has_led.entry((fact.server, term)).or_insert(false);
+        }
+
+        // A candidate that moves on without logging a win has lost its election.
+        let was_candidate = previous.is_some_and(|previous| previous.kind == Kind::Stands);
+        if shows_wins
+            && was_candidate
+            && let Some(old_term) = old_term
+        {
+            has_led.entry((fact.server, old_term)).or_insert(false);
         }
     }
-    led
+    has_led
 }

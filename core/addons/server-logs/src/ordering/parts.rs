@@ -217,7 +217,7 @@ impl PartBuilder<'_> {
             // The leader reports itself as its leader.
             (fact.kind, fact.role, fact.other) = (Kind::State, Some(Role::Leader), None);
         }
-        Timed { fact, time: raw.time, print: raw.print }
+        Timed { fact, time: raw.time, fingerprint: raw.fingerprint }
     }
 
     fn writers_elsewhere(&self, indexes: &BTreeMap<Name, u32>, written: &Written) -> Vec<u32> {

@@ -72,7 +72,7 @@ fn join_files(stream: &mut Stream, files: &[File], has_clock: bool, disorders: &
         let told = || piece.iter().filter_map(|timed| timed.fact.term);
         (told().next(), told().next_back())
     };
-    pieces.sort_by_cached_key(|piece| (span(piece), terms(piece), piece[0].print));
+    pieces.sort_by_cached_key(|piece| (span(piece), terms(piece), piece[0].fingerprint));
     let calendar = |piece: &[Timed]| files[piece[0].fact.place.file as usize].reading.calendar;
     let is_known = pieces.windows(2).all(|pair| {
         calendar(pair[0]) >= Some(Calendar::Local)
@@ -93,7 +93,7 @@ fn join_files(stream: &mut Stream, files: &[File], has_clock: bool, disorders: &
             seen.clear();
         }
         let file = timed.fact.place.file;
-        let is_new = is_known || *seen.entry((timed.time, timed.print)).or_insert(file) == file;
+        let is_new = is_known || *seen.entry((timed.time, timed.fingerprint)).or_insert(file) == file;
         if !is_new {
             disorders.add(Disorder::Overlaps, timed.fact.place);
         }

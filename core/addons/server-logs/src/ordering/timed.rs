@@ -7,5 +7,5 @@ use crate::model::fact::Fact;
 pub(crate) struct Timed {
     pub(crate) fact: Fact,
     pub(crate) time: i64,
-    pub(crate) print: u32,
+    pub(crate) fingerprint: u32,
 }

@@ -1,6 +1,6 @@
 //! The log level of a line.
 
-/// The level stands within so many bytes. Java's loggers write their thread first.
+/// How far into a message a level is looked for, in bytes. Java's loggers write their thread first.
 const REACH: usize = 120;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,8 +21,9 @@ const NAMES: [(Level, &[&str]); 3] = [
 
 impl Level {
     pub(crate) fn named(word: &str) -> Option<Level> {
-        let found = NAMES.iter().find(|(_, names)| names.iter().any(|name| name.eq_ignore_ascii_case(word)));
-        found.map(|&(level, _)| level)
+        let is_word = |name: &&str| name.eq_ignore_ascii_case(word);
+        let (level, _) = NAMES.iter().find(|(_, names)| names.iter().any(is_word))?;
+        Some(*level)
     }
 
     /// Reads the letter of glog and capnslog.
@@ -39,12 +40,16 @@ impl Level {
         if let [letter, b' ', b'|', ..] = text.as_bytes() {
             return Some(Level::of_letter(*letter));
         }
-        let mut words = text[..text.floor_char_boundary(REACH)].split_ascii_whitespace().enumerate();
-        words.find_map(|(index, word)| {
+
+        let beginning = &text[..text.floor_char_boundary(REACH)];
+        for (index, word) in beginning.split_ascii_whitespace().enumerate() {
             let name = word.trim_start_matches("level=").trim_matches(['[', ']', '<', '>', ':']);
-            let stands_out =
-                index == 0 || !word.starts_with(name) || name.bytes().all(|byte| byte.is_ascii_uppercase());
-            stands_out.then_some(name).and_then(Level::named)
-        })
+            let has_prefix = !word.starts_with(name);
+            let stands_out = index == 0 || has_prefix || name.bytes().all(|byte| byte.is_ascii_uppercase());
+            if stands_out && let Some(level) = Level::named(name) {
+                return Some(level);
+            }
+        }
+        None
     }
 }

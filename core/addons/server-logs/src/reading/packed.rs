@@ -18,7 +18,7 @@ pub(crate) struct PackedFacts {
 struct Head {
     time: i64,
     line: u32,
-    print: u32,
+    fingerprint: u32,
     /// Where the fact's numbers begin.
     start: u32,
     /// A bit for each number that is there, and then one for each flag.
@@ -71,7 +71,7 @@ impl PackedFacts {
         self.heads.push(Head {
             time: raw.time,
             line,
-            print: raw.print,
+            fingerprint: raw.fingerprint,
             start,
             bits,
             kind,
@@ -89,7 +89,7 @@ impl PackedFacts {
 
     #[inline]
     pub(crate) fn get(&self, index: u32) -> RawFact {
-        let Head { time, line, print, start, bits, kind, detail, role, message, source } =
+        let Head { time, line, fingerprint, start, bits, kind, detail, role, message, source } =
             self.heads[index as usize];
         let (mut numbers, mut at, mut left) = ([0; NUMBERS], start as usize, bits % (1 << NUMBERS));
         while left != 0 {
@@ -129,7 +129,7 @@ impl PackedFacts {
                 ..Fact::default()
             },
             time,
-            print,
+            fingerprint,
             source: source.map(usize::from),
         }
     }

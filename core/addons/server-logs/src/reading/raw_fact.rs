@@ -14,13 +14,13 @@ pub(crate) struct RawFact {
     pub(crate) who: Option<Name>,
     pub(crate) host: Option<Name>,
     pub(crate) group: Option<Name>,
-    /// In microseconds, by the file's clock.
+    /// The time of the line in microseconds, by the file's clock.
     pub(crate) time: i64,
     /// The index of the file's run.
     pub(crate) run: u32,
     pub(crate) source: Source,
     /// A fingerprint of the message.
-    pub(crate) print: u32,
+    pub(crate) fingerprint: u32,
 }
 
 /// What a line says about a server's names. `field` is a name, an alias or a cluster.

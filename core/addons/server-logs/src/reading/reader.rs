@@ -216,7 +216,7 @@ impl Reading {
             time: self.time(),
             run: self.runs.len() as u32,
             source,
-            print: checksum(&line.text),
+            fingerprint: checksum(&line.text),
         });
     }
 

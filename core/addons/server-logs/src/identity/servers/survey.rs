@@ -65,7 +65,7 @@ pub(super) struct Turn {
 pub(super) struct Win {
     pub(super) time: i64,
     who: Option<Name>,
-    print: u32,
+    fingerprint: u32,
 }
 
 /// Surveys all outlets. `addresses` has the address of each id, since a server may call itself by either.
@@ -136,10 +136,13 @@ impl Survey {
             self.add_turn(who, time);
         }
         if let (Kind::Leads, Some(term), true) = (kind, raw.fact.term, self.is_exact || who.is_none()) {
-            let first =
-                self.wins.entry((raw.run, raw.group, term)).or_insert(Win { time, who, print: raw.print });
+            let first = self.wins.entry((raw.run, raw.group, term)).or_insert(Win {
+                time,
+                who,
+                fingerprint: raw.fingerprint,
+            });
             // Some programs write two different lines for one win.
-            let is_again = if first.print == raw.print {
+            let is_again = if first.fingerprint == raw.fingerprint {
                 !is_same_instant(first.time, time)
             } else {
                 (time - first.time).abs() > SECOND

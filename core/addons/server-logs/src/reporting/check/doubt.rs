@@ -63,7 +63,8 @@ impl Doubt {
             ),
             Doubt::Wiped => (
                 "a server or the whole cluster began again with an empty disk, or was restored from a backup",
-                "If data was deleted or restored on purpose, check the lines before and after that separately. A server without its data must join as a new member.",
+                "If data was deleted or restored on purpose, check the lines before and after that separately. \
+                 A server without its data must join as a new member.",
             ),
             Doubt::Order => (
                 "the lines were not written in this order, or are of two runs",

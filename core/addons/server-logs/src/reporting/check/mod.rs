@@ -77,7 +77,8 @@ const PROPERTIES: [Property; 4] = [
                 count(seen, "time")
             )
         },
-        lacks: "no two lines show the command that was applied at one index. Log `S1 applies index 5 command 42`, and add a pattern for that line, to have it checked",
+        lacks: "no two lines show the command that was applied at one index. \
+                Log `S1 applies index 5 command 42`, and add a pattern for that line, to have it checked",
         needs_one_leader: false,
     },
 ];

@@ -13,32 +13,22 @@ pub(super) struct Down {
 }
 
 impl Down {
-    /// Finds the servers that have stopped, and those whose log ends before the fact `noticed` and that a peer cannot reach afterwards.
-    /// `running` are known to be up.
+    /// Finds the servers that have stopped, and those whose log ends before the fact `noticed` and that a
+    /// peer cannot reach afterwards. The servers in `running` are known to be up.
     pub(super) fn of(timeline: &Timeline, noticed: u32, running: &[u32]) -> Down {
-        let (part, mut down) = (timeline.part, Down::default());
-        for &server in timeline.writers.iter().filter(|server| part.has_clock && !running.contains(server)) {
-            let known = down.facts.len();
-            let last = timeline
-                .own(server, 0..u32::MAX)
-                .iter()
-                .rfind(|&&index| !part.fact(index).kind.is_circumstance());
-            if let Some(&stop) = last.filter(|&&last| part.fact(last).kind == Kind::Stops) {
-                down.facts.push(stop);
-            } else if let Some(end) =
-                timeline.end_of_log(server).filter(|&end| end <= part.fact(noticed).at + SECOND)
-            {
-                let later =
-                    part.facts.partition_point(|fact| fact.at + SECOND < end) as u32..part.facts.len() as u32;
-                down.facts.extend(later.filter(|&index| {
-                    let fact = part.fact(index);
-                    // NATS does not name the peer, and an address is not always matched with its server.
-                    fact.kind == Kind::Unreachable
-                        && running.contains(&fact.server)
-                        && fact.other.is_none_or(|peer| peer == server)
-                }));
+        let mut down = Down::default();
+        if !timeline.part.has_clock {
+            return down;
+        }
+        for &server in timeline.writers.iter().filter(|server| !running.contains(server)) {
+            let evidence = match final_shutdown(timeline, server) {
+                Some(shutdown) => vec![shutdown],
+                None => failures_to_reach(timeline, server, noticed, running),
+            };
+            if !evidence.is_empty() {
+                down.servers.push(server);
+                down.facts.extend(evidence);
             }
-            down.servers.extend((down.facts.len() > known).then_some(server));
         }
         down.facts.sort_unstable();
         down
@@ -60,4 +50,31 @@ impl Down {
         let names = list(self.servers.iter().map(|&server| part.server(server)));
         format!("{names}, {} of {} servers, {state}", self.servers.len(), timeline.size())
     }
+}
+
+/// Returns the fact in which a server stops, if that is the last thing that it does.
+fn final_shutdown(timeline: &Timeline, server: u32) -> Option<u32> {
+    let part = timeline.part;
+    let written = timeline.own(server, 0..u32::MAX);
+    let &last = written.iter().rfind(|&&index| !part.fact(index).kind.is_circumstance())?;
+    (part.fact(last).kind == Kind::Stops).then_some(last)
+}
+
+/// Returns the facts in which a running peer cannot reach a server after that server's log has ended. There
+/// are none if the log goes on after the fact `noticed`. Both comparisons allow for one second.
+fn failures_to_reach(timeline: &Timeline, server: u32, noticed: u32, running: &[u32]) -> Vec<u32> {
+    let part = timeline.part;
+    let Some(end_of_log) = timeline.end_of_log(server) else { return Vec::new() };
+    if end_of_log > part.fact(noticed).at + SECOND {
+        return Vec::new();
+    }
+
+    let is_failure_to_reach = |&index: &u32| {
+        let fact = part.fact(index);
+        // NATS does not name the peer, and an address is not always matched with its server.
+        let may_be_about_server = fact.other.is_none_or(|peer| peer == server);
+        fact.kind == Kind::Unreachable && running.contains(&fact.server) && may_be_about_server
+    };
+    let first_later = part.facts.partition_point(|fact| fact.at + SECOND < end_of_log);
+    (first_later as u32..part.facts.len() as u32).filter(is_failure_to_reach).collect()
 }

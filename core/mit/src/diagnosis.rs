@@ -155,15 +155,21 @@ impl Case<'_> {
         let (read, _) = seen_by(self.blamed)?;
         self.others.iter().find_map(|write| {
             let Op::Append { value, .. } = &write.op else { return None };
-            let (ahead, _) = read.split_once(value.as_str()).filter(|_| self.is_written_once(value.as_str()))?;
+            let (ahead, _) =
+                read.split_once(value.as_str()).filter(|_| self.is_written_once(value.as_str()))?;
             let earlier = self.others.iter().find(|other| match &other.returned {
-                Some((Reply::Value(Some(seen)), at)) if *at < self.answer.1 => {
-                    seen.as_str().split_once(value.as_str()).is_some_and(|(ahead_then, _)| ahead_then != ahead)
-                }
+                Some((Reply::Value(Some(seen)), at)) if *at < self.answer.1 => seen
+                    .as_str()
+                    .split_once(value.as_str())
+                    .is_some_and(|(ahead_then, _)| ahead_then != ahead),
                 _ => false,
             })?;
             let (name, reader, (_, at)) = (self.name(write), self.name(earlier), earlier.returned.as_ref()?);
-            Some(format!("The text of {name}, called at {}, was at another position when {reader} returned at {at}: it took effect twice, or a write before it is lost, or the servers differ", write.called))
+            Some(format!(
+                "The text of {name}, called at {}, was at another position when {reader} returned at {at}: \
+                 it took effect twice, or a write before it is lost, or the servers differ",
+                write.called
+            ))
         })
     }
 

@@ -67,7 +67,8 @@ pub(super) const TESTS: &[Test] = &[
     .handout_without_bytes(174, 894, 94)
     .unreliable(),
     LAB.users(
-        "Test: restarts, partitions, snapshots, random keys, many clients (4C unreliable net, restarts, partitions, snapshots, random keys, many clients) (unreliable network)",
+        "Test: restarts, partitions, snapshots, random keys, many clients \
+         (4C unreliable net, restarts, partitions, snapshots, random keys, many clients) (unreliable network)",
         "TestSnapshotUnreliableRecoverConcurrentPartitionLinearizable4C",
         of(15).restarts().partitions().random_keys(),
     )

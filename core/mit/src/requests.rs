@@ -4,7 +4,7 @@ use super::labrpc::call_in;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
-use splitbrain::addons::go::goroutines;
+use splitbrain::addons::go::goroutines::{self, Goroutine};
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::evidence::guest;
 use splitbrain::cluster::{Member, Roster};
@@ -12,26 +12,36 @@ use splitbrain::node::NodeId;
 use splitbrain::protocols::raft::message::Call;
 use splitbrain::sim::{Action, Cause, Gate, Status, World, WorldEvent};
 
-/// On our network a caller has given up by then.
+/// The time after which a caller has given up on our network.
 const LONG_WAIT: Span = Span::secs(1);
 
 /// A clerk that asks one server this often in a row for one operation does not try the others.
 const MANY_REPEATS: u32 = 5;
 
+/// A call that a server handles: the server, the calling process, and the number of the call.
+type Handler = (NodeId, u64, u64);
+
 #[derive(Default)]
 pub(super) struct Requests {
-    /// When each running handler began, by its server, and by the process and the number of the call.
-    handlers: BTreeMap<(NodeId, u64, u64), Time>,
+    /// The time at which each running handler began.
+    handlers: BTreeMap<Handler, Time>,
     /// The longest time that a handler has run until it returned or crashed.
     longest: Span,
-    /// Each node's last request, with its receiver, and the number of requests in a row to that receiver.
-    last: BTreeMap<NodeId, (Call, NodeId, u32)>,
+    last_requests: BTreeMap<NodeId, LastRequest>,
+}
+
+/// The last request that a node has sent.
+struct LastRequest {
+    call: Call,
+    server: NodeId,
+    /// The number of requests in a row to this server.
+    repeats: u32,
 }
 
 impl Requests {
+    /// Takes note of the world's last step.
     pub(super) fn see(&mut self, world: &World<Member>) {
         let step = world.last_step();
-        let mut end = |began: Time| self.longest = self.longest.max(step.at.since(began));
         if let Cause::Arrival { to, body, .. } = &step.cause
             && let Some(call) = call_in(body).filter(|call| !call.sort.is_reply())
         {
@@ -39,24 +49,33 @@ impl Requests {
         }
         // The tester's action begins a client's next operation.
         if let Cause::Action(Action::Call(node, _)) = &step.cause {
-            self.last.remove(node);
+            self.last_requests.remove(node);
         }
-        for deed in &step.deeds {
-            let WorldEvent::Departed { from, to, body, .. } = deed else { continue };
+
+        for event in &step.deeds {
+            let WorldEvent::Departed { from, to, body, .. } = event else { continue };
             let Some(call) = call_in(body) else { continue };
-            if call.sort.is_reply() {
-                self.handlers.remove(&(*from, call.caller, call.number)).map(&mut end);
-            } else {
-                let repeats = self.last.get(from).filter(|last| last.1 == *to).map_or(0, |last| last.2);
-                self.last.insert(*from, (call.clone(), *to, repeats + 1));
+            if !call.sort.is_reply() {
+                self.see_request(*from, *to, call);
+            } else if let Some(began) = self.handlers.remove(&(*from, call.caller, call.number)) {
+                self.longest = self.longest.max(step.at.since(began));
             }
         }
+
         if let Some(crash) = step.change.as_ref().filter(|change| change.after.is_none()) {
-            self.handlers.retain(|&(server, ..), began| {
-                end(*began);
-                server != crash.node
-            });
+            for &began in self.handlers.values() {
+                self.longest = self.longest.max(step.at.since(began));
+            }
+            self.handlers.retain(|&(server, ..), _| server != crash.node);
         }
+    }
+
+    fn see_request(&mut self, sender: NodeId, server: NodeId, call: &Call) {
+        let repeats = match self.last_requests.get(&sender) {
+            Some(last) if last.server == server => last.repeats + 1,
+            _ => 1,
+        };
+        self.last_requests.insert(sender, LastRequest { call: call.clone(), server, repeats });
     }
 
     /// Returns true if a handler has run for longer than its caller waits here. In MIT's tests the caller would have waited too.
@@ -66,22 +85,30 @@ impl Requests {
 
     /// Says why a client has no answer, if its own requests show that.
     pub(super) fn explain(&self, client: NodeId, world: &World<Member>, roster: Roster) -> Option<String> {
-        let (call, server, repeats) = self.last.get(&client)?;
-        let name = roster.name(*server);
-        let began = self.handlers.get(&(*server, call.caller, call.number));
-        if let Some(began) = began.filter(|&&began| world.now().since(began) >= LONG_WAIT) {
-            let (method, [_, stacks]) =
-                (call.method.rsplit('.').next()?, guest(world, *server)?.tell(world.now()));
-            let all = goroutines::read(&stacks);
-            let handler = all.iter().find(|one| one.frames.iter().any(|frame| frame.name == method))?;
-            return Some(format!(
-                "Its handler on {name} has waited since {began} in {}",
-                handler.whereabouts()
-            ));
+        let LastRequest { ref call, server, repeats } = *self.last_requests.get(&client)?;
+        let name = roster.name(server);
+
+        if let Some(&began) = self.handlers.get(&(server, call.caller, call.number))
+            && world.now().since(began) >= LONG_WAIT
+        {
+            let place = place_of_handler(world, server, call)?;
+            return Some(format!("Its handler on {name} has waited since {began} in {place}"));
         }
-        let is_reachable = world.status(*server) == Status::Up && world.gate(client, *server) == Gate::Open;
+
+        if repeats < MANY_REPEATS {
+            return None;
+        }
+        let is_reachable = world.status(server) == Status::Up && world.gate(client, server) == Gate::Open;
         let which = if is_reachable { "" } else { ", which it cannot reach" };
-        (*repeats >= MANY_REPEATS)
-            .then(|| format!("Its clerk has sent its last {repeats} requests to {name}{which}"))
+        Some(format!("Its clerk has sent its last {repeats} requests to {name}{which}"))
     }
+}
+
+/// Returns the place in the user's code at which a goroutine that handles the call's method waits.
+fn place_of_handler(world: &World<Member>, server: NodeId, call: &Call) -> Option<String> {
+    let method = call.method.rsplit('.').next()?;
+    let [_, stacks] = guest(world, server)?.tell(world.now());
+    let is_in_method = |goroutine: &Goroutine<'_>| goroutine.frames.iter().any(|frame| frame.name == method);
+    let handler = goroutines::read(&stacks).into_iter().find(is_in_method)?;
+    Some(handler.whereabouts())
 }

@@ -1,5 +1,5 @@
-//! Reads configs, actions and queries as a caller writes them: with names for nodes, and with fractions in times. The core gets whole
-//! numbers, so a saved run is the same either way.
+//! Reads configs, actions and queries as a caller writes them: with names for nodes, and with fractions in
+//! times. The core gets whole numbers, so a saved run is the same either way.
 
 use crate::javascript::convert::{parse_plain_data, rounded, to_plain_data};
 use crate::javascript::error::{CallError, Code};
@@ -24,9 +24,11 @@ export type WithNames<T> = {
 };
 "#;
 
-const NODE_FIELDS: &str = "node client from to vote voters groups";
-/// The fields that hold times, apart from the settings that the table declares as times.
-const TIME_FIELDS: &str = "by every delay hurry roundTrips";
+/// The fields that hold nodes, alone or in lists. `WithNames` above has the same fields.
+const NODE_FIELDS: &[&str] = &["node", "client", "from", "to", "vote", "voters", "groups"];
+
+/// The fields that hold times, apart from the settings that their table declares as times.
+const TIME_FIELDS: &[&str] = &["by", "every", "delay", "hurry", "roundTrips"];
 
 /// Like [`crate::javascript::convert::from_js`], but accepts the names of the nodes of `roster`, and rounds times.
 pub(crate) fn from_js<T: DeserializeOwned>(
@@ -41,26 +43,36 @@ pub(crate) fn from_js<T: DeserializeOwned>(
 
 /// Returns the node with this name. The error lists the names.
 pub(crate) fn node(name: &str, roster: Roster) -> Result<NodeId, CallError> {
-    roster.named(name).ok_or_else(|| {
-        let mut message = format!("no node is called `{name}`: use");
-        for node in 0..roster.len() {
-            message += if node == 0 { " " } else { ", " };
-            message += &roster.name(NodeId(node));
-        }
-        Code::InvalidArgument.because(message)
-    })
+    if let Some(node) = roster.named(name) {
+        return Ok(node);
+    }
+    let mut message = format!("no node is called `{name}`: use");
+    for node in 0..roster.len() {
+        message += if node == 0 { " " } else { ", " };
+        message += &roster.name(NodeId(node));
+    }
+    Err(Code::InvalidArgument.because(message))
 }
 
+/// Replaces the names of nodes by their numbers, and rounds times, in the value of `field` and all its parts.
 fn normalize(field: &str, value: &mut Value, roster: Roster) -> Result<(), CallError> {
-    let is_among = |fields: &str| fields.split(' ').any(|one| one == field);
     match value {
         // In a job, the user chooses the names of files and parameters.
         Value::Object(fields) if field != "job" => {
-            fields.iter_mut().try_for_each(|(field, value)| normalize(field, value, roster))?;
+            for (inner_field, inner_value) in fields {
+                normalize(inner_field, inner_value, roster)?;
+            }
         }
-        Value::Array(items) => items.iter_mut().try_for_each(|item| normalize(field, item, roster))?,
-        Value::String(name) if is_among(NODE_FIELDS) => *value = node(name, roster)?.0.into(),
-        Value::Number(time) if is_among(TIME_FIELDS) || crate::settings::is_time(field) => {
+        Value::Array(items) => {
+            for item in items {
+                normalize(field, item, roster)?;
+            }
+        }
+        Value::String(name) if NODE_FIELDS.contains(&field) => {
+            let NodeId(number) = node(name, roster)?;
+            *value = number.into();
+        }
+        Value::Number(time) if TIME_FIELDS.contains(&field) || crate::settings::is_time(field) => {
             if let Some(time) = time.as_f64().and_then(rounded) {
                 *value = time.into();
             }

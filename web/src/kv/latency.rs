@@ -18,9 +18,9 @@ pub struct Service {
     pub average: Vec<Micros>,
     /// The longest time for which a client had waited.
     pub longest: Vec<Micros>,
-    /// The median of these times, within 2 %.
+    /// The median of the waiting times, within 2 %.
     pub median: Vec<Micros>,
-    /// Their 99th percentile, within 2 %.
+    /// The 99th percentile of the waiting times, within 2 %.
     pub p99: Vec<Micros>,
 }
 
@@ -29,7 +29,7 @@ pub struct Service {
 pub struct ServiceSummary {
     /// The beginning of the range that was counted.
     pub from: Micros,
-    /// Its end.
+    /// The end of that range.
     pub to: Micros,
     /// The number of answers.
     pub answers: u64,
@@ -37,18 +37,18 @@ pub struct ServiceSummary {
     pub throughput: f64,
     /// The median latency, within 2 %; 0 if there was no answer.
     pub median: Micros,
-    /// The 99th percentile, within 2 %.
+    /// The 99th percentile of the latencies, within 2 %.
     pub p99: Micros,
 }
 
 /// The parts of an operation's latency along its critical path. They add up to it exactly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct OperationTime {
-    /// The time of its messages, with redirects, and with their queueing for bandwidth.
+    /// The time that the messages took, with redirects, and with their queueing for bandwidth.
     pub network: Micros,
-    /// The time of the writes that saved its entry.
+    /// The time that the writes of the operation's entry took.
     pub disk: Micros,
-    /// The rest: it waited for earlier writes or rounds of heartbeats, for a timeout, or for the end of a fault.
+    /// The remaining time, in which the operation waited for earlier writes or rounds of heartbeats, for a timeout, or for the end of a fault.
     pub waiting: Micros,
 }
 
@@ -66,16 +66,28 @@ pub(crate) fn service(run: &Run) -> Service {
     }
 }
 
+/// Returns the statistics of the periods that begin at `from` or later and before `to`.
 pub(crate) fn service_between(run: &Run, from: Time, to: Time) -> ServiceSummary {
     let timeline = run.timeline();
-    let summary = timeline.subject().operations().periods().between(from, to, timeline.now().at);
-    let (from, to, answers) = (summary.from.0, summary.to.0, summary.answers);
-    // One client across regions has only a few answers in a second, so the fraction matters.
-    #[expect(clippy::float_arithmetic, reason = "the result is only shown, and cannot change a run")]
-    let throughput = if from < to { answers as f64 * 1e6 / (to - from) as f64 } else { 0.0 };
-    ServiceSummary { from, to, answers, throughput, median: summary.median.0, p99: summary.p99.0 }
+    let periods = timeline.subject().operations().periods();
+    let summary = periods.between(from, to, timeline.now().at);
+    ServiceSummary {
+        from: summary.from.0,
+        to: summary.to.0,
+        answers: summary.answers,
+        throughput: per_second(summary.answers, summary.to.0.saturating_sub(summary.from.0)),
+        median: summary.median.0,
+        p99: summary.p99.0,
+    }
 }
 
+/// Returns a rate with its fraction, because one client across regions has only a few answers in a second.
+#[expect(clippy::float_arithmetic, reason = "the result is only shown, and cannot change a run")]
+fn per_second(count: u64, duration: Micros) -> f64 {
+    if duration == 0 { 0.0 } else { count as f64 * 1e6 / duration as f64 }
+}
+
+/// Returns the parts of the latency of the operation that returned in this step.
 pub(crate) fn operation_time(run: &Run, step: u64) -> Option<OperationTime> {
     let time = describe::operation_time(run.timeline(), step)?;
     Some(OperationTime { network: time.network.0, disk: time.disk.0, waiting: time.waiting.0 })

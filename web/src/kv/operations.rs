@@ -49,9 +49,9 @@ pub struct Way {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct PathEvent {
     /// What happened. `remembered` is an answer to a retry from the session table, and `read` an answer to a get without a log entry.
-    #[tsify(
-        type = "\"sent\" | \"request-lost\" | \"redirected\" | \"timed-out\" | \"logged\" | \"committed\" | \"executed\" | \"skipped\" | \"refused\" | \"remembered\" | \"read\" | \"reply-lost\" | \"returned\""
-    )]
+    #[tsify(type = "\"sent\" | \"request-lost\" | \"redirected\" | \"timed-out\" | \"logged\" \
+                | \"committed\" | \"executed\" | \"skipped\" | \"refused\" | \"remembered\" | \"read\" \
+                | \"reply-lost\" | \"returned\"")]
     pub kind: PathEventKind,
     /// The server; for `returned`, the client.
     pub node: NodeId,

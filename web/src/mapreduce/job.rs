@@ -21,7 +21,10 @@ use tsify::Tsify;
 pub struct JobInput {
     /// The program. A `module` has the whole programming model, and needs `splitbrain/extras`. A `script` has that of release 1.0.
     #[tsify(
-        type = "\"word-count\" | \"inverted-index\" | \"sort\" | \"url-frequency\" | \"reverse-links\" | \"map-timing\" | \"reduce-timing\" | \"job-count\" | \"early-exit\" | \"crash\" | { grep: { pattern: string } } | { script: { code: string } } | { module: { code: string; files?: Record<string, string>; params?: Record<string, string> } }"
+        type = "\"word-count\" | \"inverted-index\" | \"sort\" | \"url-frequency\" | \"reverse-links\" \
+                | \"map-timing\" | \"reduce-timing\" | \"job-count\" | \"early-exit\" | \"crash\" \
+                | { grep: { pattern: string } } | { script: { code: string } } \
+                | { module: { code: string; files?: Record<string, string>; params?: Record<string, string> } }"
     )]
     pub app: Program,
     /// The number of reduce tasks, and so of output files: 1 to 1,000.

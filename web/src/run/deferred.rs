@@ -1,16 +1,21 @@
 //! A timeline that makes its marks and records only from the first time that they are needed.
 //!
-//! They take a fifth of a step of the key/value service, and a program that only asks for the verdicts has no use for them. The first
-//! question about them replays the run once. The page asks at the beginning, when there is nothing to replay.
+//! Marks and records take a fifth of a step of the key/value service, and a program that only asks for the
+//! verdicts has no use for them. The first question about them replays the run once. The page asks at the
+//! beginning, when there is nothing to replay.
 
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::sim::timeline::{Target, Timeline};
 use std::cell::OnceCell;
 
-/// At least one of the two timelines exists. If both do, `recorded` is the run, and `unrecorded` waits to be dropped.
+/// A timeline whose marks and records are made on demand.
+///
+/// At least one of the two timelines exists. If both do, `recorded` is the run, and `unrecorded` waits to be
+/// dropped.
 pub(crate) struct Deferred {
+    /// The timeline with marks and records, once they were needed.
     recorded: OnceCell<Timeline<Watch>>,
-    /// It has only gone forwards, so it has one branch and stands at its end.
+    /// The timeline without them. It has only gone forwards, so it has one branch and stands at its end.
     unrecorded: Option<Timeline<Watch>>,
 }
 
@@ -21,15 +26,16 @@ impl From<Timeline<Watch>> for Deferred {
 }
 
 impl Deferred {
-    /// Creates a run at time zero. Only a run of our key/value service defers its records: elsewhere they cost little, and a replay
-    /// could run a user's program again.
+    /// Creates a run at time zero. Only a run of our key/value service defers its records: elsewhere they
+    /// cost little, and a replay could run a user's program again.
     pub(crate) fn open(config: Config) -> Result<Deferred, String> {
-        if config.clients == 0 || config.servers == 0 || config.program.is_some() || config.protocol.is_some()
-        {
+        let has_service = config.clients > 0 && config.servers > 0;
+        let runs_user_code = config.program.is_some() || config.protocol.is_some();
+        if !has_service || runs_user_code {
             return Timeline::open_with(config, Watch::with_highlights).map(Deferred::from);
         }
-        let unrecorded = Some(Timeline::open_with(config, Watch::only_checks)?);
-        Ok(Deferred { recorded: OnceCell::new(), unrecorded })
+        let unrecorded = Timeline::open_with(config, Watch::only_checks)?;
+        Ok(Deferred { recorded: OnceCell::new(), unrecorded: Some(unrecorded) })
     }
 
     /// Returns the timeline, which may lack its marks and records.
@@ -37,7 +43,8 @@ impl Deferred {
         self.recorded.get().or(self.unrecorded.as_ref()).expect("one of the timelines exists")
     }
 
-    /// Like [`Deferred::bare`], to go forwards or to act. To go back in time, call [`Deferred::recorded_mut`] first.
+    /// Returns the timeline without a replay, to go forwards or to act. To go back in time, call
+    /// [`Deferred::recorded_mut`] first.
     pub(crate) fn bare_mut(&mut self) -> &mut Timeline<Watch> {
         if self.recorded.get().is_some() {
             self.unrecorded = None;
@@ -50,6 +57,7 @@ impl Deferred {
         self.recorded.get_or_init(|| replay(self.bare()))
     }
 
+    /// Returns the timeline with its marks and records, to change it in any way.
     pub(crate) fn recorded_mut(&mut self) -> &mut Timeline<Watch> {
         self.recorded();
         self.bare_mut()
@@ -64,8 +72,11 @@ impl Deferred {
 fn replay(run: &Timeline<Watch>) -> Timeline<Watch> {
     let mut recorded = Timeline::open_with(run.config().clone(), Watch::with_highlights)
         .expect("a run has been opened with this config");
-    assert!(recorded.continue_as(&run.saved_run()), "a run at time zero can take any actions");
-    recorded.seek(Target { at: run.now().at, step: Some(run.now().step) }, &mut || true);
+    let took_actions = recorded.continue_as(&run.saved_run());
+    assert!(took_actions, "a run at time zero can take any actions");
+
+    let now = run.now();
+    recorded.seek(Target { at: now.at, step: Some(now.step) }, &mut || true);
     recorded
 }
 
@@ -116,13 +127,9 @@ mod tests {
 
     #[test]
     fn the_answers_are_the_same_whenever_the_first_question_comes() {
+        const LOAD: &str = r#"load {"every":0,"keys":2,"writes":700}"#;
         let story: [fn(&mut Run); 12] = [
-            |run| {
-                act(
-                    run,
-                    Act::Ask { node: NodeId(3), what: r#"load {"every":0,"keys":2,"writes":700}"#.into() },
-                )
-            },
+            |run| act(run, Act::Ask { node: NodeId(3), what: LOAD.into() }),
             |run| wait(run, 1_000),
             |run| run.drop_next_reply(Some(ReplyDrop::default())).unwrap(),
             |run| wait(run, 1_000),
@@ -137,12 +144,16 @@ mod tests {
         ];
         let play = |first_question: usize| {
             let mut run = Run::open(config()).unwrap();
-            let mut after = |(position, event): (usize, &fn(&mut Run))| {
+            let mut all_answers = Vec::new();
+            for (position, event) in story.iter().enumerate() {
                 event(&mut run);
-                (position >= first_question).then(|| answers(&run))
-            };
-            story.iter().enumerate().filter_map(&mut after).collect::<Vec<_>>()
+                if position >= first_question {
+                    all_answers.push(answers(&run));
+                }
+            }
+            all_answers
         };
+
         let expected = play(0);
         for first_question in 1..story.len() {
             assert!(play(first_question) == expected[first_question..], "after event {first_question}");
@@ -154,7 +165,8 @@ mod tests {
         let mut run = Run::open(config()).unwrap();
         act(&mut run, Act::Put { client: NodeId(3), key: "x".into(), value: "1".into() });
         wait(&mut run, 1_000);
-        assert!(checks::checks(&run).iter().all(|check| check.holds) && run.saved_run().is_ok());
+        assert!(checks::checks(&run).iter().all(|check| check.holds));
+        assert!(run.saved_run().is_ok());
         assert_eq!(run.bare_timeline().subject().operations().iter().count(), 0);
         assert_eq!(run.timeline().subject().operations().iter().count(), 1);
     }

@@ -24,7 +24,9 @@ pub struct Mark {
     pub step: u64,
     /// The kind of event.
     #[tsify(
-        type = "\"election\" | \"leader\" | \"term\" | \"commit\" | \"fault\" | \"violation\" | \"job\" | \"role\" | \"feat\" | \"duplicate\" | \"snapshot\" | \"install\" | \"retry\" | \"lost-reply\" | \"task-timeout\" | \"worker-failed\" | \"breach\""
+        type = "\"election\" | \"leader\" | \"term\" | \"commit\" | \"fault\" | \"violation\" | \"job\" \
+                | \"role\" | \"feat\" | \"duplicate\" | \"snapshot\" | \"install\" | \"retry\" \
+                | \"lost-reply\" | \"task-timeout\" | \"worker-failed\" | \"breach\""
     )]
     pub kind: &'static str,
     /// The node, if the event concerns a single node.

@@ -36,6 +36,7 @@ pub struct Run {
     /// The hashes of the texts that are bundled with the page. A saved run contains only the hashes of these texts.
     bundled: BTreeSet<Hash>,
     unfinished_seek: Option<Seek>,
+    /// The request to drop the next reply, until a reply was dropped.
     reply_drop: Option<ReplyDrop>,
 }
 
@@ -88,10 +89,12 @@ impl Run {
         let mut saved = read_saved_run(json)?;
         // JSON cannot hold what runs users' code (see `open`), so the saved run gets that from this run.
         let config = self.timeline.bare().config();
-        (saved.config.engine, saved.config.guests) = (config.engine.clone(), config.guests.clone());
+        saved.config.engine = config.engine.clone();
+        saved.config.guests = config.guests.clone();
         saved.config.runtime = config.runtime.clone();
         self.bundled.extend(resolve_texts(&mut saved, texts)?);
-        (self.unfinished_seek, self.reply_drop) = (None, None);
+        self.unfinished_seek = None;
+        self.reply_drop = None;
         self.timeline.recorded_mut().branch(saved).map_err(|why| Code::InvalidSavedRun.because(why))?;
         self.labels.push(label);
         Ok(self.now())
@@ -275,7 +278,8 @@ impl Run {
 
     /// Switches to the beginning of another branch.
     pub fn switch(&mut self, branch: u64) -> Result<(), CallError> {
-        (self.unfinished_seek, self.reply_drop) = (None, None);
+        self.unfinished_seek = None;
+        self.reply_drop = None;
         let known = self.timeline.bare().branches().count();
         match u32::try_from(branch) {
             Ok(branch) => {

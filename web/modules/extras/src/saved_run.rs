@@ -19,7 +19,8 @@ pub(crate) fn read(script: &str, texts: &[String], programs: bool) -> Result<Sav
     }
     if programs {
         // `engine` runs users' MapReduce programs, and `runtime` runs users' protocols.
-        (script.config.engine, script.config.runtime) = (engine(), runtime());
+        script.config.engine = engine();
+        script.config.runtime = runtime();
     }
     Ok(script)
 }

@@ -30,14 +30,19 @@ pub fn write_story(
     programs: Option<bool>,
     shown: Option<Shown>,
 ) -> Result<String, JsError> {
-    let shown = shown.map(|shown| from_js("what a story shows", &shown)).transpose()?.unwrap_or_default();
+    let shown = match shown {
+        Some(shown) => from_js("what a story shows", &shown)?,
+        None => Default::default(),
+    };
     let run = parse_script(script, programs)?;
+
     // A story gets the interpreter only for a module, so it would not replay such a job.
     let is_script =
         |act: &Act| matches!(act, Act::Submit { job } if matches!(job.spec().app, Program::Script { .. }));
     if programs == Some(true) && run.acts.iter().any(|recorded| is_script(&recorded.act)) {
         return Err(Code::Refused.error(
-            "a story cannot run a job in the format of release 1.0: start a new run, and run the same program there as a module",
+            "a story cannot run a job in the format of release 1.0: start a new run, and run the same \
+             program there as a module",
         ));
     }
     write_showing(&run, title, &shown).map_err(|why| Code::Refused.error(why))

@@ -16,6 +16,7 @@ use crate::meter::{Limit, Meter};
 /// The largest integer up to which JavaScript and JSON are exact.
 const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
 
+/// What a program has emitted, counted and been told, with the meter that limits it.
 pub(crate) struct Output {
     pub(crate) meter: Rc<Meter>,
     /// True while a function of the program is running. At other times the program cannot emit or count.

@@ -136,7 +136,7 @@ pub(crate) fn stop(ctx: &Ctx<'_>) -> Error {
 pub(crate) fn complain(ctx: &Ctx<'_>, output: &Output, message: String) -> Error {
     // The engine cuts off messages after 255 bytes.
     debug_assert!(message.len() < 256, "a sentence of ours is short");
-    // The output remembers the message and returns it, so that this error can later be told from the program's own errors.
+    // `complain` remembers the message and returns it, so that this error can later be told from the program's own errors.
     Exception::throw_type(ctx, &output.complain(message))
 }
 
@@ -175,7 +175,7 @@ fn count<'js>(
     let Ok(name) = name.to_string() else {
         return refuse("the name of a count is a whole text, without half a surrogate pair");
     };
-    // The output returns false if a limit is exceeded, such as that on the number of counters or on the length of their names.
+    // `Output::count` returns false if a limit is exceeded, such as that on the number of counters or on the length of their names.
     match output.count(&name, by) {
         true => Ok(()),
         false => Err(stop(ctx)),

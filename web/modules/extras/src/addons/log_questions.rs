@@ -15,7 +15,7 @@ use wasm_bindgen::{JsError, JsValue};
 struct DrawingAnswers {
     drawing: Drawing,
     assumptions: Vec<String>,
-    /// If there is one, no run can start from the drawing, and `entries` is empty.
+    /// The reasons why no run can start from the drawing. If there is one, `entries` is empty.
     contradictions: Vec<Contradiction>,
     candidacies: Vec<Candidacy>,
     entries: Vec<EntryVerdict>,
@@ -67,7 +67,8 @@ pub fn rows_of_drawing(
 /// Returns the rows of a run's present moment.
 #[wasm_bindgen(js_name = rowsOfRun)]
 pub fn rows_of_run(run: &Playground) -> Result<String, JsError> {
-    Ok(Drawing::of_run(run.run().timeline()).map_err(|why| Code::Refused.error(why))?.to_string())
+    let drawing = Drawing::of_run(run.run().timeline()).map_err(|why| Code::Refused.error(why))?;
+    Ok(drawing.to_string())
 }
 
 /// Returns the rows of a generated exercise.

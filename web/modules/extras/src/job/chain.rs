@@ -12,7 +12,7 @@ use tsify::Tsify;
 #[derive(Clone, Serialize, Tsify)]
 pub(super) struct Chain {
     steps: Vec<ChainStep>,
-    /// One for each round that has begun. The last is the present job.
+    /// A job for each round that has begun. The last is the present job.
     jobs: Vec<ChainJob>,
 }
 
@@ -20,7 +20,7 @@ pub(super) struct Chain {
 #[derive(Clone, Serialize, Tsify)]
 struct ChainStep {
     name: String,
-    /// Null if a counter decides.
+    /// The number of its rounds; null if a counter decides.
     rounds: Option<u32>,
 }
 
@@ -29,15 +29,18 @@ struct ChainStep {
 #[serde(rename_all = "camelCase")]
 struct ChainJob {
     id: u32,
-    /// Both count from 0.
+    /// The index of the step, from 0.
     step: u32,
+    /// The index of the round in that step, from 0.
     round: u32,
     submitted_at: Micros,
     /// The program's own counters; null until the job is done.
     counters: Option<Vec<Counter>>,
-    /// As in `Job`.
+    /// The number of times that a task became idle again because of a timeout.
     reissued: u32,
+    /// The number of backup attempts that were started.
     backups: u32,
+    /// The number of completed maps that ran again because their output was lost.
     lost: u32,
 }
 
@@ -53,30 +56,37 @@ impl Snapshot {
         self.earlier.iter().chain([&self.view])
     }
 
-    /// Returns none if the program is a single job.
+    /// Returns the program's steps and its jobs so far; none if the program is a single job.
     pub(super) fn chain(&self) -> Option<Chain> {
+        // Only a module can have several steps.
         self.program().module()?;
-        let details = self.engine().details(&self.jobs().next()?.job.spec().app, &Call::Check).ok()?;
+        let first_job = &self.jobs().next()?.job;
+        let details = self.engine().details(&first_job.spec().app, &Call::Check).ok()?;
+
         let steps: Vec<_> = details
             .steps
             .iter()
             .map(|step| ChainStep { name: step.name.clone(), rounds: step.rounds })
             .collect();
-        let jobs = self.jobs().map(|view| {
-            let ((step, round), counters) = (position(view), view.counters.of_program());
-            let counters = counters.iter().map(|(name, value)| Counter { name: name.into(), value });
-            ChainJob {
-                id: view.id.0,
-                step,
-                round,
-                submitted_at: self.true_time(view.submitted_at).0,
-                counters: view.stage.has_output().then(|| counters.collect()),
-                reissued: view.reissued,
-                backups: view.backups,
-                lost: view.lost,
-            }
-        });
-        (!matches!(steps[..], [ChainStep { rounds: Some(1), .. }]))
-            .then(|| Chain { steps, jobs: jobs.collect() })
+        if matches!(steps[..], [ChainStep { rounds: Some(1), .. }]) {
+            return None;
+        }
+        Some(Chain { steps, jobs: self.jobs().map(|view| self.chain_job(view)).collect() })
+    }
+
+    fn chain_job(&self, view: &JobView) -> ChainJob {
+        let (step, round) = position(view);
+        let own_counters = view.counters.of_program();
+        let counters = own_counters.iter().map(|(name, value)| Counter { name: name.into(), value });
+        ChainJob {
+            id: view.id.0,
+            step,
+            round,
+            submitted_at: self.true_time(view.submitted_at).0,
+            counters: view.stage.has_output().then(|| counters.collect()),
+            reissued: view.reissued,
+            backups: view.backups,
+            lost: view.lost,
+        }
     }
 }

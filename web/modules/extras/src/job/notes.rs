@@ -6,19 +6,24 @@ use super::snapshot::Snapshot;
 use splitbrain::check::mapreduce::combiner::try_uneven_parts;
 use splitbrain::cluster::Watch;
 use splitbrain::protocols::mapreduce::script::Call;
-use splitbrain::protocols::mapreduce::{Counters, Engine, Job};
+use splitbrain::protocols::mapreduce::{Counters, Engine, Job, JobView};
 use std::collections::BTreeSet;
 
 const EXAMINED_SPLITS: usize = 12;
 const EXAMINED_KEYS: usize = 100;
 
+/// Returns the notes on all jobs of the chain so far, sorted and without repetitions.
 pub(super) fn of_chain(snapshot: &Snapshot, watch: &Watch) -> Vec<String> {
-    let (engine, combines) = (snapshot.engine(), snapshot.view.job.spec().combine);
-    let Some(first) = snapshot.program().module().and(snapshot.jobs().next()) else { return Vec::new() };
-    let (mut notes, mut has_combiner) = (BTreeSet::new(), false);
-    for view in snapshot.jobs().filter(|view| position(view).1 == 0) {
+    if snapshot.program().module().is_none() {
+        return Vec::new();
+    }
+    let engine = snapshot.engine();
+    let mut notes = BTreeSet::new();
+
+    let mut has_combiner = false;
+    for view in snapshot.jobs().filter(|view| is_first_round(view)) {
         notes.extend(of_calls(&view.job, engine));
-        if engine.ask_program(&view.job.spec().app, &Call::Check).is_ok_and(|defined| defined.combine) {
+        if defines_combine(&view.job, engine) {
             has_combiner = true;
             // A real difference is reported as a violation.
             if watch.output_is_equal(view.id) == Some(true) {
@@ -26,38 +31,57 @@ pub(super) fn of_chain(snapshot: &Snapshot, watch: &Watch) -> Vec<String> {
             }
         }
     }
-    for view in &snapshot.earlier {
-        let ((step, round), skipped) = (position(view), view.counters.get(Counters::SKIPPED));
-        if skipped > 0 {
-            notes.insert(format!(
-                "Bad records skipped in step {}, round {}: {skipped}.",
-                step + 1,
-                round + 1
-            ));
-        }
-    }
-    if combines && !has_combiner {
+    if snapshot.view.job.spec().combine && !has_combiner {
         notes.insert("The combiner is on, but the program has no function combine.".into());
     }
-    notes.extend(watch.rounding(first.id).map(|example| {
-        format!("The output equals the sequential run's up to rounding, because the combiner adds fractions in another order: {example}.")
-    }));
+
+    notes.extend(snapshot.earlier.iter().filter_map(of_skipped_records));
+
+    let first_job = snapshot.earlier.first().unwrap_or(&snapshot.view);
+    if let Some(example) = watch.rounding(first_job.id) {
+        notes.insert(format!(
+            "The output equals the sequential run's up to rounding, because the combiner adds fractions in \
+             another order: {example}."
+        ));
+    }
     notes.into_iter().collect()
 }
 
+fn is_first_round(view: &JobView) -> bool {
+    let (_, round) = position(view);
+    round == 0
+}
+
+fn defines_combine(job: &Job, engine: &Engine) -> bool {
+    engine.ask_program(&job.spec().app, &Call::Check).is_ok_and(|defined| defined.combine)
+}
+
+fn of_skipped_records(view: &JobView) -> Option<String> {
+    let skipped = view.counters.get(Counters::SKIPPED);
+    let (step, round) = position(view);
+    (skipped > 0)
+        .then(|| format!("Bad records skipped in step {}, round {}: {skipped}.", step + 1, round + 1))
+}
+
+/// Returns the interpreter's notes on loading the program, on its first maps, and on reducing the first keys
+/// of the first map.
 fn of_calls(job: &Job, engine: &Engine) -> Vec<String> {
-    let ask = |call: &Call<'_>| {
-        engine.details(&job.spec().app, call).map(|details| details.notes.clone()).unwrap_or_default()
+    let spec = job.spec();
+    let notes_of = |call: &Call<'_>| match engine.details(&spec.app, call) {
+        Ok(details) => details.notes.clone(),
+        Err(_) => Vec::new(),
     };
-    let mut notes = ask(&Call::Check);
-    for input in job.spec().inputs.iter().take(EXAMINED_SPLITS) {
+    let mut notes = notes_of(&Call::Check);
+
+    for input in spec.inputs.iter().take(EXAMINED_SPLITS) {
         let text = text_of(input);
-        let records = job.spec().records.of(&input.name, &text);
-        notes.extend(ask(&Call::Map { records: &borrowed(&records), skipping: job.spec().skip_bad_records }));
+        let records = spec.records.of(&input.name, &text);
+        notes.extend(notes_of(&Call::Map { records: &borrowed(&records), skipping: spec.skip_bad_records }));
     }
+
     let written = files::written_by(job, 0, engine);
     let mut groups = files::groups(&written, true);
     groups.truncate(EXAMINED_KEYS);
-    notes.extend(ask(&Call::Reduce { groups: &files::borrowed_groups(&groups), skipping: true }));
+    notes.extend(notes_of(&Call::Reduce { groups: &files::borrowed_groups(&groups), skipping: true }));
     notes
 }

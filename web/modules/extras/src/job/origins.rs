@@ -7,7 +7,8 @@ use splitbrain::protocols::mapreduce::{Engine, Job, JobView, chain, keys};
 use std::collections::BTreeSet;
 use tsify::Tsify;
 
-const SHOWN: usize = 20;
+/// The limit for the keys, and for the records, that are listed of each job.
+const MAX_SHOWN: usize = 20;
 
 /// What a key depends on in an earlier job of its chain.
 #[derive(Serialize, Tsify)]
@@ -31,43 +32,59 @@ pub(super) fn places_of(job: &Job, is_wanted: &dyn Fn(&str) -> bool, engine: &En
     for (map, input) in (0..).zip(job.spec().inputs.iter()) {
         let text = text_of(input);
         let records = job.spec().records.of(&input.name, &text);
-        let counts =
-            pairs_by_record(&job.spec().app, &borrowed(&records), is_wanted, engine).unwrap_or_default();
-        places.extend(
-            counts.iter().enumerate().filter(|(_, pairs)| **pairs > 0).map(|(index, _)| (map, index)),
-        );
+        let counts = pairs_by_record(&job.spec().app, &borrowed(&records), is_wanted, engine);
+        for (index, pairs) in counts.unwrap_or_default().into_iter().enumerate() {
+            if pairs > 0 {
+                places.insert((map, index));
+            }
+        }
     }
     places
 }
 
 /// Goes from `places` in the job `later` to the job before it, and replaces them by the places there.
 pub(super) fn step_back(earlier: &JobView, later: &Job, places: &mut Places, engine: &Engine) -> Origin {
-    let (job, reads_all) = (&earlier.job, chain::reads_original(&later.spec().app));
-    let mut written: Vec<_> =
-        (0..job.map_tasks()).map(|map| files::written_by(job, map, engine).into_iter()).collect();
-    let mut found = BTreeSet::new();
-    for reduce in 0..job.reduce_tasks() {
-        let fetched: Vec<String> = written.iter_mut().filter_map(Iterator::next).collect();
-        let records = files::reduced(job, &files::groups(&fetched, true), engine).unwrap_or_default();
-        let read = records
-            .into_iter()
-            .enumerate()
-            .filter(|&(line, _)| reads_all || places.contains(&(reduce, line)));
-        found.extend(read.map(|(_, record)| record.group));
-    }
-    *places = places_of(job, &|key| found.contains(key), engine);
-    let quote = |&(map, index): &(u32, usize)| {
-        let (input, records) = (job.input(map)?, job.spec().records);
-        records
-            .of(&input.name, &text_of(input))
-            .get(index)
-            .map(|(place, text)| (place.to_string(), cut(text)))
-    };
+    let job = &earlier.job;
+    let source_keys = keys_behind(job, later, places, engine);
+    *places = places_of(job, &|key| source_keys.contains(key), engine);
+
     Origin {
         job: earlier.id.0,
-        keys: found.iter().take(SHOWN).map(|key| keys::text(key).into()).collect(),
-        key_count: found.len() as u64,
-        lines: places.iter().take(SHOWN).filter_map(quote).collect(),
+        keys: source_keys.iter().take(MAX_SHOWN).map(|key| keys::text(key).into()).collect(),
+        key_count: source_keys.len() as u64,
+        lines: places.iter().take(MAX_SHOWN).filter_map(|&(map, index)| quote(job, map, index)).collect(),
         line_count: places.len() as u64,
     }
+}
+
+/// Returns the keys whose reduce calls in `job` wrote the records at `places` of the job `later`.
+fn keys_behind(job: &Job, later: &Job, places: &Places, engine: &Engine) -> BTreeSet<String> {
+    // A step that reads the original input gets the whole output of the job before it.
+    let reads_all = chain::reads_original(&later.spec().app);
+    // Each map task has written one file for each reduce task, in the order of those tasks.
+    let mut files_by_map: Vec<_> =
+        (0..job.map_tasks()).map(|map| files::written_by(job, map, engine).into_iter()).collect();
+
+    let mut keys = BTreeSet::new();
+    for reduce in 0..job.reduce_tasks() {
+        let fetched: Vec<String> = files_by_map.iter_mut().filter_map(Iterator::next).collect();
+        let groups = files::groups(&fetched, true);
+        let output = files::reduced(job, &groups, engine).unwrap_or_default();
+        // The output file of a reduce task is the input of the later job's map task with the same number.
+        for (line, record) in output.into_iter().enumerate() {
+            if reads_all || places.contains(&(reduce, line)) {
+                keys.insert(record.group);
+            }
+        }
+    }
+    keys
+}
+
+/// Returns the place and the text of one record of a map task's input.
+fn quote(job: &Job, map: u32, index: usize) -> Option<(String, String)> {
+    let input = job.input(map)?;
+    let text = text_of(input);
+    let records = job.spec().records.of(&input.name, &text);
+    let (place, record) = records.get(index)?;
+    Some((place.to_string(), cut(record)))
 }

@@ -1,6 +1,6 @@
 // The contract between the scripts of this folder and their two hosts: mod.rs here, and `splitbrain stream`.
 
-/** As in core/src/protocols/mapreduce/programs/user_program.rs. */
+/** A job's place in its chain, as in core/src/protocols/mapreduce/programs/user_program.rs. */
 export interface Position {
   readonly step?: number;
   readonly round?: number;

@@ -15,7 +15,7 @@ static LOAD: OwnScript = OwnScript::new(include_str!("load.js"));
 static PREPARE: OwnScript = OwnScript::new(include_str!("step.js"));
 static UTC_DATE: OwnScript = OwnScript::new(include_str!("date.js"));
 
-/// The engine cuts off a message after 255 bytes.
+/// The length to which a refusal is shortened, because the engine cuts off a message after 255 bytes.
 const MAX_REFUSAL_BYTES: usize = 250;
 
 const NOT_RUNNING: &str = "emit can be called only while the function runs that it was given to";
@@ -24,46 +24,81 @@ type Text<'js> = rquickjs::String<'js>;
 
 /// Runs a module's top-level code, and returns its present step.
 pub(crate) fn load<'js>(ctx: &Ctx<'js>, module: &Module, output: &Rc<Output>) -> Result<Object<'js>> {
-    let host = Object::new(ctx.clone())?;
-    macro_rules! define {
-        ($name:literal, $output:ident, $function:expr) => {
-            let $output = Rc::clone(output);
-            host.set($name, Function::new(ctx.clone(), $function)?)?;
-        };
-    }
-    define!("evaluate", output, move |ctx: Ctx<'js>, code: String| -> Result<Value<'js>> {
-        output.meter.within(|| ctx.eval_with_options(code, program()))
-    });
-    define!("refuse", output, move |ctx: Ctx<'js>, message: String| -> Result<()> {
-        Err(complain(&ctx, &output, shortened(&message, MAX_REFUSAL_BYTES)))
-    });
-    define!("note", output, move |text: String| output.note(text));
-    define!("givePair", output, move |ctx: Ctx<'js>,
-                                      key: Text<'js>,
-                                      is_json_key: bool,
-                                      value: Text<'js>,
-                                      is_json_value: bool| {
-        called(&ctx, &output, NOT_RUNNING)?;
-        let (key, value) = (text(&output, &key)?, encode(text(&output, &value)?, is_json_value));
-        add_pair(&ctx, &output, if is_json_key { keys::of_json(&key) } else { key }, is_json_key, value)
-    });
-    define!("giveLine", output, move |ctx: Ctx<'js>, line: Text<'js>| {
-        called(&ctx, &output, NOT_RUNNING)?;
-        add_pair(&ctx, &output, String::new(), false, text(&output, &line)? + "\n")
-    });
-    // A word of a comment may be no valid name.
-    let look_up = |ctx: Ctx<'js>, name: String| -> Option<Value<'js>> {
-        let code = format!("typeof {name} === 'undefined' ? undefined : {name}");
-        ctx.eval_with_options(code, script("splitbrain", false)).inspect_err(|_| drop(ctx.catch())).ok()
-    };
-    host.set("lookUp", Function::new(ctx.clone(), look_up)?)?;
-    host.set("module", ctx.json_parse(serde_json::to_string(module).expect("texts are always JSON"))?)?;
+    let host = host(ctx, module, output)?;
     add_date(ctx)?;
+
     let step_of: Function = PREPARE.evaluate(ctx)?.call((host.clone(),))?;
     let loaded: Value = LOAD.evaluate(ctx)?.call((host, UTC_DATE.evaluate(ctx)?))?;
     step_of.call((loaded,))
 }
 
+/// Creates the object that `host.d.ts` calls `Host`.
+fn host<'js>(ctx: &Ctx<'js>, module: &Module, output: &Rc<Output>) -> Result<Object<'js>> {
+    let host = Object::new(ctx.clone())?;
+
+    let evaluate = {
+        let output = Rc::clone(output);
+        move |ctx: Ctx<'js>, code: String| -> Result<Value<'js>> {
+            output.meter.within(|| ctx.eval_with_options(code, program()))
+        }
+    };
+    host.set("evaluate", Function::new(ctx.clone(), evaluate)?)?;
+
+    let refuse = {
+        let output = Rc::clone(output);
+        move |ctx: Ctx<'js>, message: String| -> Result<()> {
+            Err(complain(&ctx, &output, shortened(&message, MAX_REFUSAL_BYTES)))
+        }
+    };
+    host.set("refuse", Function::new(ctx.clone(), refuse)?)?;
+
+    let note = {
+        let output = Rc::clone(output);
+        move |text: String| output.note(text)
+    };
+    host.set("note", Function::new(ctx.clone(), note)?)?;
+
+    let give_pair = {
+        let output = Rc::clone(output);
+        move |ctx: Ctx<'js>, key: Text<'js>, is_json_key: bool, value: Text<'js>, is_json_value: bool| {
+            called(&ctx, &output, NOT_RUNNING)?;
+            let key = text(&output, &key)?;
+            let value = encode(text(&output, &value)?, is_json_value);
+            let key = if is_json_key { keys::of_json(&key) } else { key };
+            add_pair(&ctx, &output, key, is_json_key, value)
+        }
+    };
+    host.set("givePair", Function::new(ctx.clone(), give_pair)?)?;
+
+    let give_line = {
+        let output = Rc::clone(output);
+        move |ctx: Ctx<'js>, line: Text<'js>| {
+            called(&ctx, &output, NOT_RUNNING)?;
+            let line = text(&output, &line)? + "\n";
+            add_pair(&ctx, &output, String::new(), false, line)
+        }
+    };
+    host.set("giveLine", Function::new(ctx.clone(), give_line)?)?;
+
+    host.set("lookUp", Function::new(ctx.clone(), look_up)?)?;
+
+    let json = serde_json::to_string(module).expect("texts are always JSON");
+    host.set("module", ctx.json_parse(json)?)?;
+    Ok(host)
+}
+
+/// Returns a top-level variable of the program. The name may come from a comment, and so may not be valid.
+fn look_up(ctx: Ctx<'_>, name: String) -> Option<Value<'_>> {
+    let code = format!("typeof {name} === 'undefined' ? undefined : {name}");
+    let value = ctx.eval_with_options(code, script("splitbrain", false));
+    if value.is_err() {
+        // This clears the pending exception.
+        ctx.catch();
+    }
+    value.ok()
+}
+
+/// Converts a JavaScript string. Throws an error to the program if the string is not valid Unicode.
 pub(crate) fn text(output: &Output, text: &Text<'_>) -> Result<String> {
     let message = "a string has half a surrogate pair in it, which toWellFormed() replaces";
     text.to_string().map_err(|_| complain(text.ctx(), output, message.into()))

@@ -30,7 +30,8 @@ const MAX_EFFECT_BYTES: usize = 16 * MAX_TEXT_BYTES;
 
 const MAX_NOTE_BYTES: usize = 300;
 
-pub(super) const UNDECIDED: &str = "cannot tell whether the history is linearizable, because too many requests overlap: plan fewer, or write each value only once";
+pub(super) const UNDECIDED: &str = "cannot tell whether the history is linearizable, because too many \
+    requests overlap: plan fewer, or write each value only once";
 
 /// What the current task has to read, and what it has done so far.
 #[derive(Default)]
@@ -73,7 +74,7 @@ impl CallContext {
     }
 }
 
-/// The state that the functions share. The output counts the program's steps and remembers our own error messages.
+/// The state that the functions share. `output` has the meter of the program's steps, and remembers our own error messages.
 #[derive(Clone)]
 struct Host {
     call_context: Rc<RefCell<CallContext>>,

@@ -99,9 +99,10 @@ impl TrialFailure {
     }
 }
 
-/// Runs the user's program that was passed to `setGuestProgram` as the servers of a cluster, under the faults of this seed, until a
-/// property is broken or `seconds` of virtual time are over. Some seeds choose a scripted test instead, which ignores `seconds`, as all do for a key/value service. `program`
-/// is the program's name for messages. Returns the run and its first failure, if any.
+/// Runs the user's program that was passed to `setGuestProgram` as the servers of a cluster, under the faults
+/// of this seed, until a property is broken or `seconds` of virtual time are over. Some seeds choose a
+/// scripted test instead, which ignores `seconds`, as all do for a key/value service. `program` is the
+/// program's name for messages. Returns the run and its first failure, if any.
 ///
 /// # Errors
 /// If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.

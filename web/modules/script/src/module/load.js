@@ -26,7 +26,8 @@
       Object.hasOwn(files, name)
         ? files[name]
         : refuse(
-            `there is no side file "${name}": write the plain name of an input file in the call itself, as in readFile("stop.txt"), or add the file with --file`,
+            `there is no side file "${name}": write the plain name of an input file in the call itself, \
+as in readFile("stop.txt"), or add the file with --file`,
           ),
     param: (name, usual) => {
       if (!Object.hasOwn(params, name))

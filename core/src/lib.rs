@@ -109,7 +109,7 @@
 //! The modules are in reading order. [`base`] has the foundations, and [`node`] the interface between a protocol and the world that
 //! runs it. [`protocols`] has the protocols, [`sim`] the simulated world and its timeline, and [`check`] the checkers. [`cluster`]
 //! combines them into the playground's cluster, [`describe`] presents its runs, and [`scenario`] scripts them. [`swarm`] tests the cluster
-//! under random faults, and [`search`] looks for counterexamples and shrinks them. [`addons`] has the tools that are built on all this.
+//! under random faults, and [`search`] looks for counterexamples and shrinks them. [`addons`] has further tools, which the three systems do not need.
 #![no_std]
 extern crate alloc;
 

@@ -1,9 +1,41 @@
 //! Rules for the files of every part of the repository.
 
 use crate::{files, text};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer file of code contains a second subject.
 const MAX_LINES: usize = 800;
+
+/// The formatters leave strings, templates and comments as they are, so this limit is wider than theirs.
+const MAX_COLUMNS: usize = 160;
+
+/// These files quote lines of logs and histories, or have sentences that the editor reads line by line.
+const WITH_LONG_DATA: [&str; 5] = [
+    "core/addons/server-logs/tests/logs/excerpts.rs",
+    "core/src/addons/histories/evidence_tests.rs",
+    "core/src/addons/histories/file_tests.rs",
+    "core/src/addons/histories/record_tests.rs",
+    "web/package/protocol-all.d.ts",
+];
+
+/// A reader can take in a folder of this size at once.
+const MAX_ENTRIES: usize = 20;
+
+/// Returns our own source files with their texts. The programs of earlier releases are left out, because they never change.
+fn sources() -> Vec<(String, String)> {
+    let is_code =
+        |name: &str| [".rs", ".ts", ".js", ".mjs", ".go", ".py", ".sh"].iter().any(|end| name.ends_with(end));
+    let is_released = |name: &str| {
+        name.strip_prefix("tests/released/").is_some_and(|rest| rest.starts_with(char::is_numeric))
+    };
+
+    ["core", "web", "tests", "www", "tools"]
+        .into_iter()
+        .flat_map(files)
+        .filter(|(name, _)| is_code(name) && !is_released(name))
+        .filter_map(|(name, path)| Some((name, text(&path)?)))
+        .collect()
+}
 
 #[test]
 fn the_page_knows_only_the_package() {
@@ -17,13 +49,42 @@ fn the_page_knows_only_the_package() {
 
 #[test]
 fn a_file_has_one_subject_and_so_an_end() {
-    for (name, path) in ["core", "web", "tests", "www", "tools"].into_iter().flat_map(files) {
-        let is_code =
-            [".rs", ".ts", ".mjs", ".sh"].iter().any(|end| name.ends_with(end)) && !name.ends_with(".d.ts");
-        let is_generated = name.ends_with("/programs/api.rs") || name.ends_with("/unstable-api.rs");
-        let Some(text) = text(&path).filter(|_| is_code && !is_generated) else { continue };
+    // A student saves a file in Go beside a lab, so it cannot be divided.
+    for (name, text) in sources().into_iter().filter(|(name, _)| !name.ends_with(".go")) {
         let lines = text.lines().count();
         assert!(lines <= MAX_LINES, "{name} has {lines} lines: look for the second idea in it");
+    }
+}
+
+#[test]
+fn no_line_of_source_is_too_long() {
+    let mut wrong = Vec::new();
+    for (name, text) in sources().into_iter().filter(|(name, _)| !WITH_LONG_DATA.contains(&name.as_str())) {
+        let long = (1..).zip(text.lines()).filter(|(_, line)| line.chars().count() > MAX_COLUMNS);
+        wrong.extend(long.map(|(number, _)| format!("{name}:{number}")));
+    }
+    assert!(wrong.is_empty(), "these lines exceed {MAX_COLUMNS} characters:\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_folders_of_the_three_systems_have_few_entries() {
+    let mut entries: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for top in ["core/src/protocols", "core/src/cluster", "www/src/features"] {
+        for (name, _) in files(top) {
+            let mut path = name.as_str();
+            while let Some((folder, entry)) = path.rsplit_once('/').filter(|_| path != top) {
+                entries.entry(folder.into()).or_default().insert(entry.into());
+                path = folder;
+            }
+        }
+    }
+
+    for (folder, entries) in entries {
+        assert!(
+            entries.len() <= MAX_ENTRIES,
+            "{folder} has {} entries: group some in a subfolder",
+            entries.len()
+        );
     }
 }
 

@@ -1,4 +1,4 @@
-//! Rules for the code of the core. Each top-level module and each protocol has a row in the table of ARCHITECTURE.md.
+//! Rules for the code of the core. Each top-level module, protocol and add-on has a row in the table of ARCHITECTURE.md.
 
 use crate::source::{Segments, Source};
 use crate::{files, root, text};
@@ -32,20 +32,20 @@ const SEEN_FROM_OUTSIDE: &[&str] = &[
     "mapreduce::Job",
     "mapreduce::Packed",
     "mapreduce::Spec",
-    "scripted::client",
-    "scripted::extension",
-    "scripted::interpreter",
-    "scripted::node",
-    "scripted::AssumptionId",
-    "scripted::Assumptions",
-    "scripted::Data",
-    "scripted::ProtocolError",
-    "scripted::Program",
-    "scripted::State",
     "shards::configuration",
     "shards::message",
     "shards::store",
     "shards::view",
+    "workshop::scripted::client",
+    "workshop::scripted::extension",
+    "workshop::scripted::interpreter",
+    "workshop::scripted::node",
+    "workshop::scripted::AssumptionId",
+    "workshop::scripted::Assumptions",
+    "workshop::scripted::Data",
+    "workshop::scripted::ProtocolError",
+    "workshop::scripted::Program",
+    "workshop::scripted::State",
 ];
 
 /// Returns the modules of the core with what each may import, from the table in ARCHITECTURE.md.
@@ -62,10 +62,10 @@ fn import_table() -> Vec<(String, Vec<String>)> {
         .collect()
 }
 
-struct File {
-    name: String,
-    path: Segments,
-    source: Source,
+pub(crate) struct File {
+    pub(crate) name: String,
+    pub(crate) path: Segments,
+    pub(crate) source: Source,
 }
 
 impl File {
@@ -108,7 +108,7 @@ impl File {
 }
 
 /// Returns the files of the core, except those that are compiled only for tests.
-fn core_files() -> Vec<File> {
+pub(crate) fn core_files() -> Vec<File> {
     let sources = files("core/src").into_iter().filter(|(name, _)| name.ends_with(".rs"));
     let mut parsed: Vec<File> =
         sources.map(|(name, path)| File::parse(&name, &text(&path).expect("source code is text"))).collect();
@@ -121,16 +121,16 @@ fn core_files() -> Vec<File> {
 /// The module of earlier names. It may import everything, and other modules may only re-export its contents.
 const COMPAT: &str = "compat";
 
-/// What `module_of` returns for the crate's root and for `protocols`. A name for either would reach modules unseen.
+/// What `module_of` returns for the crate's root, `protocols` and `addons`. A name for one of them would reach modules unseen.
 const SEVERAL_MODULES: &str = "a parent of several modules";
 
-/// Each protocol has its own row, so its paths are read from below `protocols`.
-fn below_protocols(path: &[String]) -> &[String] {
-    if path.first().is_some_and(|first| first == "protocols") { &path[1..] } else { path }
-}
-
+/// Returns the row of the table that a path belongs to. Each protocol and each add-on has its own.
 fn module_of(path: &[String]) -> &str {
-    below_protocols(path).first().map_or(SEVERAL_MODULES, String::as_str)
+    let inside = match path {
+        [group, rest @ ..] if group == "protocols" || group == "addons" => rest,
+        _ => path,
+    };
+    inside.first().map_or(SEVERAL_MODULES, String::as_str)
 }
 
 #[test]
@@ -203,13 +203,26 @@ fn any_other_path_into_compat_is_found() {
     }
 }
 
+/// The folders and files of checkers, as the beginnings of their names.
+const CHECKERS: [&str; 5] = [
+    "core/src/check/",
+    "core/src/addons/go/check",
+    "core/src/addons/histories/",
+    "core/src/addons/workshop/checker/",
+    "core/src/addons/workshop/breaches",
+];
+
 #[test]
 fn a_checker_sees_a_protocol_only_from_outside() {
-    for File { name: file, source, .. } in core_files().iter().filter(|file| module_of(&file.path) == "check")
-    {
-        for path in source.paths.iter().filter(|path| path.first().is_some_and(|first| first == "protocols"))
-        {
-            let part = path[1..path.len().min(3)].join("::");
+    let is_checker = |file: &&File| CHECKERS.iter().any(|start| file.name.starts_with(start));
+    for File { name: file, source, .. } in core_files().iter().filter(is_checker) {
+        for path in &source.paths {
+            let depth = match path.as_slice() {
+                [group, ..] if group == "protocols" => 3,
+                [_, addon, module, ..] if addon == "workshop" && module == "scripted" => 4,
+                _ => continue,
+            };
+            let part = path[1..path.len().min(depth)].join("::");
             assert!(SEEN_FROM_OUTSIDE.contains(&part.as_str()), "{file} imports {part}, which is internal");
         }
     }

@@ -1,8 +1,11 @@
 //! Tests of the repository's structure: what each module of the core may import, and what must not be in any file.
 
-mod files;
 mod imports;
 mod page;
+mod addons;
+mod switch;
+mod files;
+mod documents;
 mod source;
 
 use std::fs;

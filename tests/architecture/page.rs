@@ -6,8 +6,8 @@ use crate::{files, root, text};
 /// The folders of `www/src`, from top to bottom.
 const LAYERS: [&str; 5] = ["app", "features", "ui", "engine", "model"];
 
-/// The packages under `web`, from top to bottom. The page is above them, but may not import the command.
-const PACKAGES: [&str; 4] = ["cli", "go-host", "python", "shared"];
+/// The folders of the npm packages, from top to bottom. The page is above them, but may not import the command.
+const PACKAGES: [&str; 4] = ["web/cli", "web/addons/go-host", "web/addons/python", "web/shared"];
 
 /// The page's one source of time.
 const CLOCK: &str = "www/src/engine/clock.ts";
@@ -44,7 +44,7 @@ fn features() -> Features {
 ///
 /// It looks at what stands before each quoted path, so types, re-exports, dynamic imports and imports for their side
 /// effects all count. The formatter allows only double quotes.
-fn imports(file: &str, source: &str) -> Vec<String> {
+pub(crate) fn imports(file: &str, source: &str) -> Vec<String> {
     let is_import = |before: &str| {
         let before = before.trim_end().trim_end_matches('(').trim_end();
         ["from", "import", "module", "URL", "glob", "glob<string>"].iter().any(|word| before.ends_with(word))
@@ -55,7 +55,9 @@ fn imports(file: &str, source: &str) -> Vec<String> {
 
 fn resolve(file: &str, specifier: &str) -> Option<String> {
     if let Some(rest) = specifier.strip_prefix("@splitbrain/") {
-        return Some(format!("web/{rest}"));
+        let (package, inside) = rest.split_once('/')?;
+        let folder = PACKAGES.iter().find(|folder| folder.rsplit('/').next() == Some(package))?;
+        return Some(format!("{folder}/src/{inside}"));
     }
     if let Some(rest) = specifier.strip_prefix("splitbrain-www") {
         return Some(format!("www{rest}"));
@@ -77,19 +79,25 @@ fn entry_of<'a>(folder: &str, path: &'a str) -> Option<&'a str> {
     path.strip_prefix(folder)?.strip_prefix('/')?.split('/').next()
 }
 
+/// Returns the feature that contains `path`. If one feature is inside another, it is the inner one.
+fn feature_of<'a>(path: &str, features: &'a Features) -> Option<&'a (String, Vec<String>)> {
+    let inside = path.strip_prefix("www/src/features/")?;
+    let containing = features.iter().filter(|(name, _)| entry_of(name, inside).is_some());
+    containing.max_by_key(|(name, _)| name.len())
+}
+
 /// Returns true if `file` may import `target`.
 fn is_allowed(file: &str, target: &str, features: &Features) -> bool {
-    let rank =
-        |names: &[&str], folder, path| names.iter().position(|name| Some(*name) == entry_of(folder, path));
-    if let Some(package) = rank(&PACKAGES, "web", file) {
-        let is_upward = rank(&PACKAGES, "web", target).is_some_and(|other| other < package);
+    let package_of = |path| PACKAGES.iter().position(|folder| entry_of(folder, path).is_some());
+    let layer_of = |path| LAYERS.iter().position(|layer| Some(*layer) == entry_of("www/src", path));
+
+    if let Some(package) = package_of(file) {
+        let is_upward = package_of(target).is_some_and(|other| other < package);
         return !is_upward && target.split('/').next() != Some("www");
     }
-    match (entry_of("www/src/features", file), entry_of("www/src/features", target)) {
-        (Some(own), Some(other)) if own != other => {
-            features.iter().any(|(name, allowed)| name == own && allowed.iter().any(|one| one == other))
-        }
-        _ => match (rank(&LAYERS, "www/src", file), rank(&LAYERS, "www/src", target)) {
+    match (feature_of(file, features), feature_of(target, features)) {
+        (Some((own, allowed)), Some((other, _))) => own == other || allowed.contains(other),
+        _ => match (layer_of(file), layer_of(target)) {
             (Some(own), Some(other)) => own <= other,
             _ => entry_of("web", target) != Some("cli"),
         },
@@ -101,7 +109,7 @@ fn violations(file: &str, source: &str, features: &Features) -> Vec<String> {
     if entry_of("www/src", file).is_some_and(|layer| !LAYERS.contains(&layer)) {
         return vec![format!("{file} is in no layer")];
     }
-    if entry_of("www/src/features", file).is_some_and(|own| !features.iter().any(|(name, _)| name == own)) {
+    if entry_of("www/src/features", file).is_some() && feature_of(file, features).is_none() {
         return vec![format!("{file} is in no feature of the table in www/README.md")];
     }
     let forbidden = imports(file, source).into_iter().filter(|target| !is_allowed(file, target, features));
@@ -121,8 +129,7 @@ fn in_cycles(mut features: Features) -> Vec<String> {
 fn imports_point_downward() {
     let features = features();
     let mut wrong = Vec::new();
-    let folders = ["www/src", "web/cli", "web/addons/go-host", "web/addons/python", "web/shared"];
-    for (name, path) in folders.into_iter().flat_map(files) {
+    for (name, path) in PACKAGES.into_iter().chain(["www/src"]).flat_map(files) {
         let is_code = [".ts", ".js", ".mjs"].iter().any(|end| name.ends_with(end));
         wrong.extend(violations(&name, &text(&path).filter(|_| is_code).unwrap_or_default(), &features));
     }
@@ -172,7 +179,7 @@ fn an_upward_import_is_found_however_it_is_written() {
 
 #[test]
 fn each_rule_refuses_what_it_should_and_no_more() {
-    let features = table(&[("a", "b"), ("b", "")]);
+    let features = table(&[("a", "b"), ("b", ""), ("b/inner", "")]);
     for (file, specifier, is_refused) in [
         ("www/src/x.ts", "lit", true),
         ("www/src/util/x.ts", "lit", true),
@@ -184,6 +191,8 @@ fn each_rule_refuses_what_it_should_and_no_more() {
         ("www/src/app/x.ts", "../features/a/y.js", false),
         ("www/src/features/a/x.ts", "../../model/y.js", false),
         ("www/src/features/a/x.ts", "../b/y.js", false),
+        ("www/src/features/a/x.ts", "../b/part/y.js", false),
+        ("www/src/features/a/x.ts", "../b/inner/y.js", true),
         ("www/src/features/b/x.ts", "./y.js", false),
         ("www/src/features/b/x.ts", "../a/y.js", true),
         ("www/src/app/x.ts", "@splitbrain/cli/y.js", true),
@@ -192,7 +201,7 @@ fn each_rule_refuses_what_it_should_and_no_more() {
         ("web/shared/src/x.ts", "splitbrain-www/src/model/y.js", true),
         ("web/cli/src/x.ts", "@splitbrain/go-host/y.js", false),
         ("web/addons/go-host/src/x.ts", "@splitbrain/shared/y.js", false),
-        ("web/addons/go-host/src/x.ts", "../../cli/src/y.js", true),
+        ("web/addons/go-host/src/x.ts", "../../../cli/src/y.js", true),
         ("web/shared/src/x.ts", "@splitbrain/go-host/y.js", true),
     ] {
         let found = violations(file, &format!("import \"{specifier}\";"), &features);

@@ -70,8 +70,8 @@ pub mod rules;
 pub mod note;
 pub mod view;
 pub mod config;
-#[cfg_attr(not(splitbrain_unstable), path = "newer_nop.rs")]
-mod newer;
+#[cfg_attr(not(splitbrain_unstable), path = "unstable_nop.rs")]
+mod unstable;
 mod programs;
 
 pub use coordinator::standby::replicated_state;

@@ -85,7 +85,7 @@ pub enum Program {
     #[doc(hidden)]
     #[serde(
         rename = "module",
-        deserialize_with = "crate::protocols::mapreduce::newer::refuse_module",
+        deserialize_with = "crate::protocols::mapreduce::unstable::refuse_module",
         skip_serializing
     )]
     NoModule,

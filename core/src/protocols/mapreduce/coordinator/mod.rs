@@ -137,7 +137,19 @@ impl Node for Coordinator {
 
     /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> CoordinatorView {
-        self.build_view()
+        CoordinatorView {
+            incarnation: self.journal.incarnation,
+            seat: self.replication.role,
+            epoch: self.replication.state.epoch,
+            jobs: self.journal.jobs,
+            job: self.job.as_ref().map(|job| job.view.clone()),
+            died: self.journal.died,
+            is_claiming: self.replication.has_unnumbered_job(),
+            #[cfg(splitbrain_unstable)]
+            dead: self.dead_workers(),
+            #[cfg(splitbrain_unstable)]
+            non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
+        }
     }
 }
 

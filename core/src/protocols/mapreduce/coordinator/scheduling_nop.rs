@@ -4,7 +4,7 @@ use super::task_table::TaskTable;
 use super::{Coordinator, Slot};
 use crate::base::time::Time;
 use crate::node::{NodeId, Outbox};
-use crate::protocols::mapreduce::{Answer, Call, CoordinatorView, Message, TaskId, Timer};
+use crate::protocols::mapreduce::{Answer, Call, Message, TaskId, Timer};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Scheduling {}
@@ -44,16 +44,4 @@ impl Coordinator {
     }
 
     pub(super) fn record_long_poll(&mut self, _: Time, _: Slot, _: Call, _: &Answer) {}
-
-    pub(super) fn build_view(&self) -> CoordinatorView {
-        CoordinatorView {
-            incarnation: self.journal.incarnation,
-            seat: self.replication.role,
-            epoch: self.replication.state.epoch,
-            jobs: self.journal.jobs,
-            job: self.job.as_ref().map(|job| job.view.clone()),
-            died: self.journal.died,
-            is_claiming: self.replication.has_unnumbered_job(),
-        }
-    }
 }

@@ -120,7 +120,24 @@ impl Node for Worker {
 
     /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> WorkerView {
-        self.build_view()
+        let state = self.shown_state();
+        let attempt = state.attempt();
+
+        WorkerView {
+            incarnation: self.incarnation,
+            doing: state.activity(),
+            attempt: attempt.map(|attempt| attempt.assignment.clone()),
+            since: attempt.map_or(Time::ZERO, |attempt| attempt.since),
+            done: self.finished_attempts,
+            speed: self.config.speed,
+            disk: self.disk.view(),
+            #[cfg(splitbrain_unstable)]
+            beside: self.reduce_beside_map(),
+            #[cfg(splitbrain_unstable)]
+            read_from: attempt.and_then(|attempt| attempt.read_from),
+            #[cfg(splitbrain_unstable)]
+            non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
+        }
     }
 }
 

@@ -3,9 +3,9 @@
 use super::attempt::Reading;
 use super::{State, Worker};
 use crate::base::time::Time;
-use crate::node::{Files, Input, Node, Outbox};
+use crate::node::{Files, Input, Outbox};
 use crate::protocols::mapreduce::calls::Calls;
-use crate::protocols::mapreduce::{Bytes, Config, FileName, FileRequest, Message, Phase, WorkerView};
+use crate::protocols::mapreduce::{Bytes, Config, FileName, FileRequest, Message, Phase};
 use alloc::boxed::Box;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,17 +36,8 @@ impl Worker {
 
     pub(super) fn forget_job(&mut self, _: &mut impl Outbox<Self>) {}
 
-    pub(super) fn build_view(&self) -> WorkerView {
-        let attempt = self.state.attempt();
-        WorkerView {
-            incarnation: self.incarnation,
-            doing: self.state.activity(),
-            attempt: attempt.map(|attempt| attempt.assignment.clone()),
-            since: attempt.map_or(Time::ZERO, |attempt| attempt.since),
-            done: self.finished_attempts,
-            speed: self.config.speed,
-            disk: self.disk.view(),
-        }
+    pub(super) fn shown_state(&self) -> &State {
+        &self.state
     }
 }
 

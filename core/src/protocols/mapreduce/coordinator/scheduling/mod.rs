@@ -12,9 +12,8 @@ pub use pings::PING_TIMEOUT;
 
 use super::{Coordinator, Slot};
 use crate::base::time::Time;
-use crate::base::unstable::NON_EXHAUSTIVE;
 use crate::node::{NodeId, Outbox};
-use crate::protocols::mapreduce::{CoordinatorView, Message, Note, TaskId, Timer};
+use crate::protocols::mapreduce::{Message, Note, TaskId, Timer};
 use alloc::vec::Vec;
 use long_poll::LongPoll;
 use pings::Pings;
@@ -89,18 +88,8 @@ impl Coordinator {
         self.scheduling.pings = Pings::default();
     }
 
-    /// Returns the coordinator's view, which includes the failed workers.
-    pub(super) fn build_view(&self) -> CoordinatorView {
-        CoordinatorView {
-            incarnation: self.journal.incarnation,
-            seat: self.replication.role,
-            epoch: self.replication.state.epoch,
-            jobs: self.journal.jobs,
-            job: self.job.as_ref().map(|job| job.view.clone()),
-            died: self.journal.died,
-            is_claiming: self.replication.has_unnumbered_job(),
-            dead: self.scheduling.pings.dead.clone(),
-            non_exhaustive: NON_EXHAUSTIVE,
-        }
+    /// Returns the workers that the coordinator has marked as failed.
+    pub(super) fn dead_workers(&self) -> Vec<NodeId> {
+        self.scheduling.pings.dead.clone()
     }
 }

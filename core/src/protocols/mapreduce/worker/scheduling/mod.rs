@@ -10,13 +10,11 @@ mod shuffle;
 pub(super) use shuffle::note_if_awaiting_maps;
 
 use super::{State, Worker, WorkerContent, WorkerFile};
-use crate::base::time::Time;
-use crate::base::unstable::NON_EXHAUSTIVE;
-use crate::node::{Files, Node, Outbox};
+use crate::node::{Files, Outbox};
 use crate::protocols::mapreduce::calls::Calls;
 use crate::protocols::mapreduce::locality::Replicas;
 use crate::protocols::mapreduce::message::JobStatus;
-use crate::protocols::mapreduce::{Config, Message, Phase, WorkerView};
+use crate::protocols::mapreduce::{Config, Message, Phase};
 use alloc::boxed::Box;
 use alloc::rc::Rc;
 
@@ -62,25 +60,11 @@ impl Worker {
         }
     }
 
-    /// Returns the worker's view. It shows the slot for maps, unless only the reduce slot is busy.
-    pub(super) fn build_view(&self) -> WorkerView {
+    /// Returns the state of the slot that the view shows: that for maps, unless only the reduce slot is busy.
+    pub(super) fn shown_state(&self) -> &State {
         let (reduce_state, _) = self.slot(Phase::Reduce);
         let only_reduces = self.state.attempt().is_none() && reduce_state.attempt().is_some();
-        let state = if only_reduces { reduce_state } else { &self.state };
-
-        let attempt = state.attempt();
-        WorkerView {
-            incarnation: self.incarnation,
-            doing: state.activity(),
-            attempt: attempt.map(|attempt| attempt.assignment.clone()),
-            since: attempt.map_or(Time::ZERO, |attempt| attempt.since),
-            done: self.finished_attempts,
-            speed: self.config.speed,
-            disk: self.disk.view(),
-            beside: self.reduce_beside_map(),
-            read_from: attempt.and_then(|attempt| attempt.read_from),
-            non_exhaustive: NON_EXHAUSTIVE,
-        }
+        if only_reduces { reduce_state } else { &self.state }
     }
 }
 

@@ -120,7 +120,9 @@ impl Worker {
     }
 
     /// Returns the attempt and the activity of the reduce slot, if both slots are busy.
-    pub(super) fn reduce_beside_map(&self) -> Option<Rc<(Assignment, Activity)>> {
+    pub(in crate::protocols::mapreduce::worker) fn reduce_beside_map(
+        &self,
+    ) -> Option<Rc<(Assignment, Activity)>> {
         let (reduce_state, _) = self.reduce_slot()?;
         let reduce = reduce_state.attempt()?;
 

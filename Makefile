@@ -18,7 +18,8 @@ files = $(wildcard $(shell find $(wildcard $(1)) \( -name node_modules -o -name 
 code = $(call files,$(1),-o -name tests -o -name '*tests.rs')
 EVERYTHING := $(wildcard $(shell git ls-files --cached --others --exclude-standard 2>/dev/null))
 
-RUST_SETUP := Cargo.toml Cargo.lock rust-toolchain.toml .cargo/config.toml $(wildcard core/Cargo.toml core/mit/Cargo.toml core/addons/*/Cargo.toml web/Cargo.toml web/modules/*/Cargo.toml)
+RUST_SETUP := Cargo.toml Cargo.lock rust-toolchain.toml .cargo/config.toml \
+	$(wildcard core/Cargo.toml core/mit/Cargo.toml core/addons/*/Cargo.toml web/Cargo.toml web/modules/*/Cargo.toml)
 CRATE := $(RUST_SETUP) $(call code,core/src) $(wildcard core/example-protocols/*.js core/example-jobs/*.js)
 LABS := $(call code,core/mit/src)
 LOGS := $(call code,core/addons/server-logs/src core/addons/server-logs/formats core/addons/log-questions/src)
@@ -36,8 +37,10 @@ NODE_MARK := $(OUT)/node-$(shell node --version 2>/dev/null)
 NODE := $(NPM) $(NODE_MARK)
 
 WASM := web/pkg/splitbrain_bg.wasm
-WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/finish-modules.mjs tools/patch.mjs tools/wasm.sh tools/clang.sh tools/versions.sh
-SHARED := $(call files,web/shared/src core/example-jobs web/modules/script/src/module web/addons/go-host/src web/addons/go-host/go web/addons/python/src tools/notices tools/patch.mjs) web/tsconfig.json www/tsconfig.json
+WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/finish-modules.mjs tools/patch.mjs tools/wasm.sh \
+	tools/clang.sh tools/versions.sh
+SHARED := $(call files,web/shared/src core/example-jobs web/modules/script/src/module web/addons/go-host/src \
+	web/addons/go-host/go web/addons/python/src tools/notices tools/patch.mjs) web/tsconfig.json www/tsconfig.json
 PAGE_SOURCES := $(SHARED) $(call files,www/src www/build core/example-protocols core/scenarios) $(wildcard web/package/protocol*.d.ts)
 CLI_SOURCES := $(SHARED) $(call files,web/cli/src) tools/serve.mjs
 DIST := www/dist/index.html
@@ -52,7 +55,8 @@ TARBALL := target/splitbrain-$(VERSION).tgz
 # Our labs in Go, as a student would write them, and versions with one bug each. The page offers one of these to try.
 GO := target/go/raft.wasm
 GO_EXAMPLE := target/go/lost-vote.wasm
-GO_SOURCES := $(call files,tests/go/src tests/go/2026 web/addons/go-host/go) $(filter-out %.test.mjs tests/go/proofs.mjs,$(wildcard tests/go/*.mjs)) tools/versions.sh
+GO_SOURCES := $(call files,tests/go/src tests/go/2026 web/addons/go-host/go) \
+	$(filter-out %.test.mjs tests/go/proofs.mjs,$(wildcard tests/go/*.mjs)) tools/versions.sh
 
 # With QUICK=1, as in `make play` and `make test`, the modules are compiled sooner and are larger and slower, and the example in Go is
 # built only if Go is installed. The mark says that the modules in web/pkg are the published ones, which then serve for both.
@@ -117,7 +121,8 @@ $(GO): $(GO_EXAMPLE)
 	@$(step) go-labs "compiling our labs in Go" node tests/go/build.mjs
 	@touch $@
 
-$(DIST): $(WASM) $(EXAMPLE) $(NODE) $(PAGE_SOURCES) README.md $(wildcard docs/*.md) $(call files,docs www/learn www/*.html www/offline.js www/vite.config.ts tests/logs/samples/etcd-zap)
+$(DIST): $(WASM) $(EXAMPLE) $(NODE) $(PAGE_SOURCES) README.md $(wildcard docs/*.md) \
+		$(call files,docs www/learn www/*.html www/offline.js www/vite.config.ts tests/logs/samples/etcd-zap)
 	@$(step) site "bundling the page" $(BIN)/vite build www
 	@touch $@
 

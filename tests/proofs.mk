@@ -1,7 +1,8 @@
 # `make proofs`: the checks that take longer than a test may. Like the stages of `make test`, one that has passed is not run again until
 # one of its files changes, so an interrupted run resumes.
 
-PROOF_STAGES := from-git wasm-pack planted-go-1 planted-go-2 many-seeds prove-all many-protocols many-cases go-versions native-go semver browsers clusters etcd-regions whole-page
+PROOF_STAGES := from-git wasm-pack planted-go-1 planted-go-2 many-seeds prove-all many-protocols many-cases go-versions native-go semver \
+	browsers clusters etcd-regions whole-page
 # These compare times with the real clock.
 ALONE += browsers clusters etcd-regions whole-page
 

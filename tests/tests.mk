@@ -144,7 +144,8 @@ $(OUT)/promises.ok: $(PROMISES) | $(NATIVE)
 $(OUT)/engine-more.ok: $(RUNNERS) $(ENGINE_TESTS) | $(NATIVE)
 	@$(tests) "the other tests of the engine" $(test_mission) --test engine -- $(MISSION_TESTS:%=--skip %) --skip stories::
 
-$(OUT)/addons-native.ok: $(ENGINE) $(RUNNERS) $(call files,core/addons/server-logs core/addons/log-questions core/examples core/scenarios core/example-protocols tests/jobs) \
+$(OUT)/addons-native.ok: $(ENGINE) $(RUNNERS) $(call files,core/addons/server-logs core/addons/log-questions core/examples \
+		core/scenarios core/example-protocols tests/jobs) \
 		$(call files,web/modules/allocator web/modules/extras web/modules/script) | $(NATIVE)
 	@$(tests) "the other crates and the examples, natively" sh -ec '\
 		$(test_workspace) $(MISSION_CRATES:%=--exclude %) --lib -- --quiet; \
@@ -193,7 +194,8 @@ $(OUT)/types.ok: $(WASM) $(NODE) $(filter %.ts %.mjs %.json %.py,$(EVERYTHING))
 	@$(tool) "types" sh -ec 'for project in $(wildcard www/tsconfig.json web/tsconfig.json tests/*/tsconfig.json); do $(BIN)/tsc --noEmit -p $$project; done; \
 		$(BIN)/pyright --warnings'
 
-$(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/addons/go-host/test web/addons/python/test web/shared/test web/simulation)
+$(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) \
+		$(call files,web/cli/test web/addons/go-host/test web/addons/python/test web/shared/test web/simulation)
 	@$(tests) "unit tests of the command, the library, the Go host, Python and their shared code" $(BIN)/vitest run --root web --maxWorkers 100% .test.ts
 
 $(OUT)/tools.ok: $(NODE) $(call files,tools)

@@ -105,7 +105,8 @@ export abstract class BarChart extends LitElement {
 
   /** Multiplies the time in view by `by`, around the x position `pixel` or the middle. It shows at most the whole extent. */
   #zoom(by: number, pixel?: number): void {
-    const [scale, limits] = [this.#scale, limitsOf(this.extent)];
+    const scale = this.#scale;
+    const limits = limitsOf(this.extent);
     const at = pixel === undefined ? undefined : timeAt(scale, pixel);
     this.window = (scale.to - scale.from) * by < limits.longest ? zoomed(scale, limits, by, at) : null;
   }

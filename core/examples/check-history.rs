@@ -96,7 +96,8 @@ fn parse_model(name: &str) -> Result<Model, String> {
     })
 }
 
-/// Reads a file, or joins the files of all clients in the folder of a report of etcd. Stops soon after the limit of size.
+/// Reads a file, or joins the files of all clients in the folder of a report of etcd. Stops soon after the
+/// limit of size.
 fn read_history(path: &Path) -> io::Result<Vec<u8>> {
     let mut files = vec![path.to_owned()];
     if path.is_dir() {
@@ -114,7 +115,8 @@ fn read_history(path: &Path) -> io::Result<Vec<u8>> {
     }
     let mut bytes = Vec::new();
     for file in files {
-        // Read one byte more than the size limit `MAX_FILE_BYTES`, so that `File::read` notices a file that is too long.
+        // Read one byte more than the size limit `MAX_FILE_BYTES`, so that `File::read` notices a file that
+        // is too long.
         let bytes_left = histories::MAX_FILE_BYTES + 1 - bytes.len();
         std::fs::File::open(file)?.take(bytes_left as u64).read_to_end(&mut bytes)?;
     }
@@ -127,7 +129,8 @@ fn check(args: &Args) -> Result<(String, u8), String> {
     let bytes = read_history(&args.file).map_err(|why| format!("{shown}: {why}"))?;
     let file = File::read(&bytes, &args.options).map_err(|why| format!("{shown}: {why}"))?;
     drop(bytes);
-    // The checker searches for a linearization. `within` limits its memory in bytes, and `advance` runs at most so many steps.
+    // The checker searches for a linearization. `within` limits its memory in bytes, and `advance` runs at
+    // most so many steps.
     let mut checker = file.checker().within(args.memory.saturating_mul(1 << 20));
     checker.advance(args.steps);
     if let Some(out) = &args.porcupine {

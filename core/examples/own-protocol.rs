@@ -1,7 +1,7 @@
 //! A node of one's own with a planted bug, and the search that finds it: `cargo run --example own-protocol`.
 //!
-//! The nodes keep a counter that only grows. Each counts its own increments, and tells the others. The bug: a node says "done"
-//! before it writes, so a crash can take back an increment that a client was promised.
+//! The nodes keep a counter that only grows. Each counts its own increments, and tells the others. The bug: a
+//! node says "done" before it writes, so a crash can take back an increment that a client was promised.
 
 use serde::{Deserialize, Serialize};
 use splitbrain::base::time::{Span, Time};
@@ -15,7 +15,8 @@ use splitbrain::swarm::rng::Rng;
 
 const NODES: usize = 3;
 
-/// The increments of each node, as far as one node knows them. It is the node's state, its file and its message.
+/// The increments of each node, as far as one node knows them. It is the node's state, its file and its
+/// message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 struct Counts([u32; NODES]);
 
@@ -24,8 +25,8 @@ impl Content for Counts {}
 impl Message for Counts {
     /// Describes the only kind of message to the simulator: a request named "counts".
     fn kind(&self) -> &'static Kind {
-        // The simulator draws delays and losses separately for each class of messages, here class 0. "C" labels the message in
-        // drawings.
+        // The simulator draws delays and losses separately for each class of messages, here class 0. "C"
+        // labels the message in drawings.
         const { &Kind::request(0, "counts", "C") }
     }
 }

@@ -1,9 +1,10 @@
-//! A simulated cluster that runs deterministically and without IO: Raft servers with a key/value service, its clients, and a
-//! MapReduce system.
+//! A simulated cluster that runs deterministically and without IO: Raft servers with a key/value service, its
+//! clients, and a MapReduce system.
 //!
-//! The cluster lives in a simulated world, which goes from step to step. A step is one cause and everything that it caused. After
-//! each step, checkers that were written from the papers judge it. A run consists of its configuration, its seed and the list of
-//! what was done to the cluster. So it can be repeated exactly, rewound, branched and saved.
+//! The cluster lives in a simulated world, which goes from step to step. A step is one cause and everything
+//! that it caused. After each step, checkers that were written from the papers judge it. A run consists of
+//! its configuration, its seed and the list of what was done to the cluster. So it can be repeated exactly,
+//! rewound, branched and saved.
 //!
 //! ```
 //! use splitbrain::cluster::{Act, Config, Watch};
@@ -31,7 +32,8 @@
 //!
 //! # A node of your own
 //!
-//! The world runs any protocol. This node greets others, and counts on its disk how often it was greeted, so that a crash loses nothing:
+//! The world runs any protocol. This node greets others, and counts on its disk how often it was greeted, so
+//! that a crash loses nothing:
 //!
 //! ```
 //! use serde::Serialize;
@@ -103,13 +105,16 @@
 //! # Ok::<(), ActionError>(())
 //! ```
 //!
-//! To check such nodes after every step, under faults, implement [`search::own::System`]. [`search::own::find`] then looks for a run that
-//! breaks one of your properties and makes it small, and a [`Timeline`](sim::timeline::Timeline) rewinds it.
+//! To check such nodes after every step, under faults, implement [`search::own::System`].
+//! [`search::own::find`] then looks for a run that breaks one of your properties and makes it small, and a
+//! [`Timeline`](sim::timeline::Timeline) rewinds it.
 //!
-//! The modules are in reading order. [`base`] has the foundations, and [`node`] the interface between a protocol and the world that
-//! runs it. [`protocols`] has the protocols, [`sim`] the simulated world and its timeline, and [`check`] the checkers. [`cluster`]
-//! combines them into the playground's cluster, [`describe`] presents its runs, and [`scenario`] scripts them. [`swarm`] tests the cluster
-//! under random faults, and [`search`] looks for counterexamples and shrinks them. [`addons`] has further tools, which the three systems do not need.
+//! The modules are in reading order. [`base`] has the foundations, and [`node`] the interface between a
+//! protocol and the world that runs it. [`protocols`] has the protocols, [`sim`] the simulated world and its
+//! timeline, and [`check`] the checkers. [`cluster`] combines them into the playground's cluster,
+//! [`describe`] presents its runs, and [`scenario`] scripts them. [`swarm`] tests the cluster under random
+//! faults, and [`search`] looks for counterexamples and shrinks them. [`addons`] has further tools, which the
+//! three systems do not need.
 #![no_std]
 extern crate alloc;
 

@@ -1,9 +1,9 @@
 //! The interface between a protocol and the world that runs it.
 //!
-//! A node is a value with a pure function: it takes one [`Input`] and answers with any number of [`Effect`]s. Such a pair
-//! is the unit that a user steps through, a test asserts and a checker sees. A node reads no clock and draws no random
-//! numbers. It names a range for a timer, and the world draws the delay; it sends a message, and the world decides what
-//! becomes of it.
+//! A node is a value with a pure function: it takes one [`Input`] and answers with any number of [`Effect`]s.
+//! Such a pair is the unit that a user steps through, a test asserts and a checker sees. A node reads no
+//! clock and draws no random numbers. It names a range for a timer, and the world draws the delay; it sends a
+//! message, and the world decides what becomes of it.
 
 use crate::base::fingerprint::wording;
 use crate::base::time::{Span, Time};
@@ -36,10 +36,12 @@ impl fmt::Display for NodeId {
 
 /// A kind of participant: a Raft server, a client, a worker.
 ///
-/// All exchanged types implement `Serialize`, because steps are fingerprinted and explained through it. Types that share
-/// structure (logs, stores, texts) serialise as a hash of their contents if the serialiser is not human-readable.
+/// All exchanged types implement `Serialize`, because steps are fingerprinted and explained through it. Types
+/// that share structure (logs, stores, texts) serialise as a hash of their contents if the serialiser is not
+/// human-readable.
 pub trait Node: Clone + Debug + Eq {
-    /// The configuration, given at boot and possibly changed while the node runs: its id, its peers, its rules.
+    /// The configuration, given at boot and possibly changed while the node runs: its id, its peers, its
+    /// rules.
     type Config: Clone + Debug + Eq + Serialize;
     /// The messages between nodes. They must be cheap to clone.
     type Message: Message;
@@ -53,8 +55,8 @@ pub trait Node: Clone + Debug + Eq {
     type File: Clone + Debug + Ord + Serialize + 'static;
     /// The contents of a file.
     type Content: Content;
-    /// The part of the node's state that checkers and the page see. It must be cheap to make, clone and compare, however
-    /// long the run.
+    /// The part of the node's state that checkers and the page see. It must be cheap to make, clone and
+    /// compare, however long the run.
     type View: Clone + Debug + Eq + Serialize;
     /// The reasons for decisions that leave no other trace, such as a refused vote.
     type Note: Clone + Debug + Eq + Serialize;
@@ -62,37 +64,41 @@ pub trait Node: Clone + Debug + Eq {
     /// Creates the node at its first start and at every restart: `durable` is all that a crash left behind.
     fn boot(config: &Self::Config, durable: &Files<Self>) -> Self;
 
-    /// Handles one input and puts its effects into the outbox. `at` is the time on this node's own clock, which may
-    /// drift: only a mode that depends on clocks may use it.
+    /// Handles one input and puts its effects into the outbox. `at` is the time on this node's own clock,
+    /// which may drift: only a mode that depends on clocks may use it.
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>);
 
     /// Returns what checkers and the page see of the node now.
     fn view(&self) -> Self::View;
 
-    /// Returns true if this timer starts only when the node's earlier writes are durable. That is how a node learns of the end of a write.
-    /// Such a timer is never restarted: it runs out once for each time that it was set.
+    /// Returns true if this timer starts only when the node's earlier writes are durable. That is how a node
+    /// learns of the end of a write. Such a timer is never restarted: it runs out once for each time that it
+    /// was set.
     fn waits_for_writes(_timer: Self::Timer) -> bool {
         false
     }
 
-    /// Returns true if this message leaves without waiting for the node's earlier writes. That is safe only if the message promises nothing
-    /// that those writes contain. Only the simulator asks, and only while a write is under way.
+    /// Returns true if this message leaves without waiting for the node's earlier writes. That is safe only
+    /// if the message promises nothing that those writes contain. Only the simulator asks, and only while a
+    /// write is under way.
     fn leaves_early(_config: &Self::Config, _message: &Self::Message) -> bool {
         false
     }
 
-    /// Returns where a message's payload begins in a log or a file, if retries send it again from there. A retry uses no bandwidth for the
-    /// data that its connection is still transmitting.
+    /// Returns where a message's payload begins in a log or a file, if retries send it again from there. A
+    /// retry uses no bandwidth for the data that its connection is still transmitting.
     fn payload_position(_message: &Self::Message) -> Option<u64> {
         None
     }
 
-    /// Returns what the world does with this request in place of giving it to the node; none for a request that the node handles.
+    /// Returns what the world does with this request in place of giving it to the node; none for a request
+    /// that the node handles.
     fn intervention(_request: &Self::Request) -> Option<Intervention> {
         None
     }
 
-    /// Returns false if no world of such nodes has ordered links in this process. The optimiser can then leave out their code.
+    /// Returns false if no world of such nodes has ordered links in this process. The optimiser can then
+    /// leave out their code.
     #[doc(hidden)]
     fn can_order_links() -> bool {
         true
@@ -104,12 +110,14 @@ pub trait Node: Clone + Debug + Eq {
     }
 }
 
-/// Something that the world does to a node, whether that is up or not. This is the extension point of the simulator's faults, which are
-/// released and gain no variant: an intervention travels as a request, and [`Node::intervention`] recognises it.
+/// Something that the world does to a node, whether that is up or not. This is the extension point of the
+/// simulator's faults, which are released and gain no variant: an intervention travels as a request, and
+/// [`Node::intervention`] recognises it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Intervention {
-    /// The node's clock is set to true time plus so many microseconds. It keeps its rate, and timers do not move.
+    /// The node's clock is set to true time plus so many microseconds. It keeps its rate, and timers do not
+    /// move.
     ClockOffset(i64),
 }
 
@@ -140,8 +148,8 @@ pub enum Input<N: Node> {
     Call {
         /// The request.
         request: N::Request,
-        /// A random key that the world draws for this call alone. The node expands it with [`crate::base::rng`] if the
-        /// request needs randomness.
+        /// A random key that the world draws for this call alone. The node expands it with
+        /// [`crate::base::rng`] if the request needs randomness.
         key: u64,
     },
     /// The configuration changed while the node was running.
@@ -163,8 +171,8 @@ pub enum Effect<N: Node> {
     },
     /// Give an output to the host. Like a message, it waits until earlier writes are durable.
     Output(N::Output),
-    /// Start a timer, or start it again. The world draws the delay from the range, both ends included, on the node's own
-    /// clock.
+    /// Start a timer, or start it again. The world draws the delay from the range, both ends included, on the
+    /// node's own clock.
     SetTimer {
         /// The timer.
         which: N::Timer,
@@ -180,7 +188,8 @@ pub enum Effect<N: Node> {
 }
 
 impl<N: Node> Effect<N> {
-    /// Converts this effect into an effect of the node `M`, which contains the node `N`. Each function converts one of the types.
+    /// Converts this effect into an effect of the node `M`, which contains the node `N`. Each function
+    /// converts one of the types.
     #[inline]
     pub(crate) fn wrap<M: Node<Message: From<N::Message>, Note: From<N::Note>>>(
         self,
@@ -207,7 +216,8 @@ impl<N: Node> Effect<N> {
     }
 }
 
-/// A batch of file operations. Its puts are done in order; its renames and removes then happen together, atomically.
+/// A batch of file operations. Its puts are done in order; its renames and removes then happen together,
+/// atomically.
 pub type Batch<N> = Vec<FileOp<<N as Node>::File, <N as Node>::Content>>;
 
 /// One operation on a node's files.
@@ -215,8 +225,8 @@ pub type Batch<N> = Vec<FileOp<<N as Node>::File, <N as Node>::Content>>;
 pub enum FileOp<F, C> {
     /// Replace a file's content.
     Put(F, C),
-    /// Rename the first file to the second name, replacing a file that has that name. Nothing happens if the first file
-    /// does not exist.
+    /// Rename the first file to the second name, replacing a file that has that name. Nothing happens if the
+    /// first file does not exist.
     Rename(F, F),
     /// Remove a file if it exists.
     Remove(F),
@@ -232,7 +242,8 @@ pub trait Message: Clone + Debug + Eq + Serialize {
         true
     }
 
-    /// Returns the size of the data that this message carries, without headers. Only a network with limited bandwidth asks.
+    /// Returns the size of the data that this message carries, without headers. Only a network with limited
+    /// bandwidth asks.
     fn payload_bytes(&self) -> u64 {
         0
     }
@@ -246,8 +257,8 @@ pub trait Message: Clone + Debug + Eq + Serialize {
 /// A kind of message, with all that the network, stories, sentences and the page know of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Kind {
-    /// Its class for random draws, a number below 32. The world counts messages, and draws what becomes of them, for each class
-    /// separately.
+    /// Its class for random draws, a number below 32. The world counts messages, and draws what becomes of
+    /// them, for each class separately.
     pub class: u8,
     /// Its name, such as `vote request`. Several kinds may have the same name.
     pub name: &'static str,
@@ -269,8 +280,8 @@ impl Kind {
     }
 }
 
-/// Writes the methods of [`Message`] from a table: `pattern => request(class, name, letter);` or `reply(…);` for each kind.
-/// `+ Variant(type);` before them adds the messages of a protocol that this one contains.
+/// Writes the methods of [`Message`] from a table: `pattern => request(class, name, letter);` or `reply(…);`
+/// for each kind. `+ Variant(type);` before them adds the messages of a protocol that this one contains.
 macro_rules! kinds {
     ($(+ $inner:ident($messages:ty);)?
      $($(#[cfg($gate:meta)])? $pattern:pat $(if $guard:expr)? => $make:ident($($known:literal),+);)+) => {
@@ -291,16 +302,18 @@ pub(crate) use kinds;
 
 /// The contents of a file: one persistent value, or bytes that a crash can tear.
 pub trait Content: Clone + Debug + Eq + Serialize + 'static {
-    /// Returns the length in bytes if a crash can leave these contents half written; none if they are written whole or not at all.
+    /// Returns the length in bytes if a crash can leave these contents half written; none if they are written
+    /// whole or not at all.
     fn bytes(&self) -> Option<u64> {
         None
     }
-    /// Returns the bytes that are written to replace `before` by these contents: a log writes only what it has gained. Only a disk with
-    /// limited bandwidth asks.
+    /// Returns the bytes that are written to replace `before` by these contents: a log writes only what it
+    /// has gained. Only a disk with limited bandwidth asks.
     fn written_bytes(&self, _before: Option<&Self>) -> u64 {
         self.bytes().unwrap_or(0)
     }
-    /// Returns the first `len` bytes: what remains of a write that a crash interrupts. Called only if `bytes` returns a length.
+    /// Returns the first `len` bytes: what remains of a write that a crash interrupts. Called only if `bytes`
+    /// returns a length.
     #[must_use]
     fn prefix(&self, _len: u64) -> Self {
         self.clone()
@@ -311,8 +324,8 @@ pub trait Content: Clone + Debug + Eq + Serialize + 'static {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Nothing {}
 
-/// A collector of effects. A node that contains another node passes it a [`Through`], which wraps the inner node's
-/// effects.
+/// A collector of effects. A node that contains another node passes it a [`Through`], which wraps the inner
+/// node's effects.
 pub trait Outbox<N: Node> {
     /// Adds an effect.
     fn effect(&mut self, effect: Effect<N>);
@@ -329,7 +342,8 @@ pub trait Outbox<N: Node> {
     fn output(&mut self, output: N::Output) {
         self.effect(Effect::Output(output));
     }
-    /// Starts or restarts a timer. The world draws its delay from `within`, the shortest and the longest delay.
+    /// Starts or restarts a timer. The world draws its delay from `within`, the shortest and the longest
+    /// delay.
     fn set_timer(&mut self, which: N::Timer, within: (Span, Span)) {
         self.effect(Effect::SetTimer { which, within });
     }
@@ -349,7 +363,8 @@ impl<N: Node> Outbox<N> for Vec<Effect<N>> {
     }
 }
 
-/// An outbox that passes each effect to a function. A node uses it to wrap the effects of a node that it contains.
+/// An outbox that passes each effect to a function. A node uses it to wrap the effects of a node that it
+/// contains.
 pub struct Through<F>(pub F);
 
 impl<N: Node, F: FnMut(Effect<N>)> Outbox<N> for Through<F> {

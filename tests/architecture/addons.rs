@@ -1,4 +1,5 @@
-//! The add-ons stay apart: `addon-imports.txt` lists every file outside a folder called `addons` that imports from one.
+//! The add-ons stay apart: `addon-imports.txt` lists every file outside a folder called `addons` that imports
+//! from one.
 
 use crate::imports::core_files;
 use crate::page::imports;
@@ -11,14 +12,16 @@ const LIST: &str = "tests/architecture/addon-imports.txt";
 /// The extras are left out, because that module exists to carry the add-ons.
 const BINDING: [&str; 2] = ["web/src", "web/modules/player/src"];
 
-/// The commands that serve only an add-on are in the folders of their subcommands, so the command is not checked.
+/// The commands that serve only an add-on are in the folders of their subcommands, so the command is not
+/// checked.
 const TYPESCRIPT: [&str; 3] = ["www/src", "web/shared/src", "web/simulation"];
 
 fn is_in_addon(path: &str) -> bool {
     path.split('/').any(|folder| folder == "addons")
 }
 
-/// Returns the path under which a module re-exports a module of its folder `addons`, such as `cluster::protocol`.
+/// Returns the path under which a module re-exports a module of its folder `addons`, such as
+/// `cluster::protocol`.
 fn reexported_path(module: &[String]) -> Option<Segments> {
     match module {
         [parent @ .., folder, name] if folder == "addons" && !parent.is_empty() => {

@@ -21,7 +21,8 @@ const WITH_LONG_DATA: [&str; 5] = [
 /// A reader can take in a folder of this size at once.
 const MAX_ENTRIES: usize = 20;
 
-/// Returns our own source files with their texts. The programs of earlier releases are left out, because they never change.
+/// Returns our own source files with their texts. The programs of earlier releases are left out, because they
+/// never change.
 fn sources() -> Vec<(String, String)> {
     let is_code =
         |name: &str| [".rs", ".ts", ".js", ".mjs", ".go", ".py", ".sh"].iter().any(|end| name.ends_with(end));

@@ -1,11 +1,13 @@
-//! Rules for the code of the core. Each top-level module, protocol and add-on has a row in the table of ARCHITECTURE.md.
+//! Rules for the code of the core. Each top-level module, protocol and add-on has a row in the table of
+//! ARCHITECTURE.md.
 
 use crate::source::{Segments, Source};
 use crate::{files, root, text};
 
-/// The parts of a protocol that a checker may import: views and messages, and the types in them. The store is included
-/// because it is also the sequential specification, and a program's map and reduce functions because a sequential run
-/// calls them, in the order of their keys and steps. A user's protocol is included because its properties are a part of it.
+/// The parts of a protocol that a checker may import: views and messages, and the types in them. The store is
+/// included because it is also the sequential specification, and a program's map and reduce functions because
+/// a sequential run calls them, in the order of their keys and steps. A user's protocol is included because
+/// its properties are a part of it.
 const SEEN_FROM_OUTSIDE: &[&str] = &[
     "raft::log",
     "raft::members",
@@ -121,7 +123,8 @@ pub(crate) fn core_files() -> Vec<File> {
 /// The module of earlier names. It may import everything, and other modules may only re-export its contents.
 const COMPAT: &str = "compat";
 
-/// What `module_of` returns for the crate's root, `protocols` and `addons`. A name for one of them would reach modules unseen.
+/// What `module_of` returns for the crate's root, `protocols` and `addons`. A name for one of them would
+/// reach modules unseen.
 const SEVERAL_MODULES: &str = "a parent of several modules";
 
 /// Returns the row of the table that a path belongs to. Each protocol and each add-on has its own.

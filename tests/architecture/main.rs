@@ -1,4 +1,5 @@
-//! Tests of the repository's structure: what each module of the core may import, and what must not be in any file.
+//! Tests of the repository's structure: what each module of the core may import, and what must not be in any
+//! file.
 
 mod imports;
 mod page;
@@ -15,7 +16,8 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
-/// Returns all files in a folder of the repository with their paths from its root, except built and installed ones.
+/// Returns all files in a folder of the repository with their paths from its root, except built and installed
+/// ones.
 fn files(under: &str) -> Vec<(String, PathBuf)> {
     let mut found = Vec::new();
     let mut folders = vec![root().join(under)];

@@ -1,12 +1,13 @@
-//! Rules for the TypeScript code: the imports of the page's layers and features and of the packages under `web`, and
-//! the page's one clock.
+//! Rules for the TypeScript code: the imports of the page's layers and features and of the packages under
+//! `web`, and the page's one clock.
 
 use crate::{files, root, text};
 
 /// The folders of `www/src`, from top to bottom.
 const LAYERS: [&str; 5] = ["app", "features", "ui", "engine", "model"];
 
-/// The folders of the npm packages, from top to bottom. The page is above them, but may not import the command.
+/// The folders of the npm packages, from top to bottom. The page is above them, but may not import the
+/// command.
 const PACKAGES: [&str; 4] = ["web/cli", "web/addons/go-host", "web/addons/python", "web/shared"];
 
 /// The page's one source of time.
@@ -42,8 +43,8 @@ fn features() -> Features {
 
 /// Returns the path from the repository's root of everything that `source` imports from the repository.
 ///
-/// It looks at what stands before each quoted path, so types, re-exports, dynamic imports and imports for their side
-/// effects all count. The formatter allows only double quotes.
+/// It looks at what stands before each quoted path, so types, re-exports, dynamic imports and imports for
+/// their side effects all count. The formatter allows only double quotes.
 pub(crate) fn imports(file: &str, source: &str) -> Vec<String> {
     let is_import = |before: &str| {
         let before = before.trim_end().trim_end_matches('(').trim_end();
@@ -209,7 +210,8 @@ fn each_rule_refuses_what_it_should_and_no_more() {
     }
 }
 
-/// Returns what a file uses that a test could neither hold nor wait for: other clocks, and untracked dynamic imports.
+/// Returns what a file uses that a test could neither hold nor wait for: other clocks, and untracked dynamic
+/// imports.
 fn unheld(file: &str, source: &str) -> Vec<&'static str> {
     let is_on_main_thread = !file.starts_with("www/src/engine/worker/") && !file.ends_with(".d.ts");
     if !is_on_main_thread || file == CLOCK {

@@ -9,7 +9,8 @@ pub(crate) type Segments = Vec<String>;
 
 #[derive(Default)]
 pub(crate) struct Source {
-    /// Each path that begins with `crate`, `super` or `self`, resolved. A `use` with braces gives one for each leaf.
+    /// Each path that begins with `crate`, `super` or `self`, resolved. A `use` with braces gives one for
+    /// each leaf.
     pub(crate) paths: Vec<Segments>,
     /// Those of `paths` that are written as `pub use path::*;`.
     pub(crate) glob_exports: Vec<Segments>,
@@ -65,8 +66,8 @@ impl Source {
         }
     }
 
-    /// Returns the number of tokens in the first item. A comma between generic parameters ends it early, so a rule may
-    /// see too much of a test, but never too little of the code.
+    /// Returns the number of tokens in the first item. A comma between generic parameters ends it early, so a
+    /// rule may see too much of a test, but never too little of the code.
     fn skip_test_item(&mut self, tokens: &[TokenTree], module: &[String]) -> usize {
         let is_last = |token: &TokenTree| match token {
             TokenTree::Group(group) => group.delimiter() == Delimiter::Brace,

@@ -1,4 +1,5 @@
-//! The switch `splitbrain_unstable` marks declarations, so that a protocol reads the same with and without it.
+//! The switch `splitbrain_unstable` marks declarations, so that a protocol reads the same with and without
+//! it.
 
 use crate::{files, text};
 use proc_macro2::{Delimiter, Spacing, TokenStream, TokenTree};

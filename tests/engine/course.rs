@@ -1,5 +1,5 @@
-//! Tests of the course: it names every scenario, and covers every section that a rule cites. Each question has one right answer by the
-//! run, and each goal is reached by its solution and not by itself.
+//! Tests of the course: it names every scenario, and covers every section that a rule cites. Each question
+//! has one right answer by the run, and each goal is reached by its solution and not by itself.
 
 use splitbrain::cluster::Watch;
 use splitbrain::cluster::examples::EXAMPLES;
@@ -82,7 +82,8 @@ fn every_section_that_a_rule_cites_is_covered() {
     }
 }
 
-/// The sections and figures in a citation, each with its paper: `Raft §5.3` and `Raft Figure 2` for `§5.3, Figure 2`.
+/// The sections and figures in a citation, each with its paper: `Raft §5.3` and `Raft Figure 2` for
+/// `§5.3, Figure 2`.
 fn sections(citation: &str) -> Vec<String> {
     let (mut paper, mut found) = ("Raft", Vec::new());
     for part in citation.split(", ") {
@@ -172,7 +173,8 @@ fn no_goal_is_reached_without_the_person() {
     }
 }
 
-/// A person who has the right idea at once must not have to wait until it is possible, for a reason that nobody sees.
+/// A person who has the right idea at once must not have to wait until it is possible, for a reason that
+/// nobody sees.
 #[test]
 fn what_a_solution_begins_with_is_possible_when_the_task_begins() {
     let mut checked = 0;

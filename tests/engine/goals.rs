@@ -1,4 +1,5 @@
-//! Tests of the judge of goals: what counts, what is refused, and that a run that grows is judged like one that is read anew.
+//! Tests of the judge of goals: what counts, what is refused, and that a run that grows is judged like one
+//! that is read anew.
 
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};

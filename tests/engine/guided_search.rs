@@ -1,4 +1,5 @@
-//! The search for a run that breaks a property: it finds one for every mistake, and none in the real protocol.
+//! The search for a run that breaks a property: it finds one for every mistake, and none in the real
+//! protocol.
 
 use splitbrain::base::time::Time;
 use splitbrain::check::Property;
@@ -10,8 +11,8 @@ use splitbrain::search::random::StartState;
 use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::timeline::{Target, Timeline};
 
-/// The rules without which a healthy cluster of five soon breaks a property that matters outside the servers, each with a seed of the
-/// search that finds it early.
+/// The rules without which a healthy cluster of five soon breaks a property that matters outside the servers,
+/// each with a seed of the search that finds it early.
 const RULES: &[(&str, u64)] = &[
     ("one-vote-a-term", 4),
     ("vote-persisted", 8),
@@ -76,7 +77,8 @@ fn healthy(rule: Option<&str>) -> StartState {
     StartState::at(&run)
 }
 
-/// Searches, and makes the run that was found small. Returns the property, the run as a test, and the number of its acts.
+/// Searches, and makes the run that was found small. Returns the property, the run as a test, and the number
+/// of its acts.
 fn small(rule: &str, seed: u64) -> (Property, String, usize) {
     let mut hunt = GuidedSearch::from(&healthy(Some(rule)), seed);
     while hunt.tried() < 12_000 && hunt.advance() {}
@@ -112,7 +114,8 @@ fn every_bug_is_found_and_its_counterexample_is_a_test_that_finds_it_again() {
 fn figure_8_is_found_and_told_in_a_few_actions() {
     let (property, text, acts) = small("current-term-commit", 8);
     assert!(acts <= 12, "{text}");
-    // A leader commits an entry of an earlier term. A later leader does not have it, so that it is overwritten.
+    // A leader commits an entry of an earlier term. A later leader does not have it, so that it is
+    // overwritten.
     assert_breaks(Property::CommitsOwnTerm, &text);
     assert_eq!(property, Property::LeaderCompleteness);
     assert_breaks(property, &text);

@@ -35,7 +35,8 @@ fn replay(story: &str) -> u64 {
     scenario.run().unwrap_or_else(|error| panic!("{error}\n{story}")).timeline.world().fingerprint()
 }
 
-/// Returns the story of a job, which must have a `submit` line and take the same steps, also with the line ends of Windows.
+/// Returns the story of a job, which must have a `submit` line and take the same steps, also with the line
+/// ends of Windows.
 fn round_trip(job: Job) -> String {
     let run = run_of(job);
     let story = write(&run, "A").unwrap();

@@ -1,5 +1,5 @@
-//! Tests of jobs with chosen faults: a crash after every single write, and attempts that finish after their task was
-//! given to another worker.
+//! Tests of jobs with chosen faults: a crash after every single write, and attempts that finish after their
+//! task was given to another worker.
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::{Message, View};

@@ -9,15 +9,16 @@ fn of_suite(suite: &str) -> impl Iterator<Item = &'static Test> {
     mit::all().filter(move |test| test.suite == suite)
 }
 
-/// Returns the options for the tests of a suite. Panics with a hint if the text that lab 1 reads is not installed.
+/// Returns the options for the tests of a suite. Panics with a hint if the text that lab 1 reads is not
+/// installed.
 fn options(suite: &str) -> Options {
     let chapters = if suite == "1" { chapters::moby_dick() } else { Ok(Vec::new()) };
     let chapters = chapters.unwrap_or_else(|why| panic!("{why}"));
     Options { chapters, ..Options::default() }
 }
 
-/// Runs every test of a suite on this many seeds, or outside `make proofs` on a fifth of them. No test may fail, and only
-/// one run may be unlucky.
+/// Runs every test of a suite on this many seeds, or outside `make proofs` on a fifth of them. No test may
+/// fail, and only one run may be unlucky.
 fn run(suite: &str, seeds: u64) {
     let seeds = if crate::is_proof() { seeds } else { (seeds / 5).max(2) };
     let options = &options(suite);
@@ -104,8 +105,8 @@ fn lab_5_a_sharded_service() {
     ["5A", "5B", "5C"].into_iter().for_each(|suite| run(suite, 2));
 }
 
-/// A rule, and a test that fails if the rule is off. The test is given by its function, or by its name if a function
-/// contains several tests.
+/// A rule, and a test that fails if the rule is off. The test is given by its function, or by its name if a
+/// function contains several tests.
 struct Noticed {
     rule: &'static str,
     test: &'static str,
@@ -155,8 +156,8 @@ const NOTICED: &[Noticed] = &[
     // The course's tester takes an older snapshot in the place of what a server has delivered.
     by_the_checks("snapshot-monotone", "TestSnapshotInstallUnreliable2D"),
     by_the_course("keep-tail-after-snapshot", "TestSnapshotBasic2D"),
-    // The course's own conditions detected neither of these on 200 seeds of this test. The first rule was not detected in
-    // any other test either.
+    // The course's own conditions detected neither of these on 200 seeds of this test. The first rule was not
+    // detected in any other test either.
     by_the_checks("vote-persisted", "TestFigure82C"),
     by_the_checks("current-term-commit", "TestFigure82C"),
     by_the_course("retry-until-answered", "TestUnreliable3A"),

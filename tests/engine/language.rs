@@ -1,5 +1,5 @@
-//! The reference of the scenario language: what it shows can be written, and `docs/scenarios.md` is up to date. To write the page anew:
-//! `UPDATE_GOLDEN=1 cargo test --workspace --test engine language::`.
+//! The reference of the scenario language: what it shows can be written, and `docs/scenarios.md` is up to
+//! date. To write the page anew: `UPDATE_GOLDEN=1 cargo test --workspace --test engine language::`.
 
 use splitbrain::base::time::Time;
 use splitbrain::cluster::roster::leader;

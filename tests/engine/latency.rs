@@ -8,7 +8,8 @@ use splitbrain::scenario::Scenario;
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::swarm::{Plan, Run, profile};
 
-/// Plays `lines` in a cluster in which a message takes 10 ms and a write 2 ms. They begin at 1 s, when S1 leads and has committed an entry.
+/// Plays `lines` in a cluster in which a message takes 10 ms and a write 2 ms. They begin at 1 s, when S1
+/// leads and has committed an entry.
 pub(crate) fn play(settings: &str, lines: &str) -> Timeline<Watch> {
     let servers = if settings.contains("servers") { "" } else { "servers 3" };
     let story = format!(
@@ -19,7 +20,8 @@ pub(crate) fn play(settings: &str, lines: &str) -> Timeline<Watch> {
     scenario.run().unwrap_or_else(|failure| panic!("{story}: {failure}")).timeline
 }
 
-/// Returns the milliseconds of network, disk and waiting of the operation that was called last, which must be C1's.
+/// Returns the milliseconds of network, disk and waiting of the operation that was called last, which must be
+/// C1's.
 fn parts(settings: &str, lines: &str) -> [u64; 3] {
     let run = play(settings, &format!("{lines}; until not C1 waits; wait 1 s"));
     let operation = run.subject().operations().latest().next().unwrap();

@@ -1,4 +1,5 @@
-//! Tests of the engine through its public API. They are one program, so that the engine is linked once and all cores stay busy.
+//! Tests of the engine through its public API. They are one program, so that the engine is linked once and
+//! all cores stay busy.
 //!
 //! One module runs alone by its name: `cargo test --workspace --test engine museum::`.
 
@@ -47,7 +48,8 @@ fn is_proof() -> bool {
     std::env::var_os("PROOFS").is_some()
 }
 
-/// Returns `count` under `make proofs`, and otherwise a quarter of it. Use it for a number of cases, and for what must be seen in them.
+/// Returns `count` under `make proofs`, and otherwise a quarter of it. Use it for a number of cases, and for
+/// what must be seen in them.
 fn scaled<T: From<u8> + std::ops::Div<Output = T>>(count: T) -> T {
     if is_proof() { count } else { count / T::from(4) }
 }

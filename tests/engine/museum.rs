@@ -1,5 +1,6 @@
-//! The museum of real bugs: each story breaks its property, the same acts break nothing once the mistake is mended, and the search finds the
-//! mistake from a healthy cluster. `stories.rs` compares what the stories tell.
+//! The museum of real bugs: each story breaks its property, the same acts break nothing once the mistake is
+//! mended, and the search finds the mistake from a healthy cluster. `stories.rs` compares what the stories
+//! tell.
 
 use cpu_time::ThreadTime;
 use splitbrain::check::Property;
@@ -27,7 +28,8 @@ const MISTAKES: [(&str, Property); 11] = [
     ("late-snapshot", Property::LeaderCompleteness),
 ];
 
-/// The searches: the story whose rule is off, the settings of a cluster that uses what the mistake needs, and a seed that finds it early.
+/// The searches: the story whose rule is off, the settings of a cluster that uses what the mistake needs, and
+/// a seed that finds it early.
 const SEARCHES: [(&str, &str, u64); 9] = [
     ("forgotten-vote", "servers 3\nclients 2\npre-vote on", 1),
     ("endless-hand-over", "servers 3\nclients 2", 3),
@@ -137,21 +139,24 @@ fn the_new_settings_are_saved_only_if_they_are_used() {
     }
 }
 
-/// Returns a cluster with these settings and without the rule of this story, when it has run undisturbed for two seconds.
+/// Returns a cluster with these settings and without the rule of this story, when it has run undisturbed for
+/// two seconds.
 fn healthy(name: &str, settings: &str) -> StartState {
     let without = story(name).config.without.join(" ");
     let text = format!("title A\n{settings}\nwithout {without}\nwait 2 s\nexpect a leader\n");
     StartState::at(&run(&Scenario::parse(&text).expect("it can be read")).timeline)
 }
 
-/// Searches for at most so many tries. Returns the search, and true if it has found what matters outside the servers.
+/// Searches for at most so many tries. Returns the search, and true if it has found what matters outside the
+/// servers.
 fn search(here: &StartState, seed: u64, most: u32) -> (GuidedSearch, bool) {
     let mut hunt = GuidedSearch::from(here, seed);
     let is_over = (0..most).any(|_| !hunt.advance());
     (hunt, is_over)
 }
 
-/// Makes the run of a search a little smaller, and asserts that it breaks its property again as a story, but not with all rules on.
+/// Makes the run of a search a little smaller, and asserts that it breaks its property again as a story, but
+/// not with all rules on.
 fn assert_is_a_true_find(name: &str, hunt: &GuidedSearch) {
     let (property, script) =
         (hunt.found().expect("it was found").property, hunt.saved_run().expect("it was found"));

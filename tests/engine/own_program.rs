@@ -1,6 +1,6 @@
-//! Tests that a job with a user program gives the same steps natively and in a browser. The run was recorded once. It is
-//! replayed natively here, and in a browser in `tests/page`; both must give the same fingerprint, down to the last bit of
-//! every sine.
+//! Tests that a job with a user program gives the same steps natively and in a browser. The run was recorded
+//! once. It is replayed natively here, and in a browser in `tests/page`; both must give the same fingerprint,
+//! down to the last bit of every sine.
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::act::Act;

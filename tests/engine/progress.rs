@@ -6,7 +6,8 @@ use splitbrain::scenario::Scenario;
 use splitbrain::swarm::profile::{self, Profile};
 use splitbrain::swarm::{Plan, Run};
 
-/// Runs these lines in a cluster of three that judges whether there is soon a leader, and returns true if that is broken.
+/// Runs these lines in a cluster of three that judges whether there is soon a leader, and returns true if
+/// that is broken.
 fn misses_a_leader(lines: &str) -> bool {
     // With equal times and no randomness in them, all three stand at once, again and again.
     let head = "title A\nservers 3\nclients 0\nlatency 10 ms\ndisk 2 ms\nwithout random-election-timeout\njudge leader-in-time\n";
@@ -43,7 +44,8 @@ fn only_a_property_of_progress_can_be_asked_for() {
     );
 }
 
-/// Asserts that these seeds of a profile break nothing if their runs ask for every property of progress that their Raft promises.
+/// Asserts that these seeds of a profile break nothing if their runs ask for every property of progress that
+/// their Raft promises.
 fn assert_no_alarm(profile: &Profile, seeds: u64) {
     for seed in 1..=seeds {
         let mut plan = Plan::draw(seed, profile, 10);

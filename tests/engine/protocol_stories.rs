@@ -1,4 +1,5 @@
-//! Tests of stories whose nodes run a protocol in JavaScript: their lines, their errors, and runs that are written as such stories.
+//! Tests of stories whose nodes run a protocol in JavaScript: their lines, their errors, and runs that are
+//! written as such stories.
 
 use serde_json::Value;
 use splitbrain::addons::workshop::scripted::Protocol;

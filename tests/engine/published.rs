@@ -1,4 +1,5 @@
-//! Repeats the published benchmarks of LogCabin and etcd. docs/costs.md has the sources of the parameters, and must have our results.
+//! Repeats the published benchmarks of LogCabin and etcd. docs/costs.md has the sources of the parameters,
+//! and must have our results.
 
 use splitbrain::scenario::Scenario;
 
@@ -6,8 +7,8 @@ const LOGCABIN: &str = "disk 250 us";
 const ETCD: &str = "servers 3\nbandwidth 16 Gbit/s\ndisk-bandwidth 24 MB/s";
 const BOTH: &str = "batching on\nparallel-write on";
 
-/// Runs `load`, and returns the answers per second and their mean latency in the last `periods` of 20 ms, as the manual writes them.
-/// As many periods before them are the warm-up.
+/// Runs `load`, and returns the answers per second and their mean latency in the last `periods` of 20 ms, as
+/// the manual writes them. As many periods before them are the warm-up.
 fn measure(head: &str, load: &str, periods: usize) -> String {
     let story = format!(
         "title A benchmark\npreset one-data-centre\nclients 1\n{head}\ntell fault\nfire S1 election\nwait 20 ms\n{load}\nwait {} ms",

@@ -76,8 +76,8 @@ fn clients_of_either_service_are_busy_in_every_random_run() {
 
 #[test]
 fn the_odds_are_those_of_the_exact_distribution() {
-    // S1 stands for election. Each server that gets its request answers, and each of these four messages arrives or is lost. The
-    // candidate repeats no request within 100 ms.
+    // S1 stands for election. Each server that gets its request answers, and each of these four messages
+    // arrives or is lost. The candidate repeats no request within 100 ms.
     let candidate = |loss| {
         let config = Config { servers: 3, clients: 0, workers: 0, loss, ..Config::default() };
         let mut run = run(config, 1);

@@ -120,7 +120,8 @@ fn assert_valid_order(run: &Run) {
     }
 }
 
-/// Checks that the verdict does not contradict the full checker, and returns whether that finds the history linearizable.
+/// Checks that the verdict does not contradict the full checker, and returns whether that finds the history
+/// linearizable.
 fn check_verdict(run: &Run) -> Option<bool> {
     let convert = |one: &&Interval| {
         let process = u64::from(one.session.client.0) | one.session.incarnation << 16;

@@ -1,4 +1,5 @@
-//! Tests of the sharded key/value service: it holds under faults, it needs each of its rules, and what is said of it is true.
+//! Tests of the sharded key/value service: it holds under faults, it needs each of its rules, and what is
+//! said of it is true.
 
 use splitbrain::base::time::Span;
 use splitbrain::check::Property;

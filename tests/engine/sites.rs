@@ -128,7 +128,8 @@ fn a_wrong_topology_is_refused_with_its_remedy() {
     }
 }
 
-/// No vote returns in time, and messages between the sites are always in flight. They must not count as delayed by a fault.
+/// No vote returns in time, and messages between the sites are always in flight. They must not count as
+/// delayed by a fault.
 #[test]
 fn liveness_is_checked_across_sites_and_shrinking_keeps_the_sites_that_break_it() {
     let run = in_regions(

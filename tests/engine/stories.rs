@@ -1,8 +1,8 @@
 //! Tests of the scenarios: each runs as it says, and gives the same text each time.
 //!
-//! The facts are asserted in the scenarios themselves; the text is compared with a golden file. If a change should change
-//! the text, check the difference and run with `UPDATE_GOLDEN=1`. `STORY=figure-8` runs only the scenarios with that in
-//! their names, and also shows their text if `--nocapture` is given.
+//! The facts are asserted in the scenarios themselves; the text is compared with a golden file. If a change
+//! should change the text, check the difference and run with `UPDATE_GOLDEN=1`. `STORY=figure-8` runs only
+//! the scenarios with that in their names, and also shows their text if `--nocapture` is given.
 
 use splitbrain::cluster::member::Note;
 use splitbrain::protocols::kv;
@@ -94,8 +94,8 @@ fn every_answer_of_our_questions_is_explained() {
     assert!(failures.is_empty(), "these answers need a reason of 40 to 240 characters:\n{failures}");
 }
 
-/// The notes that no story can produce, because no node in these clusters sends such a message: one from outside, or one
-/// with a number that no run reaches. `raft::tests::notes` sends each of them directly.
+/// The notes that no story can produce, because no node in these clusters sends such a message: one from
+/// outside, or one with a number that no run reaches. `raft::tests::notes` sends each of them directly.
 const UNREACHED: &[raft::Note] = &[
     raft::Note::VoteReplyFromStranger,
     raft::Note::NoTermLeft,

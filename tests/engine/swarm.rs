@@ -23,9 +23,9 @@ fn the_same_seed_gives_the_same_run_and_another_seed_another() {
     }
 }
 
-/// These numbers must be the same in debug and release builds, with every compiler, natively and in WebAssembly. They
-/// change only when the engine, a protocol or the swarm changes: `cargo sweep --fingerprints --from 1 --count 6 --seconds
-/// 5` prints the new ones.
+/// These numbers must be the same in debug and release builds, with every compiler, natively and in
+/// WebAssembly. They change only when the engine, a protocol or the swarm changes:
+/// `cargo sweep --fingerprints --from 1 --count 6 --seconds 5` prints the new ones.
 #[test]
 fn a_run_has_the_same_fingerprint_wherever_it_is_made() {
     let golden = [
@@ -119,8 +119,8 @@ fn a_plan_of_one_kind_of_fault_counts_that_kind() {
     }
 }
 
-/// The checkers judge each job: its output and counters are equal to those of a sequential run, and committed files never
-/// change.
+/// The checkers judge each job: its output and counters are equal to those of a sequential run, and committed
+/// files never change.
 #[test]
 fn five_hundred_jobs_end_as_they_should() {
     let mut jobs = 0;
@@ -167,7 +167,8 @@ fn what_never_ends_and_what_is_not_on_a_disk_is_found_by_its_own_property() {
 
 #[test]
 fn a_leader_that_removes_itself_in_the_calm_need_not_stay() {
-    // The first one begins its removal after all follow it. The second one is elected with its removal in its log.
+    // The first one begins its removal after all follow it. The second one is elected with its removal in its
+    // log.
     for seed in [1_932, 4_825] {
         assert_eq!(
             Run::new(Plan::draw(seed, &profile::ENDINGS, 20)).to_the_end().violations,

@@ -1,13 +1,15 @@
-//! What every target must come to. The files `tests/wasm/native.*` say what the native engine does; this test holds them to the
-//! truth, and the tests in the browser compare with them. They change only when the engine, a protocol, the swarm or a test of the
-//! course does: `UPDATE_GOLDEN=1 cargo test --workspace --test engine targets::` writes them anew.
+//! What every target must come to. The files `tests/wasm/native.*` say what the native engine does; this test
+//! holds them to the truth, and the tests in the browser compare with them. They change only when the engine,
+//! a protocol, the swarm or a test of the course does:
+//! `UPDATE_GOLDEN=1 cargo test --workspace --test engine targets::` writes them anew.
 
 use splitbrain::swarm::fingerprint;
 use splitbrain_mit::{self as mit, Options};
 use std::fs;
 use std::thread;
 
-/// How many seeds are compared, and how long each run is, in simulated seconds. The browser takes both from the file.
+/// How many seeds are compared, and how long each run is, in simulated seconds. The browser takes both from
+/// the file.
 const SEEDS: u64 = 100;
 const SECONDS: u32 = 10;
 

@@ -1,5 +1,5 @@
-//! Tests of the timeline: a run can go back and forward, be branched, saved and read again, and always gives the same
-//! steps.
+//! Tests of the timeline: a run can go back and forward, be branched, saved and read again, and always gives
+//! the same steps.
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Mark, Watch};
@@ -368,7 +368,8 @@ fn anything(rng: &mut Rng) -> Act {
     }
 }
 
-/// A script as another engine may have written it: its acts are in order, but they need not follow the steps that they say.
+/// A script as another engine may have written it: its acts are in order, but they need not follow the steps
+/// that they say.
 fn foreign(rng: &mut Rng) -> SavedRun<Watch> {
     let (mut at, mut after) = (Time::ZERO, 0);
     let acts = (0..rng.below(6)).map(|_| {

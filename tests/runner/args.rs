@@ -16,7 +16,8 @@ pub(crate) struct CommonArgs {
 }
 
 impl CommonArgs {
-    /// Reads the command line. `read_own` reads any other flag, and returns false if the subcommand does not have it either.
+    /// Reads the command line. `read_own` reads any other flag, and returns false if the subcommand does not
+    /// have it either.
     pub(crate) fn parse(
         mut parser: Parser,
         default_count: u64,

@@ -1,4 +1,5 @@
-//! The chapters of Moby Dick, which the jobs of lab 1 read. They come from the npm package that the page uses too.
+//! The chapters of Moby Dick, which the jobs of lab 1 read. They come from the npm package that the page uses
+//! too.
 
 use std::fs;
 use std::path::Path;

@@ -1,8 +1,8 @@
-//! Measures the memory of a busy service for `make bench`. Prints one JSON object on each line: `{ name, value, unit,
-//! aim? }`.
+//! Measures the memory of a busy service for `make bench`. Prints one JSON object on each line:
+//! `{ name, value, unit, aim? }`.
 //!
-//! This is a separate program because its allocator counts every byte. Only the cluster is measured, without checkers and
-//! without a trace.
+//! This is a separate program because its allocator counts every byte. Only the cluster is measured, without
+//! checkers and without a trace.
 
 #![expect(clippy::float_arithmetic, reason = "figures are for people; none of them reaches a run")]
 

@@ -1,4 +1,5 @@
-//! `cargo protocol`: runs a protocol in JavaScript on many seeds under faults, and shrinks the first counterexample.
+//! `cargo protocol`: runs a protocol in JavaScript on many seeds under faults, and shrinks the first
+//! counterexample.
 
 use crate::{Status, print};
 use cpu_time::ProcessTime;

@@ -4,8 +4,8 @@ use crate::help::breathe;
 use splitbrain::swarm::fingerprint;
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// What the native engine comes to: a seed, the simulated seconds and the fingerprint on each line. `tests/engine/targets.rs` checks
-/// it.
+/// What the native engine comes to: a seed, the simulated seconds and the fingerprint on each line.
+/// `tests/engine/targets.rs` checks it.
 const NATIVE: &str = include_str!("native.fingerprints");
 
 #[wasm_bindgen_test]

@@ -1,5 +1,5 @@
-//! Tests with invalid arguments from JavaScript: each is refused with a message, never causes a trap, and does not change
-//! the run.
+//! Tests with invalid arguments from JavaScript: each is refused with a message, never causes a trap, and
+//! does not change the run.
 
 use crate::help::{act, js, led, look, ok, refusal, run};
 use serde_json::{Value, json};
@@ -58,7 +58,8 @@ fn throwing() -> JsValue {
     js_sys::Proxy::new(&js_sys::Object::new(), &handler).into()
 }
 
-/// Calls a playground with invalid arguments, and asserts that its run then continues as if there had been no calls.
+/// Calls a playground with invalid arguments, and asserts that its run then continues as if there had been no
+/// calls.
 fn unharmed(misuse: impl FnOnce(&mut Playground)) {
     let (mut playground, mut other) = (led(), led());
     misuse(&mut playground);
@@ -122,7 +123,8 @@ fn times_steps_indexes_and_budgets_must_be_what_they_are() {
             refusal(playground.marks(&value));
             refusal(playground.operations(&value));
             refusal(playground.switch_branch(&value));
-            // `seek` may be called without a step. Times and budgets may have fractions, and a budget may be unlimited.
+            // `seek` may be called without a step. Times and budgets may have fractions, and a budget may be
+            // unlimited.
             if !value.is_undefined() && !value.is_null() {
                 refusal(playground.seek(&one, &value, &one));
             }

@@ -1,5 +1,5 @@
-//! Tests of MapReduce through the binding: a job over given texts, its output, and scripts that refer to texts by their
-//! hash.
+//! Tests of MapReduce through the binding: a job over given texts, its output, and scripts that refer to
+//! texts by their hash.
 
 use crate::help::{js, led, look, ok, refusal, run, seek};
 use serde_json::{Value, json};

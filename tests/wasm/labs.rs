@@ -4,7 +4,8 @@ use crate::help::breathe;
 use splitbrain_mit::{self as mit, Options, Report};
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// The native report of every test of labs 2 and 3 on the first seed, a line of JSON each. `tests/engine/targets.rs` checks it.
+/// The native report of every test of labs 2 and 3 on the first seed, a line of JSON each.
+/// `tests/engine/targets.rs` checks it.
 const NATIVE: &str = include_str!("native.reports");
 
 #[wasm_bindgen_test]

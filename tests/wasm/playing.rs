@@ -1,4 +1,5 @@
-//! Tests of opening, stepping, running and seeking: a moment is always the same, however the playground reaches it.
+//! Tests of opening, stepping, running and seeking: a moment is always the same, however the playground
+//! reaches it.
 
 use crate::help::{act, js, led, look, ok, read, refusal, run, seek, small};
 use serde_json::Value;

@@ -1,5 +1,6 @@
-//! Gives WebAssembly modules their JavaScript and their TypeScript types: `splitbrain-bindgen FOLDER MODULE.wasm=NAME...` writes
-//! `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` into the folder.
+//! Gives WebAssembly modules their JavaScript and their TypeScript types:
+//! `splitbrain-bindgen FOLDER MODULE.wasm=NAME...` writes `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` into the
+//! folder.
 
 use std::error::Error;
 use std::thread;

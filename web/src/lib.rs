@@ -2,8 +2,8 @@
 //! simulated run, causes faults and reads the state.
 //!
 //! [`playground`] has the exported class, which converts arguments and results. [`run`] does the work with
-//! Rust's own types, so that it can be tested without a browser. [`frame`] is what the page draws of a moment.
-//! [`raft`], [`kv`] and [`mapreduce`] define the data that the page shows of each system.
+//! Rust's own types, so that it can be tested without a browser. [`frame`] is what the page draws of a
+//! moment. [`raft`], [`kv`] and [`mapreduce`] define the data that the page shows of each system.
 //!
 //! This crate contains no rules of the protocols. The only state that it adds to the core is the names of
 //! branches, the progress of a seek, and a request to drop the next reply.

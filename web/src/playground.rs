@@ -1,8 +1,8 @@
-//! The class that the page's JavaScript uses. Each method checks its arguments, calls a method of [`Run`], and returns plain
-//! objects.
+//! The class that the page's JavaScript uses. Each method checks its arguments, calls a method of [`Run`],
+//! and returns plain objects.
 //!
-//! No argument can make the engine trap or damage the instance. Arguments of any type are accepted and checked here. A wrong
-//! one causes an `Error`, and the playground stays as it was.
+//! No argument can make the engine trap or damage the instance. Arguments of any type are accepted and
+//! checked here. A wrong one causes an `Error`, and the playground stays as it was.
 
 use crate::frame;
 use crate::javascript::clock::Deadline;
@@ -28,9 +28,11 @@ pub(crate) type JsResult = Result<JsValue, JsError>;
 /// The time limit for finding the causes of a step, in milliseconds.
 const WHY_BUDGET_MS: f64 = 250.0;
 
-/// A run of a simulated cluster. It can be stepped forward and back, changed by actions, inspected and branched.
+/// A run of a simulated cluster. It can be stepped forward and back, changed by actions, inspected and
+/// branched.
 ///
-/// Times are in microseconds, and fractions are rounded. Call `free()` when you are done with a run, or declare it with `using`.
+/// Times are in microseconds, and fractions are rounded. Call `free()` when you are done with a run, or
+/// declare it with `using`.
 #[wasm_bindgen]
 pub struct Playground {
     pub(crate) run: Run,
@@ -54,7 +56,8 @@ struct KnownText {
     text: String,
 }
 
-/// Reads the list of job inputs that a saved run may refer to by their hashes; `undefined` gives an empty list.
+/// Reads the list of job inputs that a saved run may refer to by their hashes; `undefined` gives an empty
+/// list.
 fn known_texts(texts: &JsValue) -> Result<Vec<String>, JsError> {
     if texts.is_undefined() {
         return Ok(Vec::new());
@@ -75,9 +78,9 @@ impl Playground {
         Ok(Playground { run: Run::open(config)? })
     }
 
-    /// Opens a run from its saved run, which is JSON text. The run is at its beginning; call `seek` with the saved run's `saved`
-    /// next. If the saved run contains only the hash of a text, the text is taken from `texts`. Programs in the saved run run only
-    /// if `programs` is true.
+    /// Opens a run from its saved run, which is JSON text. The run is at its beginning; call `seek` with the
+    /// saved run's `saved` next. If the saved run contains only the hash of a text, the text is taken from
+    /// `texts`. Programs in the saved run run only if `programs` is true.
     #[wasm_bindgen(js_name = fromScript)]
     pub fn from_script(
         #[wasm_bindgen(unchecked_param_type = "string")] json: &JsValue,
@@ -131,8 +134,8 @@ impl Playground {
         Ok(to_js(&self.run.step_back())?)
     }
 
-    /// Runs forward to a time, or until the optional budget in real milliseconds is used up. Each call makes some progress, even with a
-    /// budget of zero.
+    /// Runs forward to a time, or until the optional budget in real milliseconds is used up. Each call makes
+    /// some progress, even with a budget of zero.
     #[wasm_bindgen(js_name = runUntil, unchecked_return_type = "Progress")]
     pub fn run_until(
         &mut self,
@@ -144,8 +147,9 @@ impl Playground {
         Ok(to_js(&self.run.run_until(at, || deadline.has_time_left())?)?)
     }
 
-    /// Goes to any moment of this branch. Stops early when the optional budget in real milliseconds is used up: then call it again until the result
-    /// says `done`. If `step` is given, goes to the moment directly after that step.
+    /// Goes to any moment of this branch. Stops early when the optional budget in real milliseconds is used
+    /// up: then call it again until the result says `done`. If `step` is given, goes to the moment directly
+    /// after that step.
     #[wasm_bindgen(unchecked_return_type = "Progress")]
     pub fn seek(
         &mut self,
@@ -158,7 +162,8 @@ impl Playground {
         Ok(to_js(&self.run.seek(to, || deadline.has_time_left())?)?)
     }
 
-    /// Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a new branch and switches to it.
+    /// Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a
+    /// new branch and switches to it.
     #[wasm_bindgen(unchecked_return_type = "Moment")]
     pub fn act(
         &mut self,
@@ -168,8 +173,8 @@ impl Playground {
         Ok(to_js(&self.run.act(act)?)?)
     }
 
-    /// Has the next answer to a client dropped as soon as it is in flight, which is recorded as an ordinary action. `null` withdraws the
-    /// request, and so does going back in time.
+    /// Has the next answer to a client dropped as soon as it is in flight, which is recorded as an ordinary
+    /// action. `null` withdraws the request, and so does going back in time.
     #[wasm_bindgen(js_name = dropNextReply)]
     pub fn drop_next_reply(
         &mut self,
@@ -179,8 +184,9 @@ impl Playground {
         Ok(self.run.drop_next_reply(how)?)
     }
 
-    /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it leaves the present branch. Call
-    /// `seek` next. The saved run must have the same config as this run. `texts` are as in `fromScript`.
+    /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it
+    /// leaves the present branch. Call `seek` next. The saved run must have the same config as this run.
+    /// `texts` are as in `fromScript`.
     #[wasm_bindgen(js_name = branchAs, unchecked_return_type = "Moment")]
     pub fn branch_as(
         &mut self,
@@ -223,8 +229,8 @@ impl Playground {
         Ok(to_js(&frame::frame(&self.run, optional_from_js("the name of a system", focus)?))?)
     }
 
-    /// Returns up to `count` entries of every server's log, starting with index `from` (the first index is 1). More than 1,000
-    /// entries of a server are never returned.
+    /// Returns up to `count` entries of every server's log, starting with index `from` (the first index is
+    /// 1). More than 1,000 entries of a server are never returned.
     #[wasm_bindgen(unchecked_return_type = "LogRow[]")]
     pub fn logs(
         &self,
@@ -235,15 +241,16 @@ impl Playground {
         Ok(to_js(&logs::logs(&self.run, from, count))?)
     }
 
-    /// Returns the latest operations of clients, newest first, each with its path through the cluster. Returns at most
-    /// `count`, and never more than 256.
+    /// Returns the latest operations of clients, newest first, each with its path through the cluster.
+    /// Returns at most `count`, and never more than 256.
     #[wasm_bindgen(unchecked_return_type = "Way[]")]
     pub fn operations(&self, #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue) -> JsResult {
         let count = whole_number("a number of operations", count)?;
         Ok(to_js(&operations::operations(&self.run, count))?)
     }
 
-    /// Like `operations`, with further ones that a steady load would push out of that list. The reply to a write is `ok`, not `done`.
+    /// Like `operations`, with further ones that a steady load would push out of that list. The reply to a
+    /// write is `ok`, not `done`.
     #[wasm_bindgen(js_name = operationsWith, unchecked_return_type = "Way[]")]
     pub fn operations_with(
         &self,
@@ -255,8 +262,9 @@ impl Playground {
         Ok(to_js(&operations::operations_with(&self.run, count, further))?)
     }
 
-    /// Returns the operations that overlap the time from `from` to `to`, with their linearization points, up to the present moment. If
-    /// there are more than `limit` or 2,000, returns only the latest of them. `shorten` is as in `FurtherOperations`.
+    /// Returns the operations that overlap the time from `from` to `to`, with their linearization points, up
+    /// to the present moment. If there are more than `limit` or 2,000, returns only the latest of them.
+    /// `shorten` is as in `FurtherOperations`.
     #[wasm_bindgen(js_name = clientHistory, unchecked_return_type = "ClientHistory")]
     pub fn client_history(
         &self,
@@ -279,14 +287,15 @@ impl Playground {
         Ok(to_js(&state_machines::state_machines(&self.run, &from_js("a choice of keys", query)?))?)
     }
 
-    /// Returns how many answers clients received over time, and how long they had waited, up to the present moment.
+    /// Returns how many answers clients received over time, and how long they had waited, up to the present
+    /// moment.
     #[wasm_bindgen(unchecked_return_type = "Service")]
     pub fn service(&self) -> JsResult {
         Ok(to_js(&latency::service(&self.run))?)
     }
 
-    /// Returns the throughput and the latencies in the periods of `service` that begin at `from` or later and before `to`, up to the
-    /// present moment. If no period begins there, it counts the one around `from`.
+    /// Returns the throughput and the latencies in the periods of `service` that begin at `from` or later and
+    /// before `to`, up to the present moment. If no period begins there, it counts the one around `from`.
     #[wasm_bindgen(js_name = serviceBetween, unchecked_return_type = "ServiceSummary")]
     pub fn service_between(
         &self,
@@ -296,8 +305,9 @@ impl Playground {
         Ok(to_js(&latency::service_between(&self.run, time(from)?, time(to)?))?)
     }
 
-    /// Splits the latency of the operation that returned in this step into network, disk and waiting. Returns null if `clientHistory` has
-    /// no such operation, or if the servers run a user's Raft. This replays the operation, so do not call it for every frame.
+    /// Splits the latency of the operation that returned in this step into network, disk and waiting. Returns
+    /// null if `clientHistory` has no such operation, or if the servers run a user's Raft. This replays the
+    /// operation, so do not call it for every frame.
     #[wasm_bindgen(js_name = operationTime, unchecked_return_type = "OperationTime | null")]
     pub fn operation_time(
         &self,
@@ -306,8 +316,8 @@ impl Playground {
         Ok(to_js(&latency::operation_time(&self.run, whole_number("a step", step)?))?)
     }
 
-    /// Returns the steps of this branch after step `step`, up to the present moment, oldest first. If there are more than
-    /// `limit` or 500, returns only the newest of them.
+    /// Returns the steps of this branch after step `step`, up to the present moment, oldest first. If there
+    /// are more than `limit` or 500, returns only the newest of them.
     #[wasm_bindgen(js_name = stepsSince, unchecked_return_type = "ToldStep[]")]
     pub fn steps_since(
         &self,
@@ -332,22 +342,23 @@ impl Playground {
         Ok(to_js(&checks::checks(&self.run))?)
     }
 
-    /// Returns all achievements, the instructive events that a user can cause in free play, with their occurrences in this run.
+    /// Returns all achievements, the instructive events that a user can cause in free play, with their
+    /// occurrences in this run.
     #[wasm_bindgen(unchecked_return_type = "Feat[]")]
     pub fn feats(&self) -> JsResult {
         Ok(to_js(&achievements::achievements(&self.run))?)
     }
 
-    /// Returns the timeline marks of this branch, starting with number `since` (the first number is 0). The list of a branch
-    /// only grows.
+    /// Returns the timeline marks of this branch, starting with number `since` (the first number is 0). The
+    /// list of a branch only grows.
     #[wasm_bindgen(unchecked_return_type = "Mark[]")]
     pub fn marks(&self, #[wasm_bindgen(unchecked_param_type = "number")] since: &JsValue) -> JsResult {
         let since = whole_number("a number of marks", since)?;
         Ok(to_js(&marks::marks(&self.run, since))?)
     }
 
-    /// Returns the timeline marks that will follow up to the time `at` if the user does not act before. Looks less far if the budget in
-    /// real milliseconds is used up. The run stays where it is.
+    /// Returns the timeline marks that will follow up to the time `at` if the user does not act before. Looks
+    /// less far if the budget in real milliseconds is used up. The run stays where it is.
     #[wasm_bindgen(unchecked_return_type = "Ahead")]
     pub fn ahead(
         &self,
@@ -376,7 +387,8 @@ impl Playground {
         Ok(self.run.saved_run_of(branch)?)
     }
 
-    /// Returns a hash of all steps up to the present moment, as 16 hexadecimal digits. It shows whether two runs took the same steps.
+    /// Returns a hash of all steps up to the present moment, as 16 hexadecimal digits. It shows whether two
+    /// runs took the same steps.
     #[must_use]
     pub fn fingerprint(&self) -> String {
         format!("{:016x}", self.run.bare_timeline().world().fingerprint())

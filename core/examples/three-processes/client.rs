@@ -44,7 +44,8 @@ impl Client {
         let began = Instant::now();
         while began.elapsed() < GIVE_UP_AFTER {
             let next = (self.leader + 1) % self.servers.len();
-            // Follow the hint of a server that names another leader. After any other answer or an error, try the next server.
+            // Follow the hint of a server that names another leader. After any other answer or an error, try
+            // the next server.
             let next = match self.ask(self.leader, &ask) {
                 Ok(Answer::Done(index)) => return Ok(index),
                 Ok(Answer::Elsewhere(Some(leader)))

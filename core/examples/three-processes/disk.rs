@@ -1,9 +1,9 @@
 //! Saves a server's persistent state in files, so that it survives a crash.
 //!
-//! Each write replaces a whole file. The new state goes into a second file, which is synced to the disk and then
-//! renamed to the old name. Then the folder is synced too, because it holds the names. So a crash at any point leaves
-//! either the old state or the new one, and [`Raft`] needs no more than that. The whole log is written again for every
-//! new entry. Snapshots keep it short (§7).
+//! Each write replaces a whole file. The new state goes into a second file, which is synced to the disk and
+//! then renamed to the old name. Then the folder is synced too, because it holds the names. So a crash at any
+//! point leaves either the old state or the new one, and [`Raft`] needs no more than that. The whole log is
+//! written again for every new entry. Snapshots keep it short (§7).
 
 use crate::Failure;
 use crate::store::Put;
@@ -37,8 +37,8 @@ impl Disk {
             let path = folder.join(file_name(file));
             match fs::read(&path) {
                 Ok(bytes) => {
-                    // A server that starts without its saved state could vote twice in one term. So a damaged file
-                    // stops it.
+                    // A server that starts without its saved state could vote twice in one term. So a damaged
+                    // file stops it.
                     let state = decode(&bytes).ok_or_else(|| format!("{} is damaged", path.display()))?;
                     files.insert(file, state);
                 }
@@ -49,8 +49,8 @@ impl Disk {
         Ok((Disk(folder), files))
     }
 
-    /// Carries out file operations. They are durable when this returns. Each put replaces a whole file, so only the
-    /// last put of each file is written.
+    /// Carries out file operations. They are durable when this returns. Each put replaces a whole file, so
+    /// only the last put of each file is written.
     pub(crate) fn write(&self, ops: impl Iterator<Item = Op>) -> Result<(), Failure> {
         let mut puts = BTreeMap::new();
         for op in ops {
@@ -74,8 +74,8 @@ impl Disk {
         file.write_all(bytes)?;
         file.sync_all()?;
         fs::rename(&temporary, &path)?;
-        // On other systems a folder cannot be opened like a file. There the example relies on the file system to keep
-        // the new name.
+        // On other systems a folder cannot be opened like a file. There the example relies on the file system
+        // to keep the new name.
         if cfg!(unix) {
             fs::File::open(&self.0)?.sync_all()?;
         }
@@ -86,8 +86,8 @@ impl Disk {
 /// The length of a file's first line: 16 hexadecimal digits and a line break.
 const HASH_LINE_BYTES: usize = 17;
 
-/// Encodes a state after a line with its hash. The hash detects damage, because a disk can return other bytes than those that were
-/// written.
+/// Encodes a state after a line with its hash. The hash detects damage, because a disk can return other bytes
+/// than those that were written.
 fn encode(state: &HardState<Put>) -> Vec<u8> {
     let body = wire::encode(state);
     [format!("{}\n", Bytes::new(&body).hash()).as_bytes(), &body].concat()
@@ -108,7 +108,8 @@ mod tests {
     use std::rc::Rc;
 
     fn state() -> HardState<Put> {
-        // A log after a snapshot up to index 7 of term 2. The 99, also in `chain`, stands for the hash of the entries up to there.
+        // A log after a snapshot up to index 7 of term 2. The 99, also in `chain`, stands for the hash of the
+        // entries up to there.
         let mut log = Log::starting_after(7, Term(2), 99);
         for term in [2, 3] {
             let command = Put { key: "whale".into(), value: "white".into() };

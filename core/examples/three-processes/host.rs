@@ -1,10 +1,11 @@
-//! The host of one server. It does everything that `Raft` does not do itself: it reads the clock, runs the timers,
-//! writes files and sends messages.
+//! The host of one server. It does everything that `Raft` does not do itself: it reads the clock, runs the
+//! timers, writes files and sends messages.
 //!
-//! One thread handles all inputs one after another: messages, client requests and timers. `Raft` answers each input
-//! with effects. The host must keep one rule: a message leaves only after all earlier writes are durable. This host
-//! handles several waiting inputs, saves all their writes together, and then sends all their messages. A message may
-//! wait a little longer than necessary, but many inputs share one write to the disk.
+//! One thread handles all inputs one after another: messages, client requests and timers. `Raft` answers each
+//! input with effects. The host must keep one rule: a message leaves only after all earlier writes are
+//! durable. This host handles several waiting inputs, saves all their writes together, and then sends all
+//! their messages. A message may wait a little longer than necessary, but many inputs share one write to the
+//! disk.
 
 use crate::disk::Disk;
 use crate::sockets::{Event, Peers};
@@ -84,8 +85,8 @@ impl Host {
             peers,
             began: Instant::now(),
             timers: BTreeMap::new(),
-            // The standard library seeds its hash maps with random numbers from the operating system. This takes one of
-            // them as the seed.
+            // The standard library seeds its hash maps with random numbers from the operating system. This
+            // takes one of them as the seed.
             rng: KeyedRng::new(RandomState::new().build_hasher().finish()),
             draws: 0,
             store,
@@ -124,7 +125,8 @@ impl Host {
         self.raft.handle(Time(at), input, effects);
     }
 
-    /// Handles one frame from a peer or a client. Malformed frames are dropped, as if the network had lost them.
+    /// Handles one frame from a peer or a client. Malformed frames are dropped, as if the network had lost
+    /// them.
     fn handle_event(&mut self, event: Event, effects: &mut Vec<Effect<Server>>) {
         match event {
             Event::Peer(from, frame) => {
@@ -157,7 +159,8 @@ impl Host {
         self.disk.write(ops.into_iter())?;
         for effect in rest {
             match effect {
-                // The writes are done above. A note only explains a decision, and our Raft never halts by itself.
+                // The writes are done above. A note only explains a decision, and our Raft never halts by
+                // itself.
                 Effect::Write(_) | Effect::Note(_) | Effect::Halt(_) => {}
                 Effect::Send { to, body } => self.peers.send(to, wire::encode_message(body)),
                 Effect::Output(output) => self.handle_output(output)?,
@@ -178,8 +181,8 @@ impl Host {
     /// output.
     fn handle_output(&mut self, output: Output<Put>) -> Result<(), Failure> {
         match output {
-            // Raft answers each proposal at once with one of these two outputs, so the outputs come in the order of the
-            // requests.
+            // Raft answers each proposal at once with one of these two outputs, so the outputs come in the
+            // order of the requests.
             Output::Accepted { index, term } => {
                 if let Some(reply_to) = self.proposing.pop_front() {
                     self.waiting.insert(index, (term, reply_to));
@@ -205,7 +208,8 @@ impl Host {
                 self.store = wire::decode(data.as_slice())?;
                 self.applied = index;
                 self.installed += 1;
-                // The snapshot does not say which commands it contains, so clients that wait for an index in it must ask again.
+                // The snapshot does not say which commands it contains, so clients that wait for an index in
+                // it must ask again.
                 let still_waiting = self.waiting.split_off(&(index + 1));
                 for (_, reply_to) in std::mem::replace(&mut self.waiting, still_waiting).into_values() {
                     answer(&reply_to, &Answer::Lost);
@@ -213,14 +217,15 @@ impl Host {
             }
             // A change of membership takes a log index, but does not change the store.
             Output::Members { index, .. } => self.applied = index,
-            // The other outputs answer requests that this host never makes, or need settings that it leaves off.
+            // The other outputs answer requests that this host never makes, or need settings that it leaves
+            // off.
             _ => {}
         }
         Ok(())
     }
 
-    /// Takes a snapshot if Raft's state is large and a snapshot would save enough of it. The whole log is written again
-    /// for every new entry, so it must stay short (§7).
+    /// Takes a snapshot if Raft's state is large and a snapshot would save enough of it. The whole log is
+    /// written again for every new entry, so it must stay short (§7).
     fn take_snapshot_if_large(&mut self) -> Result<(), Failure> {
         if self.raft.state_size() < MAX_STATE || self.raft.applied_size() < MAX_STATE / 2 {
             return Ok(());
@@ -253,7 +258,8 @@ impl Host {
             leads: matches!(view.role, Role::Leader { .. }),
             term: view.current_term,
             applied: self.applied,
-            // The hash of all log entries up to `applied`, by which the histories of two servers are compared.
+            // The hash of all log entries up to `applied`, by which the histories of two servers are
+            // compared.
             chain: view.log.chain_at(self.applied).unwrap_or_default(),
             base: view.log.base_index(),
             installed: self.installed,

@@ -1,8 +1,9 @@
-//! Runs the unmodified `Raft` of this crate on a real machine: three operating-system processes with a real clock,
-//! files and sockets.
+//! Runs the unmodified `Raft` of this crate on a real machine: three operating-system processes with a real
+//! clock, files and sockets.
 //!
-//! The core does no IO. A server asks for all IO with its [`Effect`](splitbrain::node::Effect)s, and a host carries
-//! them out. The simulator is one such host, and this example is another. Its modules, in the best order to read them:
+//! The core does no IO. A server asks for all IO with its [`Effect`](splitbrain::node::Effect)s, and a host
+//! carries them out. The simulator is one such host, and this example is another. Its modules, in the best
+//! order to read them:
 //!
 //! * `host`: gives each input to `Raft` and carries out the effects;
 //! * `disk`: saves the persistent state, so that a crash leaves either the old state or the new one;
@@ -14,9 +15,9 @@
 //! cargo run --release -p splitbrain --example three-processes
 //! ```
 //!
-//! starts three servers as child processes and writes through them. It kills them with `kill -9`, one by one and all at
-//! once, and starts them again. Then it checks that no acknowledged write is lost. You can also start the servers by
-//! hand, each in its own terminal:
+//! starts three servers as child processes and writes through them. It kills them with `kill -9`, one by one
+//! and all at once, and starts them again. Then it checks that no acknowledged write is lost. You can also
+//! start the servers by hand, each in its own terminal:
 //!
 //! ```text
 //! three-processes --node 0 --peers 127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 --dir a
@@ -25,9 +26,9 @@
 //! three-processes --peers 127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003 --put whale=white
 //! ```
 //!
-//! The example leaves out some things that a real service needs. A real service tells a repeated command from a new one
-//! (`splitbrain::protocols::kv` does this with sessions), sends reads through the leader, and accepts Raft messages
-//! only from its peers.
+//! The example leaves out some things that a real service needs. A real service tells a repeated command from
+//! a new one (`splitbrain::protocols::kv` does this with sessions), sends reads through the leader, and
+//! accepts Raft messages only from its peers.
 
 mod host;
 mod disk;
@@ -77,9 +78,9 @@ fn run(args: Args) -> Result<(), Failure> {
     }
 }
 
-/// Runs one server. With `--peers` it listens on its own address from that list. Without, it listens on a free port and
-/// prints the address to its standard output. The parent process then writes `peers A B C` to the server's standard
-/// input. The server exits when that input is closed.
+/// Runs one server. With `--peers` it listens on its own address from that list. Without, it listens on a
+/// free port and prints the address to its standard output. The parent process then writes `peers A B C` to
+/// the server's standard input. The server exits when that input is closed.
 fn serve(node: NodeId, peers: &[SocketAddr], dir: PathBuf) -> Result<(), Failure> {
     let own_address = peers.get(node.index()).copied();
     let (events, inbox) = std::sync::mpsc::channel();

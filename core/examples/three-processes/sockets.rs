@@ -1,8 +1,9 @@
-//! Sends and receives frames over TCP. A frame is a length in four little-endian bytes, followed by that many bytes.
+//! Sends and receives frames over TCP. A frame is a length in four little-endian bytes, followed by that many
+//! bytes.
 //!
-//! Between servers, each connection carries messages in one direction only. Each server opens a connection to every
-//! other one, and its first frame says which server it is. Messages to an unreachable server are dropped. Raft allows
-//! lost messages and sends the important ones again.
+//! Between servers, each connection carries messages in one direction only. Each server opens a connection to
+//! every other one, and its first frame says which server it is. Messages to an unreachable server are
+//! dropped. Raft allows lost messages and sends the important ones again.
 
 use crate::client::Client;
 use crate::wire::{Hello, decode};
@@ -19,8 +20,8 @@ use std::time::Duration;
 pub(crate) enum Event {
     /// A frame from a peer. The sender's id is not verified.
     Peer(NodeId, Vec<u8>),
-    /// A frame from a client, and the channel for its answer. If the channel is dropped without an answer, the
-    /// connection is closed.
+    /// A frame from a client, and the channel for its answer. If the channel is dropped without an answer,
+    /// the connection is closed.
     Client(Vec<u8>, Sender<Vec<u8>>),
 }
 
@@ -47,8 +48,8 @@ pub(crate) fn read_frame(stream: &mut TcpStream) -> io::Result<Vec<u8>> {
     if body.len() < len as usize { Err(ErrorKind::UnexpectedEof.into()) } else { Ok(body) }
 }
 
-/// Starts to accept connections. Returns the address that it listens on, with the port that the system chose if
-/// `address` has port 0.
+/// Starts to accept connections. Returns the address that it listens on, with the port that the system chose
+/// if `address` has port 0.
 pub(crate) fn listen(address: SocketAddr, events: Sender<Event>) -> Result<SocketAddr, Failure> {
     let listener = TcpListener::bind(address).map_err(|why| format!("cannot listen on {address}: {why}"))?;
     let address = listener.local_addr()?;

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use splitbrain::protocols::raft::Command;
 use std::collections::BTreeMap;
 
-/// The only command: set the value of a key. A client that got no answer may send it again. As long as no other client
-/// writes to the key, a second execution changes nothing.
+/// The only command: set the value of a key. A client that got no answer may send it again. As long as no
+/// other client writes to the key, a second execution changes nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Put {
     pub(crate) key: String,

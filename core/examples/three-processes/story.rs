@@ -1,5 +1,5 @@
-//! The demonstration: starts three servers, kills and restarts them, and prints what happens. The program checks each
-//! printed claim before it prints it.
+//! The demonstration: starts three servers, kills and restarts them, and prints what happens. The program
+//! checks each printed claim before it prints it.
 
 use crate::client::Client;
 use crate::sockets::write_frame;
@@ -70,7 +70,8 @@ impl Server {
         let mut line = String::new();
         let output = process.stdout.take().ok_or("a server has no standard output")?;
         BufReader::new(output).read_line(&mut line)?;
-        // A server that is started without `--peers` chooses a free port, and prints its address as its first line.
+        // A server that is started without `--peers` chooses a free port, and prints its address as its first
+        // line.
         let address = line.trim().strip_prefix("listening on ").map(str::parse);
         match address {
             Some(Ok(address)) => Ok(Server { folder, process, address, running: true }),
@@ -188,7 +189,8 @@ impl Story {
         self.share_addresses()
     }
 
-    /// Waits for a leader and returns it. If several servers claim to lead, the one with the latest term counts.
+    /// Waits for a leader and returns it. If several servers claim to lead, the one with the latest term
+    /// counts.
     fn wait_for_leader(&self) -> Result<usize, Failure> {
         poll_until("a leader", || {
             let known = self.statuses().into_iter().flatten();
@@ -217,7 +219,8 @@ impl Story {
         Ok(())
     }
 
-    /// Waits until all servers have applied equal histories. Then checks that these contain every acknowledged write.
+    /// Waits until all servers have applied equal histories. Then checks that these contain every
+    /// acknowledged write.
     fn check_agreement(&self) -> Result<(), Failure> {
         let all = poll_until("three servers that have applied the same", || {
             let known = self.statuses().into_iter().collect::<Option<Vec<_>>>()?;

@@ -1,5 +1,5 @@
-//! Agreement on one command, like the function `one` of MIT's tester: the command is offered to the servers until a
-//! leader accepts it, and then the tester waits until enough servers deliver it.
+//! Agreement on one command, like the function `one` of MIT's tester: the command is offered to the servers
+//! until a leader accepts it, and then the tester waits until enough servers deliver it.
 
 use super::cause::Cause;
 use super::harness::Try;
@@ -47,13 +47,14 @@ pub(super) enum Look {
 }
 
 impl One {
-    /// Begins an agreement on `command`, which at least `servers` servers must deliver. With `retry`, a failed attempt is repeated.
+    /// Begins an agreement on `command`, which at least `servers` servers must deliver. With `retry`, a
+    /// failed attempt is repeated.
     pub(super) fn new(tester: &Tester, command: Text, servers: usize, retry: bool) -> One {
         One { command, servers, retry, deadline: tester.now() + OFFER_TIMEOUT, last_asked: 0, accepted: None }
     }
 
-    /// Takes the next step of the agreement: checks whether the accepted command was delivered, or offers it to the
-    /// servers. Fails the test when the time is up.
+    /// Takes the next step of the agreement: checks whether the accepted command was delivered, or offers it
+    /// to the servers. Fails the test when the time is up.
     pub(super) fn look(&mut self, tester: &mut Tester) -> Try<Look> {
         let now = tester.now();
         let command = || shortened(&self.command);
@@ -69,8 +70,9 @@ impl One {
             if !self.retry {
                 return self.fail_undelivered(tester, accepted);
             }
-            // Fail early in a livelock, in which the leader keeps repeating a request that was refused. A leader that
-            // resends at once sends more with each heartbeat, so simulating the remaining seconds would take a minute.
+            // Fail early in a livelock, in which the leader keeps repeating a request that was refused. A
+            // leader that resends at once sends more with each heartbeat, so simulating the remaining seconds
+            // would take a minute.
             if tester.watch().evidence().is_livelocked(tester.world()) {
                 return tester
                     .fail_stalled(Cause::NoAgreement, &format!("there was no agreement on {}", command()));

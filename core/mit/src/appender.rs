@@ -29,8 +29,8 @@ impl Appender {
         Appender { me, work, written: 0, expected: None, awaits_reply: false }
     }
 
-    /// Returns what the user does next. After an answer it checks the answer and pauses; otherwise it calls its next
-    /// operation.
+    /// Returns what the user does next. After an answer it checks the answer and pauses; otherwise it calls
+    /// its next operation.
     pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> Try<Next> {
         if self.awaits_reply {
             self.awaits_reply = false;
@@ -47,7 +47,8 @@ impl Appender {
     /// Chooses the next operation; none if the user's work is done.
     fn choose_operation(&mut self, tester: &mut ServiceTester) -> Option<Op> {
         match self.work {
-            // All users append to the key "k", each so many times, even after the test has told its clients to stop.
+            // All users append to the key "k", each so many times, even after the test has told its clients
+            // to stop.
             Work::Append(times) => (self.written < times).then(|| self.append("k".into())),
             _ if tester.clients_stop => None,
             // One of `keys` shared keys, at random: 50% appends, 5% puts and 45% reads.
@@ -89,8 +90,8 @@ impl Appender {
         text.into()
     }
 
-    /// Checks the value that the user has read from its own key. No other client writes to that key, so the user knows its
-    /// value.
+    /// Checks the value that the user has read from its own key. No other client writes to that key, so the
+    /// user knows its value.
     fn check(&self, tester: &ServiceTester, clerk: NodeId) -> Try<()> {
         let (Some(expected), Some(Reply::Value(value))) = (&self.expected, tester.answer(clerk)) else {
             return Ok(());

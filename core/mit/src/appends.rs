@@ -1,5 +1,5 @@
-//! The texts that clients append in the key-value tests, and MIT's check that no append is lost, repeated or out of
-//! order.
+//! The texts that clients append in the key-value tests, and MIT's check that no append is lost, repeated or
+//! out of order.
 
 use alloc::format;
 use alloc::string::String;
@@ -9,8 +9,8 @@ pub(super) fn text(client: u32, j: u32) -> String {
     format!("x {client} {j} y")
 }
 
-/// Checks that a value contains the first `count` texts of a client, each exactly once and in order. Texts of other clients
-/// may be in between. The error says what is wrong.
+/// Checks that a value contains the first `count` texts of a client, each exactly once and in order. Texts of
+/// other clients may be in between. The error says what is wrong.
 pub(super) fn check(value: &str, client: u32, count: u32) -> Result<(), String> {
     let mut previous_position = None;
     for j in 0..count {

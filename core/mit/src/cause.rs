@@ -1,4 +1,5 @@
-//! Why a test of a user's program ends early: each kind of condition, with a stable name by which a table can count failures.
+//! Why a test of a user's program ends early: each kind of condition, with a stable name by which a table can
+//! count failures.
 
 use super::report::Failure;
 use alloc::string::String;

@@ -1,4 +1,5 @@
-//! A client of the churn tests. It gives commands to the leader, and remembers the commands that it saw delivered.
+//! A client of the churn tests. It gives commands to the leader, and remembers the commands that it saw
+//! delivered.
 
 use super::harness::Try;
 use super::tester::Tester;
@@ -31,11 +32,13 @@ impl Churn {
         Churn { me, waiting: None, seen: Vec::new() }
     }
 
-    /// Checks whether the last command was delivered, or gives a new one. Returns when to call this again; none if the client has stopped.
+    /// Checks whether the last command was delivered, or gives a new one. Returns when to call this again;
+    /// none if the client has stopped.
     pub(super) fn look(&mut self, tester: &mut Tester) -> Try<Option<Time>> {
         loop {
             if let Some(waiting) = &mut self.waiting {
-                // The command that was delivered at the index; it may be another client's. After the last delay the client gives up.
+                // The command that was delivered at the index; it may be another client's. After the last
+                // delay the client gives up.
                 let delivered =
                     tester.delivered(waiting.index).filter(|_| waiting.polls < POLL_DELAYS_MS.len());
                 if delivered == Some(&waiting.command) {
@@ -51,7 +54,8 @@ impl Churn {
                 return Ok(None);
             }
             let command = tester.random_command();
-            // Propose to every server. The filter `|_, _| true` accepts the answer of any leader, even a disconnected one.
+            // Propose to every server. The filter `|_, _| true` accepts the answer of any leader, even a
+            // disconnected one.
             match tester.start_everywhere(&command, |_, _| true)? {
                 Some((_, index)) => self.waiting = Some(Waiting { command, index, polls: 0 }),
                 // No server leads. Each client waits for a different time before it tries again.

@@ -34,7 +34,8 @@ impl<L: Lab> Harness<L> {
         self.fail_at(Cause::Unnamed, why)
     }
 
-    /// Makes the test fail with `why`, a sentence about missing progress, and with what [`Harness::stalled`] adds to it.
+    /// Makes the test fail with `why`, a sentence about missing progress, and with what [`Harness::stalled`]
+    /// adds to it.
     pub(super) fn fail_stalled<T>(&self, cause: Cause, why: &str) -> Try<T> {
         self.fail_at(cause, || self.stalled(why))
     }
@@ -68,7 +69,8 @@ impl<L: Lab> Harness<L> {
         }
     }
 
-    /// Makes the test fail if `result` is an error, unless that is of a condition that we added and only MIT's conditions decide.
+    /// Makes the test fail if `result` is an error, unless that is of a condition that we added and only
+    /// MIT's conditions decide.
     pub(super) fn check_met(&self, result: Result<(), Unmet>) -> Try<()> {
         match result {
             Err(unmet) if !(unmet.is_added && self.course_only) => Err(self.stop(unmet)),

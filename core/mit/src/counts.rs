@@ -66,8 +66,8 @@ impl Counts {
         self.copies = Some(BTreeMap::new());
     }
 
-    /// Finds the log entry that was sent most often to one follower. Returns how often, to which follower, and the entry's
-    /// index.
+    /// Finds the log entry that was sent most often to one follower. Returns how often, to which follower,
+    /// and the entry's index.
     pub(super) fn most_copies(&self) -> Option<(u32, NodeId, Index)> {
         let copies = self.copies.iter().flatten();
         copies.map(|(&(to, index), &times)| (times, to, index)).max()

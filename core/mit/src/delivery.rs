@@ -1,8 +1,9 @@
 //! The commands that the servers have delivered to the tester, and the checks on them.
 //!
-//! Like MIT's tester, this one remembers what each server delivered, also across restarts. It checks that no two servers
-//! deliver different commands at the same index, and that no server skips an index. Of MIT's tests, only those with
-//! snapshots check that a server delivers every index once and in order after each boot. Here all tests check that.
+//! Like MIT's tester, this one remembers what each server delivered, also across restarts. It checks that no
+//! two servers deliver different commands at the same index, and that no server skips an index. Of MIT's
+//! tests, only those with snapshots check that a server delivers every index once and in order after each
+//! boot. Here all tests check that.
 
 use super::cause::{Cause, Unmet};
 use alloc::format;
@@ -49,8 +50,9 @@ impl Deliveries {
         Deliveries { order, course_only, agreed: Vec::new(), highest: zeros.clone(), last: zeros }
     }
 
-    /// Checks and records a command or a snapshot that a server delivers. With `may_repeat`, a snapshot may end exactly at
-    /// the index that was delivered last. Returns false if MIT's tester would ignore the output.
+    /// Checks and records a command or a snapshot that a server delivers. With `may_repeat`, a snapshot may
+    /// end exactly at the index that was delivered last. Returns false if MIT's tester would ignore the
+    /// output.
     pub(super) fn handed(
         &mut self,
         server: usize,
@@ -114,14 +116,15 @@ impl Deliveries {
         Ok(())
     }
 
-    /// Records that a server boots. It continues after its snapshot, or begins with the first index if it has no snapshot.
+    /// Records that a server boots. It continues after its snapshot, or begins with the first index if it has
+    /// no snapshot.
     pub(super) fn booted(&mut self, server: usize, snapshot: Option<&Snapshot>) -> Result<(), Unmet> {
         self.last[server] = 0;
         snapshot.map_or(Ok(()), |snapshot| self.record_snapshot(server, snapshot.index, &snapshot.data))
     }
 
-    /// Checks and records a snapshot, which replaces the commands that a server delivered. It must contain every command up to
-    /// its index.
+    /// Checks and records a snapshot, which replaces the commands that a server delivered. It must contain
+    /// every command up to its index.
     fn record_snapshot(&mut self, server: usize, index: Index, data: &Bytes) -> Result<(), Unmet> {
         let name = server + 1;
         // The tester's snapshots contain their last index, and then every command from index 1 on.
@@ -172,7 +175,8 @@ mod tests {
     use splitbrain::protocols::kv::{Op, Session};
     use splitbrain::protocols::raft::log::Term;
 
-    /// Lets one server deliver these indexes. Returns none if that is allowed, and else whether only a condition of ours forbids it.
+    /// Lets one server deliver these indexes. Returns none if that is allowed, and else whether only a
+    /// condition of ours forbids it.
     fn is_added(order: Order, course_only: bool, indexes: &[Index]) -> Option<bool> {
         let mut deliveries = Deliveries::new(1, order, course_only);
         indexes.iter().find_map(|&index| {

@@ -1,7 +1,7 @@
 //! Says in a sentence what is wrong with a history of a key/value service that is not linearizable.
 //!
-//! The checker blames the first operation whose answer no order of the operations explains. Each function here looks for
-//! one classic bug among the operations on its key, and states only facts of the history.
+//! The checker blames the first operation whose answer no order of the operations explains. Each function
+//! here looks for one classic bug among the operations on its key, and states only facts of the history.
 
 use super::history::Operation;
 use alloc::format;
@@ -44,7 +44,8 @@ struct Case<'a> {
 }
 
 impl Diagnosis {
-    /// Explains operation number `blamed` of a history that one of MIT's tests has written. Returns none for any other file.
+    /// Explains operation number `blamed` of a history that one of MIT's tests has written. Returns none for
+    /// any other file.
     pub fn of_file(file: &File, blamed: u32) -> Option<Diagnosis> {
         let clients = &file.record.as_ref()?.clients;
         let service = if file.model == Model::Versions { Service::Versions } else { Service::Sessions };
@@ -120,13 +121,15 @@ impl Case<'_> {
         format!("{}'s “{}”", (self.client)(operation.client), op(&operation.op))
     }
 
-    /// Returns true if a put may have replaced what `write` wrote, because the put was not over when `write` was called.
+    /// Returns true if a put may have replaced what `write` wrote, because the put was not over when `write`
+    /// was called.
     fn may_be_replaced(&self, write: &Operation) -> bool {
         let puts = self.others.iter().filter(|other| matches!(other.op, Op::Put { .. }));
         puts.filter(|put| !core::ptr::eq(**put, write)).any(|put| !is_confirmed_by(put, write.called))
     }
 
-    /// Finds an append whose text the read has more often than clients have written it since the value was last replaced.
+    /// Finds an append whose text the read has more often than clients have written it since the value was
+    /// last replaced.
     fn done_twice(&self) -> Option<String> {
         let (read, _) = seen_by(self.blamed)?;
         let puts = self.others.iter().filter(|other| matches!(other.op, Op::Put { .. }));
@@ -150,7 +153,8 @@ impl Case<'_> {
         Some(format!("In it {}, called at {}, took effect twice{otherwise}", self.name(twice), twice.called))
     }
 
-    /// Finds an append that was called once, and that follows another text in the read than in an earlier read.
+    /// Finds an append that was called once, and that follows another text in the read than in an earlier
+    /// read.
     fn seen_elsewhere(&self) -> Option<String> {
         let (read, _) = seen_by(self.blamed)?;
         self.others.iter().find_map(|write| {
@@ -173,7 +177,8 @@ impl Case<'_> {
         })
     }
 
-    /// Finds a put that was called once, whose text begins both this read and an earlier one, which had more behind it than this one keeps.
+    /// Finds a put that was called once, whose text begins both this read and an earlier one, which had more
+    /// behind it than this one keeps.
     fn put_again(&self) -> Option<String> {
         let (read, _) = seen_by(self.blamed)?;
         let put = self.others.iter().find(|put| match &put.op {
@@ -227,7 +232,8 @@ impl Case<'_> {
             .then(|| "The key does not exist, but the get returns OK instead of ErrNoKey".into())
     }
 
-    /// Finds that a put was refused although a read had shown its version, and no other put can have replaced that version.
+    /// Finds that a put was refused although a read had shown its version, and no other put can have replaced
+    /// that version.
     fn refused_alone(&self) -> Option<String> {
         let version = version_of(self.blamed).filter(|_| is_refused(self.blamed))?;
         let earlier = self.earlier_read(|read| seen_by(read).is_some_and(|(_, seen)| seen == version))?;
@@ -275,7 +281,8 @@ impl Case<'_> {
         Some((if matches!(missing.op, Op::Append { .. }) { "lost append" } else { "lost put" }, why))
     }
 
-    /// Finds a put that was refused with `ErrVersion`, although a read shows its value at the next version, which no other put has written.
+    /// Finds a put that was refused with `ErrVersion`, although a read shows its value at the next version,
+    /// which no other put has written.
     fn refused_but_done(&self) -> Option<String> {
         let all = || self.others.iter().chain(&self.later).copied().chain([self.blamed]);
         let refused = all().filter(|put| is_refused(put) && put.called <= self.answer.1).find(|put| {
@@ -304,8 +311,8 @@ impl Case<'_> {
     }
 }
 
-/// Returns the text and the version that an operation has read; none if it is no read, nor a put that found no key. A missing key is
-/// empty at version 0.
+/// Returns the text and the version that an operation has read; none if it is no read, nor a put that found
+/// no key. A missing key is empty at version 0.
 fn seen_by(operation: &Operation) -> Option<(&str, u64)> {
     match &operation.returned.as_ref()?.0 {
         Reply::Value(value) => Some((value.as_ref().map_or("", Text::as_str), 0)),
@@ -322,7 +329,8 @@ fn is_refused(put: &Operation) -> bool {
     matches!(put.returned, Some((Reply::NotEqual, _)))
 }
 
-/// Formats an operation's answer, with the names that MIT's labs have for errors. Of a long value it shows the end, where appends go.
+/// Formats an operation's answer, with the names that MIT's labs have for errors. Of a long value it shows
+/// the end, where appends go.
 fn result(operation: &Operation) -> String {
     const MAX_SHOWN_CHARS: usize = 32;
     let Some((answer, _)) = &operation.returned else { return String::new() };

@@ -1,5 +1,5 @@
-//! Tests that MIT's labs do not have: rare situations, acted out step by step. Random faults need minutes to come
-//! across them, if they ever do.
+//! Tests that MIT's labs do not have: rare situations, acted out step by step. Random faults need minutes to
+//! come across them, if they ever do.
 
 use super::harness::Try;
 use super::primitives::RETRY;
@@ -7,15 +7,16 @@ use super::tester::Tester;
 use super::{Program, Test};
 use splitbrain::base::time::Span;
 
-/// Figure 8 of the paper: an entry of an earlier term is on a majority of the servers, and is overwritten nevertheless.
+/// Figure 8 of the paper: an entry of an earlier term is on a majority of the servers, and is overwritten
+/// nevertheless.
 pub const FIGURE_8: Test =
     Test::new("2C", "Figure 8, as the paper draws it", "Figure8", Program::Raft(figure_8)).servers(5);
 
 /// Long enough for a leader to reach all servers twice.
 const REPLICATION_TIME: Span = Span::millis(400);
 
-/// Acts out [`FIGURE_8`]. The letters are those of the figure. S1 and S5 are not numbers here: they are the first leader
-/// and the second one.
+/// Acts out [`FIGURE_8`]. The letters are those of the figure. S1 and S5 are not numbers here: they are the
+/// first leader and the second one.
 fn figure_8(t: &mut Tester) -> Try<()> {
     t.one_random(5, RETRY)?;
     // (a) S1 leads and gives an entry to S2 alone.
@@ -27,8 +28,8 @@ fn figure_8(t: &mut Tester) -> Try<()> {
     // `crash` also disconnects a server, and it stays disconnected after `restart`.
     t.crash(s1)?;
     t.disconnect(s2)?;
-    // (b) Another server becomes leader and appends a different entry at the same index. The entry is not replicated,
-    // because the leader's followers are disconnected.
+    // (b) Another server becomes leader and appends a different entry at the same index. The entry is not
+    // replicated, because the leader's followers are disconnected.
     t.connect_each(&[three, four, five])?;
     let s5 = t.check_one_leader()?;
     let (one, other) = match s5 {
@@ -40,14 +41,15 @@ fn figure_8(t: &mut Tester) -> Try<()> {
     t.start_many(s5, 1)?;
     t.sleep(Span::millis(20))?;
     t.crash(s5)?;
-    // (c) S1 returns. It or S2 leads, since only these hold the first entry, and copies it to the two others. Now it is on a
-    // majority, but of an earlier term, so it is not committed.
+    // (c) S1 returns. It or S2 leads, since only these hold the first entry, and copies it to the two others.
+    // Now it is on a majority, but of an earlier term, so it is not committed.
     t.restart(s1)?;
     t.connect_each(&[s1, s2, one, other])?;
     t.check_one_leader()?;
     t.interesting();
     t.sleep(REPLICATION_TIME)?;
-    // (d) S5 returns while S1 and S2 are away. Its last entry has the later term, so it leads and overwrites the first entry.
+    // (d) S5 returns while S1 and S2 are away. Its last entry has the later term, so it leads and overwrites
+    // the first entry.
     t.crash(s1)?;
     t.disconnect(s2)?;
     t.restart_and_connect(&[s5])?;
@@ -84,7 +86,8 @@ fn same_command(t: &mut Tester) -> Try<()> {
     t.restart_and_connect(&[first])?;
     t.sleep(REPLICATION_TIME + REPLICATION_TIME)?;
     t.interesting();
-    // If the first leader has kept its entry of the old term, it now votes for the second, which overwrites the committed one.
+    // If the first leader has kept its entry of the old term, it now votes for the second, which overwrites
+    // the committed one.
     t.crash(third)?;
     t.crash(helper)?;
     t.restart_and_connect(&[second, unaware])?;
@@ -93,16 +96,19 @@ fn same_command(t: &mut Tester) -> Try<()> {
     t.one_random(5, RETRY).map(drop)
 }
 
-/// A server with a long log of its own gets a snapshot that ends within that log, and then takes part in an election (§7).
+/// A server with a long log of its own gets a snapshot that ends within that log, and then takes part in an
+/// election (§7).
 pub const LONG_LOG: Test = Test::new("2D", "A snapshot for a long log", "LongLog", Program::Raft(long_log));
 
-/// Acts out `LONG_LOG`: an old leader with 40 uncommitted entries gets a snapshot and stands for election. All must still agree.
+/// Acts out `LONG_LOG`: an old leader with 40 uncommitted entries gets a snapshot and stands for election.
+/// All must still agree.
 fn long_log(t: &mut Tester) -> Try<()> {
     t.one_random(3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
     t.start_many(first, 40)?;
-    // The others commit several commands at once, and end with a snapshot. So no entry follows it that would repair the long log.
+    // The others commit several commands at once, and end with a snapshot. So no entry follows it that would
+    // repair the long log.
     let second = t.check_one_leader()?;
     t.start_many(second, 14)?;
     // The tester takes a snapshot at the indexes 9, 19, 29 and so on.
@@ -120,10 +126,12 @@ fn long_log(t: &mut Tester) -> Try<()> {
     t.one_random(3, RETRY).map(drop)
 }
 
-/// A new leader finds a follower whose log conflicts with its own in the leader's only entry of a term (end of §5.3).
+/// A new leader finds a follower whose log conflicts with its own in the leader's only entry of a term (end
+/// of §5.3).
 pub const CONFLICT: Test = Test::new("2B", "A conflict in one entry", "Conflict", Program::Raft(conflict));
 
-/// Acts out `CONFLICT`: an old leader returns with three uncommitted entries, which the new leader must replace.
+/// Acts out `CONFLICT`: an old leader returns with three uncommitted entries, which the new leader must
+/// replace.
 fn conflict(t: &mut Tester) -> Try<()> {
     t.one_random(3, RETRY)?;
     let first = t.check_one_leader()?;

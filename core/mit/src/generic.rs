@@ -1,5 +1,5 @@
-//! The body of most tests of a replicated service. Users write while servers are partitioned and crashed, and this is repeated
-//! three times. After each round, everything that the users wrote must be there.
+//! The body of most tests of a replicated service. Users write while servers are partitioned and crashed, and
+//! this is repeated three times. After each round, everything that the users wrote must be there.
 
 use super::cause::Cause;
 use super::harness::Try;
@@ -22,12 +22,14 @@ pub(super) struct Generic {
     random_keys: bool,
 }
 
-/// Returns the conditions of a test with `users` users, each with its own key, and without crashes or partitions.
+/// Returns the conditions of a test with `users` users, each with its own key, and without crashes or
+/// partitions.
 pub(super) const fn of(users: u16) -> Generic {
     Generic { users, restarts: false, partitions: false, random_keys: false }
 }
 
-/// The largest allowed size of a server's log, as a multiple of the size at which the server takes a snapshot.
+/// The largest allowed size of a server's log, as a multiple of the size at which the server takes a
+/// snapshot.
 const LOG_LIMIT: u64 = 8;
 
 impl Generic {
@@ -50,8 +52,8 @@ impl Generic {
         let users = u32::from(self.users);
         // With versions all users put one key, or with `random_keys` a hundred keys.
         let has_versions = t.config().service == Service::Versions;
-        // `Put(n)` puts with versions to `n` shared keys. `AnyKey(n)` appends, puts and reads on `n` shared keys. With `OwnKey` each
-        // user appends to and reads a key of its own.
+        // `Put(n)` puts with versions to `n` shared keys. `AnyKey(n)` appends, puts and reads on `n` shared
+        // keys. With `OwnKey` each user appends to and reads a key of its own.
         let work = match (has_versions, self.random_keys) {
             (true, random_keys) => Work::Put(if random_keys { 100 } else { 1 }),
             (false, true) => Work::AnyKey(users),
@@ -80,7 +82,8 @@ impl Generic {
             t.sleep(half_round)?;
             t.clients_stop = true;
             if self.partitions {
-                // The partitioner makes a random partition about once a second, and ends at its next turn after `clients_stop` is set.
+                // The partitioner makes a random partition about once a second, and ends at its next turn
+                // after `clients_stop` is set.
                 t.join_partitioner()?;
                 t.connect_all()?;
                 t.sleep(RAFT_ELECTION_TIMEOUT)?;
@@ -106,7 +109,8 @@ impl Generic {
         check_sizes(t)
     }
 
-    /// Runs the three rounds in the order of MIT's tests since 2025, in which servers crash only after all users have finished.
+    /// Runs the three rounds in the order of MIT's tests since 2025, in which servers crash only after all
+    /// users have finished.
     fn run_as_since_2025(self, t: &mut ServiceTester, work: Work) -> Try<()> {
         let mut written = Written::default();
         for _ in 0..3 {
@@ -143,7 +147,8 @@ impl Generic {
         let reader = t.client(u32::from(self.users));
         for (user, count) in (0..).zip(t.written()) {
             let value = t.get(reader, key(user))?;
-            // Shared keys are also overwritten, so there the read only adds to the history that is checked for linearizability.
+            // Shared keys are also overwritten, so there the read only adds to the history that is checked
+            // for linearizability.
             if !self.random_keys {
                 appends::check(value.as_str(), user, count.done)
                     .or_else(|why| t.fail_at(Cause::WrongAnswer, || why))?;
@@ -152,8 +157,8 @@ impl Generic {
         Ok(())
     }
 
-    /// Checks that the version of the key that all users put equals the number of puts that were done. Puts that were
-    /// answered with “maybe” may add to it, but only in a test with faults.
+    /// Checks that the version of the key that all users put equals the number of puts that were done. Puts
+    /// that were answered with “maybe” may add to it, but only in a test with faults.
     fn check_version(self, t: &mut ServiceTester, Written { done, maybe }: Written) -> Try<()> {
         if self.random_keys {
             return Ok(());
@@ -189,8 +194,8 @@ fn split_until_idle(t: &mut ServiceTester, next_split: &mut Time) -> Try<()> {
     t.fail_stalled(t.cause_of_timeout(), "a client was not done after 120 s")
 }
 
-/// Checks that no server's log is longer than allowed. If snapshots are switched off, also checks that no server has taken
-/// one.
+/// Checks that no server's log is longer than allowed. If snapshots are switched off, also checks that no
+/// server has taken one.
 fn check_limits(t: &ServiceTester) -> Try<()> {
     let Some(max_raft_state) = t.config().max_raft_state else {
         let largest = t.largest_snapshot();
@@ -204,8 +209,8 @@ fn check_limits(t: &ServiceTester) -> Try<()> {
     })
 }
 
-/// Checks the limit on logs, and that a test with such a limit has caused a snapshot. Otherwise it has tested nothing about
-/// snapshots.
+/// Checks the limit on logs, and that a test with such a limit has caused a snapshot. Otherwise it has tested
+/// nothing about snapshots.
 pub(super) fn check_sizes(t: &ServiceTester) -> Try<()> {
     check_limits(t)?;
     // MIT lets a service choose when to take a snapshot, as long as its log stays within the limit.

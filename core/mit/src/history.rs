@@ -15,7 +15,8 @@ use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::clerk::Output;
 use splitbrain::protocols::kv::{Op, Reply, Service};
 
-/// An operation of a client, with times of the simulated world. It took effect at some moment between the two times.
+/// An operation of a client, with times of the simulated world. It took effect at some moment between the two
+/// times.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Operation {
     /// The client that called it. A client calls one operation at a time.
@@ -24,8 +25,8 @@ pub struct Operation {
     pub op: Op,
     /// When it was called.
     pub called: Time,
-    /// The reply, and when it arrived. `None` if the client got no reply: the operation may or may not have taken effect, or
-    /// may still do so.
+    /// The reply, and when it arrived. `None` if the client got no reply: the operation may or may not have
+    /// taken effect, or may still do so.
     pub returned: Option<(Reply, Time)>,
 }
 
@@ -39,7 +40,8 @@ pub(super) struct History {
 }
 
 impl History {
-    /// Records that a client calls an operation or receives its reply. The error says what is wrong with that.
+    /// Records that a client calls an operation or receives its reply. The error says what is wrong with
+    /// that.
     pub(super) fn handed(&mut self, client: NodeId, output: &Output, at: Time) -> Result<(), String> {
         match output {
             Output::Called { op, .. } => self.called(client, op, at),
@@ -107,12 +109,13 @@ impl History {
     }
 }
 
-/// The largest number of steps for a linearizability check. This is more than a hundred times what any test has needed.
+/// The largest number of steps for a linearizability check. This is more than a hundred times what any test
+/// has needed.
 const MAX_STEPS: u64 = 100_000_000;
 
-/// Checks that the history is linearizable: a single store that handles one operation after the other could have given all
-/// these replies. MIT's tests also pass if their checker finds no answer within a second; here an unfinished check is
-/// an error.
+/// Checks that the history is linearizable: a single store that handles one operation after the other could
+/// have given all these replies. MIT's tests also pass if their checker finds no answer within a second; here
+/// an unfinished check is an error.
 pub(super) fn check_history(history: &History, service: Service) -> Result<(), Unmet> {
     let operations: Vec<linearizable::Operation> =
         history.operations.iter().filter_map(for_checker).collect();
@@ -131,7 +134,8 @@ pub(super) fn check_history(history: &History, service: Service) -> Result<(), U
     }
 }
 
-/// Finds the first answer of a user's own service that is not linearizable. Returns its index in `all`, and a diagnosis.
+/// Finds the first answer of a user's own service that is not linearizable. Returns its index in `all`, and a
+/// diagnosis.
 pub(super) fn first_wrong_answer(all: &[Operation], config: &Config) -> Option<(usize, String)> {
     if !config.seating.service {
         return None;
@@ -145,7 +149,8 @@ pub(super) fn first_wrong_answer(all: &[Operation], config: &Config) -> Option<(
     Some((index, format!("At {at} {operation} {finding}")))
 }
 
-/// Converts an operation to the form that the linearizability checker reads; none if the store refused it as too long.
+/// Converts an operation to the form that the linearizability checker reads; none if the store refused it as
+/// too long.
 fn for_checker(operation: &Operation) -> Option<linearizable::Operation> {
     let returned = operation.returned.as_ref().map(|(reply, at)| (reply, at.0));
     seen(operation.client.0.into(), &operation.op, operation.called.0, returned)

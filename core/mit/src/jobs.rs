@@ -30,8 +30,8 @@ const FILES: usize = 8;
 /// R: the number of output files of MIT's jobs.
 const REDUCES: u32 = 10;
 
-/// One second. It is used for three things: how often MIT's driver asks the coordinator whether it is done, how much
-/// later than the coordinator the workers start, and how long a crashed worker stays down.
+/// One second. It is used for three things: how often MIT's driver asks the coordinator whether it is done,
+/// how much later than the coordinator the workers start, and how long a crashed worker stays down.
 const SECOND: Span = Span::secs(1);
 
 /// The number of the test's only job.
@@ -49,8 +49,8 @@ pub(super) struct Lab1 {
     dismissed: BTreeSet<NodeId>,
     /// The files at the time when the first worker was told that there is no more work.
     files_at_first_dismissal: Option<StoreView>,
-    /// Random numbers for the crash test, which decide before each call of map and reduce whether the worker crashes or
-    /// sleeps.
+    /// Random numbers for the crash test, which decide before each call of map and reduce whether the worker
+    /// crashes or sleeps.
     crash_rng: Option<KeyedRng>,
     draws: u64,
     /// The crashes and restarts to come, by time and then by a serial number.
@@ -73,7 +73,8 @@ pub(super) struct Computation {
 impl Lab for Lab1 {
     const REPORTS_BYTES: bool = false;
 
-    /// Records the workers' calls and the completed tasks of the last step, and checks the final files that it wrote.
+    /// Records the workers' calls and the completed tasks of the last step, and checks the final files that
+    /// it wrote.
     fn see(&mut self, world: &World<Member>) -> Result<(), Unmet> {
         let step = world.last_step();
         let Some(change) = &step.change else { return Ok(()) };
@@ -96,8 +97,8 @@ impl Lab for Lab1 {
                 self.completed += completed(&after.job).saturating_sub(completed(&before.job));
             }
             (_, Some(View::Store(after))) => {
-                // Of the files that the step wrote, renamed or removed, only final files have a task. Inputs and temporary files have
-                // none.
+                // Of the files that the step wrote, renamed or removed, only final files have a task. Inputs
+                // and temporary files have none.
                 for name in watch::touched(step).filter(|name| name.file.task().is_some()) {
                     self.check_final_file(name, after)?;
                 }
@@ -152,7 +153,8 @@ impl Lab1 {
         if before.is_some_and(is_working) && !is_working(after) {
             self.record_end_of_work(node, world.now());
         }
-        // The worker begins to compute. It calls map or reduce once for each of the `records` (or keys) in its input.
+        // The worker begins to compute. It calls map or reduce once for each of the `records` (or keys) in
+        // its input.
         if let Activity::Working { records: calls, .. } = after.doing
             && !before.is_some_and(is_working)
             && let Some(attempt) = &after.attempt
@@ -178,8 +180,8 @@ impl Lab1 {
         }
     }
 
-    /// Checks that a final file never changes. A file must be complete when it appears, and every attempt must write the same
-    /// contents.
+    /// Checks that a final file never changes. A file must be complete when it appears, and every attempt
+    /// must write the same contents.
     fn check_final_file(&mut self, name: FileName, store: &StoreView) -> Result<(), String> {
         let Some(file) = store.files.get(&name) else { return Ok(()) };
         let current = (file.len(), file.hash());
@@ -191,8 +193,8 @@ impl Lab1 {
         }
     }
 
-    /// Does what MIT's `crash` application does. Before each call, the worker's process exits with a probability of
-    /// 0.33, or sleeps for up to ten seconds, also with a probability of 0.33.
+    /// Does what MIT's `crash` application does. Before each call, the worker's process exits with a
+    /// probability of 0.33, or sleeps for up to ten seconds, also with a probability of 0.33.
     fn draw_crash_or_sleep(&mut self, node: NodeId, calls: u64, now: Time) {
         let Some(crash_rng) = self.crash_rng else { return };
         let mut slept = Span::ZERO;
@@ -210,7 +212,8 @@ impl Lab1 {
             }
         }
         if slept > Span::ZERO {
-            // A worker finishes its computation when its timer "work" runs out, so a sleep is a delay of that timer.
+            // A worker finishes its computation when its timer "work" runs out, so a sleep is a delay of that
+            // timer.
             self.due.push(Fault::Postpone { node, timer: "work".into(), by: slept }.into());
         }
     }
@@ -223,8 +226,8 @@ impl Lab1 {
 
 /// The steps of a test.
 impl JobTester {
-    /// Creates a world with this number of workers, and a job that runs this program on the chapters in `options`.
-    /// Random numbers depend on `seed` and on `place`, the test's position among all tests.
+    /// Creates a world with this number of workers, and a job that runs this program on the chapters in
+    /// `options`. Random numbers depend on `seed` and on `place`, the test's position among all tests.
     pub(super) fn new(
         test: &Test,
         (workers, program): (u16, Program),
@@ -233,7 +236,8 @@ impl JobTester {
         options: &Options,
     ) -> Result<JobTester, String> {
         let config = Config { servers: 1, clients: 0, workers, ..Config::default() };
-        // `key` derives a separate source of random numbers. Key 1 of this test is taken by the tester's other draws.
+        // `key` derives a separate source of random numbers. Key 1 of this test is taken by the tester's
+        // other draws.
         let crash_rng = (program == Program::Crash).then(|| KeyedRng::new(seed).key(place).key(2));
         let job = Job::new(program, REDUCES, inputs(test, &options.chapters)?);
         let lab = Lab1 {
@@ -270,8 +274,8 @@ impl JobTester {
         these.try_for_each(|node| self.act(Fault::Restart { node }))
     }
 
-    /// Asks the coordinator every second whether the job is done. Its process exits a second after it has said so. Then checks
-    /// the output.
+    /// Asks the coordinator every second whether the job is done. Its process exits a second after it has
+    /// said so. Then checks the output.
     pub(super) fn until_done(&mut self) -> Try<()> {
         while !self.is_done() {
             self.expect(self.now() < Time::ZERO + TEST_TIMEOUT, || {
@@ -292,7 +296,8 @@ impl JobTester {
         self.expect(!early, || "a worker was told that there is no more to do before the job was done".into())
     }
 
-    /// Checks that every running worker was told that there is no more work. At that point MIT's worker processes exit.
+    /// Checks that every running worker was told that there is no more work. At that point MIT's worker
+    /// processes exit.
     pub(super) fn all_have_left(&self) -> Try<()> {
         let roster = self.config().roster();
         let runs = |node: NodeId| self.world().view(node).is_some();
@@ -343,8 +348,8 @@ impl JobTester {
         self.computations(phase).map(|work| work.worker).collect::<BTreeSet<_>>().len()
     }
 
-    /// Returns how many calls of a phase began while another worker was also executing one. MIT's tester detects this with
-    /// marker files that exist during a call.
+    /// Returns how many calls of a phase began while another worker was also executing one. MIT's tester
+    /// detects this with marker files that exist during a call.
     pub(super) fn calls_beside_others(&self, phase: Phase) -> usize {
         let calls = self.computations(phase).flat_map(|work| {
             let call_duration = work.until(self.now()).since(work.from).0 / work.calls.max(1);
@@ -376,7 +381,8 @@ fn files(world: &World<Member>) -> Option<&StoreView> {
     world.ids().find_map(|node| world.view(node)?.of::<Store>())
 }
 
-/// Returns the eight input files, `moby-1` to `moby-8`. They contain the chapters in order and have about the same size.
+/// Returns the eight input files, `moby-1` to `moby-8`. They contain the chapters in order and have about the
+/// same size.
 fn inputs(test: &Test, chapters: &[String]) -> Result<Vec<Input>, String> {
     if chapters.is_empty() {
         return Err(format!("`{}` counts words of Moby Dick, and its chapters are not here", test.name));

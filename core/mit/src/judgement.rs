@@ -1,7 +1,8 @@
 //! What a run of a user's program says about it: the class of its failure, and the cause.
 //!
-//! The first run of a test has all our checks, on a network whose runs can be saved. That network delays messages, and its calls time out.
-//! The test then runs again as MIT has it, with MIT's conditions only and on the network of `labrpc`, unless it is long and has passed.
+//! The first run of a test has all our checks, on a network whose runs can be saved. That network delays
+//! messages, and its calls time out. The test then runs again as MIT has it, with MIT's conditions only and
+//! on the network of `labrpc`, unless it is long and has passed.
 //!
 //! | the first run | the second run fails | passes | reaches a limit of the simulator |
 //! | --- | --- | --- | --- |
@@ -20,10 +21,12 @@ use splitbrain::check::{Property, Violation};
 use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
 
-/// How often a test runs as MIT has it before one of MIT's own conditions is said to fail only here. Most such bugs need bad luck.
+/// How often a test runs as MIT has it before one of MIT's own conditions is said to fail only here. Most
+/// such bugs need bad luck.
 const TRIES: u64 = 3;
 
-/// A test that passes in at most this many steps runs as MIT has it too. That finds a server which stands still while a call is open.
+/// A test that passes in at most this many steps runs as MIT has it too. That finds a server which stands
+/// still while a call is open.
 const FEW_STEPS: u64 = 1_000;
 
 /// A run that reaches the limit on steps while a client has waited this long has stalled too.
@@ -65,7 +68,8 @@ pub struct Judgement {
     pub outcome: Outcome,
     /// None if the test passed.
     pub finding: Option<Finding>,
-    /// False if only a run as in MIT's tests has failed. The report and the trace are then of that run, and the saved run is of the first.
+    /// False if only a run as in MIT's tests has failed. The report and the trace are then of that run, and
+    /// the saved run is of the first.
     pub is_saved: bool,
 }
 
@@ -76,7 +80,8 @@ pub struct Candidate<'a> {
 }
 
 impl<'a> Candidate<'a> {
-    /// `take_limit` is called after each run. It returns [`Finding::limit`] if the host has stopped a process since the last call.
+    /// `take_limit` is called after each run. It returns [`Finding::limit`] if the host has stopped a process
+    /// since the last call.
     pub fn new(program: &'a (config::Program, Guests), take_limit: &'a dyn Fn() -> Option<Finding>) -> Self {
         Candidate { program, take_limit }
     }
@@ -184,8 +189,8 @@ impl Test {
         Ok(Judgement::of(outcome, stop.map(|stop| limit.unwrap_or_else(|| missed(stop)))))
     }
 
-    /// Runs the test with delayed goroutines. Delays can cost a correct program an election or a time limit, so after such a failure it
-    /// runs again without them. Also returns the limit that the host has reached.
+    /// Runs the test with delayed goroutines. Delays can cost a correct program an election or a time limit,
+    /// so after such a failure it runs again without them. Also returns the limit that the host has reached.
     fn run_first(
         &self,
         seed: u64,
@@ -216,7 +221,8 @@ impl Test {
         let (mut passed, mut failed, mut unlucky) = (None, None, None);
         for attempt in 0..TRIES {
             let mut finished = run(AsCourse { attempt, dates_apart: false })?;
-            // Servers that seed their generators with the date in seconds never elect a leader here. In MIT's tests they share a generator.
+            // Servers that seed their generators with the date in seconds never elect a leader here. In MIT's
+            // tests they share a generator.
             if finished.stop.is_some() && !finished.had_leader && self.servers > 1 {
                 finished = run(AsCourse { attempt, dates_apart: true })?;
             }
@@ -234,7 +240,8 @@ impl Test {
                     );
                 }
                 (None, Some(stop)) if stop.failure.unlucky => unlucky = Some(Second::Fails(stop, outcome)),
-                // A correct program fails MIT's limits now and then, so it takes two failures to outweigh a pass.
+                // A correct program fails MIT's limits now and then, so it takes two failures to outweigh a
+                // pass.
                 (None, Some(stop)) if first.is_none() && failed.is_none() && waited < HANGS_AFTER => {
                     failed = Some(Second::Fails(stop, outcome))
                 }

@@ -31,7 +31,8 @@ pub(super) const TESTS: &[Test] = &[
     test("crash test", "crash", 4, || mapreduce::Program::Crash, crash),
 ];
 
-/// Checks that the output equals that of a sequential run, and that no worker stopped before the output was complete.
+/// Checks that the output equals that of a sequential run, and that no worker stopped before the output was
+/// complete.
 fn same_output(t: &mut JobTester) -> Try<()> {
     let workers = t.config().workers;
     t.begin(usize::from(workers))?;
@@ -70,7 +71,8 @@ fn job_count(t: &mut JobTester) -> Try<()> {
     t.expect(lines == ["a 8".to_string()], || format!("{} was printed; it should be 8", lines.join(", ")))
 }
 
-/// Tests that the job's output is correct although workers crash, or sleep for so long that other workers get their tasks.
+/// Tests that the job's output is correct although workers crash, or sleep for so long that other workers get
+/// their tasks.
 fn crash(t: &mut JobTester) -> Try<()> {
     t.begin(4)?;
     t.until_done()

@@ -1,5 +1,5 @@
-//! The tests of lab 2 since 2025: a key/value server whose keys have versions, and a lock that clients build on it. There is one
-//! server, which never crashes.
+//! The tests of lab 2 since 2025: a key/value server whose keys have versions, and a lock that clients build
+//! on it. There is one server, which never crashes.
 
 use super::cause::Cause;
 use super::harness::Try;
@@ -83,7 +83,8 @@ fn expect(t: &mut ServiceTester, op: Op, expected: &Reply) -> Try<()> {
 
 /// Tests that a put succeeds only at the key's current version, and that a refused put creates no key.
 fn reliable_put(t: &mut ServiceTester) -> Try<()> {
-    // A put at version 0 creates a key. `NotEqual` is MIT's `ErrVersion`, and `Value(None)` is its `ErrNoKey`.
+    // A put at version 0 creates a key. `NotEqual` is MIT's `ErrVersion`, and `Value(None)` is its
+    // `ErrNoKey`.
     expect(t, put("k", "6.5840", 0), &Reply::Done)?;
     expect(t, get("k"), &Reply::Versioned("6.5840".into(), 1))?;
     t.interesting();
@@ -129,7 +130,8 @@ fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
             t.interesting();
         }
     }
-    // Measure the server's state as the size of a snapshot. With all rules on, the snapshot includes the clients' sessions.
+    // Measure the server's state as the size of a snapshot. With all rules on, the snapshot includes the
+    // clients' sessions.
     let state_bytes = t.view(0).map_or(0, |view| {
         let machine = StateMachine { store: view.store.clone(), sessions: view.sessions.clone() };
         snapshot::encode(&machine, Rules::ALL).len()
@@ -139,8 +141,8 @@ fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
     })
 }
 
-/// A client puts a key a hundred times, each time until it knows that the put was done. Only it writes, so a “maybe” means
-/// that the put was done.
+/// A client puts a key a hundred times, each time until it knows that the put was done. Only it writes, so a
+/// “maybe” means that the put was done.
 fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
     let client = t.client(0);
     t.course_checks_history();
@@ -153,7 +155,8 @@ fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
         loop {
             let reply = t.call(client, put("k", &format!("{tries}"), version))?;
             if reply != Reply::Maybe {
-                // After a “maybe” the first try was done, so a later try finds another version and is refused.
+                // After a “maybe” the first try was done, so a later try finds another version and is
+                // refused.
                 let expected = if tries == 0 { Reply::Done } else { Reply::NotEqual };
                 t.require(Cause::WrongAnswer, reply == expected, || {
                     format!("try {tries} of the put at version {version} returned {reply:?}")
@@ -218,7 +221,8 @@ fn users_of_locks(t: &mut ServiceTester) -> Try<()> {
     let_users_work(t, t.config().clients.into(), Work::Lock, Span::secs(1))
 }
 
-/// Lets users work for twice the time `half`, and waits until they have finished. The page opens the run in the middle.
+/// Lets users work for twice the time `half`, and waits until they have finished. The page opens the run in
+/// the middle.
 fn let_users_work(t: &mut ServiceTester, users: u32, work: Work, half: Span) -> Try<()> {
     t.begin_users(users, work)?;
     t.sleep(half)?;

@@ -77,7 +77,8 @@ fn multiple_elections(t: &mut Tester) -> Try<()> {
         if round == 5 {
             t.interesting();
         }
-        // At least four of the seven servers are connected, so the old leader remains or a new one is elected.
+        // At least four of the seven servers are connected, so the old leader remains or a new one is
+        // elected.
         t.check_one_leader()?;
         t.connect_each(&disconnected)?;
     }

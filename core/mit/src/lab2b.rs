@@ -75,8 +75,8 @@ fn rpc_byte_count(t: &mut Tester) -> Try<()> {
     t.require(Cause::TooManyBytes, sent <= limit, || {
         format!("{sent} bytes were sent; the limit is {limit}")
     })?;
-    // The same limit as MIT's, but independent of the encoding of messages: each entry is sent at most twice to a
-    // follower.
+    // The same limit as MIT's, but independent of the encoding of messages: each entry is sent at most twice
+    // to a follower.
     match t.counts.most_copies() {
         Some((times, to, index)) if times > 2 => {
             t.fail(|| format!("the entry at index {index} was sent {times} times to {to}; the limit is 2"))
@@ -109,7 +109,8 @@ fn followers_fail(t: &mut Tester) -> Try<()> {
     check_not_delivered(t, index)
 }
 
-/// Tests that a new leader commits after the first is disconnected, and that nothing is committed after the second is too.
+/// Tests that a new leader commits after the first is disconnected, and that nothing is committed after the
+/// second is too.
 fn leaders_fail(t: &mut Tester) -> Try<()> {
     t.one("101", 3, NO_RETRY)?;
     let first = t.check_one_leader()?;
@@ -121,7 +122,8 @@ fn leaders_fail(t: &mut Tester) -> Try<()> {
     t.one("103", 2, NO_RETRY)?;
     let second = t.check_one_leader()?;
     t.disconnect(second)?;
-    // Propose the command to every server. Only disconnected leaders can accept it, and none of them has a majority.
+    // Propose the command to every server. Only disconnected leaders can accept it, and none of them has a
+    // majority.
     t.start_everywhere(&"104".into(), |_, _| true)?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     check_not_delivered(t, 4)
@@ -153,7 +155,8 @@ fn follower_reconnects(t: &mut Tester) -> Try<()> {
     t.one("107", 3, RETRY).map(drop)
 }
 
-/// Tests that nothing is committed while three of five servers are disconnected, and that all agree after they return.
+/// Tests that nothing is committed while three of five servers are disconnected, and that all agree after
+/// they return.
 fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
     t.one("10", 5, NO_RETRY)?;
     let leader = t.check_one_leader()?;
@@ -192,8 +195,8 @@ fn concurrent_starts(t: &mut Tester) -> Try<()> {
     repeat_until_term_stays(t, try_concurrent_starts)
 }
 
-/// Gives a leader five commands at once, and checks that all are delivered. Returns false if the term changed during the
-/// test, so that the test must be repeated.
+/// Gives a leader five commands at once, and checks that all are delivered. Returns false if the term changed
+/// during the test, so that the test must be repeated.
 fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
     let leader = t.check_one_leader()?;
     let Some((_, term)) = t.start(leader, &"1".into())? else { return Ok(false) };
@@ -262,7 +265,8 @@ fn leader_backs_up(t: &mut Tester) -> Try<()> {
     t.disconnect_each(&minority)?;
     t.connect_each(&majority)?;
     t.many_random(50, 3)?;
-    // Do the same again with the three remaining servers: disconnect one of them, so that the leader cannot commit.
+    // Do the same again with the three remaining servers: disconnect one of them, so that the leader cannot
+    // commit.
     let second = t.check_one_leader()?;
     let other = if majority[0] == second { t.after(second, 1) } else { majority[0] };
     t.disconnect(other)?;
@@ -287,8 +291,8 @@ fn rpc_counts(t: &mut Tester) -> Try<()> {
     repeat_until_term_stays(t, try_rpc_counts)
 }
 
-/// Checks the number of RPCs that ten commands need, and then that of an idle second. Returns false if the term changed
-/// during the test.
+/// Checks the number of RPCs that ten commands need, and then that of an idle second. Returns false if the
+/// term changed during the test.
 fn try_rpc_counts(t: &mut Tester) -> Try<bool> {
     const COMMANDS: u64 = 10;
     let leader = t.check_one_leader()?;

@@ -70,7 +70,8 @@ fn basic_persistence(t: &mut Tester) -> Try<()> {
     take_away(t, &[second])?;
     t.one("14", 2, RETRY)?;
     t.restart_and_connect(&[second])?;
-    // The server that missed the command must have it before the next server crashes: wait until 3 servers deliver index 4.
+    // The server that missed the command must have it before the next server crashes: wait until 3 servers
+    // deliver index 4.
     t.wait(4, 3, None)?;
     let leader = t.check_one_leader()?;
     let third = t.after(leader, 1);
@@ -94,7 +95,8 @@ fn more_persistence(t: &mut Tester) -> Try<()> {
         take_away(t, &others[..2])?;
         t.one(next(), 3, RETRY)?;
         take_away(t, &[leader, others[2], others[3]])?;
-        // Two servers without the last entry reconnect, and then one that has it. Only that one may become leader.
+        // Two servers without the last entry reconnect, and then one that has it. Only that one may become
+        // leader.
         t.restart_and_connect(&others[..2])?;
         t.sleep(RAFT_ELECTION_TIMEOUT)?;
         t.restart_and_connect(&[others[2]])?;
@@ -111,7 +113,8 @@ fn more_persistence(t: &mut Tester) -> Try<()> {
     t.one("1000", 5, RETRY).map(drop)
 }
 
-/// Tests that a committed entry survives if both servers that have it crash, and at first only the leader restarts.
+/// Tests that a committed entry survives if both servers that have it crash, and at first only the leader
+/// restarts.
 fn leader_restarts(t: &mut Tester) -> Try<()> {
     t.one("101", 3, RETRY)?;
     let leader = t.check_one_leader()?;
@@ -129,14 +132,16 @@ fn leader_restarts(t: &mut Tester) -> Try<()> {
     t.one("104", 3, RETRY).map(drop)
 }
 
-/// Sleeps between two faults in the tests of Figure 8 (Raft paper, §5.4.2): under 13 ms, or in one case of ten under 500 ms.
+/// Sleeps between two faults in the tests of Figure 8 (Raft paper, §5.4.2): under 13 ms, or in one case of
+/// ten under 500 ms.
 fn pause(t: &mut Tester) -> Try<()> {
     let limit = if t.happens(100) { 500 } else { 13 };
     let pause = t.draw(limit);
     t.sleep(Span::millis(u64::from(pause)))
 }
 
-/// Crashes leaders soon after they took a command, in a thousand rounds (Raft paper, §5.4.2). Then all servers must agree.
+/// Crashes leaders soon after they took a command, in a thousand rounds (Raft paper, §5.4.2). Then all
+/// servers must agree.
 fn figure_8(t: &mut Tester) -> Try<()> {
     t.one_random(1, RETRY)?;
     for round in 0..1_000 {
@@ -207,8 +212,8 @@ fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
             t.connect(server)?;
         }
     }
-    // In the remaining ten seconds the leader has to find out where the logs agree, although late replies from earlier
-    // attempts still arrive.
+    // In the remaining ten seconds the leader has to find out where the logs agree, although late replies
+    // from earlier attempts still arrive.
     t.interesting();
     agree_on_small_number(t, 5)
 }
@@ -219,10 +224,12 @@ fn agree_on_small_number(t: &mut Tester, servers: usize) -> Try<()> {
     t.one(command, servers, RETRY).map(drop)
 }
 
-/// Crashes and disconnects random servers while three clients give commands. No command that was delivered may be lost.
+/// Crashes and disconnects random servers while three clients give commands. No command that was delivered
+/// may be lost.
 fn churn(t: &mut Tester) -> Try<()> {
     for client in 0..3 {
-        // A parallel client that proposes random commands until `clients_stop`, and remembers those that it saw delivered.
+        // A parallel client that proposes random commands until `clients_stop`, and remembers those that it
+        // saw delivered.
         t.begin_churn(client);
     }
     for round in 0..20 {

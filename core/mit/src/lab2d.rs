@@ -45,15 +45,16 @@ enum Victim {
     Crashed,
 }
 
-/// The body of five tests. Each round has so many entries that a server that misses the round needs a snapshot from the
-/// leader.
+/// The body of five tests. Each round has so many entries that a server that misses the round needs a
+/// snapshot from the leader.
 /// `fault` says what happens to one server during each round.
 fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
     t.one_random(3, RETRY)?;
     let mut leader = t.check_one_leader()?;
     for round in 0..30 {
         let next = t.after(leader, 1);
-        // In every third round the leader is the victim. `sender` is the server to which the round's commands are proposed.
+        // In every third round the leader is the victim. `sender` is the server to which the round's commands
+        // are proposed.
         let (victim, sender) = if round % 3 == 1 { (leader, next) } else { (next, leader) };
         match fault {
             Victim::None => {}
@@ -67,7 +68,8 @@ fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
         let is_first_version = t.year <= 2021;
         let commands = if is_first_version { 11 } else { 5 + t.draw(10) };
         t.start_many(sender, commands)?;
-        // Let all connected servers catch up, so that the size of the log is not measured before it was compacted.
+        // Let all connected servers catch up, so that the size of the log is not measured before it was
+        // compacted.
         t.one_random(if fault == Victim::None && !is_first_version { 3 } else { 2 }, RETRY)?;
         // The size of the longest log on any server's disk.
         let size = t.log_size();
@@ -91,7 +93,8 @@ fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
     Ok(())
 }
 
-/// Tests in five rounds that log indexes keep growing after all servers crash and restart from their snapshots.
+/// Tests in five rounds that log indexes keep growing after all servers crash and restart from their
+/// snapshots.
 fn crash_all(t: &mut Tester) -> Try<()> {
     t.one_random(3, RETRY)?;
     for round in 0..5 {
@@ -122,7 +125,8 @@ fn restart_all(t: &mut Tester) -> Try<()> {
 fn initialization_after_crash(t: &mut Tester) -> Try<()> {
     t.many_random(12, 3)?;
     restart_all(t)?;
-    // One more command makes the servers persist their state. They must not lose the snapshot when they do so.
+    // One more command makes the servers persist their state. They must not lose the snapshot when they do
+    // so.
     t.one_random(3, RETRY)?;
     restart_all(t)?;
     t.interesting();

@@ -89,8 +89,8 @@ pub(super) const TESTS: &[Test] = &[
     .unreliable(),
 ];
 
-/// Makes a thousand appends one after the other. The limit allows three appends per heartbeat of an idle leader, so a server
-/// that sends new entries only with the next heartbeat is too slow.
+/// Makes a thousand appends one after the other. The limit allows three appends per heartbeat of an idle
+/// leader, so a server that sends new entries only with the next heartbeat is too slow.
 pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
     let (count, limit) = t.speed_limit();
     let client = t.client(0);
@@ -131,7 +131,8 @@ fn minority_put() -> Op {
     Op::Put { key: "1".into(), value: "15".into() }
 }
 
-/// Divides the servers into a majority and a minority, in this order. The leader is the last server of the minority.
+/// Divides the servers into a majority and a minority, in this order. The leader is the last server of the
+/// minority.
 fn make_partition(t: &ServiceTester) -> (Vec<usize>, Vec<usize>) {
     let leader = t.leader().unwrap_or_default();
     let mut majority: Vec<usize> = (0..t.servers()).filter(|&server| server != leader).collect();
@@ -140,19 +141,19 @@ fn make_partition(t: &ServiceTester) -> (Vec<usize>, Vec<usize>) {
     (majority, minority)
 }
 
-/// The clients of the partition tests: one that reaches all servers, one that reaches only the majority, and two that reach
-/// only the minority.
+/// The clients of the partition tests: one that reaches all servers, one that reaches only the majority, and
+/// two that reach only the minority.
 pub(super) const ALL: u32 = 0;
 pub(super) const MAJORITY: u32 = 1;
 pub(super) const MINORITY: [u32; 2] = [2, 3];
 
-/// Cuts the leader off with a minority, and checks that the majority still writes and reads. Returns the minority, whose last
-/// server is the old leader.
+/// Cuts the leader off with a minority, and checks that the majority still writes and reads. Returns the
+/// minority, whose last server is the old leader.
 pub(super) fn progress_in_majority(t: &mut ServiceTester) -> Try<Vec<usize>> {
     let client = t.client(ALL);
     t.put(client, "1", "13")?;
-    // Let these clients learn who the leader is, because a client needs too long to find it during the test. The crate's
-    // documentation explains this under "Clients".
+    // Let these clients learn who the leader is, because a client needs too long to find it during the test.
+    // The crate's documentation explains this under "Clients".
     if !t.is_as_course() {
         MINORITY.into_iter().try_for_each(|client| t.check(t.client(client), "1", "13"))?;
     }
@@ -166,8 +167,8 @@ pub(super) fn progress_in_majority(t: &mut ServiceTester) -> Try<Vec<usize>> {
     Ok(minority)
 }
 
-/// Continues [`progress_in_majority`]: sends `write` and a read to the minority, and checks that neither is answered while the majority
-/// goes on.
+/// Continues [`progress_in_majority`]: sends `write` and a read to the minority, and checks that neither is
+/// answered while the majority goes on.
 pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<()> {
     let minority = progress_in_majority(t)?;
     t.begins_here();
@@ -175,13 +176,14 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<(
     let (writer, reader) = (t.client_of(writer, &minority)?, t.client_of(reader, &minority)?);
     t.begin(writer, write)?;
     t.begin(reader, Op::Get { key: "1".into() })?;
-    // Both requests must have reached the old leader. Otherwise the missing answers would prove nothing. If messages are lost, the
-    // minority can end without a leader, and then no server there could answer.
+    // Both requests must have reached the old leader. Otherwise the missing answers would prove nothing. If
+    // messages are lost, the minority can end without a leader, and then no server there could answer.
     let old_leader = minority.last().copied().unwrap_or_default();
     let both_wait_or_deposed = |t: &ServiceTester| {
         t.view(old_leader).is_some_and(|view| view.waiting.len() == 2) || !t.leads(old_leader)
     };
-    // It cannot be seen who waits in a user's own service, but in two seconds its clerks have asked every server.
+    // It cannot be seen who waits in a user's own service, but in two seconds its clerks have asked every
+    // server.
     let reached_leader = match t.has_own_service() {
         true if t.is_as_course() => true,
         true => t.sleep(Span::secs(2)).map(|()| true)?,
@@ -201,7 +203,8 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<(
     t.check(client, "1", "16")
 }
 
-/// Heals the partition and waits one election timeout. Both clients of the minority must then be answered within `timeout`.
+/// Heals the partition and waits one election timeout. Both clients of the minority must then be answered
+/// within `timeout`.
 pub(super) fn heal(t: &mut ServiceTester, timeout: Span) -> Try<()> {
     t.begins_here();
     t.connect_all()?;
@@ -212,7 +215,8 @@ pub(super) fn heal(t: &mut ServiceTester, timeout: Span) -> Try<()> {
         t.connect_client(client, &everybody)?;
     }
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
-    // A user's clerk learns later than in MIT's tests that a call has failed. It gets the time to show that it is only late.
+    // A user's clerk learns later than in MIT's tests that a call has failed. It gets the time to show that
+    // it is only late.
     let timeout = if t.has_own_service() { timeout.max(Span::secs(10)) } else { timeout };
     let ([writer, reader], healed) = (clients, t.now());
     let unanswered = |t: &ServiceTester, client, span: Span| {

@@ -1,4 +1,5 @@
-//! The tests of lab 3B, a key/value service whose servers take a snapshot when their log reaches about a thousand bytes.
+//! The tests of lab 3B, a key/value service whose servers take a snapshot when their log reaches about a
+//! thousand bytes.
 
 use super::cause::Cause;
 use super::generic::{check_sizes, of};
@@ -57,8 +58,8 @@ pub(super) const TESTS: &[Test] = &[
     .unreliable(),
 ];
 
-/// A majority discards log entries that the third server never had. That server must get a snapshot, and then serve clients as
-/// part of a majority.
+/// A majority discards log entries that the third server never had. That server must get a snapshot, and then
+/// serve clients as part of a majority.
 pub(super) fn install_snapshot(t: &mut ServiceTester) -> Try<()> {
     let client = t.client(0);
     t.put(client, "a", "A")?;
@@ -72,8 +73,8 @@ pub(super) fn install_snapshot(t: &mut ServiceTester) -> Try<()> {
     t.sleep(Span::secs(1))?;
     t.put(first_client, "b", "B")?;
     check_sizes(t)?;
-    // All fifty entries together would be within the size limit. So the test also checks directly that the entries were
-    // discarded.
+    // All fifty entries together would be within the size limit. So the test also checks directly that the
+    // entries were discarded.
     let last = t.view(2).map_or(0, |lagging| lagging.raft.log.last_index());
     for server in [0, 1] {
         // The base is the last index that the server has discarded from its log.
@@ -101,8 +102,8 @@ pub(super) fn install_snapshot(t: &mut ServiceTester) -> Try<()> {
 
 /// Makes many operations with one key and one client. The snapshot must stay small.
 fn snapshot_size(t: &mut ServiceTester) -> Try<()> {
-    // The size in this project's encoding: a version and two counts (9 bytes), the key with its value (10), and the client's
-    // last command with its reply (24).
+    // The size in this project's encoding: a version and two counts (9 bytes), the key with its value (10),
+    // and the client's last command with its reply (24).
     snapshots_stay_small(t, 43)
 }
 
@@ -112,7 +113,8 @@ pub(super) fn snapshots_stay_small(t: &mut ServiceTester, state_bytes: u64) -> T
     // MIT's limit, which is made for MIT's encoding.
     const LIMIT: u64 = 500;
     let client = t.client(0);
-    // A user's own service takes far more real time. A quarter of the operations still shows a snapshot that grows with each.
+    // A user's own service takes far more real time. A quarter of the operations still shows a snapshot that
+    // grows with each.
     let rounds = if t.has_own_service() { 50 } else { 200 };
     let mut before = t.figures();
     for round in 0..rounds {

@@ -1,6 +1,6 @@
-//! The tests of lab 4A since 2025, the replicated state machine between service and Raft. Its state is a counter: the length of a
-//! text. A client that works alone counts from one number to the next, so the answer tells whether its command found the number before.
-//! Clients that work at once append.
+//! The tests of lab 4A since 2025, the replicated state machine between service and Raft. Its state is a
+//! counter: the length of a text. A client that works alone counts from one number to the next, so the answer
+//! tells whether its command found the number before. Clients that work at once append.
 
 use super::harness::Try;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
@@ -90,7 +90,8 @@ impl ServiceTester {
         self.expect(answered, || "a client is not answered after ten seconds".into())
     }
 
-    /// Waits up to ten seconds until the counter equals `count` on at least `servers` servers. Otherwise the test fails.
+    /// Waits up to ten seconds until the counter equals `count` on at least `servers` servers. Otherwise the
+    /// test fails.
     fn check_counter(&mut self, count: usize, servers: usize) -> Try<()> {
         let text = counter(count);
         let counts = |t: &ServiceTester| {
@@ -123,7 +124,8 @@ pub(super) fn one_more(t: &mut ServiceTester, count: usize) -> Try<()> {
     t.check_counter(count, t.servers())
 }
 
-/// Raises the counter from `count - 1` to `count` by a compare-and-set. The test fails if the counter had another value.
+/// Raises the counter from `count - 1` to `count` by a compare-and-set. The test fails if the counter had
+/// another value.
 fn count_to(t: &mut ServiceTester, count: usize) -> Try<()> {
     // Before the first increment the key does not exist.
     let expected = (count > 1).then(|| counter(count - 1));
@@ -141,7 +143,8 @@ fn begin_concurrently(t: &mut ServiceTester, operations: u32, op: &Op) -> Try<()
     Ok(())
 }
 
-/// Tests that two servers go on counting while the leader is cut off, and that the old leader catches up afterwards.
+/// Tests that two servers go on counting while the leader is cut off, and that the old leader catches up
+/// afterwards.
 fn leader_fails(t: &mut ServiceTester) -> Try<()> {
     increments(t, 1)?;
     let leader = t.leader().unwrap_or_default();
@@ -209,7 +212,8 @@ pub(super) fn restart_all(t: &mut ServiceTester) -> Try<()> {
     t.start_all()
 }
 
-/// Stops all servers while a hundred reads are on their way. Once the servers are back, every client must be answered.
+/// Stops all servers while a hundred reads are on their way. Once the servers are back, every client must be
+/// answered.
 fn stop_while_clients_wait(t: &mut ServiceTester) -> Try<()> {
     begin_concurrently(t, 100, &Op::Get { key: "nothing".into() })?;
     let most_clients_wait = |t: &ServiceTester| {

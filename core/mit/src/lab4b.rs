@@ -1,4 +1,5 @@
-//! The tests of lab 4B since 2025: a replicated key/value service whose keys have versions, without snapshots.
+//! The tests of lab 4B since 2025: a replicated key/value service whose keys have versions, without
+//! snapshots.
 
 use super::cause::Cause;
 use super::generic::of;
@@ -41,7 +42,8 @@ pub(super) const TESTS: &[Test] = &[
         // MIT's clients notice a lost message much sooner: see the crate's documentation.
         heal(t, Span::secs(10))?;
         // Another put has taken the version, so the client puts again.
-        // `MINORITY[0]` is the client that sent the put to the minority. `ALL` is the client that reaches all servers.
+        // `MINORITY[0]` is the client that sent the put to the minority. `ALL` is the client that reaches all
+        // servers.
         let (writer, reader) = (t.client(MINORITY[0]), t.client(ALL));
         t.put(writer, "1", "15")?;
         t.check(reader, "1", "15")
@@ -102,7 +104,8 @@ pub(super) const TESTS: &[Test] = &[
     .unreliable(),
 ];
 
-/// Returns the put that a client sends to the minority side of a partition. It names version 2, because two puts were done before.
+/// Returns the put that a client sends to the minority side of a partition. It names version 2, because two
+/// puts were done before.
 fn minority_put() -> Op {
     Op::PutAt { key: "1".into(), value: "15".into(), version: 2 }
 }

@@ -1,4 +1,5 @@
-//! The tests of lab 4C since 2025: a key/value service with versions, whose servers take a snapshot at about 1,000 bytes of log.
+//! The tests of lab 4C since 2025: a key/value service with versions, whose servers take a snapshot at about
+//! 1,000 bytes of log.
 
 use super::generic::of;
 use super::harness::Try;
@@ -25,7 +26,8 @@ pub(super) const TESTS: &[Test] = &[
         "Test: snapshots, one client (4C snapshot size is reasonable) (reliable network)",
         "TestSnapshotSize4C",
         1,
-        // The exact size of the snapshot: a version and two counts (9 bytes), and the key with its value (10) and its version (8).
+        // The exact size of the snapshot: a version and two counts (9 bytes), and the key with its value (10)
+        // and its version (8).
         |t| snapshots_stay_small(t, 27),
     )
     .handout_without_bytes(210, 2_569, 1_200)
@@ -77,7 +79,8 @@ pub(super) const TESTS: &[Test] = &[
     .unreliable(),
 ];
 
-/// Tests that logs stay short during 100 increments of a counter, and that the count survives a restart from snapshots.
+/// Tests that logs stay short during 100 increments of a counter, and that the count survives a restart from
+/// snapshots.
 fn counter_in_snapshots(t: &mut ServiceTester) -> Try<()> {
     increments(t, 100)?;
     // The longest log may have twice the size at which servers take a snapshot.

@@ -1,4 +1,5 @@
-//! The tests of lab 5 since 2025: a sharded key/value service (5A), whose controller fails (5B) or has rivals (5C).
+//! The tests of lab 5 since 2025: a sharded key/value service (5A), whose controller fails (5B) or has rivals
+//! (5C).
 
 use super::harness::Try;
 use super::sharded::{ShardTester, Size};
@@ -28,7 +29,8 @@ const fn test(
     Test::numbered(name, function, Program::Shards { size, program })
 }
 
-/// MIT's tester prints the same title for some of these tests. They have a few more words here, because a title must name one test.
+/// MIT's tester prints the same title for some of these tests. They have a few more words here, because a
+/// title must name one test.
 pub(super) const TESTS: &[Test] = &[
     test(
         "Test (5A): Init and Query (reliable network)",
@@ -250,7 +252,8 @@ fn progress_beside_crashes(t: &mut ShardTester) -> Try<()> {
     t.expect(t.now().since(began) <= Span::secs(2), || "the gets took longer than 2 s".into())
 }
 
-/// Tests that a hundred gets of shards that stay return in four seconds, while their groups give other shards away and take them back.
+/// Tests that a hundred gets of shards that stay return in four seconds, while their groups give other shards
+/// away and take them back.
 fn progress_beside_moves(t: &mut ShardTester) -> Try<()> {
     fill_and_join(t, 5)?;
     let (controller, current, end) = (t.controller(0), t.current(), t.now() + Span::secs(4));
@@ -317,7 +320,8 @@ fn replace_controllers_under_load(t: &mut ShardTester, rounds: u32) -> Try<()> {
     t.under_load(1, Span::secs(60), |t| (0..rounds).try_for_each(|_| replace_controller(t, Old::Returns)))
 }
 
-/// Lets a controller make changes until it is stuck at a group that is down, cuts it off, and checks that a new one finishes the change.
+/// Lets a controller make changes until it is stuck at a group that is down, cuts it off, and checks that a
+/// new one finishes the change.
 fn replace_controller(t: &mut ShardTester, old: Old) -> Try<()> {
     let (first, second) = (t.controller(0), t.controller(1));
     let busy = Span::millis(1_000 + u64::from(t.draw(400)));

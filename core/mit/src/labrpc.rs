@@ -1,8 +1,9 @@
 //! Calls that end as they do in MIT's `labrpc`, for the run that confirms the verdict on a user's program.
 //!
-//! In other runs a guest's `Call` returns false after a timeout of its own. In `labrpc` it has none: it waits for the handler, and returns
-//! false when the network has lost the request or the reply. The simulated world does not tell a sender about a loss. So the tester follows
-//! each call here, and tells the caller through a mailbox beside the world. Such a run cannot be saved or rewound.
+//! In other runs a guest's `Call` returns false after a timeout of its own. In `labrpc` it has none: it waits
+//! for the handler, and returns false when the network has lost the request or the reply. The simulated world
+//! does not tell a sender about a loss. So the tester follows each call here, and tells the caller through a
+//! mailbox beside the world. Such a run cannot be saved or rewound.
 
 use alloc::boxed::Box;
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -21,13 +22,15 @@ use splitbrain::protocols::raft::message::Call;
 use splitbrain::protocols::raft::{self, HardState, Raft, Timer, View};
 use splitbrain::sim::{Cause, Fate, Gate, Quality, Replies, Status, World, WorldEvent};
 
-/// The time that a message takes where `labrpc` adds no delay. Without any, a clerk that never sleeps would stop the clock.
+/// The time that a message takes where `labrpc` adds no delay. Without any, a clerk that never sleeps would
+/// stop the clock.
 const LATENCY: (Span, Span) = (Span::ZERO, Span::millis(1));
 
 /// How often `labrpc` looks whether the server of a waiting call is still there.
 const POLL: Span = Span::millis(100);
 
-/// How far the clocks of two neighbouring nodes are apart. Equal clocks would seed the generators of all servers alike.
+/// How far the clocks of two neighbouring nodes are apart. Equal clocks would seed the generators of all
+/// servers alike.
 const CLOCK_STEP: Span = Span::micros(1_370);
 
 type Effects = Vec<Effect<Raft<Command>>>;
@@ -115,7 +118,8 @@ impl Calls {
         self.agenda.first().map(|&(due, _)| due)
     }
 
-    /// Handles the call that is due first. If it fails, returns its caller, which must be woken to read the mailbox.
+    /// Handles the call that is due first. If it fails, returns its caller, which must be woken to read the
+    /// mailbox.
     pub(super) fn fail_next(&mut self, world: &World<Member>) -> Option<NodeId> {
         let (_, id @ (caller, _)) = self.agenda.pop_first()?;
         let open = self.open.remove(&id)?;
@@ -228,7 +232,8 @@ impl Guest for Caller {
     fn handle(&mut self, at: Time, input: Input<Raft<Command>>, out: &mut Effects) {
         let at = self.clock(at);
         let starts = matches!(input, Input::Start);
-        // After a failed call the guest sets its timer anew, so a timer of its own that is due now runs out again.
+        // After a failed call the guest sets its timer anew, so a timer of its own that is due now runs out
+        // again.
         if !(self.read_mailbox(at, out) && matches!(input, Input::Timer(_))) {
             self.guest.handle(at, input, out);
         }

@@ -1,5 +1,5 @@
-//! A user of locks: it takes two of them, and then again and again one that all users share. While it holds that one, it
-//! changes a key that must be empty while the lock is free.
+//! A user of locks: it takes two of them, and then again and again one that all users share. While it holds
+//! that one, it changes a key that must be empty while the lock is free.
 
 use super::harness::Try;
 use super::service::ServiceTester;
@@ -50,8 +50,8 @@ impl Locker {
         Locker { me, step: Step::Start, version: 0, held: 0 }
     }
 
-    /// Returns what the user does next: waits if a lock is not taken or given back yet, or else takes the next step of its
-    /// program.
+    /// Returns what the user does next: waits if a lock is not taken or given back yet, or else takes the
+    /// next step of its program.
     pub(super) fn next(&mut self, tester: &ServiceTester, client: NodeId) -> Try<Next> {
         if self.waits_for_lock(tester, client) {
             return Ok(Next::Wait);
@@ -67,7 +67,8 @@ impl Locker {
             Step::LockFirst => (Step::LockSecond, lock(LOCKS[1])),
             Step::LockSecond => (Step::UnlockFirst, unlock(LOCKS[0])),
             Step::UnlockFirst => (Step::UnlockSecond, unlock(LOCKS[1])),
-            // A put at version 0 creates the guarded key. It is refused if another user has created the key first.
+            // A put at version 0 creates the guarded key. It is refused if another user has created the key
+            // first.
             Step::UnlockSecond => (Step::Idle, put("", 0)),
             // Unlike in MIT's tests, every user must have had the lock.
             Step::Idle if tester.clients_stop && self.held > 0 => return Ok(Next::End),
@@ -94,7 +95,8 @@ impl Locker {
 
     /// Returns true while the client is still taking or releasing a lock, which may need several operations.
     fn waits_for_lock(&self, tester: &ServiceTester, client: NodeId) -> bool {
-        // `has_lock` is `Some(false)` while the client takes or releases the lock, and none once it neither has nor wants it.
+        // `has_lock` is `Some(false)` while the client takes or releases the lock, and none once it neither
+        // has nor wants it.
         let is_held = |key: &str| tester.has_lock(client, key) == Some(true);
         let is_released = |key: &str| tester.has_lock(client, key).is_none();
         match self.step {

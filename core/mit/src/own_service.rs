@@ -1,8 +1,9 @@
 //! The tests for a user's own key/value service, whose servers and clerks take the places of ours.
 //!
-//! Besides MIT's tests there is one that MIT's labs do not have. In it three users work on the same key, and faults are injected at the moments
-//! at which a service most often goes wrong. Only what can happen in MIT's tests happens: messages are lost, links are cut and servers
-//! restart, but no request arrives twice or after its caller has given up.
+//! Besides MIT's tests there is one that MIT's labs do not have. In it three users work on the same key, and
+//! faults are injected at the moments at which a service most often goes wrong. Only what can happen in MIT's
+//! tests happens: messages are lost, links are cut and servers restart, but no request arrives twice or after
+//! its caller has given up.
 
 use super::cause::Cause;
 pub use super::compat::Form;
@@ -46,7 +47,8 @@ impl ServiceVariant {
         })
     }
 
-    /// Returns the test with faults at the worst moments for this seed. With two seeds of three, the servers are asked to take snapshots.
+    /// Returns the test with faults at the worst moments for this seed. With two seeds of three, the servers
+    /// are asked to take snapshots.
     pub fn worst_moments(self, seed: u64) -> Test {
         let limit = (self != ServiceVariant::Single && !seed.is_multiple_of(3)).then_some(1_000);
         let (lab, servers) = match self {
@@ -127,7 +129,8 @@ fn heal(t: &mut ServiceTester) -> Try<()> {
     (0..=USERS).try_for_each(|client| t.client_of(client, &all).map(drop))
 }
 
-/// Waits for a short while until a message is on its way for which `is_wanted` is true, and returns it; none if there is no such message.
+/// Waits for a short while until a message is on its way for which `is_wanted` is true, and returns it; none
+/// if there is no such message.
 fn next_message(
     t: &mut ServiceTester,
     is_wanted: impl Fn(&ServiceTester, NodeId, NodeId) -> bool,
@@ -152,7 +155,8 @@ fn is_writing(t: &ServiceTester, node: NodeId) -> bool {
     t.last(node).is_some_and(|last| !last.op.is_read())
 }
 
-/// Drops the leader's next answer to a write, so that its client sends the write again. Returns that client, if there was an answer.
+/// Drops the leader's next answer to a write, so that its client sends the write again. Returns that client,
+/// if there was an answer.
 fn lose_an_answer(t: &mut ServiceTester) -> Try<Option<NodeId>> {
     let Some(answer) = next_message(t, |t, from, to| is_in_charge(t, from) && is_writing(t, to))? else {
         return Ok(None);
@@ -168,7 +172,8 @@ fn lose_an_answer_and_the_leader(t: &mut ServiceTester) -> Try<()> {
     t.sleep(A_WHILE)
 }
 
-/// Like [`lose_an_answer`], but the second request reaches servers that have restarted, from a snapshot that has the write if they take any.
+/// Like [`lose_an_answer`], but the second request reaches servers that have restarted, from a snapshot that
+/// has the write if they take any.
 fn lose_an_answer_and_restart_all(t: &mut ServiceTester) -> Try<()> {
     if let Some(client) = lose_an_answer(t)? {
         t.connect_client(client, &[])?;
@@ -179,8 +184,9 @@ fn lose_an_answer_and_restart_all(t: &mut ServiceTester) -> Try<()> {
     t.sleep(A_WHILE)
 }
 
-/// Cuts the leader off from the other servers, together with one user and the reader. The reader asks it for the key after the others
-/// have written that. The partition ends just after a request has reached the old leader, so that another entry replaces the request's.
+/// Cuts the leader off from the other servers, together with one user and the reader. The reader asks it for
+/// the key after the others have written that. The partition ends just after a request has reached the old
+/// leader, so that another entry replaces the request's.
 fn cut_off_the_leader(t: &mut ServiceTester) -> Try<()> {
     let Some(leader) = t.leader() else { return Ok(()) };
     let others = t.cut_off(leader)?;
@@ -204,8 +210,9 @@ fn cut_off_the_leader(t: &mut ServiceTester) -> Try<()> {
     expect_progress(t)
 }
 
-/// Restarts all servers, and lets the first two leaders each put their first request at the same index. Whatever they count in memory to
-/// tell requests apart is then equal. The first leader gets its request last, and rejoins the others at once, while that still waits.
+/// Restarts all servers, and lets the first two leaders each put their first request at the same index.
+/// Whatever they count in memory to tell requests apart is then equal. The first leader gets its request
+/// last, and rejoins the others at once, while that still waits.
 fn let_two_new_leaders_take_one_index(t: &mut ServiceTester) -> Try<()> {
     (0..=USERS).try_for_each(|client| t.client_of(client, &[]).map(drop))?;
     t.shut_down_all()?;
@@ -222,8 +229,8 @@ fn let_two_new_leaders_take_one_index(t: &mut ServiceTester) -> Try<()> {
     t.sleep(Span::millis(15))
 }
 
-/// Cuts the leader off when it has sent a write to its followers but has not heard from them. The next leader commits the write, while its
-/// client still waits for the old one, which may tell it that it does not lead.
+/// Cuts the leader off when it has sent a write to its followers but has not heard from them. The next leader
+/// commits the write, while its client still waits for the old one, which may tell it that it does not lead.
 fn depose_the_leader_while_a_write_waits(t: &mut ServiceTester) -> Try<()> {
     let Some(request) = next_message(t, |t, from, to| is_writing(t, from) && is_in_charge(t, to))? else {
         return Ok(());
@@ -234,7 +241,8 @@ fn depose_the_leader_while_a_write_waits(t: &mut ServiceTester) -> Try<()> {
     for &follower in &others {
         t.act(Fault::Link { from: id(follower), to: leader, state: Gate::Cut })?;
     }
-    // In MIT's tests a call waits as long as the server takes. Here it gives up when the client's only timer runs out.
+    // In MIT's tests a call waits as long as the server takes. Here it gives up when the client's only timer
+    // runs out.
     if t.world().timers(client).next().is_some() {
         t.act(Fault::Postpone { node: client, timer: "retry".into(), by: A_WHILE })?;
     }
@@ -243,7 +251,8 @@ fn depose_the_leader_while_a_write_waits(t: &mut ServiceTester) -> Try<()> {
     t.sleep(A_WHILE)
 }
 
-/// Crashes the leader a moment after a client has sent it a request: the request is then in its log, and perhaps in others.
+/// Crashes the leader a moment after a client has sent it a request: the request is then in its log, and
+/// perhaps in others.
 fn crash_the_leader_at_a_request(t: &mut ServiceTester) -> Try<()> {
     let request = next_message(t, |t, from, to| from.index() >= t.servers() && is_in_charge(t, to))?;
     let moment = Span::millis(5 + u64::from(t.draw(20)));

@@ -1,5 +1,5 @@
-//! The basic functions with which MIT's tests are written, such as [`Tester::one`] and [`Tester::check_one_leader`].
-//! Their time limits are MIT's, in virtual time.
+//! The basic functions with which MIT's tests are written, such as [`Tester::one`] and
+//! [`Tester::check_one_leader`]. Their time limits are MIT's, in virtual time.
 
 use super::agreement::{Look, One};
 use super::cause::Cause;
@@ -30,9 +30,9 @@ pub(super) enum Waited {
 }
 
 impl Tester {
-    /// Waits for a leader, for at most ten rounds of half a second, and returns it. Fails if a term has two leaders. If
-    /// leaders of different terms are connected, returns the one with the highest term, because an older leader may not know
-    /// yet that it was replaced.
+    /// Waits for a leader, for at most ten rounds of half a second, and returns it. Fails if a term has two
+    /// leaders. If leaders of different terms are connected, returns the one with the highest term, because
+    /// an older leader may not know yet that it was replaced.
     pub(super) fn check_one_leader(&mut self) -> Try<usize> {
         for _ in 0..10 {
             let round = Span::millis(450 + u64::from(self.draw(100)));
@@ -73,9 +73,9 @@ impl Tester {
         })
     }
 
-    /// Reaches agreement on a command: offers it to the connected servers, one after the other, until a leader accepts it, and
-    /// waits two seconds for `servers` servers to deliver it. If `retry` is true, tries again for up to ten seconds. Returns
-    /// the index of the command.
+    /// Reaches agreement on a command: offers it to the connected servers, one after the other, until a
+    /// leader accepts it, and waits two seconds for `servers` servers to deliver it. If `retry` is true,
+    /// tries again for up to ten seconds. Returns the index of the command.
     pub(super) fn one(&mut self, command: impl Into<Text>, servers: usize, retry: bool) -> Try<Index> {
         let mut one = One::new(self, command.into(), servers, retry);
         loop {
@@ -97,8 +97,8 @@ impl Tester {
         (0..commands).try_for_each(|_| self.one_random(servers, RETRY).map(drop))
     }
 
-    /// Waits until this number of servers has delivered an index, for up to about half a minute. If a term is given, stops as
-    /// soon as a server is in a later term.
+    /// Waits until this number of servers has delivered an index, for up to about half a minute. If a term is
+    /// given, stops as soon as a server is in a later term.
     pub(super) fn wait(&mut self, index: Index, servers: usize, term: Option<Term>) -> Try<Waited> {
         let mut pause = Span::millis(10);
         for _ in 0..30 {

@@ -16,10 +16,12 @@ pub struct Figures {
     pub took: Span,
     /// The number of requests that were sent, including lost ones. Replies are not counted.
     pub rpcs: u64,
-    /// The size of these requests and of the replies that arrived. The handout's numbers are for MIT's encoding, the
-    /// others for this project's. `None` in the handout of lab 3 and in lab 1, whose testers do not print it.
+    /// The size of these requests and of the replies that arrived. The handout's numbers are for MIT's
+    /// encoding, the others for this project's. `None` in the handout of lab 3 and in lab 1, whose testers do
+    /// not print it.
     pub bytes: Option<u64>,
-    /// The number of committed commands; in lab 3 of client operations that returned, in lab 1 of completed tasks.
+    /// The number of committed commands; in lab 3 of client operations that returned, in lab 1 of completed
+    /// tasks.
     pub commits: u64,
 }
 
@@ -44,7 +46,8 @@ pub enum Verdict {
     Passed,
     /// A condition of MIT's tests did not hold, or a check failed.
     Failed(Failure),
-    /// A condition of MIT's tests did not hold, but this can also happen to a correct implementation: see [`Failure::unlucky`].
+    /// A condition of MIT's tests did not hold, but this can also happen to a correct implementation: see
+    /// [`Failure::unlucky`].
     Unlucky(Failure),
 }
 
@@ -57,9 +60,10 @@ pub struct Failure {
     pub at: Time,
     /// The step after which it was noticed.
     pub step: u64,
-    /// True if a correct Raft may fail in this way too. This happens when a leader accepts a command that the test offers only
-    /// once, and another server begins a later term within the next two seconds. The entry can then stay uncommitted, because
-    /// the new leader does not add a no-op entry. MIT's tester counts this as a failure; here it is counted separately.
+    /// True if a correct Raft may fail in this way too. This happens when a leader accepts a command that the
+    /// test offers only once, and another server begins a later term within the next two seconds. The entry
+    /// can then stay uncommitted, because the new leader does not add a no-op entry. MIT's tester counts this
+    /// as a failure; here it is counted separately.
     pub unlucky: bool,
     /// The violation that a check found; none if a condition of the test did not hold.
     #[serde(skip)]
@@ -69,7 +73,8 @@ pub struct Failure {
 /// The report on one run of a test.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Report {
-    /// The name that MIT's tester prints, such as `wc test`, `Test (2A): initial election` or `Test: one client (3A)`.
+    /// The name that MIT's tester prints, such as `wc test`, `Test (2A): initial election` or
+    /// `Test: one client (3A)`.
     pub name: &'static str,
     /// The lab or the part of a lab: one of [`ALL_SUITES`](crate::ALL_SUITES).
     pub suite: &'static str,
@@ -90,23 +95,26 @@ pub struct Report {
 pub struct Outcome {
     /// The report.
     pub report: Report,
-    /// The saved run. It opens at the moment of the failure, or at the most interesting moment of a test that passed.
+    /// The saved run. It opens at the moment of the failure, or at the most interesting moment of a test that
+    /// passed.
     pub script: SavedRun<Watch>,
-    /// All operations of a service's clients, in the order in which they were called; empty in the tests of MapReduce and
-    /// Raft.
+    /// All operations of a service's clients, in the order in which they were called; empty in the tests of
+    /// MapReduce and Raft.
     pub history: Vec<Operation>,
     /// If a user's program did not pass: what its servers printed, and where they are stuck.
     pub trace: Vec<String>,
 }
 
 impl Outcome {
-    /// Returns the name of the property that the test violated: the one that a checker found, or `linearizability` if a user's service
-    /// gave a wrong answer. Returns `None` if the test passed, or if it failed on another condition.
+    /// Returns the name of the property that the test violated: the one that a checker found, or
+    /// `linearizability` if a user's service gave a wrong answer. Returns `None` if the test passed, or if it
+    /// failed on another condition.
     pub fn violated_property(&self) -> Option<&'static str> {
         let Verdict::Failed(failure) = &self.report.verdict else { return None };
         match &failure.violation {
             Some(violation) => Some(violation.property.name()),
-            // `Failure` is released and cannot gain a field, so the history is checked again. A wrong answer in it replaces any other failure.
+            // `Failure` is released and cannot gain a field, so the history is checked again. A wrong answer
+            // in it replaces any other failure.
             None => first_wrong_answer(&self.history, &self.script.config).map(|_| "linearizability"),
         }
     }

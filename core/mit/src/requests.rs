@@ -1,4 +1,5 @@
-//! Follows the requests of a user's program, to find a handler that does not return and a clerk that asks the wrong server.
+//! Follows the requests of a user's program, to find a handler that does not return and a clerk that asks the
+//! wrong server.
 
 use super::labrpc::call_in;
 use alloc::collections::BTreeMap;
@@ -78,7 +79,8 @@ impl Requests {
         self.last_requests.insert(sender, LastRequest { call: call.clone(), server, repeats });
     }
 
-    /// Returns true if a handler has run for longer than its caller waits here. In MIT's tests the caller would have waited too.
+    /// Returns true if a handler has run for longer than its caller waits here. In MIT's tests the caller
+    /// would have waited too.
     pub(super) fn has_long_handler(&self, now: Time) -> bool {
         self.longest >= LONG_WAIT || self.handlers.values().any(|&began| now.since(began) >= LONG_WAIT)
     }

@@ -1,7 +1,8 @@
-//! The tester of the labs with a key/value service. It controls the clients of a key/value service and the servers behind it.
+//! The tester of the labs with a key/value service. It controls the clients of a key/value service and the
+//! servers behind it.
 //!
-//! A partition separates only servers: a client reaches every server on both sides, unless the test has connected it to some
-//! servers only ([`ServiceTester::client_of`]).
+//! A partition separates only servers: a client reaches every server on both sides, unless the test has
+//! connected it to some servers only ([`ServiceTester::client_of`]).
 
 use super::cause::{Cause, Unmet};
 use super::harness::{Harness, Lab, Try, id};
@@ -24,7 +25,8 @@ use splitbrain::sim::{Fault, Gate, World, WorldEvent};
 /// A running test of a key/value service.
 pub(super) type ServiceTester = Harness<Clients>;
 
-/// A test fails after this many tries of one put. No other client writes that key, so a correct service needs only a few.
+/// A test fails after this many tries of one put. No other client writes that key, so a correct service needs
+/// only a few.
 pub(super) const MAX_PUT_TRIES: u32 = 100;
 
 /// What the tester records besides the simulated world.
@@ -32,7 +34,8 @@ pub(super) const MAX_PUT_TRIES: u32 = 100;
 pub(super) struct Clients {
     service: Service,
     history: History,
-    /// For the index of each answered operation: the moment of its answer, and the fingerprint of the run up to it.
+    /// For the index of each answered operation: the moment of its answer, and the fingerprint of the run up
+    /// to it.
     answered: BTreeMap<usize, (SavedPosition, u64)>,
     users: Vec<User>,
     /// What each user has written; recorded when the user has finished.
@@ -82,7 +85,8 @@ impl Lab for Clients {
         }
         let Some(index) = harness.lab.users.iter().position(|user| user.due == next) else { return Ok(()) };
         let mut user = harness.lab.users.remove(index);
-        // `look` takes the user's next step, and needs the whole tester. So the user is out of the list meanwhile.
+        // `look` takes the user's next step, and needs the whole tester. So the user is out of the list
+        // meanwhile.
         let goes_on = user.look(harness)?;
         if goes_on {
             harness.lab.users.insert(index, user);
@@ -214,8 +218,8 @@ impl ServiceTester {
         self.lab.history.last(client)?.returned.as_ref().map(|(reply, _)| reply)
     }
 
-    /// Waits until a client's last operation has returned, but not longer than until `latest`. Returns true if it has
-    /// returned.
+    /// Waits until a client's last operation has returned, but not longer than until `latest`. Returns true
+    /// if it has returned.
     pub(super) fn returns_by(&mut self, client: NodeId, latest: Time) -> Try<bool> {
         self.wait_until(latest, |harness| harness.answer(client).is_some())
     }
@@ -244,7 +248,8 @@ impl ServiceTester {
         }
     }
 
-    /// Reads a key and returns its version. A key that was never put is read without a version, and counts as version 0.
+    /// Reads a key and returns its version. A key that was never put is read without a version, and counts as
+    /// version 0.
     pub(super) fn version(&mut self, client: NodeId, key: Text) -> Try<u64> {
         Ok(if let Reply::Versioned(_, version) = self.call(client, Op::Get { key })? { version } else { 0 })
     }
@@ -273,7 +278,8 @@ impl ServiceTester {
             }
             let version = self.version(client, key.into())?;
             let put = Op::PutAt { key: key.into(), value: value.into(), version };
-            // A put that was not confirmed may have been done nevertheless, so read the key before trying again.
+            // A put that was not confirmed may have been done nevertheless, so read the key before trying
+            // again.
             if self.call(client, put)? == Reply::Done || self.get(client, key)?.as_str() == value {
                 return Ok(());
             }
@@ -308,8 +314,8 @@ impl ServiceTester {
         }
     }
 
-    /// Starts this number of users, which work in parallel with the test. A client that was used before restarts first, so
-    /// that each user is a new client to the service.
+    /// Starts this number of users, which work in parallel with the test. A client that was used before
+    /// restarts first, so that each user is a new client to the service.
     pub(super) fn begin_users(&mut self, users: u32, work: Work) -> Try<()> {
         self.clients_stop = false;
         self.lab.written = vec![Written::default(); users as usize];
@@ -323,8 +329,9 @@ impl ServiceTester {
         Ok(())
     }
 
-    /// Returns how many operations a test of speed makes, and how long they may take in all. MIT allows a third of a heartbeat interval for
-    /// each of a thousand. A user's own service takes far more real time, so it makes fewer.
+    /// Returns how many operations a test of speed makes, and how long they may take in all. MIT allows a
+    /// third of a heartbeat interval for each of a thousand. A user's own service takes far more real time,
+    /// so it makes fewer.
     pub(super) fn speed_limit(&self) -> (u32, Span) {
         let operations = if self.has_own_service() { 200 } else { 1_000 };
         (operations, Span(super::HEARTBEAT.0 * u64::from(operations) / 3))
@@ -360,7 +367,8 @@ impl ServiceTester {
         self.partition(&all, &[])
     }
 
-    /// Starts the partitioner. It partitions the servers at random about once a second, until the clients are told to stop.
+    /// Starts the partitioner. It partitions the servers at random about once a second, until the clients are
+    /// told to stop.
     pub(super) fn begin_partitioner(&mut self) {
         self.lab.partitioner = Some(self.now());
     }
@@ -380,7 +388,8 @@ impl ServiceTester {
         Ok(())
     }
 
-    /// Makes a random partition, and returns how long it is to last. Each server goes to one of two groups, and all may go to the same.
+    /// Makes a random partition, and returns how long it is to last. Each server goes to one of two groups,
+    /// and all may go to the same.
     pub(super) fn split_at_random(&mut self) -> Try<Span> {
         let (mut one, mut other) = (Vec::new(), Vec::new());
         for server in 0..self.servers() {
@@ -392,7 +401,8 @@ impl ServiceTester {
 
     pub(super) fn shut_down_all(&mut self) -> Try<()> {
         self.settle()?;
-        // `end` crashes a server, and drops the messages on their way to it and its replies on their way to others.
+        // `end` crashes a server, and drops the messages on their way to it and its replies on their way to
+        // others.
         (0..self.servers()).try_for_each(|server| self.end(server))
     }
 

@@ -1,7 +1,9 @@
-//! The tester of lab 5: it changes the groups of a sharded service through its controllers, and checks what its users read.
+//! The tester of lab 5: it changes the groups of a sharded service through its controllers, and checks what
+//! its users read.
 //!
-//! All groups and controllers exist from the beginning. MIT's tester makes a new controller where this one restarts one, and a new group
-//! where this one takes a group that has left. The first user writes and reads the test's keys; the others work in parallel with the test.
+//! All groups and controllers exist from the beginning. MIT's tester makes a new controller where this one
+//! restarts one, and a new group where this one takes a group that has left. The first user writes and reads
+//! the test's keys; the others work in parallel with the test.
 
 use super::TEST_TIMEOUT;
 use super::cause::Unmet;
@@ -28,7 +30,8 @@ pub(super) struct Size {
     pub(super) groups: Group,
     pub(super) controllers: u16,
     pub(super) users: u16,
-    /// The size of a replica's Raft state, in bytes, near which it takes a snapshot; none if it never takes one.
+    /// The size of a replica's Raft state, in bytes, near which it takes a snapshot; none if it never takes
+    /// one.
     pub(super) max_raft_state: Option<u64>,
 }
 
@@ -118,7 +121,8 @@ impl ShardTester {
         self.replicas(group).into_iter().filter_map(size).max().unwrap_or_default()
     }
 
-    /// Lets time pass until a condition is true. Fails with `what` did not happen, if that takes longer than `timeout`.
+    /// Lets time pass until a condition is true. Fails with `what` did not happen, if that takes longer than
+    /// `timeout`.
     pub(super) fn within(&mut self, timeout: Span, what: &str, condition: impl Fn(&Self) -> bool) -> Try<()> {
         let happened = self.wait_until(self.now() + timeout, condition)?;
         self.expect(happened, || format!("{what} within {timeout}"))
@@ -151,7 +155,8 @@ impl ShardTester {
         self.act(if self.is_member(group) { Act::Leave { node, group } } else { Act::Join { node, group } })
     }
 
-    /// Lets each of these groups join, or leave if it is a member, one after the other. Checks the configuration after each change.
+    /// Lets each of these groups join, or leave if it is a member, one after the other. Checks the
+    /// configuration after each change.
     pub(super) fn change(&mut self, controller: NodeId, groups: impl IntoIterator<Item = Group>) -> Try<()> {
         groups.into_iter().try_for_each(|group| {
             let (number, was_member) = (self.current().number, self.is_member(group));
@@ -202,7 +207,8 @@ impl ShardTester {
         })
     }
 
-    /// Reads the written keys of the shards that `is_wanted` selects, and checks their values and versions. Returns their number.
+    /// Reads the written keys of the shards that `is_wanted` selects, and checks their values and versions.
+    /// Returns their number.
     pub(super) fn check_shards(&mut self, is_wanted: impl Fn(u8) -> bool) -> Try<u32> {
         let mut count = 0;
         for (key, value) in self.lab.written.clone().into_iter().filter(|(key, _)| is_wanted(shard_of(key))) {
@@ -220,7 +226,8 @@ impl ShardTester {
         self.check_shards(|_| true).map(drop)
     }
 
-    /// Checks that a key of this group cannot be read for two seconds while the group is down, and can be read after its restart.
+    /// Checks that a key of this group cannot be read for two seconds while the group is down, and can be
+    /// read after its restart.
     pub(super) fn check_only_served_by(&mut self, group: Group) -> Try<()> {
         let (client, current) = (self.nodes(Kind::User)[1], self.current());
         let found = self.lab.written.iter().find(|(key, _)| current.owner(shard_of(key)) == group);
@@ -240,7 +247,8 @@ impl ShardTester {
         })
     }
 
-    /// Lets all users but the first get and put `keys` other keys while `meanwhile` runs, and for at least `span`.
+    /// Lets all users but the first get and put `keys` other keys while `meanwhile` runs, and for at least
+    /// `span`.
     pub(super) fn under_load(
         &mut self,
         keys: u32,

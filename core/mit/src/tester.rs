@@ -25,7 +25,8 @@ use splitbrain::sim::{Cause, Fault, World, WorldEvent};
 /// A running test of lab 2.
 pub(super) type Tester = Harness<Lab2>;
 
-/// How long the tester waits for `Start`. A server may hold its lock during a call, which takes up to seven seconds in MIT's tests.
+/// How long the tester waits for `Start`. A server may hold its lock during a call, which takes up to seven
+/// seconds in MIT's tests.
 const START_TIMEOUT: Span = Span::secs(30);
 
 /// What the tester records besides the simulated world.
@@ -38,7 +39,8 @@ pub(super) struct Lab2 {
     snapshots: bool,
     /// The snapshots to take after this step: of which server, and up to which index.
     due: Vec<(NodeId, Index)>,
-    /// What `Start` has returned since the tester called it: the index and the term, or none from a server that does not lead.
+    /// What `Start` has returned since the tester called it: the index and the term, or none from a server
+    /// that does not lead.
     #[allow(clippy::option_option, reason = "the outer option is empty while `Start` has not returned")]
     started: Option<Option<(Index, Term)>>,
 }
@@ -59,7 +61,8 @@ impl Lab for Lab2 {
         {
             self.deliveries.booted(node.index(), view.raft.snapshot.as_deref())?;
         }
-        // The answer of `Start` leaves the server only when its write is durable, but is among the effects at once.
+        // The answer of `Start` leaves the server only when its write is durable, but is among the effects at
+        // once.
         for effect in &step.effects {
             match effect {
                 Effect::Output(Output::Server(raft::Output::Accepted { index, term })) => {
@@ -179,7 +182,8 @@ impl Tester {
         if !self.is_as_course() {
             return format!("{number}").into();
         }
-        // A guest gets its commands as texts. In gob's encoding five characters take as many bytes as MIT's number.
+        // A guest gets its commands as texts. In gob's encoding five characters take as many bytes as MIT's
+        // number.
         (0..5).map(|place| char::from(b'0' + (number >> (6 * place) & 63) as u8)).collect::<String>().into()
     }
 }
@@ -236,8 +240,8 @@ impl Tester {
         self.end(server)
     }
 
-    /// Starts a server with the state that it has persisted, after stopping it if it is running. The server stays
-    /// disconnected.
+    /// Starts a server with the state that it has persisted, after stopping it if it is running. The server
+    /// stays disconnected.
     pub(super) fn restart(&mut self, server: usize) -> Try<()> {
         self.crash(server)?;
         self.act(Fault::Restart { node: id(server) })?;
@@ -245,8 +249,8 @@ impl Tester {
         if self.is_as_course() { self.settle() } else { Ok(()) }
     }
 
-    /// Gives a command to a server. Returns the command's index and the term if the server is a leader. A server that is not a
-    /// leader would refuse the command, so it is asked only in a run as in MIT's tests.
+    /// Gives a command to a server. Returns the command's index and the term if the server is a leader. A
+    /// server that is not a leader would refuse the command, so it is asked only in a run as in MIT's tests.
     pub(super) fn start(&mut self, server: usize, command: &Text) -> Try<Option<(Index, Term)>> {
         if !(self.leads(server) || self.is_as_course() && self.is_up(server)) {
             return Ok(None);
@@ -291,13 +295,15 @@ impl Tester {
         Ok(last_accepted)
     }
 
-    /// Starts a parallel client that offers `command` and waits for `servers` servers to deliver it. With `retry` it tries repeatedly.
+    /// Starts a parallel client that offers `command` and waits for `servers` servers to deliver it. With
+    /// `retry` it tries repeatedly.
     pub(super) fn begin_one(&mut self, command: Text, servers: usize, retry: bool) {
         let one = One::new(self, command, servers, retry);
         self.lab.clients.push((self.now(), Client::One(one)));
     }
 
-    /// Starts a parallel client with the number `me`, which gives commands to the leader until it is told to stop.
+    /// Starts a parallel client with the number `me`, which gives commands to the leader until it is told to
+    /// stop.
     pub(super) fn begin_churn(&mut self, me: u64) {
         self.lab.clients.push((self.now(), Client::Churn(Churn::new(me))));
     }

@@ -28,7 +28,8 @@ fn led() -> (Tester, usize) {
     (tester, leader)
 }
 
-/// Returns a tester with a key/value service of five servers on a reliable network, with six clients, and the leader.
+/// Returns a tester with a key/value service of five servers on a reliable network, with six clients, and the
+/// leader.
 fn served() -> (ServiceTester, usize) {
     let test = all().find(|test| test.function == "TestConcurrent3A").unwrap();
     let mut tester =

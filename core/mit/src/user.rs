@@ -1,4 +1,5 @@
-//! A user of the key/value service. It runs in parallel with a test and does its work through one client, with pauses in between.
+//! A user of the key/value service. It runs in parallel with a test and does its work through one client,
+//! with pauses in between.
 
 use super::appender::Appender;
 use super::harness::Try;
@@ -73,7 +74,8 @@ impl Written {
 }
 
 impl User {
-    /// Creates the user with the number `me`, which does `work` through the client node `clerk`, beginning at `now`.
+    /// Creates the user with the number `me`, which does `work` through the client node `clerk`, beginning at
+    /// `now`.
     pub(super) fn new(me: u32, clerk: NodeId, work: Work, now: Time) -> User {
         let worker = match work {
             Work::OwnKey | Work::AnyKey(_) | Work::OneKey | Work::Append(_) => {
@@ -85,7 +87,8 @@ impl User {
         User { me, clerk, worker, due: Some(now) }
     }
 
-    /// Lets the user take its next step: a request to its client, or a pause. Returns false if the user has finished.
+    /// Lets the user take its next step: a request to its client, or a pause. Returns false if the user has
+    /// finished.
     pub(super) fn look(&mut self, tester: &mut ServiceTester) -> Try<bool> {
         self.due = None;
         let next = match &mut self.worker {
@@ -112,8 +115,8 @@ impl User {
     }
 }
 
-/// Returns how long a user pauses: 1 to 5 ms for each user of the test. MIT's clients do not pause, because the speed of
-/// the service limits them. Here the simulated service would not limit them.
+/// Returns how long a user pauses: 1 to 5 ms for each user of the test. MIT's clients do not pause, because
+/// the speed of the service limits them. Here the simulated service would not limit them.
 pub(super) fn thought(tester: &mut ServiceTester) -> Span {
     // A user's own service takes about a hundred times as much real time for an operation as ours.
     let users = tester.users() * if tester.has_own_service() { 5 } else { 1 };

@@ -1,5 +1,5 @@
-//! The size of messages in this project's encoding: one byte for a kind or a flag, two for a node, four for the length of a
-//! text, and eight for a number. An entry has the same size as in a log.
+//! The size of messages in this project's encoding: one byte for a kind or a flag, two for a node, four for
+//! the length of a text, and eight for a number. An entry has the same size as in a log.
 
 use splitbrain::cluster::member::Message;
 use splitbrain::protocols::kv::message::Outcome;
@@ -15,7 +15,8 @@ const NUMBER: u64 = 8;
 /// A client's node and its incarnation.
 const SESSION: u64 = NODE + NUMBER;
 
-/// Returns the size of a message in bytes. Messages of lab 1 count as zero, because its tester does not report bytes.
+/// Returns the size of a message in bytes. Messages of lab 1 count as zero, because its tester does not
+/// report bytes.
 pub(super) fn size(message: &Message) -> u64 {
     let Message::Kv(message) = message else { return 0 };
     KIND + match message {
@@ -61,7 +62,8 @@ fn raft_message_size(message: &raft::Message<kv::Command>) -> u64 {
 
 /// Returns the size of the entries after `prev`.
 fn entries_size(entries: &Log<kv::Command>, prev: Index) -> u64 {
-    // `entries` is the sender's log, and also contains entries up to `prev`, which a real message would not carry.
+    // `entries` is the sender's log, and also contains entries up to `prev`, which a real message would not
+    // carry.
     if entries.last_index() > prev { entries.bytes() - entries.bytes_upto(prev) } else { 0 }
 }
 

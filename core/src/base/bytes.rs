@@ -12,8 +12,8 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// Immutable bytes that are cheap to clone and to compare: only their length and hash are compared.
 ///
-/// They serialise as their length and hash for a fingerprint, and for a human-readable format as text, or as a list of
-/// numbers if they are no valid text.
+/// They serialise as their length and hash for a fingerprint, and for a human-readable format as text, or as
+/// a list of numbers if they are no valid text.
 #[derive(Clone)]
 pub struct Bytes {
     bytes: Rc<[u8]>,
@@ -57,7 +57,8 @@ impl Bytes {
         text_of(&self.bytes)
     }
 
-    /// Cuts the bytes into pieces of `size` bytes and returns piece number `index`, or none if there are fewer pieces.
+    /// Cuts the bytes into pieces of `size` bytes and returns piece number `index`, or none if there are
+    /// fewer pieces.
     pub fn piece(&self, index: u32, size: u32) -> Option<Bytes> {
         // The only piece is the whole, which needs no copy and no new hash.
         if index == 0 && !self.is_empty() && self.len() <= u64::from(size) {
@@ -67,7 +68,8 @@ impl Bytes {
         self.bytes.chunks(size).nth(index as usize).map(Bytes::new)
     }
 
-    /// Returns the bytes from `from` up to, but not including, `upto`. A range beyond the end is cut off at the end.
+    /// Returns the bytes from `from` up to, but not including, `upto`. A range beyond the end is cut off at
+    /// the end.
     #[must_use]
     pub fn slice(&self, from: u64, upto: u64) -> Bytes {
         if from == 0 && upto >= self.len() {

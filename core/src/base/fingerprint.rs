@@ -1,8 +1,8 @@
 //! A 64-bit hash of the whole contents of a value. It is the same on every target and with every compiler.
 //!
-//! The hash is computed through `serde`, whose data model (fields in order, variants by position) is specified, unlike
-//! that of `core::hash`. This serialiser answers `is_human_readable` with false: types that share structure then
-//! serialise a stored hash in place of their contents.
+//! The hash is computed through `serde`, whose data model (fields in order, variants by position) is
+//! specified, unlike that of `core::hash`. This serialiser answers `is_human_readable` with false: types that
+//! share structure then serialise a stored hash in place of their contents.
 
 use core::fmt::{self, Display};
 use serde::Serialize;
@@ -15,8 +15,8 @@ pub fn fingerprint<T: Serialize + ?Sized>(value: &T) -> u64 {
     fingerprint.value()
 }
 
-/// A fingerprint to which values are added one after the other. Each round is a bijection of the state, so a change of
-/// any one word changes the result.
+/// A fingerprint to which values are added one after the other. Each round is a bijection of the state, so a
+/// change of any one word changes the result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Fingerprint {
     state: u64,
@@ -24,7 +24,8 @@ pub struct Fingerprint {
     is_stable: bool,
 }
 
-/// Serialises the text or the line of an error. A stable fingerprint leaves it out, and any other serialiser sees the plain value.
+/// Serialises the text or the line of an error. A stable fingerprint leaves it out, and any other serialiser
+/// sees the plain value.
 pub(crate) fn wording<T: Serialize, S: ser::Serializer>(value: &T, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_newtype_struct(WORDING, value)
 }
@@ -32,7 +33,8 @@ pub(crate) fn wording<T: Serialize, S: ser::Serializer>(value: &T, serializer: S
 const WORDING: &str = "splitbrain::Wording";
 
 impl Fingerprint {
-    /// Returns this fingerprint, which from now on leaves out the texts and lines of errors if `is_stable` is true.
+    /// Returns this fingerprint, which from now on leaves out the texts and lines of errors if `is_stable` is
+    /// true.
     #[cfg(splitbrain_unstable)]
     pub(crate) fn stable(self, is_stable: bool) -> Fingerprint {
         Fingerprint { is_stable, ..self }
@@ -71,8 +73,8 @@ impl Fingerprint {
     }
 }
 
-/// The error of this serialiser. It has no values, because serialising never fails here, so the compiler removes all
-/// checks for errors.
+/// The error of this serialiser. It has no values, because serialising never fails here, so the compiler
+/// removes all checks for errors.
 #[derive(Debug)]
 pub enum Unserialisable {}
 
@@ -93,7 +95,8 @@ impl ser::Error for Unserialisable {
 
 type Done = Result<(), Unserialisable>;
 
-/// Writes the serialiser's methods for integers, booleans and characters. Each mixes its value in as one 64-bit word.
+/// Writes the serialiser's methods for integers, booleans and characters. Each mixes its value in as one
+/// 64-bit word.
 macro_rules! words {
     ($($method:ident $type:ty),* $(,)?) => {
         $(#[inline]
@@ -102,7 +105,8 @@ macro_rules! words {
     };
 }
 
-/// Implements the serializer's methods that begin an enum's variant with several fields. They mix in the variant's index.
+/// Implements the serializer's methods that begin an enum's variant with several fields. They mix in the
+/// variant's index.
 macro_rules! variants {
     ($($method:ident),*) => {
         $(fn $method(self, _: &'static str, index: u32, _: &'static str, _: usize) -> Result<Self, Unserialisable> {
@@ -172,7 +176,8 @@ impl ser::Serializer for &mut Fingerprint {
         self.word(u64::from(index));
         value.serialize(self)
     }
-    /// Begins a list by mixing in its length, so that the border between two lists counts. `u64::MAX` stands for an unknown length.
+    /// Begins a list by mixing in its length, so that the border between two lists counts. `u64::MAX` stands
+    /// for an unknown length.
     fn serialize_seq(self, len: Option<usize>) -> Result<Self, Unserialisable> {
         self.word(len.map_or(u64::MAX, |len| len as u64));
         Ok(self)
@@ -198,8 +203,9 @@ impl ser::Serializer for &mut Fingerprint {
     }
 }
 
-/// Implements serde's traits for lists, tuples, maps and structs. Their parts are mixed in one after the other, without field names.
-/// A row has the trait, its methods that take a part (with the type of the field's name, if they get one), and its method that skips a field.
+/// Implements serde's traits for lists, tuples, maps and structs. Their parts are mixed in one after the
+/// other, without field names. A row has the trait, its methods that take a part (with the type of the
+/// field's name, if they get one), and its method that skips a field.
 macro_rules! parts {
     ($($part:ident $($method:ident($($name:ty)?))+ $(, $skip:ident)?;)+) => {
         $(impl ser::$part for &mut Fingerprint {
@@ -209,7 +215,8 @@ macro_rules! parts {
             fn $method<T: Serialize + ?Sized>(&mut self, $(_: $name,)? value: &T) -> Done {
                 value.serialize(&mut **self)
             })+
-            // A field that is left out counts as a zero. Otherwise values that lack different fields could get the same fingerprint.
+            // A field that is left out counts as a zero. Otherwise values that lack different fields could
+            // get the same fingerprint.
             $(fn $skip(&mut self, _: &'static str) -> Done {
                 self.word(0);
                 Ok(())

@@ -1,7 +1,8 @@
-//! The macro that declares a protocol's notes: the reasons for decisions that leave no other trace, such as a refused vote.
+//! The macro that declares a protocol's notes: the reasons for decisions that leave no other trace, such as a
+//! refused vote.
 
-/// Declares a protocol's notes: `Variant "sentence for people";` for each. `+ Variant(type);` before them adds the notes of a
-/// protocol that this one contains.
+/// Declares a protocol's notes: `Variant "sentence for people";` for each. `+ Variant(type);` before them
+/// adds the notes of a protocol that this one contains.
 macro_rules! notes {
     ($(+ $inner:ident($notes:ty);)? $($(#[cfg($gate:meta)])? $note:ident $why:literal;)+) => {
         /// The reason for a decision that shows neither in the node's state nor in a message.

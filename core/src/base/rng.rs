@@ -1,10 +1,11 @@
-//! Random numbers without a hidden state: each draw is a pure function of the seed and of a key that says what the draw
-//! is for.
+//! Random numbers without a hidden state: each draw is a pure function of the seed and of a key that says
+//! what the draw is for.
 //!
-//! The fate of the third vote request from S1 to S2 is `KeyedRng::new(seed).key(S1).key(S2).key(VOTE).key(3)`, whatever
-//! else happened in the run. So cutting one link does not change the draws for another link, and two runs that differ in
-//! one action can be compared. The mixing is SplitMix64's finaliser (Steele, Lea and Flood, 2014) over a
-//! multiply-and-rotate fold of the key.
+//! The fate of the third vote request from S1 to S2 is
+//! `KeyedRng::new(seed).key(S1).key(S2).key(VOTE).key(3)`, whatever else happened in the run. So cutting one
+//! link does not change the draws for another link, and two runs that differ in one action can be compared.
+//! The mixing is SplitMix64's finaliser (Steele, Lea and Flood, 2014) over a multiply-and-rotate fold of the
+//! key.
 
 use crate::base::time::Span;
 use serde::{Deserialize, Serialize};
@@ -39,7 +40,8 @@ impl KeyedRng {
         KeyedRng(seed ^ 0x5851_f42d_4c95_7f2d)
     }
 
-    /// Derives a separate source of random numbers by adding `word` to the key. The same words always give the same source.
+    /// Derives a separate source of random numbers by adding `word` to the key. The same words always give
+    /// the same source.
     #[must_use]
     pub const fn key(self, word: u64) -> KeyedRng {
         KeyedRng(
@@ -56,14 +58,14 @@ impl KeyedRng {
         z ^ (z >> 31)
     }
 
-    /// Returns a uniform number from `0..n`, or zero if `n` is zero. The bias is at most n / 2^32, far too small to be
-    /// seen in a run.
+    /// Returns a uniform number from `0..n`, or zero if `n` is zero. The bias is at most n / 2^32, far too
+    /// small to be seen in a run.
     pub const fn below(self, n: u32) -> u32 {
         (((self.draw() >> 32) * n as u64) >> 32) as u32
     }
 
-    /// Returns a uniform span between two spans, both included, or the first one if the second is not longer. Ranges
-    /// longer than an hour are drawn in whole milliseconds.
+    /// Returns a uniform span between two spans, both included, or the first one if the second is not longer.
+    /// Ranges longer than an hour are drawn in whole milliseconds.
     pub const fn within(self, range: (Span, Span)) -> Span {
         let (from, to) = (range.0.0, range.1.0);
         if to <= from {

@@ -1,8 +1,8 @@
 //! Protocol rules that can be switched off, and what every protocol's own `rules.rs` shares.
 //!
-//! A rule is on such a list because leaving it out has a consequence that a test detects: a property is violated, a time
-//! limit is missed, or a budget is exceeded. Each protocol declares its rules with `rules!`, and asks its [`Rules`] at
-//! the line of code where the rule applies.
+//! A rule is on such a list because leaving it out has a consequence that a test detects: a property is
+//! violated, a time limit is missed, or a budget is exceeded. Each protocol declares its rules with `rules!`,
+//! and asks its [`Rules`] at the line of code where the rule applies.
 
 use core::fmt::{self, Debug};
 use core::marker::PhantomData;

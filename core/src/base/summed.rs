@@ -6,9 +6,9 @@ use core::fmt::{self, Debug};
 use core::ops::RangeBounds;
 use serde::{Serialize, Serializer};
 
-/// A persistent ordered map. The cost of cloning, comparing and fingerprinting it does not depend on its size; an
-/// insertion costs the logarithm of its size. The hashes are summed, not chained, so the result does not depend on the
-/// order of insertions.
+/// A persistent ordered map. The cost of cloning, comparing and fingerprinting it does not depend on its
+/// size; an insertion costs the logarithm of its size. The hashes are summed, not chained, so the result does
+/// not depend on the order of insertions.
 pub struct Summed<K: Ord, V> {
     entries: Tree<K, V>,
     sum: u64,
@@ -93,7 +93,8 @@ impl<K: Ord + Debug, V: Debug> Debug for Summed<K, V> {
     }
 }
 
-/// JSON gets a list of pairs (never an object: a key may be called `__proto__`), a fingerprint the size and the sum.
+/// JSON gets a list of pairs (never an object: a key may be called `__proto__`), a fingerprint the size and
+/// the sum.
 impl<K: Ord + Serialize, V: Serialize> Serialize for Summed<K, V> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if serializer.is_human_readable() {

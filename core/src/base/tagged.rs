@@ -1,8 +1,8 @@
 //! Enums that are written as one flat object: `{"do":"crash","node":0}` for `Crash { node: 0 }`.
 //!
-//! Serde can derive this form (`tag = "do"`). Its reader, however, copies each object before it reads the fields, and an
-//! error then does not say which field was wrong. The macro `tagged!` writes a reader that reads the fields one
-//! by one.
+//! Serde can derive this form (`tag = "do"`). Its reader, however, copies each object before it reads the
+//! fields, and an error then does not say which field was wrong. The macro `tagged!` writes a reader that
+//! reads the fields one by one.
 
 use super::json::data::Data;
 use alloc::string::String;
@@ -24,12 +24,13 @@ pub trait Tagged: Sized {
     fn name(&self) -> &'static str;
     /// Returns the fields of this variant, so that a caller can change all those of one type.
     fn fields(&mut self) -> Vec<&mut dyn Any>;
-    /// Deserialises the variant called `name` from `fields`, the object's fields without the tag. Fails for an unknown name or field.
+    /// Deserialises the variant called `name` from `fields`, the object's fields without the tag. Fails for
+    /// an unknown name or field.
     fn read<'de, A: MapAccess<'de>>(name: &str, fields: A) -> Result<Self, A::Error>;
 }
 
-/// Declares an enum by its tag: `Variant "name" { field: Type }` for each variant. After `or` may come a variant that holds another
-/// such enum: what has none of the names above is read and written as one of that.
+/// Declares an enum by its tag: `Variant "name" { field: Type }` for each variant. After `or` may come a
+/// variant that holds another such enum: what has none of the names above is read and written as one of that.
 macro_rules! tagged {
     (
         $(#[$about:meta])*
@@ -96,7 +97,8 @@ macro_rules! tagged {
 }
 pub(crate) use tagged;
 
-/// Deserialises an enum that `tagged!` declares: reads the tag field, and then the fields of the variant that it names.
+/// Deserialises an enum that `tagged!` declares: reads the tag field, and then the fields of the variant that
+/// it names.
 pub fn read<'de, T: Tagged, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
     deserializer.deserialize_map(Reader(PhantomData))
 }
@@ -124,7 +126,8 @@ impl<'de, T: Tagged> Visitor<'de> for Reader<T> {
     }
 }
 
-/// The fields other than the tag: the fields before it had to be stored, the fields after it are read directly.
+/// The fields other than the tag: the fields before it had to be stored, the fields after it are read
+/// directly.
 struct Fields<A> {
     earlier: vec::IntoIter<(String, Value)>,
     /// The value of the field whose name was read last, if it is one of the earlier ones.
@@ -135,7 +138,8 @@ struct Fields<A> {
 impl<'de, A: MapAccess<'de>> MapAccess<'de> for Fields<A> {
     type Error = A::Error;
 
-    /// Reads the next field's name: first those that were buffered before the tag, then the rest of the object.
+    /// Reads the next field's name: first those that were buffered before the tag, then the rest of the
+    /// object.
     #[cold]
     #[inline(never)]
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, A::Error> {

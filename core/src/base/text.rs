@@ -1,6 +1,8 @@
-//! The decoder of text files: histories, logs, stories and everything else that users save with their own tools.
+//! The decoder of text files: histories, logs, stories and everything else that users save with their own
+//! tools.
 //!
-//! Spaces, tabs and no-break spaces are left as they are, because only a file's own reader knows which of them are part of a value.
+//! Spaces, tabs and no-break spaces are left as they are, because only a file's own reader knows which of
+//! them are part of a value.
 
 use alloc::borrow::Cow;
 use alloc::format;
@@ -8,7 +10,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::{self, Display};
 
-/// The size of the largest file that is decoded. A byte can become three, and places in a text are counted in 32 bits.
+/// The size of the largest file that is decoded. A byte can become three, and places in a text are counted in
+/// 32 bits.
 pub const MAX_BYTES: usize = 1 << 30;
 
 /// The number of bytes from which the kind of a file is guessed.
@@ -31,7 +34,8 @@ const SIGNATURES: [(&[u8], &str); 13] = [
     (b"\0\0\xfe\xff", "a text in UTF-32: save it as UTF-8"),
 ];
 
-/// The characters of the bytes 0x80 to 0x9F in Windows-1252. Every other byte is the code point with its number.
+/// The characters of the bytes 0x80 to 0x9F in Windows-1252. Every other byte is the code point with its
+/// number.
 const WINDOWS_1252: [char; 32] = [
     '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}', //
     '\u{90}', '‘', '’', '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
@@ -114,8 +118,8 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> (Cow<'_, str>, Option<Flaw>)
     (text.into(), flaw)
 }
 
-/// Returns true if the bytes look like UTF-16 in this byte order. Texts in most scripts have ASCII spaces, digits and line ends, whose zero
-/// bytes are all on the same side.
+/// Returns true if the bytes look like UTF-16 in this byte order. Texts in most scripts have ASCII spaces,
+/// digits and line ends, whose zero bytes are all on the same side.
 fn is_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> bool {
     let (pairs, _) = bytes[..bytes.len().min(SAMPLE_BYTES)].as_chunks();
     let is_ascii = |unit: u16| matches!(unit, 0x09 | 0x0a | 0x0d | 0x20..=0x7e);
@@ -132,7 +136,8 @@ fn utf8_or_windows_1252(bytes: &[u8]) -> (Cow<'_, str>, Option<Flaw>) {
         Ok(text) => return (text.into(), None),
         Err(error) => error.valid_up_to(),
     };
-    // One stray byte must not garble a file in UTF-8. But a file in Windows-1252 can have valid UTF-8 by accident, as in `Fuß“`.
+    // One stray byte must not garble a file in UTF-8. But a file in Windows-1252 can have valid UTF-8 by
+    // accident, as in `Fuß“`.
     let (valid, invalid) = bytes.utf8_chunks().fold((0, 0), |(valid, invalid), chunk| {
         (
             valid + chunk.valid().chars().filter(|c| !c.is_ascii()).count(),
@@ -155,8 +160,9 @@ fn utf8_or_windows_1252(bytes: &[u8]) -> (Cow<'_, str>, Option<Flaw>) {
     (text.into(), Some((valid_bytes, GUESSED)))
 }
 
-/// Returns true if over a twentieth of the first characters are control characters that texts do not have. A run of zeros counts once, and
-/// not at all at the beginning: a log that was truncated while it was open begins with zeros.
+/// Returns true if over a twentieth of the first characters are control characters that texts do not have. A
+/// run of zeros counts once, and not at all at the beginning: a log that was truncated while it was open
+/// begins with zeros.
 fn is_binary(text: &str) -> bool {
     let rest = text.trim_start_matches('\0').as_bytes();
     let sample = &rest[..rest.len().min(SAMPLE_BYTES)];
@@ -166,7 +172,8 @@ fn is_binary(text: &str) -> bool {
     controls * 20 > sample.len() || (rest.is_empty() && !text.is_empty())
 }
 
-/// Returns true if most lines end with a bare `\r`. In other files it is no line end: a progress bar in a log, or a part of a value.
+/// Returns true if most lines end with a bare `\r`. In other files it is no line end: a progress bar in a
+/// log, or a part of a value.
 fn ends_lines_with_cr(text: &str) -> bool {
     text.contains('\r') && {
         let bare = text.split('\n').map(|line| line.trim_end_matches('\r').matches('\r').count());

@@ -1,8 +1,10 @@
-//! A persistent ordered map: a clone copies one pointer, and the two maps share all entries until one of them is changed.
+//! A persistent ordered map: a clone copies one pointer, and the two maps share all entries until one of them
+//! is changed.
 //!
-//! It is a weight-balanced tree (Nievergelt and Reingold, "Binary search trees of bounded balance", 1973): no subtree is more than
-//! three times as large as its neighbour. Each node knows the size of its subtree, so entries are also found by their place, which
-//! is all that walking needs. The engine has some thirty kinds of map, so the code of each must be small.
+//! It is a weight-balanced tree (Nievergelt and Reingold, "Binary search trees of bounded balance", 1973): no
+//! subtree is more than three times as large as its neighbour. Each node knows the size of its subtree, so
+//! entries are also found by their place, which is all that walking needs. The engine has some thirty kinds
+//! of map, so the code of each must be small.
 
 use alloc::rc::Rc;
 use core::cmp::Ordering;
@@ -34,7 +36,8 @@ fn size<K, V>(link: &Link<K, V>) -> usize {
     link.as_ref().map_or(0, |node| node.size)
 }
 
-/// Returns a node that may be changed, after copying it if another map shares it. It is not inlined, to keep the code small.
+/// Returns a node that may be changed, after copying it if another map shares it. It is not inlined, to keep
+/// the code small.
 #[inline(never)]
 fn unshared<K, V>(node: &mut Rc<Node<K, V>>) -> &mut Node<K, V> {
     Rc::make_mut(node)
@@ -59,7 +62,8 @@ impl<K, V> Node<K, V> {
         self.size = size(&self.left) + size(&self.right) + 1;
     }
 
-    /// Rotates left, so that the right child takes the place of this node. If the child's inner subtree is heavy, rotates the child first.
+    /// Rotates left, so that the right child takes the place of this node. If the child's inner subtree is
+    /// heavy, rotates the child first.
     fn lift_right(&mut self) {
         let Some(mut child) = self.right.take() else { return };
         let node = unshared(&mut child);
@@ -73,7 +77,8 @@ impl<K, V> Node<K, V> {
         self.count();
     }
 
-    /// Rotates right, so that the left child takes the place of this node. If the child's inner subtree is heavy, rotates the child first.
+    /// Rotates right, so that the left child takes the place of this node. If the child's inner subtree is
+    /// heavy, rotates the child first.
     fn lift_left(&mut self) {
         let Some(mut child) = self.left.take() else { return };
         let node = unshared(&mut child);
@@ -218,7 +223,8 @@ impl<K: Ord, V> Tree<K, V> {
         self.get(key).is_some()
     }
 
-    /// Returns the entries whose keys lie in a range, smallest key first. A range that ends before it starts has none.
+    /// Returns the entries whose keys lie in a range, smallest key first. A range that ends before it starts
+    /// has none.
     pub fn range(&self, range: impl RangeBounds<K>) -> impl DoubleEndedIterator<Item = (&K, &V)> {
         // The index of the first entry with a larger key.
         let after = |key| self.find(key).map_or_else(|position| position, |position| position + 1);
@@ -269,7 +275,8 @@ impl<K: Ord + Clone, V: Clone> Tree<K, V> {
 
     /// Calls a function with every entry, smallest key first, so that it can change the values.
     pub fn each_mut(&mut self, mut change: impl FnMut(&K, &mut V)) {
-        /// Calls `change` with each entry of a subtree in order. Nodes that another map shares are copied first.
+        /// Calls `change` with each entry of a subtree in order. Nodes that another map shares are copied
+        /// first.
         fn each<K: Clone, V: Clone>(link: &mut Link<K, V>, change: &mut impl FnMut(&K, &mut V)) {
             if let Some(node) = link {
                 let node = Rc::make_mut(node);

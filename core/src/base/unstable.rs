@@ -1,9 +1,11 @@
-//! The switch `--cfg splitbrain_unstable`, under which released types grow. `docs/compatibility.md` has its rules.
+//! The switch `--cfg splitbrain_unstable`, under which released types grow. `docs/compatibility.md` has its
+//! rules.
 
 use alloc::string::String;
 
-/// The type of a hidden field that makes a struct non-exhaustive: no other crate can make its value, so none can list all fields.
-/// Unlike `#[non_exhaustive]`, it still allows `Config { servers: 3, ..Config::default() }`.
+/// The type of a hidden field that makes a struct non-exhaustive: no other crate can make its value, so none
+/// can list all fields. Unlike `#[non_exhaustive]`, it still allows
+/// `Config { servers: 3, ..Config::default() }`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NonExhaustive(());
 

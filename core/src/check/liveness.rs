@@ -1,9 +1,9 @@
-//! Checks of progress: after faults have stopped, a leader is elected, every operation is answered, every follower
-//! catches up and every job finishes, each within a time limit.
+//! Checks of progress: after faults have stopped, a leader is elected, every operation is answered, every
+//! follower catches up and every job finishes, each within a time limit.
 //!
-//! Safety properties are checked all the time. These checks start when a majority of the servers and every other node are
-//! up, their links are open and their disks work, and apply as long as that stays so. Before that moment no protocol can
-//! promise progress (§5.6: "broadcastTime ≪ electionTimeout ≪ MTBF").
+//! Safety properties are checked all the time. These checks start when a majority of the servers and every
+//! other node are up, their links are open and their disks work, and apply as long as that stays so. Before
+//! that moment no protocol can promise progress (§5.6: "broadcastTime ≪ electionTimeout ≪ MTBF").
 
 use super::{Property, Verdicts};
 use crate::base::time::{Span, Time};
@@ -22,7 +22,8 @@ pub struct Bounds {
     pub leader: Span,
     /// From an operation's call, or from the end of faults if that is later, to its return.
     pub answer: Span,
-    /// From the moment when an entry is committed, or from the end of faults if that is later, until a follower knows it.
+    /// From the moment when an entry is committed, or from the end of faults if that is later, until a
+    /// follower knows it.
     pub follower: Span,
     /// From a job's submission, or from the end of faults if that is later, to its end.
     pub job: Span,
@@ -57,8 +58,9 @@ struct Behind {
 }
 
 impl Liveness {
-    /// Creates the checker at the end of faults, `since`. First report the current state of every server, every client
-    /// and the job; after each step, report what the step changed; then call [`Liveness::check`].
+    /// Creates the checker at the end of faults, `since`. First report the current state of every server,
+    /// every client and the job; after each step, report what the step changed; then call
+    /// [`Liveness::check`].
     pub fn new(since: Time, bounds: Bounds) -> Liveness {
         Liveness {
             bounds,
@@ -74,13 +76,15 @@ impl Liveness {
         }
     }
 
-    /// Returns the time from the end of faults to a leader of the highest term; none if there is no such leader yet.
+    /// Returns the time from the end of faults to a leader of the highest term; none if there is no such
+    /// leader yet.
     pub fn led_after(&self) -> Option<Span> {
         self.led_at.map(|at| at.since(self.since))
     }
 
-    /// Records the term, the role and the commit index of a server that is up and can be reached. Each server that has reached its last
-    /// goal but lags behind the highest commit index gets that index as its new goal, with a new time limit.
+    /// Records the term, the role and the commit index of a server that is up and can be reached. Each server
+    /// that has reached its last goal but lags behind the highest commit index gets that index as its new
+    /// goal, with a new time limit.
     pub fn server<C: Command>(&mut self, now: Time, server: NodeId, view: &View<C>) {
         self.highest_term = self.highest_term.max(view.current_term);
         if matches!(view.role, Role::Leader { .. }) {
@@ -97,7 +101,8 @@ impl Liveness {
         }
     }
 
-    /// Keeps only the servers for which `servers` returns true. The others no longer have to catch up within the time limit.
+    /// Keeps only the servers for which `servers` returns true. The others no longer have to catch up within
+    /// the time limit.
     pub fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
         self.followers.retain(|&server, _| servers(server));
     }
@@ -133,8 +138,8 @@ impl Liveness {
         }
     }
 
-    /// Reports a violation for each time limit that has passed, and records when the highest term first has a leader.
-    /// Until the earliest limit is due, this only compares two times.
+    /// Reports a violation for each time limit that has passed, and records when the highest term first has a
+    /// leader. Until the earliest limit is due, this only compares two times.
     pub fn check(&mut self, verdicts: &mut Verdicts) {
         let now = verdicts.now().at;
         if self.led_at.is_none() && self.led_term == Some(self.highest_term) {

@@ -1,14 +1,14 @@
 //! Checkers: they watch a running cluster from outside and report every property that does not hold.
 //!
-//! A checker is an independent observer, written from the papers. It sees the views of nodes before and after a step, the
-//! messages that leave the nodes, and what is then on their disks. It never calls protocol logic, so it can check any
-//! implementation. It stores what it has seen in persistent values: the cost of a step does not grow with the length of
-//! the run, and a checkpoint can copy a checker cheaply.
+//! A checker is an independent observer, written from the papers. It sees the views of nodes before and after
+//! a step, the messages that leave the nodes, and what is then on their disks. It never calls protocol logic,
+//! so it can check any implementation. It stores what it has seen in persistent values: the cost of a step
+//! does not grow with the length of the run, and a checkpoint can copy a checker cheaply.
 //!
-//! In reading order: [`raft`] checks the five properties of the Raft paper's Figure 3 and the promises on which they
-//! rest; [`service`] the key/value service; [`mapreduce`] jobs and
-//! their files; [`liveness`] what must happen once faults have stopped; and [`stability`] that a stable leader is then not
-//! replaced. Each reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] checks
+//! In reading order: [`raft`] checks the five properties of the Raft paper's Figure 3 and the promises on
+//! which they rest; [`service`] the key/value service; [`mapreduce`] jobs and their files; [`liveness`] what
+//! must happen once faults have stopped; and [`stability`] that a stable leader is then not replaced. Each
+//! reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] checks
 //! the histories of any system.
 
 pub mod raft;
@@ -58,7 +58,8 @@ macro_rules! properties {
                 match self { $($(#[cfg($gate)])? Property::$property => $citation),+ }
             }
 
-            /// Returns when the property is checked: after every step, only after the faults have stopped, or only in sweeps.
+            /// Returns when the property is checked: after every step, only after the faults have stopped, or
+            /// only in sweeps.
             pub const fn when(self) -> When {
                 match self { $($(#[cfg($gate)])? Property::$property => When::$when),+ }
             }
@@ -168,8 +169,9 @@ properties! {
 }
 
 impl Property {
-    /// Returns true if only sweeps check the property, and runs that ask for it. These are the properties of progress, and also
-    /// `leader-stability` and `paced-retries`, which forbid needless elections and retries.
+    /// Returns true if only sweeps check the property, and runs that ask for it. These are the properties of
+    /// progress, and also `leader-stability` and `paced-retries`, which forbid needless elections and
+    /// retries.
     pub fn is_liveness(self) -> bool {
         self.when() != When::Always
     }
@@ -181,7 +183,8 @@ impl Property {
         self <= Property::StateMachineSafety
     }
 
-    /// Returns 0 for the most serious properties, those of Figure 3; 1 for what clients get; 2 for the promises on which these rest.
+    /// Returns 0 for the most serious properties, those of Figure 3; 1 for what clients get; 2 for the
+    /// promises on which these rest.
     pub(crate) fn rank(self) -> u8 {
         match self {
             _ if self.is_in_figure_3() => 0,
@@ -191,8 +194,9 @@ impl Property {
         }
     }
 
-    /// Returns true if the property matters outside the servers: the five properties of Figure 3, and what clients and jobs
-    /// get. The other properties are promises on which these rest, and they often only repeat a rule.
+    /// Returns true if the property matters outside the servers: the five properties of Figure 3, and what
+    /// clients and jobs get. The other properties are promises on which these rest, and they often only
+    /// repeat a rule.
     pub fn is_consequence(self) -> bool {
         matches!(
             self,
@@ -279,8 +283,8 @@ impl fmt::Display for Violation {
 
 /// The first violation of each property, in the order in which they were found.
 ///
-/// Only the first is kept, because it explains the problem: after it, a broken cluster violates the same property at
-/// almost every step.
+/// Only the first is kept, because it explains the problem: after it, a broken cluster violates the same
+/// property at almost every step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct Verdicts {
@@ -320,13 +324,14 @@ impl Verdicts {
         self.found.iter().map(|violation| &**violation).find(|violation| violation.name() == name)
     }
 
-    /// Returns all first violations, oldest first. The list only grows, so a caller that remembers its length can tell
-    /// which are new.
+    /// Returns all first violations, oldest first. The list only grows, so a caller that remembers its length
+    /// can tell which are new.
     pub fn violations(&self) -> &[Rc<Violation>] {
         &self.found
     }
 
-    /// Returns the most serious violation. Of equally serious ones it is the first, which usually explains the others.
+    /// Returns the most serious violation. Of equally serious ones it is the first, which usually explains
+    /// the others.
     pub fn worst(&self) -> Option<&Violation> {
         self.worst_of(None)
     }
@@ -337,13 +342,15 @@ impl Verdicts {
         found.min_by_key(|one| (one.property.rank(), one.moment.step, one.property)).map(|one| &**one)
     }
 
-    /// Returns a violation in this step that is as serious as any in the run. A lesser one is only a side effect.
+    /// Returns a violation in this step that is as serious as any in the run. A lesser one is only a side
+    /// effect.
     pub(crate) fn serious_in(&self, step: u64) -> Option<&Violation> {
         let rank = self.worst()?.property.rank();
         self.worst_of(Some(step)).filter(|violation| violation.property.rank() == rank)
     }
 
-    /// Records a violation, unless there is already one of the same property. `why` is called only for the first.
+    /// Records a violation, unless there is already one of the same property. `why` is called only for the
+    /// first.
     pub fn broken(&mut self, property: Property, nodes: &[NodeId], why: impl FnOnce() -> String) {
         if self.of(property).is_none() {
             let why = why();

@@ -1,11 +1,12 @@
 //! The checker of the sharded key/value service.
 //!
-//! Each group has its own checker of Raft. A group's *front* is the state of its shards after the most commands that any of its replicas
-//! has applied. No two fronts may serve the same shard.
+//! Each group has its own checker of Raft. A group's *front* is the state of its shards after the most
+//! commands that any of its replicas has applied. No two fronts may serve the same shard.
 //!
-//! Gets and puts are checked only by what users were told, so it does not matter which group answered. Versions put the writes of a key in
-//! order, so no search is needed: each version has one value, it comes from a put that was not refused, and no operation finds an older
-//! version than one that some user knew when the operation began.
+//! Gets and puts are checked only by what users were told, so it does not matter which group answered.
+//! Versions put the writes of a key in order, so no search is needed: each version has one value, it comes
+//! from a put that was not refused, and no operation finds an older version than one that some user knew when
+//! the operation began.
 
 use super::{Property, Server, Verdicts, raft};
 use crate::base::fingerprint::fingerprint;
@@ -23,11 +24,13 @@ use alloc::rc::Rc;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// The checker for all nodes of one sharded service. Start it at the beginning of a run. It is cheap to clone at any time.
+/// The checker for all nodes of one sharded service. Start it at the beginning of a run. It is cheap to clone
+/// at any time.
 #[derive(Clone, Debug)]
 pub struct Checker {
     groups: Vec<Followed>,
-    /// The configurations to which controllers have moved shards, by number, each with the first such controller.
+    /// The configurations to which controllers have moved shards, by number, each with the first such
+    /// controller.
     changes: Tree<u64, (Configuration, NodeId)>,
     /// The highest version of each key that some user knows.
     highest: Tree<Text, u64>,
@@ -35,7 +38,8 @@ pub struct Checker {
     floors: Tree<NodeId, u64>,
     /// What users know of each version of each key: its value, and true if a put was confirmed as its writer.
     known: Tree<(Text, u64), (Text, bool)>,
-    /// For a key, a version and a value: the number of puts that would write this, and have not been refused for certain.
+    /// For a key, a version and a value: the number of puts that would write this, and have not been refused
+    /// for certain.
     writers: Tree<(Text, u64, Text), u32>,
 }
 
@@ -73,8 +77,8 @@ impl Checker {
         (1..).zip(self.groups.iter().map(|group| &*group.front))
     }
 
-    /// Checks a step of a replica: Raft's safety in its group, that it has the same shards as the others had at its index, and that no
-    /// other group serves one of them. `name` gives the names of nodes.
+    /// Checks a step of a replica: Raft's safety in its group, that it has the same shards as the others had
+    /// at its index, and that no other group serves one of them. `name` gives the names of nodes.
     pub fn observe_replica(
         &mut self,
         node: NodeId,
@@ -115,7 +119,8 @@ impl Checker {
         }
     }
 
-    /// Checks that no other group serves a shard that this replica serves. The replica is at its group's front.
+    /// Checks that no other group serves a shard that this replica serves. The replica is at its group's
+    /// front.
     fn check_served_once(&self, node: NodeId, replica: &ReplicaView, verdicts: &mut Verdicts) {
         for (other, front) in self.fronts().filter(|&(group, _)| group != replica.group) {
             if let Some(shard) = front
@@ -172,7 +177,8 @@ impl Checker {
         }
     }
 
-    /// Records an answer, and fails with the property that it breaks. `floor` is the key's highest known version when `op` began.
+    /// Records an answer, and fails with the property that it breaks. `floor` is the key's highest known
+    /// version when `op` began.
     fn check_answer(&mut self, op: &Op, reply: &Reply, floor: u64) -> Result<(), (Property, String)> {
         let key = op.key();
         let stale = |version| {
@@ -211,7 +217,8 @@ impl Checker {
         }
     }
 
-    /// Records that a user has seen this value as this version of a key; `is_writer` if by its own put. Fails if users know otherwise.
+    /// Records that a user has seen this value as this version of a key; `is_writer` if by its own put. Fails
+    /// if users know otherwise.
     fn learn(
         &mut self,
         key: &Text,

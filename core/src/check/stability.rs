@@ -1,17 +1,17 @@
-//! Checks that a stable leader is not replaced once faults have stopped: [`LeaderStability`] for any Raft, and [`PreVoteStability`] for one
-//! with pre-votes.
+//! Checks that a stable leader is not replaced once faults have stopped: [`LeaderStability`] for any Raft,
+//! and [`PreVoteStability`] for one with pre-votes.
 //!
-//! If all servers that can be reached follow the same leader, nothing is left that could end its term: its heartbeats come
-//! in time, and no message speaks of a later term.
+//! If all servers that can be reached follow the same leader, nothing is left that could end its term: its
+//! heartbeats come in time, and no message speaks of a later term.
 //!
 //! With pre-votes less is enough: no server stands for election while a majority hears from the leader.
-//! A server that was cut off and returns may depose a leader that has served all other servers in the meantime. With
-//! pre-votes that must not happen (dissertation §9.6): every majority that could elect a new leader contains a server
-//! that hears from the current one. The checker follows all the time which servers hear from the leader, but checks a
-//! candidate only after faults have stopped.
+//! A server that was cut off and returns may depose a leader that has served all other servers in the
+//! meantime. With pre-votes that must not happen (dissertation §9.6): every majority that could elect a new
+//! leader contains a server that hears from the current one. The checker follows all the time which servers
+//! hear from the leader, but checks a candidate only after faults have stopped.
 //!
-//! A vote that a server gave before it heard from the leader may arrive late. So the check applies only if a majority has
-//! heard from the leader without a gap for longer than any message can be in flight.
+//! A vote that a server gave before it heard from the leader may arrive late. So the check applies only if a
+//! majority has heard from the leader without a gap for longer than any message can be in flight.
 
 use super::{Property, Verdicts};
 use crate::base::time::{Span, Time};
@@ -23,8 +23,8 @@ use alloc::format;
 /// Follows which servers hear from the leader of the highest term that has one.
 #[derive(Clone, Debug)]
 pub struct PreVoteStability {
-    /// A server that heard from the leader longer ago than this no longer counts as hearing from it. This is the shortest
-    /// election timeout, less the amount by which a clock may run fast.
+    /// A server that heard from the leader longer ago than this no longer counts as hearing from it. This is
+    /// the shortest election timeout, less the amount by which a clock may run fast.
     silence: Span,
     /// How long a majority must have heard from the leader: longer than any message can be in flight.
     margin: Span,
@@ -32,14 +32,15 @@ pub struct PreVoteStability {
     leads: Option<(NodeId, Term)>,
     /// When each running server last heard from the leader.
     heard: BTreeMap<NodeId, Time>,
-    /// For each server: since when a majority without this server has heard from the leader without a gap; none if there
-    /// is no such majority.
+    /// For each server: since when a majority without this server has heard from the leader without a gap;
+    /// none if there is no such majority.
     since: BTreeMap<NodeId, Option<Time>>,
 }
 
 impl PreVoteStability {
     /// Creates the checker for these servers, before the first election.
-    /// A server counts as hearing the leader for `silence` after each message. A majority must have heard it for `margin`.
+    /// A server counts as hearing the leader for `silence` after each message. A majority must have heard it
+    /// for `margin`.
     pub fn new(servers: impl Iterator<Item = NodeId>, silence: Span, margin: Span) -> PreVoteStability {
         let since: BTreeMap<NodeId, Option<Time>> = servers.map(|server| (server, None)).collect();
         PreVoteStability {
@@ -52,7 +53,8 @@ impl PreVoteStability {
         }
     }
 
-    /// Records a new leader, from which no server has heard yet. Does nothing if a leader of this term or a later one is recorded.
+    /// Records a new leader, from which no server has heard yet. Does nothing if a leader of this term or a
+    /// later one is recorded.
     pub fn elected(&mut self, leader: NodeId, term: Term) {
         if self.leads.is_none_or(|(_, led)| led < term) {
             self.leads = Some((leader, term));
@@ -61,17 +63,20 @@ impl PreVoteStability {
         }
     }
 
-    /// Records that a server heard from the leader of `term`. Does nothing unless that is the term of the recorded leader.
+    /// Records that a server heard from the leader of `term`. Does nothing unless that is the term of the
+    /// recorded leader.
     pub fn heard(&mut self, now: Time, server: NodeId, term: Term) {
         if self.leads.is_some_and(|(_, led)| led == term) {
-            // The first `look` notices a gap that this message ends. The second notices a majority that this message completes.
+            // The first `look` notices a gap that this message ends. The second notices a majority that this
+            // message completes.
             self.look(now);
             self.heard.insert(server, now);
             self.look(now);
         }
     }
 
-    /// Records that a server crashed or no longer follows the leader. If it is the leader itself, the checker then has no leader.
+    /// Records that a server crashed or no longer follows the leader. If it is the leader itself, the checker
+    /// then has no leader.
     pub fn left(&mut self, now: Time, server: NodeId) {
         if self.leads.is_some_and(|(leader, _)| leader == server) {
             self.leads = None;
@@ -82,13 +87,15 @@ impl PreVoteStability {
         self.look(now);
     }
 
-    /// Forgets for how long a majority has heard the leader, because a message may be in flight for longer than `margin`.
+    /// Forgets for how long a majority has heard the leader, because a message may be in flight for longer
+    /// than `margin`.
     pub fn doubt(&mut self) {
         self.since.values_mut().for_each(|since| *since = None);
     }
 
-    /// Reports a violation if `candidate` stands for election in a later `term` although a majority without it has heard the leader for
-    /// longer than `margin`. Call this only after faults have stopped, and not for a server that was told to take over.
+    /// Reports a violation if `candidate` stands for election in a later `term` although a majority without
+    /// it has heard the leader for longer than `margin`. Call this only after faults have stopped, and not
+    /// for a server that was told to take over.
     pub fn stands(&mut self, candidate: NodeId, term: Term, verdicts: &mut Verdicts) {
         let now = verdicts.now().at;
         self.look(now);
@@ -107,7 +114,8 @@ impl PreVoteStability {
         }
     }
 
-    /// Updates `since` for each server: clears it if no majority without that server hears the leader now, or else sets it if it is unset.
+    /// Updates `since` for each server: clears it if no majority without that server hears the leader now, or
+    /// else sets it if it is unset.
     fn look(&mut self, now: Time) {
         let (heard, silence, leads) = (&self.heard, self.silence, self.leads);
         // True if this server heard from the leader less than `silence` ago.
@@ -118,7 +126,8 @@ impl PreVoteStability {
             .count();
         let majority = self.majority;
         for (&server, since) in &mut self.since {
-            // `hearing` includes the leader. The server itself is not counted, because it is the possible candidate.
+            // `hearing` includes the leader. The server itself is not counted, because it is the possible
+            // candidate.
             if hearing - usize::from(hears(server)) < majority {
                 *since = None;
             } else if since.is_none() {
@@ -143,8 +152,8 @@ impl LeaderStability {
         LeaderStability { servers: servers.map(|server| (server, (Term(0), None))).collect(), since: None }
     }
 
-    /// Stops checking the servers for which the predicate `servers` returns false, because they are down or out of reach. If the leader is
-    /// one of them, it must step down (§6), so a later term is no violation.
+    /// Stops checking the servers for which the predicate `servers` returns false, because they are down or
+    /// out of reach. If the leader is one of them, it must step down (§6), so a later term is no violation.
     pub fn keep(&mut self, servers: impl Fn(NodeId) -> bool) {
         if self.servers.values().any(|&(_, leader)| leader.is_some_and(|leader| !servers(leader))) {
             self.since = None;
@@ -157,11 +166,13 @@ impl LeaderStability {
         self.servers.contains_key(&server)
     }
 
-    /// Records a server's term and the leader that it follows, which is the server itself if it leads. Reports a violation if the server
-    /// enters a later term after all have followed one leader, unless `was_ordered` says that a leader has just ordered it to take over.
+    /// Records a server's term and the leader that it follows, which is the server itself if it leads.
+    /// Reports a violation if the server enters a later term after all have followed one leader, unless
+    /// `was_ordered` says that a leader has just ordered it to take over.
     ///
-    /// `is_quiet` says whether nothing is left from before the end of faults: a message of a later term, a postponed
-    /// timer or a transfer of leadership. It is called only if all servers have just come to follow the same leader.
+    /// `is_quiet` says whether nothing is left from before the end of faults: a message of a later term, a
+    /// postponed timer or a transfer of leadership. It is called only if all servers have just come to follow
+    /// the same leader.
     pub fn see(
         &mut self,
         server: NodeId,

@@ -1,13 +1,15 @@
-//! The playground's cluster: Raft servers with a key/value service, its clients, a MapReduce system and other nodes in one world, with
-//! every checker.
+//! The playground's cluster: Raft servers with a key/value service, its clients, a MapReduce system and other
+//! nodes in one world, with every checker.
 //!
-//! [`config`] describes how a cluster begins, and [`member`] lists the kinds of node. [`act`] has everything that a person can do to a
-//! cluster. [`watch`] runs the checkers after every step, and keeps the records that the page shows. Those are in the
-//! folder `records`: [`operations`] follows the operations of clients through the cluster, [`service`] has the other records of the
-//! key/value service, and [`attempts`] those of a job. [`shards`] adds what the sharded key/value service needs.
+//! [`config`] describes how a cluster begins, and [`member`] lists the kinds of node. [`act`] has everything
+//! that a person can do to a cluster. [`watch`] runs the checkers after every step, and keeps the records
+//! that the page shows. Those are in the folder `records`: [`operations`] follows the operations of clients
+//! through the cluster, [`service`] has the other records of the key/value service, and [`attempts`] those of
+//! a job. [`shards`] adds what the sharded key/value service needs.
 //!
-//! The folder `addons` has what serves only an add-on. [`protocol`] adds what a cluster needs whose nodes a user has written,
-//! [`examples`] has the example protocols, and [`evidence`] helps to explain a failure of a user's Go program.
+//! The folder `addons` has what serves only an add-on. [`protocol`] adds what a cluster needs whose nodes a
+//! user has written, [`examples`] has the example protocols, and [`evidence`] helps to explain a failure of a
+//! user's Go program.
 
 pub mod config;
 pub mod member;

@@ -24,7 +24,8 @@ impl Config {
         peers
     }
 
-    /// Returns true if nodes of the kind `from` send requests to those of the kind `to`. Replies go the other way.
+    /// Returns true if nodes of the kind `from` send requests to those of the kind `to`. Replies go the other
+    /// way.
     fn calls(&self, from: Kind, to: Kind) -> bool {
         match from {
             Kind::Server | Kind::Client => to == Kind::Server,

@@ -1,6 +1,8 @@
-//! Majorities at one moment: the current members of the Raft cluster, and which servers can reach a majority of them.
+//! Majorities at one moment: the current members of the Raft cluster, and which servers can reach a majority
+//! of them.
 //!
-//! `Members::is_majority` returns true if the given servers are a majority: during a joint change, of both the old and the new members.
+//! `Members::is_majority` returns true if the given servers are a majority: during a joint change, of both
+//! the old and the new members.
 
 use super::member::{Content, File, Member, MemberConfig};
 use super::roster::{Roster, leader, server};
@@ -21,12 +23,14 @@ pub struct Quorum<'a> {
 }
 
 impl<'a> Quorum<'a> {
-    /// Finds the current members: those in the leader's log or, without a leader, those in the most up-to-date log on any disk.
+    /// Finds the current members: those in the leader's log or, without a leader, those in the most
+    /// up-to-date log on any disk.
     pub fn of(world: &'a World<Member>, roster: Roster) -> Quorum<'a> {
         let leader_log = leader(world).and_then(|node| Some(&server(world, node)?.raft.log));
         let saved_logs = || roster.servers().map(|node| durable(world, node).log);
         let log = leader_log.or_else(|| saved_logs().max_by_key(|log| (log.last_term(), log.last_index())));
-        // A log names members only after they have changed. Until then the members are those that the run began with.
+        // A log names members only after they have changed. Until then the members are those that the run
+        // began with.
         Quorum { world, roster, members: roster.members_in(log) }
     }
 
@@ -35,8 +39,9 @@ impl<'a> Quorum<'a> {
         &self.members
     }
 
-    /// Returns the members with which this server can exchange messages, itself included. A leader commits by counting answers, so
-    /// messages must pass in both directions, and the other server must be able to write.
+    /// Returns the members with which this server can exchange messages, itself included. A leader commits by
+    /// counting answers, so messages must pass in both directions, and the other server must be able to
+    /// write.
     pub fn reached(&self, node: NodeId) -> Vec<NodeId> {
         self.members.all().into_iter().filter(|&other| self.can_exchange(node, other)).collect()
     }
@@ -47,7 +52,8 @@ impl<'a> Quorum<'a> {
         world.status(node) == Status::Up && world.disk(node).is_some_and(|disk| !disk.stalled)
     }
 
-    /// Returns true if a server works, or is a running leader that writes in parallel and so does not wait for its disk.
+    /// Returns true if a server works, or is a running leader that writes in parallel and so does not wait
+    /// for its disk.
     fn can_send(&self, node: NodeId) -> bool {
         let world = self.world;
         self.works(node)
@@ -65,17 +71,19 @@ impl<'a> Quorum<'a> {
         self.can_send(node) && self.works(other) && self.is_open(node, other) && self.is_open(other, node)
     }
 
-    /// Returns true if the candidate could get this vote: the voter can answer it, and the voter's log is not more up to date.
+    /// Returns true if the candidate could get this vote: the voter can answer it, and the voter's log is not
+    /// more up to date.
     fn could_get_vote(&self, candidate: NodeId, voter: NodeId) -> bool {
-        // The term and the index of a server's last entry. The greater pair belongs to the more up-to-date log.
+        // The term and the index of a server's last entry. The greater pair belongs to the more up-to-date
+        // log.
         let last_entry = |node| {
             server(self.world, node).map(|view| (view.raft.log.last_term(), view.raft.log.last_index()))
         };
         self.can_exchange(candidate, voter) && last_entry(voter) <= last_entry(candidate)
     }
 
-    /// Returns true if `node` is up, and receives and accepts the heartbeats of `leader`. A leader with a stalled disk sends
-    /// heartbeats until it has something to save.
+    /// Returns true if `node` is up, and receives and accepts the heartbeats of `leader`. A leader with a
+    /// stalled disk sends heartbeats until it has something to save.
     pub fn hears(&self, node: NodeId, leader: NodeId) -> bool {
         let world = self.world;
         let term = |node| server(world, node).map(|view| view.raft.current_term);
@@ -88,19 +96,21 @@ impl<'a> Quorum<'a> {
             && (self.can_send(leader) || !is_silent())
     }
 
-    /// Returns a server that could be elected without any repair: it hears no leader, and can get the votes of a majority of the
-    /// members in its log. Members that refuse to vote while they hear a leader are not counted.
+    /// Returns a server that could be elected without any repair: it hears no leader, and can get the votes
+    /// of a majority of the members in its log. Members that refuse to vote while they hear a leader are not
+    /// counted.
     pub fn heir(&self) -> Option<NodeId> {
         let (world, leader) = (self.world, leader(self.world));
         // True if this node gets the heartbeats of the current leader; false for the leader itself.
         let hears = |node| leader.is_some_and(|leader| leader != node && self.hears(node, leader));
-        // A rival hears no leader, so it starts an election. Its higher term makes a follower leave the old leader, and makes the old
-        // leader step down.
+        // A rival hears no leader, so it starts an election. Its higher term makes a follower leave the old
+        // leader, and makes the old leader step down.
         let mut rivals = self.members.all();
         rivals.retain(|&node| {
             Some(node) != leader && self.works(node) && !hears(node) && !self.sticks_to_leader(node)
         });
-        // True if this rival's higher term reaches `node` or the leader, so that `node` stops following that leader.
+        // True if this rival's higher term reaches `node` or the leader, so that `node` stops following that
+        // leader.
         let disrupts = |rival: &NodeId, node| {
             self.is_open(*rival, node) || leader.is_some_and(|leader| self.is_open(*rival, leader))
         };
@@ -120,7 +130,8 @@ impl<'a> Quorum<'a> {
         self.roster.servers().find(can_win)
     }
 
-    /// Returns true if this server refuses votes while it hears a leader: with pre-votes, with leases, or after a change of members.
+    /// Returns true if this server refuses votes while it hears a leader: with pre-votes, with leases, or
+    /// after a change of members.
     fn sticks_to_leader(&self, node: NodeId) -> bool {
         // `lease_drift`, the allowed drift of clocks, is set only if leases are used.
         let Some(MemberConfig::Server(config)) = self.world.config(node) else { return true };
@@ -129,8 +140,8 @@ impl<'a> Quorum<'a> {
         config.raft.pre_vote || config.raft.lease_drift.is_some() || has_changed_members
     }
 
-    /// If the latest term has a split vote, returns that term and its saved votes, as pairs of voter and candidate. Returns none if no
-    /// majority has voted yet, or a candidate has won or can still win.
+    /// If the latest term has a split vote, returns that term and its saved votes, as pairs of voter and
+    /// candidate. Returns none if no majority has voted yet, or a candidate has won or can still win.
     pub fn split_vote(&self) -> Option<(Term, Vec<(NodeId, NodeId)>)> {
         let all = self.members.all();
         let term = all.iter().map(|&node| durable(self.world, node).current_term).max()?;
@@ -148,7 +159,8 @@ impl<'a> Quorum<'a> {
             .then_some((term, votes))
     }
 
-    /// Returns each member that is in `term` and has a vote on its disk, with the candidate that it voted for.
+    /// Returns each member that is in `term` and has a vote on its disk, with the candidate that it voted
+    /// for.
     pub(super) fn votes(&self, term: Term) -> Vec<(NodeId, NodeId)> {
         let vote = |node| {
             let saved = durable(self.world, node);
@@ -162,7 +174,8 @@ impl<'a> Quorum<'a> {
         self.members.is_majority(&mut self.reached(node).into_iter())
     }
 
-    /// Returns true if a majority has voted, but no candidate has a majority. Each vote is a pair of voter and candidate.
+    /// Returns true if a majority has voted, but no candidate has a majority. Each vote is a pair of voter
+    /// and candidate.
     pub fn is_split(&self, votes: &[(NodeId, NodeId)]) -> bool {
         let voters_for =
             |candidate| votes.iter().filter(move |(_, voted)| *voted == candidate).map(|&(voter, _)| voter);
@@ -170,8 +183,8 @@ impl<'a> Quorum<'a> {
             && !votes.iter().any(|&(_, candidate)| self.members.is_majority(&mut voters_for(candidate)))
     }
 
-    /// Returns the server with the best chance to commit: the leader, or else one that reaches a majority, or else the one that
-    /// reaches the most members.
+    /// Returns the server with the best chance to commit: the leader, or else one that reaches a majority, or
+    /// else the one that reaches the most members.
     pub fn centre(&self) -> Option<NodeId> {
         // The member that reaches a majority, or else the most members.
         let best = || {

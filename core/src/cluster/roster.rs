@@ -16,13 +16,15 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The nodes of a cluster by kind. The nodes of one kind have consecutive ids, and the kinds are in the order of [`Kind::ALL`].
+/// The nodes of a cluster by kind. The nodes of one kind have consecutive ids, and the kinds are in the order
+/// of [`Kind::ALL`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Roster {
     counts: [u16; Kind::ALL.len()],
     /// The number of servers that are members at the beginning. The others are spares.
     members: u16,
-    /// The names that a protocol gives its nodes, with spaces between them. A roster is copied often, so this is one thin pointer.
+    /// The names that a protocol gives its nodes, with spaces between them. A roster is copied often, so this
+    /// is one thin pointer.
     declared_names: Option<&'static &'static str>,
 }
 
@@ -69,7 +71,8 @@ impl Roster {
         self.all(Kind::Worker)
     }
 
-    /// Returns the MapReduce coordinators: none without workers, otherwise one, or two that share their state.
+    /// Returns the MapReduce coordinators: none without workers, otherwise one, or two that share their
+    /// state.
     pub fn coordinators(self) -> impl Iterator<Item = NodeId> + Clone {
         self.all(Kind::Coordinator)
     }
@@ -89,7 +92,8 @@ impl Roster {
         ends.into_iter().find(|&(_, end)| node.0 < end).map(|(kind, _)| kind)
     }
 
-    /// Returns a node's name: S1, C1, coordinator, store, W1, or what a protocol has declared with `cluster(…)`.
+    /// Returns a node's name: S1, C1, coordinator, store, W1, or what a protocol has declared with
+    /// `cluster(…)`.
     pub fn name(self, node: NodeId) -> String {
         // The nodes of a protocol come first, and only its client follows.
         let declared = self.declared_names.filter(|_| is_used());
@@ -98,7 +102,8 @@ impl Roster {
         }
         let Some(kind) = self.kind(node) else { return format!("node {}", node.0) };
         let position = self.all(kind).take_while(|&one| one != node).count();
-        // The nodes of a kind have either a letter with a number (`S1`) or a name each (`coordinator`, `standby`).
+        // The nodes of a kind have either a letter with a number (`S1`) or a name each (`coordinator`,
+        // `standby`).
         match kind.called() {
             Called::Letter(letter) => format!("{letter}{}", position + 1),
             Called::Names(names) => names.get(position).copied().unwrap_or_default().into(),
@@ -128,7 +133,8 @@ impl Roster {
 }
 
 impl Kind {
-    /// Returns the kinds of node whose number is set in [`Config::others`] and not in a field of their own, such as `participant`.
+    /// Returns the kinds of node whose number is set in [`Config::others`] and not in a field of their own,
+    /// such as `participant`.
     pub fn others() -> impl Iterator<Item = Kind> {
         // True if a cluster that has only one entry in `others`, for this kind, gets a node of this kind.
         let is_set_by_others = |kind: &Kind| {
@@ -140,7 +146,8 @@ impl Kind {
 }
 
 impl Config {
-    /// Checks that [`Config::others`] has only known kinds, with at most 32 nodes of each, and that those of a sharded service fit together.
+    /// Checks that [`Config::others`] has only known kinds, with at most 32 nodes of each, and that those of
+    /// a sharded service fit together.
     pub fn check_others(&self) -> Result<(), String> {
         for (name, &count) in &self.others {
             if !Kind::others().any(|kind| kind.name() == name) {
@@ -165,8 +172,8 @@ impl Config {
         Roster { counts, members: self.servers, declared_names }
     }
 
-    /// Returns the configuration of each node under these rules, in the order of the ids. A `Member` is a node of any kind, not only a
-    /// member of the Raft cluster.
+    /// Returns the configuration of each node under these rules, in the order of the ids. A `Member` is a
+    /// node of any kind, not only a member of the Raft cluster.
     pub fn members(&self, rules: &AllRules) -> Vec<MemberConfig> {
         let roster = self.roster();
         let nodes = |called| -> Rc<[NodeId]> {
@@ -202,7 +209,8 @@ pub fn server(world: &World<Member>, node: NodeId) -> Option<&ServerView> {
     if let View::Server(view) = world.view(node)? { Some(view) } else { None }
 }
 
-/// Returns the voting members according to this server's log; the first members if the log names none or the server is down.
+/// Returns the voting members according to this server's log; the first members if the log names none or the
+/// server is down.
 pub fn members_of(world: &World<Member>, roster: Roster, node: NodeId) -> Vec<NodeId> {
     roster.members_in(server(world, node).map(|view| &view.raft.log)).voters.to_vec()
 }
@@ -225,9 +233,11 @@ pub fn coordinator(world: &World<Member>, node: NodeId) -> Option<&CoordinatorVi
     if let View::Coordinator(view) = world.view(node)? { Some(view) } else { None }
 }
 
-/// Returns the coordinator in charge, or else the first that is up, or else the first. None if the cluster has no MapReduce.
+/// Returns the coordinator in charge, or else the first that is up, or else the first. None if the cluster
+/// has no MapReduce.
 pub fn in_charge(world: &World<Member>, roster: Roster) -> Option<NodeId> {
-    // The coordinator's epoch, which grows with each take-over; none unless it is up and takes itself to be in charge.
+    // The coordinator's epoch, which grows with each take-over; none unless it is up and takes itself to be
+    // in charge.
     let epoch = |&node: &NodeId| {
         let view = coordinator(world, node)?;
         // `Alone` is a coordinator without replicas, which is always in charge.

@@ -1,4 +1,5 @@
-//! The sharded key/value service in a cluster: its valid settings, its actions, its checker, and an overview for the page.
+//! The sharded key/value service in a cluster: its valid settings, its actions, its checker, and an overview
+//! for the page.
 //!
 //! The cluster's servers store the configurations.
 
@@ -22,7 +23,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Config {
-    /// Returns a sharded cluster with these numbers of groups, controllers and users. One server keeps its configurations.
+    /// Returns a sharded cluster with these numbers of groups, controllers and users. One server keeps its
+    /// configurations.
     pub fn sharded(groups: Group, controllers: u16, users: u16) -> Config {
         let others =
             [("replica", u16::from(groups) * GROUP_SIZE), ("controller", controllers), ("user", users)];
@@ -35,7 +37,8 @@ impl Config {
         (self.other("replica") / GROUP_SIZE) as Group
     }
 
-    /// Checks that the nodes of a sharded service, if there are any, fit together and with the other settings.
+    /// Checks that the nodes of a sharded service, if there are any, fit together and with the other
+    /// settings.
     pub(super) fn check_shards(&self) -> Result<(), String> {
         let [replicas, controllers, users] = ["replica", "controller", "user"].map(|kind| self.other(kind));
         let has_other_work = self.clients > 0 || self.workers > 0 || self.other("participant") > 0;
@@ -57,7 +60,8 @@ impl Config {
     }
 }
 
-/// Returns the action that asks the controller `node` to let `group` join or leave. `request` makes the request from the group.
+/// Returns the action that asks the controller `node` to let `group` join or leave. `request` makes the
+/// request from the group.
 pub(super) fn change(
     config: &Config,
     node: NodeId,
@@ -77,12 +81,14 @@ pub(super) fn change(
     Ok(Action::Call(node, member::Request::Controller(request(group))))
 }
 
-/// The observer of a sharded cluster. It runs the checker, and remembers enough for an overview even while nodes are down.
+/// The observer of a sharded cluster. It runs the checker, and remembers enough for an overview even while
+/// nodes are down.
 #[derive(Clone, Debug)]
 pub struct Sharding {
     roster: Roster,
     checker: Checker,
-    /// The store of configurations after the most commands that any server has applied, and the number of these commands.
+    /// The store of configurations after the most commands that any server has applied, and the number of
+    /// these commands.
     store: (Store, Index),
 }
 

@@ -1,7 +1,8 @@
-//! The snapshots that the tester of MIT's tests takes. The tester's state is the list of all commands that Raft has delivered.
+//! The snapshots that the tester of MIT's tests takes. The tester's state is the list of all commands that
+//! Raft has delivered.
 //!
-//! A snapshot is the index that it goes up to, in eight bytes, and every command from the first on, each as its length in
-//! four bytes and its text. Numbers are little-endian.
+//! A snapshot is the index that it goes up to, in eight bytes, and every command from the first on, each as
+//! its length in four bytes and its text. Numbers are little-endian.
 
 use crate::base::bytes::Bytes;
 use crate::protocols::kv::{Command, Text};
@@ -9,8 +10,9 @@ use crate::protocols::raft::log::Index;
 use crate::protocols::raft::view::View;
 use alloc::vec::Vec;
 
-/// Encodes the tester's snapshot up to `index`: the commands in the server's present snapshot, and those of the log entries after it.
-/// None if the server has no entry at `index`, or if its snapshot is not a tester's.
+/// Encodes the tester's snapshot up to `index`: the commands in the server's present snapshot, and those of
+/// the log entries after it. None if the server has no entry at `index`, or if its snapshot is not a
+/// tester's.
 pub fn written(view: &View<Command>, index: Index) -> Option<Bytes> {
     let mut bytes = index.to_le_bytes().to_vec();
     if let Some(snapshot) = &view.snapshot {
@@ -25,8 +27,8 @@ pub fn written(view: &View<Command>, index: Index) -> Option<Bytes> {
     if !(base..=log.last_index()).contains(&index) {
         return None;
     }
-    // These are the entries after `base`, up to `index`. A tester's command is stored as the value of a put. An entry
-    // without a command, such as a no-op, gets an empty one, so that the others keep their indexes.
+    // These are the entries after `base`, up to `index`. A tester's command is stored as the value of a put.
+    // An entry without a command, such as a no-op, gets an empty one, so that the others keep their indexes.
     for link in log.range(base, index) {
         let command = match link.entry.command() {
             Some(command) => command.op.value()?.as_str(),

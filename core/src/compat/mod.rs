@@ -1,6 +1,8 @@
-//! Every earlier name and path of a public item. Programs that were written against a release use them; this repository does not.
+//! Every earlier name and path of a public item. Programs that were written against a release use them; this
+//! repository does not.
 //!
-//! Each module here has the earlier names of the module that it is named after, which re-exports them with one line.
+//! Each module here has the earlier names of the module that it is named after, which re-exports them with
+//! one line.
 
 /// Defines earlier names of methods, each as `fn old(arguments) -> Result = new;`.
 macro_rules! renamed_methods {

@@ -22,7 +22,8 @@ pub(crate) mod raft {
         renamed_methods! { fn is_hosted(self: &Self) -> bool = is_saved_by_guest; }
     }
 
-    /// The earlier path of [`addons::go`](crate::addons::go), and of the types that Raft and the key/value service share with it.
+    /// The earlier path of [`addons::go`](crate::addons::go), and of the types that Raft and the key/value
+    /// service share with it.
     pub mod guest {
         pub use crate::addons::go::{Program, WasmGuest, WasmGuest as Hosted, machines};
         pub use crate::protocols::kv::guest::{GuestOptions, GuestOptions as Seating};

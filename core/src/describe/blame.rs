@@ -1,4 +1,5 @@
-//! Finds the fault behind a timeout. A chain of causes cannot reach it, because it follows only messages that arrived.
+//! Finds the fault behind a timeout. A chain of causes cannot reach it, because it follows only messages that
+//! arrived.
 //!
 //! The answer comes from the recorded actions. Random loss and slow links are not blamed.
 
@@ -25,8 +26,8 @@ type Culprit<'a> = Option<&'a Recorded<Act>>;
 /// A fault, with the end of the sentence that says what it led to.
 type Explanation<'a> = (&'a Recorded<Act>, String);
 
-/// Returns the fault that led to `step`, and a sentence that says how; none if no fault did. `cause` is the step that
-/// [caused it](Step::caused_by), which for a timeout has set the timer.
+/// Returns the fault that led to `step`, and a sentence that says how; none if no fault did. `cause` is the
+/// step that [caused it](Step::caused_by), which for a timeout has set the timer.
 pub fn blame<'a>(
     run: &'a Timeline<Watch>,
     step: &Step<Member>,
@@ -135,7 +136,8 @@ impl<'a> Wait<'a> {
         self.fault_from_to(one, other).or_else(|| self.fault_from_to(other, one))
     }
 
-    /// Returns the first fault that stopped messages from `sender` to `receiver` and still does, or else one that was repaired during the wait.
+    /// Returns the first fault that stopped messages from `sender` to `receiver` and still does, or else one
+    /// that was repaired during the wait.
     fn fault_from_to(self, sender: NodeId, receiver: NodeId) -> Culprit<'a> {
         let mut at_sender: Culprit<'a> = None;
         let mut at_receiver: Culprit<'a> = None;
@@ -181,7 +183,8 @@ impl<'a> Wait<'a> {
         lasting.min_by_key(|act| act.after).or(repaired)
     }
 
-    /// Returns true if `act`, which gave one message this `fate`, stopped a message on `link` during the wait.
+    /// Returns true if `act`, which gave one message this `fate`, stopped a message on `link` during the
+    /// wait.
     fn stops_message(self, act: &Recorded<Act>, fate: FlightAction, link: (NodeId, NodeId)) -> bool {
         let is_stopped = matches!(fate, FlightAction::Drop | FlightAction::Hold | FlightAction::Corrupt);
         if !is_stopped || act.at < self.since {

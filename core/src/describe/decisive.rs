@@ -131,8 +131,8 @@ pub(super) fn timed_out_task(step: &Step<Member>) -> Option<(TaskId, NodeId)> {
     })
 }
 
-/// Returns a short headline for a violation of Fresh Reads. After another violation a read may return what was never written, which is
-/// not stale.
+/// Returns a short headline for a violation of Fresh Reads. After another violation a read may return what
+/// was never written, which is not stale.
 pub(super) fn stale_read(
     now: &ClusterState<'_>,
     step: &Step<Member>,

@@ -1,8 +1,10 @@
-//! The sentence on top of the page, and the hint below it: what just happened that matters, and what to try next.
+//! The sentence on top of the page, and the hint below it: what just happened that matters, and what to try
+//! next.
 //!
-//! [`HEADLINES`] and [`HINTS`] list all possible sentences, each with its condition. The first one whose condition holds is shown. A
-//! test checks each sentence independently against the state, and fails for a sentence that it does not know. The sentences of decisive
-//! moments, such as a skipped duplicate, are in `decisive`.
+//! [`HEADLINES`] and [`HINTS`] list all possible sentences, each with its condition. The first one whose
+//! condition holds is shown. A test checks each sentence independently against the state, and fails for a
+//! sentence that it does not know. The sentences of decisive moments, such as a skipped duplicate, are in
+//! `decisive`.
 
 use super::describe_violation;
 use super::state::{ClusterState, Event, Remedy};
@@ -36,7 +38,8 @@ pub struct Headline {
 pub enum HeadlineKind {
     /// A property was violated.
     Violation,
-    /// The moment that a lesson would stop at, such as a new leader, a skipped duplicate, a snapshot or a timeout.
+    /// The moment that a lesson would stop at, such as a new leader, a skipped duplicate, a snapshot or a
+    /// timeout.
     Decisive,
     /// An action or its result, such as a crash, an election or an answer.
     Event,
@@ -59,8 +62,8 @@ pub enum Focus {
     MapReduce,
 }
 
-/// Returns the headline: the most important recent event or else the cluster's state, and a hint for that state. `watch` has the run's
-/// records, such as its latest events and violated properties.
+/// Returns the headline: the most important recent event or else the cluster's state, and a hint for that
+/// state. `watch` has the run's records, such as its latest events and violated properties.
 pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
     headline_for(world, watch, None).0
 }
@@ -73,7 +76,8 @@ pub fn headline_for(world: &World<Member>, watch: &Watch, focus: Option<Focus>) 
     if let Some(sharding) = watch.sharding() {
         let (text, hint) = super::shards::state(world, now.roster, sharding);
         let hint = if now.last_violation().is_some() { first(HINTS) } else { hint.into() };
-        // With several groups and users there is always some step to tell, so only an important one replaces the state.
+        // With several groups and users there is always some step to tell, so only an important one replaces
+        // the state.
         return match now.event.filter(|event| event.kind != HeadlineKind::Step) {
             Some(Event { text, section, step, kind, .. }) => {
                 (Headline { text, hint, section, step: Some(step) }, kind)

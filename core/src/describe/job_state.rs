@@ -23,13 +23,15 @@ impl ClusterState<'_> {
         self.job().is_some_and(JobView::is_running)
     }
 
-    /// Returns true if MapReduce is the subject also while no job runs. A single server beside it only stands in for a cluster.
+    /// Returns true if MapReduce is the subject also while no job runs. A single server beside it only stands
+    /// in for a cluster.
     pub(super) fn is_for_jobs(&self) -> bool {
         let is_only_subject = self.members.len() <= 1 && (!self.has_clients() || self.job().is_some());
         self.roster.workers().next().is_some() && (self.focus == Some(Focus::MapReduce) || is_only_subject)
     }
 
-    /// Returns true if the hint is about MapReduce: it is the subject, or a job runs and the servers need no repair.
+    /// Returns true if the hint is about MapReduce: it is the subject, or a job runs and the servers need no
+    /// repair.
     pub(super) fn hints_at_jobs(&self) -> bool {
         self.is_for_jobs() || self.runs_job() && self.remedy().is_none()
     }
@@ -63,7 +65,8 @@ impl ClusterState<'_> {
         attempts.all(|(_, worker)| !self.is_up(worker)).then_some(first)
     }
 
-    /// Returns a map whose output was lost and that is not completed again, with the worker that had the output.
+    /// Returns a map whose output was lost and that is not completed again, with the worker that had the
+    /// output.
     pub(super) fn lost_output(&self) -> Option<(TaskId, NodeId)> {
         let job = self.job().filter(|job| job.is_running() && job.lost > 0)?;
         let is_open = |task| job.task(task).is_some_and(|task| !task.is_completed());

@@ -1,5 +1,5 @@
-//! Presents a run to people: a sentence for each step, the headline for the present state, the causes of a violation,
-//! and the space-time diagram.
+//! Presents a run to people: a sentence for each step, the headline for the present state, the causes of a
+//! violation, and the space-time diagram.
 
 mod headline;
 mod state;

@@ -1,8 +1,9 @@
 //! Splits the latency of one operation into network, disk and waiting, along its critical path.
 //!
-//! The causes of the answer's step do not give that path: with batching, they lead to the write of another client's entry. So this replays
-//! the operation and follows it forwards. Each node and each message that it reaches gets the costs of the path there, and the reply that the
-//! client accepts has the costs of the critical path. All other time is waiting.
+//! The causes of the answer's step do not give that path: with batching, they lead to the write of another
+//! client's entry. So this replays the operation and follows it forwards. Each node and each message that it
+//! reaches gets the costs of the path there, and the reply that the client accepts has the costs of the
+//! critical path. All other time is waiting.
 
 use crate::base::time::{Span, Time};
 use crate::check::StepTime;
@@ -25,12 +26,14 @@ pub struct OperationTime {
     pub network: Span,
     /// The time of the writes that saved its entry.
     pub disk: Span,
-    /// The remaining time, in which it waited for earlier writes or rounds of heartbeats, for a timeout, or for the end of a fault.
+    /// The remaining time, in which it waited for earlier writes or rounds of heartbeats, for a timeout, or
+    /// for the end of a fault.
     pub waiting: Span,
 }
 
-/// Splits the latency of the operation that returned in this step, up to the present moment. Returns none if the run's records have no such
-/// operation, or if the servers run a user's program, whose messages have no known meaning.
+/// Splits the latency of the operation that returned in this step, up to the present moment. Returns none if
+/// the run's records have no such operation, or if the servers run a user's program, whose messages have no
+/// known meaning.
 pub fn operation_time(timeline: &Timeline<Watch>, step: u64) -> Option<OperationTime> {
     let history = timeline.subject().linearization().filter(|_| timeline.config().program.is_none())?;
     let operation = history.returned_in(step)?;
@@ -67,7 +70,8 @@ struct Path {
 struct NodeState {
     /// The path by which the operation came here.
     path: Option<Path>,
-    /// The path to the client's latest request or the server's latest reply, which may still wait for the disk.
+    /// The path to the client's latest request or the server's latest reply, which may still wait for the
+    /// disk.
     sent: Path,
     /// True from the arrival of the entry until a write of it is issued.
     is_unwritten: bool,
@@ -174,7 +178,8 @@ impl Tracer {
         Some(Path { network: path.network + at.min(due).since(sent_at), ..path })
     }
 
-    /// Returns true for a request of the operation or a reply to it. With the rule `retry-keeps-number` off, retries have higher numbers.
+    /// Returns true for a request of the operation or a reply to it. With the rule `retry-keeps-number` off,
+    /// retries have higher numbers.
     fn is_own(&self, body: &Message) -> bool {
         let Message::Kv(
             kv::Message::Request { session, number, .. } | kv::Message::Reply { session, number, .. },
@@ -186,7 +191,8 @@ impl Tracer {
     }
 }
 
-/// Returns the path to the receiver of a message, if the operation goes on from there. `replies` is true if a server has replied at once.
+/// Returns the path to the receiver of a message, if the operation goes on from there. `replies` is true if a
+/// server has replied at once.
 fn continued(path: Path, body: &kv::Message, step: &Step<Member>, replies: bool) -> Option<Path> {
     match body {
         // A client leaves a note if it ignores a reply.

@@ -14,7 +14,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Returns the headline and the hint for the present state: what is stuck, or else the open change, or else who has the shards.
+/// Returns the headline and the hint for the present state: what is stuck, or else the open change, or else
+/// who has the shards.
 pub(super) fn state(world: &World<Member>, roster: Roster, sharding: &Sharding) -> (String, &'static str) {
     let (groups, current, next) = (sharding.groups(world), sharding.current(), sharding.next());
     let is_needed = |one: &&Overview<'_>| {

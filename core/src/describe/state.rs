@@ -32,7 +32,8 @@ pub(super) struct ClusterState<'a> {
     pub(super) leader: Option<NodeId>,
     /// True if the leader reaches a majority that knows of no later term.
     pub(super) leader_can_commit: bool,
-    /// A server that can be elected without any repair. It is only looked for if the leader does not reach a majority.
+    /// A server that can be elected without any repair. It is only looked for if the leader does not reach a
+    /// majority.
     pub(super) electable: Option<NodeId>,
     /// The step that the headline should describe, if any.
     pub(super) event: Option<Event>,
@@ -48,7 +49,8 @@ pub(super) struct Event {
     pub(super) hint: Option<String>,
 }
 
-/// The repair that is needed before anything can be committed: restart servers, resume servers and disks, or heal the network.
+/// The repair that is needed before anything can be committed: restart servers, resume servers and disks, or
+/// heal the network.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Remedy {
     Restart,
@@ -83,12 +85,14 @@ impl<'a> ClusterState<'a> {
         state
     }
 
-    /// Chooses and describes the step for the headline. None if there is no recent one, or if the cluster's state matters more.
+    /// Chooses and describes the step for the headline. None if there is no recent one, or if the cluster's
+    /// state matters more.
     fn choose_event(&self) -> Option<Event> {
         let (news, now) = (self.watch.news(), self.world.now());
         // An event is an important recent step, such as an action, an election or a violated property.
         let event = news.report(now);
-        // A split vote has its own headline, which is better than one about the write that saved the last vote.
+        // A split vote has its own headline, which is better than one about the write that saved the last
+        // vote.
         let is_write = |event: &Report| matches!(event.step.cause, Cause::Durable { .. });
         if event.is_none_or(is_write) && self.split_vote().is_some() {
             return None;
@@ -104,7 +108,8 @@ impl<'a> ClusterState<'a> {
         if let Some(event) = event.filter(|event| event.decisive.is_some() || !is_outdated(event)) {
             return Some(self.describe_event(event));
         }
-        // Without an event, a less important step is described, unless the cluster has been unable to commit for a second.
+        // Without an event, a less important step is described, unless the cluster has been unable to commit
+        // for a second.
         let step = other.filter(|_| self.seconds_without_commit().is_none())?;
         let description = describe_step(step, self.roster);
         // A job and a load have too many steps to follow, so the headline tells their phase.
@@ -125,11 +130,13 @@ impl<'a> ClusterState<'a> {
 
     fn describe_event(&self, Report { step, rank, decisive }: &Report) -> Event {
         let event = |kind, text, section| Event { text, section, step: step.number, kind, hint: None };
-        // A side effect gets here only if its step is news anyway. The step's own sentence might then be false.
+        // A side effect gets here only if its step is news anyway. The step's own sentence might then be
+        // false.
         if let Some(violation) = self.watch.verdicts().worst_of(Some(step.number)) {
             let text = match self.breach_before(violation) {
                 Some(_) => format!("Outside the assumptions: {}", violation.why),
-                // The reason begins with a field, a node or a note of the user's program, which keeps its case.
+                // The reason begins with a field, a node or a note of the user's program, which keeps its
+                // case.
                 None if violation.claim.is_some() => violation.why.clone(),
                 None => decisive::stale_read(self, step, violation)
                     .unwrap_or_else(|| describe_violation(self.watch, violation).0),
@@ -150,7 +157,8 @@ impl<'a> ClusterState<'a> {
             return Event { hint: Some(told.hint), ..event(kind, told.text, Some(told.section)) };
         }
         let description = describe_step(step, self.roster);
-        // After two leaders in a term, followers may acknowledge different entries under one index, so the leader's count may be false.
+        // After two leaders in a term, followers may acknowledge different entries under one index, so the
+        // leader's count may be false.
         if self.watch.news().rivals.is_some()
             && step.term_led_before().is_some()
             && let Some((leader, before, after)) = step.raft_change()
@@ -234,7 +242,8 @@ impl<'a> ClusterState<'a> {
         self.members.iter().filter(|&&node| self.is_up(node)).count()
     }
 
-    /// Returns for how many whole seconds the cluster has been unable to commit; none if it can commit, or in the first second.
+    /// Returns for how many whole seconds the cluster has been unable to commit; none if it can commit, or in
+    /// the first second.
     pub(super) fn seconds_without_commit(&self) -> Option<u64> {
         // `span` is the time for which the cluster has been unable to commit, in microseconds.
         let span = self.watch.news().standstill(self.world.now())?;
@@ -255,7 +264,8 @@ impl<'a> ClusterState<'a> {
         self.leader.filter(|&leader| !self.quorum.reaches(leader))
     }
 
-    /// Returns the repair that is needed before a leader can reach a majority; none if the cluster needs no help.
+    /// Returns the repair that is needed before a leader can reach a majority; none if the cluster needs no
+    /// help.
     pub(super) fn remedy(&self) -> Option<Remedy> {
         if self.members.is_empty()
             || self.leader_can_commit
@@ -275,7 +285,8 @@ impl<'a> ClusterState<'a> {
             .members
             .iter()
             .any(|&from| self.members.iter().any(|&to| self.world.gate(from, to) != Gate::Open));
-        // Healing is advised only if the servers themselves work. `Resume` means to resume paused servers and stalled disks.
+        // Healing is advised only if the servers themselves work. `Resume` means to resume paused servers and
+        // stalled disks.
         Some(if members.is_majority(&mut working) && leader_works && is_any_link_closed {
             Remedy::Heal
         } else {
@@ -283,7 +294,8 @@ impl<'a> ClusterState<'a> {
         })
     }
 
-    /// Returns true if the leader reaches a majority, but cannot commit because some of those members are in a later term.
+    /// Returns true if the leader reaches a majority, but cannot commit because some of those members are in
+    /// a later term.
     fn leader_is_outdated(&self) -> bool {
         !self.leader_can_commit && self.leader.is_some_and(|leader| self.quorum.reaches(leader))
     }
@@ -310,8 +322,8 @@ impl<'a> ClusterState<'a> {
         self.members.iter().copied().filter(|&node| self.is_up(node) && !reached.contains(&node)).collect()
     }
 
-    /// If the latest term has a split vote, returns that term and its votes as text: `S1 has 2, S2 has 2`. Returns none if there is a
-    /// leader, or a candidate can still win.
+    /// If the latest term has a split vote, returns that term and its votes as text: `S1 has 2, S2 has 2`.
+    /// Returns none if there is a leader, or a candidate can still win.
     pub(super) fn split_vote(&self) -> Option<(Term, String)> {
         let (term, votes) = if self.leader.is_some() { return None } else { self.quorum.split_vote()? };
         let count = |candidate| votes.iter().filter(|&&(_, voted)| voted == candidate).count();
@@ -329,9 +341,10 @@ impl<'a> ClusterState<'a> {
         self.members.iter().copied().filter(is_candidate).max_by_key(|&node| self.term(node))
     }
 
-    /// Names the entries that are committed although the new leader cannot know it, as in `Entry 3 is`. The leader learns it only by
-    /// committing an entry of its own term (§5.4.2). Returns none if there are no such entries, if no leader can commit, or if the cluster
-    /// has no clients, because then no answer needs to be explained.
+    /// Names the entries that are committed although the new leader cannot know it, as in `Entry 3 is`. The
+    /// leader learns it only by committing an entry of its own term (§5.4.2). Returns none if there are no
+    /// such entries, if no leader can commit, or if the cluster has no clients, because then no answer needs
+    /// to be explained.
     pub(super) fn commits_unknown_to_leader(&self) -> Option<String> {
         self.roster.clients().next()?;
         let view = server(self.world, self.leader.filter(|_| self.leader_can_commit)?)?;
@@ -353,7 +366,8 @@ impl<'a> ClusterState<'a> {
         })
     }
 
-    /// Describes the old and the new majority, each like `2 of S1 S2 S3`; none unless a joint membership change is under way.
+    /// Describes the old and the new majority, each like `2 of S1 S2 S3`; none unless a joint membership
+    /// change is under way.
     pub(super) fn joint_majorities(&self) -> Option<(String, String)> {
         // Describes a majority of these voters: `2 of S1 S2 S3`.
         let majority_of = |voters: &[NodeId]| {

@@ -10,8 +10,8 @@ use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// Returns a sentence that begins with the harm done, and the nodes concerned. Unlike the violation itself, they include every further
-/// leader of a term that had two.
+/// Returns a sentence that begins with the harm done, and the nodes concerned. Unlike the violation itself,
+/// they include every further leader of a term that had two.
 pub fn describe_violation<'a>(watch: &'a Watch, violation: &'a Violation) -> (String, &'a [NodeId]) {
     let harm = match violation.property {
         Property::ElectionSafety if let Some((term, leaders)) = &watch.news().rivals => {

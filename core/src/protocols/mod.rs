@@ -1,5 +1,5 @@
-//! The protocols, each written as its paper describes it. A protocol uses only the interface to its world ([`crate::node`]) and the
-//! foundations ([`crate::base`]), so it runs in the simulation and outside of it.
+//! The protocols, each written as its paper describes it. A protocol uses only the interface to its world
+//! ([`crate::node`]) and the foundations ([`crate::base`]), so it runs in the simulation and outside of it.
 
 pub mod mapreduce;
 pub mod raft;

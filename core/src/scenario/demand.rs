@@ -15,7 +15,8 @@ pub(super) fn demand(fact: &Fact, name: &dyn Fn(&NodeName) -> String) -> String 
 
 /// Like [`demand`]. If `negated` is true, the clause demands the opposite of the fact.
 fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&NodeName) -> String) -> String {
-    // Joins a subject and a verb phrase: `S3 must lead`. With `negated`: `S3 must not lead`, or `no server may lead`.
+    // Joins a subject and a verb phrase: `S3 must lead`. With `negated`: `S3 must not lead`, or
+    // `no server may lead`.
     let must = |who: &str, what: &str| match who.strip_prefix("a ").or(who.strip_prefix("an ")) {
         Some(who) if negated => format!("no {who} may {what}"),
         _ if negated => format!("{who} must not {what}"),
@@ -81,7 +82,8 @@ fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&NodeName) -> String) -> Str
             let is_plural = flights.kind == "entries";
             let article = if flights.kind.starts_with(['a', 'e', 'i', 'o']) { "an " } else { "a " };
             let (article_or_none, possessive) = if is_plural { ("", "their") } else { (article, "its") };
-            // Writes one end of the message's path, such as ` from S3`; empty if the fact names no node there.
+            // Writes one end of the message's path, such as ` from S3`; empty if the fact names no node
+            // there.
             let end = |word: &str, node: &Option<NodeName>| {
                 node.as_ref().map_or_else(String::new, |node| format!(" {word} {}", name(node)))
             };

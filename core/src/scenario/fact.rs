@@ -258,12 +258,14 @@ impl Scene<'_> {
                 let first = self.watch.roster().first_members();
                 self.server(node)?.is_some_and(|view| {
                     let current = view.raft.log.members().map_or(&first, |members| members);
-                    // `next` holds the new members during a joint change, which is what a fact without `members` asks for.
+                    // `next` holds the new members during a joint change, which is what a fact without
+                    // `members` asks for.
                     if members.is_none() { current.next.is_some() } else { *current == Members::new(wanted) }
                 })
             }
             Fact::EqualLogs => {
-                // The last index of a server's log and the hash of all its entries; none while the server is down.
+                // The last index of a server's log and the hash of all its entries; none while the server is
+                // down.
                 let log = |node| {
                     server(self.world, node).map(|view| (view.raft.log.last_index(), view.raft.log.chain()))
                 };
@@ -289,7 +291,8 @@ impl Scene<'_> {
                 number.is_some_and(|number| (*least..=*most).contains(&number))
             }
             Fact::Value { key, node, value } => {
-                // True if the server's store has this value for the key. A missing key counts as an empty text.
+                // True if the server's store has this value for the key. A missing key counts as an empty
+                // text.
                 let held = |view: &ServerView| {
                     view.store.get(&key.as_str().into()).map_or("", |held| held.as_str()) == value
                 };
@@ -349,24 +352,26 @@ impl Scene<'_> {
         })
     }
 
-    /// Returns the label that the page shows on a node, such as `prepared`; none while it is down, or if its kind has a special drawing, as
-    /// a Raft server has. Fails if the name is unknown.
+    /// Returns the label that the page shows on a node, such as `prepared`; none while it is down, or if its
+    /// kind has a special drawing, as a Raft server has. Fails if the name is unknown.
     pub(super) fn shown(&self, node: &NodeName) -> Result<Option<String>, String> {
         let view = self.world.view((self.resolve)(node)?);
         let names = |node| self.watch.roster().name(node);
         Ok(view.and_then(|view| view.show(Names(&names))).map(|shown| shown.role))
     }
 
-    /// Returns true if this is the last answer that the client received, even if it now waits for another one.
+    /// Returns true if this is the last answer that the client received, even if it now waits for another
+    /// one.
     pub(super) fn was_answered(&self, client: &NodeName, answer: &str) -> bool {
         let Ok(view) = self.client(client) else { return false };
         view.history.recent().last().is_some_and(|last| is_answer(&last.reply, answer))
     }
 
-    /// Describes the cluster's actual state, for the error about the fact `instead_of`, which does not hold. The members are listed only if
-    /// that fact is about them.
+    /// Describes the cluster's actual state, for the error about the fact `instead_of`, which does not hold.
+    /// The members are listed only if that fact is about them.
     pub(super) fn describe_state(&self, instead_of: &Fact) -> String {
-        // A cluster has this checker only if it runs a user's own protocol. It then has no Raft servers to list.
+        // A cluster has this checker only if it runs a user's own protocol. It then has no Raft servers to
+        // list.
         if let Some(claims) = self.watch.claims() {
             return self.describe_protocol(claims, instead_of);
         }
@@ -425,7 +430,8 @@ impl Scene<'_> {
         periods.between(Time(from - from % periods.length().0), now, now).throughput()
     }
 
-    /// Returns a number in a server's state. None while the server is down, unless the number is read from its disk.
+    /// Returns a number in a server's state. None while the server is down, unless the number is read from
+    /// its disk.
     fn number(&self, what: Many, word: &NodeName) -> Result<Option<u64>, String> {
         let saved = durable(self.world, (self.resolve)(word)?);
         Ok(match what {
@@ -448,7 +454,8 @@ impl Scene<'_> {
         let running: Vec<_> =
             members.into_iter().filter_map(|node| Some((node, &server(self.world, node)?.raft))).collect();
         let latest = running.iter().map(|(_, raft)| raft.current_term).max();
-        // This server with the candidate that it voted for in the latest term; none if it has not voted in that term.
+        // This server with the candidate that it voted for in the latest term; none if it has not voted in
+        // that term.
         let vote = |(node, raft): &(NodeId, &raft::View<_>)| {
             Some((*node, raft.voted_for.filter(|_| Some(raft.current_term) == latest)?))
         };
@@ -456,14 +463,15 @@ impl Scene<'_> {
         votes.is_some_and(|votes| quorum.is_split(&votes))
     }
 
-    /// Returns the ids of the sender and the receiver that a selection of messages names; none for an end that it leaves open. Fails if a
-    /// name is unknown.
+    /// Returns the ids of the sender and the receiver that a selection of messages names; none for an end
+    /// that it leaves open. Fails if a name is unknown.
     pub(super) fn between(&self, flights: &Flights) -> Result<super::flights::Between, String> {
         let from = flights.from.as_ref().map(self.resolve).transpose()?;
         Ok((from, flights.to.as_ref().map(self.resolve).transpose()?))
     }
 
-    /// Returns the view of the named server; none while it is down. Fails if the name is unknown, or means a running node of another kind.
+    /// Returns the view of the named server; none while it is down. Fails if the name is unknown, or means a
+    /// running node of another kind.
     fn server(&self, word: &NodeName) -> Result<Option<&ServerView>, String> {
         match self.world.view((self.resolve)(word)?) {
             Some(View::Server(view)) => Ok(Some(view)),
@@ -472,7 +480,8 @@ impl Scene<'_> {
         }
     }
 
-    /// Returns the view of the named client. Fails if the name is unknown, or the node is down or is not a client.
+    /// Returns the view of the named client. Fails if the name is unknown, or the node is down or is not a
+    /// client.
     fn client(&self, word: &NodeName) -> Result<&ClerkView, String> {
         let view = self.world.view((self.resolve)(word)?).and_then(View::of::<Clerk>);
         view.ok_or_else(|| format!("{} is not a running client", word.0))
@@ -490,7 +499,8 @@ impl Scene<'_> {
             .ok_or_else(|| "this cluster has no shards: give it `replicas` and `controllers`".into())
     }
 
-    /// Returns the latest MapReduce job of the coordinator in charge; none if no coordinator is up, or it has no job.
+    /// Returns the latest MapReduce job of the coordinator in charge; none if no coordinator is up, or it has
+    /// no job.
     fn job(&self) -> Option<&JobView> {
         coordinator(self.world, in_charge(self.world, self.watch.roster())?)?.job.as_ref()
     }
@@ -513,7 +523,8 @@ pub(super) fn busy_worker(world: &World<Member>) -> Option<NodeId> {
     world.ids().find(|&node| matches!(world.view(node), Some(View::Worker(view)) if view.attempt.is_some()))
 }
 
-/// Returns true if a story may write the reply `given` as `answer`. Released stories call an empty value `an empty text`.
+/// Returns true if a story may write the reply `given` as `answer`. Released stories call an empty value
+/// `an empty text`.
 fn is_answer(given: &Reply, answer: &str) -> bool {
     let is_empty =
         matches!(given, Reply::Value(Some(value)) | Reply::Versioned(value, _) if value.is_empty());

@@ -50,7 +50,8 @@ pub fn kinds() -> Vec<&'static str> {
     names
 }
 
-/// Returns the names of the kinds of message in a cluster: those of `program`, a user's protocol, if it runs one, or else [`kinds`].
+/// Returns the names of the kinds of message in a cluster: those of `program`, a user's protocol, if it runs
+/// one, or else [`kinds`].
 pub(super) fn kinds_of(program: Option<&Program>) -> Vec<&'static str> {
     let Some(program) = program else { return kinds() };
     // The program has one handler for each of its own kinds of message, under that kind's name.
@@ -63,8 +64,8 @@ pub(super) fn kinds_of(program: Option<&Program>) -> Vec<&'static str> {
 pub(super) type Between = (Option<NodeId>, Option<NodeId>);
 
 impl Flights {
-    /// Returns the selected messages, oldest first. `between` holds `self.from` and `self.to`, resolved to ids. Messages that will be lost
-    /// are left out.
+    /// Returns the selected messages, oldest first. `between` holds `self.from` and `self.to`, resolved to
+    /// ids. Messages that will be lost are left out.
     pub(super) fn find(&self, between: Between, world: &World<Member>) -> Vec<FlightId> {
         let fits = |flight: &&Flight<Member>| self.fits(between, flight);
         let mut found: Vec<FlightId> =
@@ -77,7 +78,8 @@ impl Flights {
         found
     }
 
-    /// Returns true if a message has the right kind, sender and receiver, and will not be lost. `which` is ignored.
+    /// Returns true if a message has the right kind, sender and receiver, and will not be lost. `which` is
+    /// ignored.
     pub(super) fn fits(&self, (from, to): Between, flight: &Flight<Member>) -> bool {
         (self.kind == ANY || self.kind == flight.body.kind().name)
             && from.is_none_or(|from| from == flight.from)

@@ -45,14 +45,16 @@ pub struct Wanted {
 pub struct Allowed {
     /// The word for it in a scenario, or [`ANYTHING`].
     pub what: String,
-    /// The largest number of such actions; zero excludes them from [`ANYTHING`]. With none, they are unlimited and not counted.
+    /// The largest number of such actions; zero excludes them from [`ANYTHING`]. With none, they are
+    /// unlimited and not counted.
     pub most: Option<u32>,
 }
 
 /// Stands for every action that the allowance does not name.
 pub const ANYTHING: &str = "anything";
 
-/// The actions that have one name in saved runs, but other words in scenarios. `allow load` covers a concurrent load.
+/// The actions that have one name in saved runs, but other words in scenarios. `allow load` covers a
+/// concurrent load.
 const SCRIPT_ONLY: [&str; 5] = ["link", "flight", "quality", "request", "concurrent"];
 
 /// The words that scenarios use for the actions in [`SCRIPT_ONLY`].
@@ -166,7 +168,8 @@ pub(super) fn word(act: &Act) -> &'static str {
     }
 }
 
-/// Returns true if two actions make the same change to both directions of a link at the same time. Together they count once.
+/// Returns true if two actions make the same change to both directions of a link at the same time. Together
+/// they count once.
 fn are_both_directions(first: &Recorded<Act>, second: &Recorded<Act>) -> bool {
     // The sender, the receiver and the new state of the link that an action changes; none for other actions.
     let ends = |act: &Act| match act {
@@ -184,8 +187,9 @@ pub(super) struct Refused {
 }
 
 impl Goal {
-    /// Counts the actions before the step `end`, and returns one count for each item of the allowance; an item without a limit stays 0. Stops
-    /// at the first action that is forbidden or exceeds its limit, and returns that refusal too.
+    /// Counts the actions before the step `end`, and returns one count for each item of the allowance; an
+    /// item without a limit stays 0. Stops at the first action that is forbidden or exceeds its limit, and
+    /// returns that refusal too.
     pub(super) fn count(&self, acts: &[Recorded<Act>], end: u64) -> (Vec<u32>, Option<Refused>) {
         let mut used: Vec<u32> = self.allowance.iter().map(|_| 0).collect();
         let mut previous = None;

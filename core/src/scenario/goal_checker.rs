@@ -40,8 +40,8 @@ pub struct GoalStatus {
     pub due: Option<Time>,
 }
 
-/// Checks runs that go on from the moment at which a scenario's goal begins. A run that has only grown since the last call costs
-/// only its new steps.
+/// Checks runs that go on from the moment at which a scenario's goal begins. A run that has only grown since
+/// the last call costs only its new steps.
 pub struct GoalChecker {
     goal: Goal,
     /// The number of actions that belong to the scenario.
@@ -65,7 +65,8 @@ struct Progress {
 }
 
 impl GoalChecker {
-    /// Creates the checker of a scenario's goal, by running the scenario up to that goal. Fails if it has no goal, or if a line fails.
+    /// Creates the checker of a scenario's goal, by running the scenario up to that goal. Fails if it has no
+    /// goal, or if a line fails.
     pub fn new(scenario: &Scenario) -> Result<GoalChecker, Failure> {
         let no_goal = || Failure { line: 1, why: "this scenario has no goal".into() };
         let goal = scenario.goal.clone().ok_or_else(no_goal)?;
@@ -84,8 +85,8 @@ impl GoalChecker {
         SavedPosition { at: begin.at, step: begin.step }
     }
 
-    /// Replays the saved run up to the moment at which it was saved, and returns the verdict: solved, failed or still open. Keeps the replay,
-    /// so that the next call can continue from there.
+    /// Replays the saved run up to the moment at which it was saved, and returns the verdict: solved, failed
+    /// or still open. Keeps the replay, so that the next call can continue from there.
     pub fn check(&mut self, script: &SavedRun<Watch>) -> GoalStatus {
         let (begin, saved) = (self.goal_start(), script.saved);
         // Builds a verdict that has no `due` time.
@@ -127,7 +128,8 @@ impl GoalChecker {
     /// Makes the replay follow `script`: from where the last call left it if possible, or else from the
     /// goal's beginning. Returns false if the saved run differs from the scenario before the goal begins.
     fn adopt(&mut self, script: &SavedRun<Watch>) -> bool {
-        // `continue_as` takes over the saved run's future actions. It returns false if the saved run's past is not the timeline's.
+        // `continue_as` takes over the saved run's future actions. It returns false if the saved run's past
+        // is not the timeline's.
         if self.last.stage.timeline.continue_as(script) {
             return true;
         }
@@ -137,8 +139,8 @@ impl GoalChecker {
 }
 
 impl Progress {
-    /// Replays up to `until`, and returns the moment at which all facts of the goal had been true for `goal.lasting`; none if that has not
-    /// happened.
+    /// Replays up to `until`, and returns the moment at which all facts of the goal had been true for
+    /// `goal.lasting`; none if that has not happened.
     fn replay_until(&mut self, goal: &Goal, until: SavedPosition) -> Option<SavedPosition> {
         while self.reached.is_none() {
             if let Some(crashes) = &mut self.harmless_crashes {
@@ -177,7 +179,8 @@ impl Progress {
         sentences.join(" ")
     }
 
-    /// Words a fact as `S3 must lead`. For a note that must come several times, it adds how often it has come.
+    /// Words a fact as `S3 must lead`. For a note that must come several times, it adds how often it has
+    /// come.
     fn describe_demand(&self, fact: &Fact) -> String {
         let demand = demand(fact, &|word: &NodeName| self.stage.display_name(word));
         let Fact::Noted { node, note, times: Some(_) } = fact else { return demand };

@@ -1,5 +1,6 @@
-//! Finds the crashes of workers that leave no task unfinished. A goal that counts timeouts of tasks is not brought nearer by them, and
-//! the user cannot see that: a worker shows its task until the coordinator has confirmed its report.
+//! Finds the crashes of workers that leave no task unfinished. A goal that counts timeouts of tasks is not
+//! brought nearer by them, and the user cannot see that: a worker shows its task until the coordinator has
+//! confirmed its report.
 
 use super::stage::Stage;
 use crate::cluster::member::View;
@@ -14,7 +15,8 @@ use alloc::vec::Vec;
 /// Watches a run step by step.
 #[derive(Clone, Default)]
 pub(super) struct HarmlessCrashes {
-    /// The running workers that had no unfinished task at the last look, each with the task that it was reporting.
+    /// The running workers that had no unfinished task at the last look, each with the task that it was
+    /// reporting.
     unburdened: Vec<(NodeId, Option<TaskId>)>,
     /// A sentence for each harmless crash so far.
     pub(super) sentences: Vec<String>,

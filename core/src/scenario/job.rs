@@ -19,8 +19,8 @@ pub(super) const EXAMPLES: &[(&str, &str)] = examples!(
     "secondary-sort" "stop-words" "stripes" "tf-idf" "top-k"
 );
 
-/// Completes a job with the story's texts. The texts that the program names in `readFile` are its side files. They are not inputs too,
-/// unless no input would remain.
+/// Completes a job with the story's texts. The texts that the program names in `readFile` are its side files.
+/// They are not inputs too, unless no input would remain.
 pub(super) fn with_texts(spec: &Spec, texts: Vec<Input>) -> Job {
     let mut spec = Spec { inputs: texts.into(), ..spec.clone() };
     let Some(mut module) = spec.app.module().cloned() else { return spec.into() };
@@ -51,8 +51,8 @@ fn reads_file(code: &str, name: &str) -> bool {
 }
 
 impl Scenario {
-    /// Returns none if the story submits no module, and so needs no `config.engine`. Otherwise returns the code of each of its MapReduce
-    /// programs that is not an example.
+    /// Returns none if the story submits no module, and so needs no `config.engine`. Otherwise returns the
+    /// code of each of its MapReduce programs that is not an example.
     pub fn own_job_programs(&self) -> Option<Vec<String>> {
         let solution = self.goal.iter().flat_map(|goal| &goal.solution);
         let lines = self.lines.iter().chain(solution);

@@ -1,4 +1,5 @@
-//! The reference of the scenario language: every form with an example, in chapters. It is built from the parser's own tables.
+//! The reference of the scenario language: every form with an example, in chapters. It is built from the
+//! parser's own tables.
 
 use super::flights::kinds;
 use super::parse::{
@@ -122,7 +123,8 @@ pub fn language() -> Vec<Chapter> {
     let entries_of =
         |entries: &[(&str, &str)]| entries.iter().map(|(example, means)| entry(example, means)).collect();
     let facts = FIXED.iter().map(|(example, means, _)| entry(example, means));
-    // The faults that take no argument or only a node. The meaning of each is the sentence that reports it for S1.
+    // The faults that take no argument or only a node. The meaning of each is the sentence that reports it
+    // for S1.
     let simple_faults = faults().map(|(word, fault)| {
         let means = fault.describe(&|_| "S1".into());
         Entry { example: if fault.node().is_some() { format!("{word} S1") } else { word.into() }, means }

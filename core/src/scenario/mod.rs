@@ -1,9 +1,9 @@
 //! The scenario language: a lesson in plain words that is also a test.
 //!
-//! A scenario says how a cluster begins, what is done to it and what must then be true. Its lines are read in order:
-//! `>` tells the student something, `question` asks, `until` waits for a fact, `expect` asserts one, and everything else is
-//! done to the cluster. At the end, `goal` may give the student a task. After every step all properties are checked,
-//! whatever the scenario asserts.
+//! A scenario says how a cluster begins, what is done to it and what must then be true. Its lines are read in
+//! order: `>` tells the student something, `question` asks, `until` waits for a fact, `expect` asserts one,
+//! and everything else is done to the cluster. At the end, `goal` may give the student a task. After every
+//! step all properties are checked, whatever the scenario asserts.
 //!
 //! ```text
 //! title A crashed leader is replaced
@@ -23,8 +23,9 @@
 //!
 //! # Questions
 //!
-//! A question is asked before the run gives the answer. Each answer is a fact, and at the line `answered` exactly one of them must be
-//! true. So the run decides which answer is right, and the scenario fails if it does not.
+//! A question is asked before the run gives the answer. Each answer is a fact, and at the line `answered`
+//! exactly one of them must be true. So the run decides which answer is right, and the scenario fails if it
+//! does not.
 //!
 //! ```text
 //! question Which server will lead?
@@ -39,8 +40,9 @@
 //!
 //! # Goals
 //!
-//! A scenario may end with a task. The user continues the run, and [`GoalChecker`] says when the goal is reached. The lines after `solution`
-//! are part of the test: they must reach the goal with the allowed actions. Their number of actions is the par, the score to match.
+//! A scenario may end with a task. The user continues the run, and [`GoalChecker`] says when the goal is
+//! reached. The lines after `solution` are part of the test: they must reach the goal with the allowed
+//! actions. Their number of actions is the par, the score to match.
 //!
 //! ```text
 //! goal Keep the cluster without a leader for five seconds.
@@ -53,13 +55,15 @@
 //! wait 5 s
 //! ```
 //!
-//! `allow` has the names of the actions, but `links` for all changes of links, and `isolate`, `partition` and `cut` are three actions.
-//! A link that is cut in both directions at once counts once. `anything` stands for each action that the line does not name, so `rule 0,
-//! anything 5` allows five actions, but no rule may be switched.
+//! `allow` has the names of the actions, but `links` for all changes of links, and `isolate`, `partition` and
+//! `cut` are three actions. A link that is cut in both directions at once counts once. `anything` stands for
+//! each action that the line does not name, so `rule 0, anything 5` allows five actions, but no rule may be
+//! switched.
 //!
 //! # Protocols
 //!
-//! The nodes may run a protocol in JavaScript. Its messages, timers, requests, fields and properties then have their own names.
+//! The nodes may run a protocol in JavaScript. Its messages, timers, requests, fields and properties then
+//! have their own names.
 //!
 //! ```text
 //! protocol paxos                              an example; or `program ---`, the program, and `---`
@@ -226,7 +230,8 @@ pub struct Ends {
     pub both: bool,
 }
 
-/// An action on the cluster as a scenario writes it. It becomes one or more [`Act`]s when the names of its nodes are resolved.
+/// An action on the cluster as a scenario writes it. It becomes one or more [`Act`]s when the names of its
+/// nodes are resolved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(splitbrain_unstable, non_exhaustive)]
 pub enum Statement {
@@ -325,13 +330,15 @@ impl fmt::Display for ScenarioError {
 impl core::error::Error for ScenarioError {}
 
 impl Scenario {
-    /// Parses the text of a scenario. One whose nodes run a protocol is refused: see [`Scenario::parse_with`].
+    /// Parses the text of a scenario. One whose nodes run a protocol is refused: see
+    /// [`Scenario::parse_with`].
     pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
         Scenario::parse_with(text, &Runtime::default(), None)
     }
 
-    /// Parses the text of a scenario whose nodes may run a protocol. That program is loaded with `runtime`, which runs its code. `given` is
-    /// a protocol from outside, which replaces the one that the text names. [`Source::read`] finds the program without running it.
+    /// Parses the text of a scenario whose nodes may run a protocol. That program is loaded with `runtime`,
+    /// which runs its code. `given` is a protocol from outside, which replaces the one that the text names.
+    /// [`Source::read`] finds the program without running it.
     pub fn parse_with(
         text: &str,
         runtime: &Runtime,

@@ -11,7 +11,8 @@ pub fn name(note: Note) -> String {
     kebab(nested.rsplit('(').next().unwrap_or_default().trim_end_matches(')'))
 }
 
-/// Returns the note with this name. If several protocols use the name, Raft's note comes first, then the key/value service's.
+/// Returns the note with this name. If several protocols use the name, Raft's note comes first, then the
+/// key/value service's.
 pub(super) fn named(text: &str) -> Option<Note> {
     Note::all().find(|&note| name(note) == text)
 }

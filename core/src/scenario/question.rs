@@ -1,6 +1,7 @@
 //! Questions to the student. Each answer is a fact, so the run says which one is right.
 //!
-//! A `Stage` is the running scenario: it evaluates facts, and knows the names that the scenario has given to nodes.
+//! A `Stage` is the running scenario: it evaluates facts, and knows the names that the scenario has given to
+//! nodes.
 
 use super::Fact;
 use super::stage::Stage;
@@ -62,7 +63,8 @@ impl OpenQuestion {
         }
     }
 
-    /// Marks the question as asked now, and evaluates its answers. Replaces names such as `OLD` in its texts by the nodes that they mean.
+    /// Marks the question as asked now, and evaluates its answers. Replaces names such as `OLD` in its texts
+    /// by the nodes that they mean.
     pub(super) fn ask(&mut self, stage: &Stage) {
         self.asked = Some(stage.timeline.now());
         self.question.text = stage.replace_names(&self.question.text);

@@ -1,4 +1,5 @@
-//! Splits lines that have properties and JavaScript values in them. A word such as `and` separates nothing inside quotes or brackets.
+//! Splits lines that have properties and JavaScript values in them. A word such as `and` separates nothing
+//! inside quotes or brackets.
 
 use alloc::vec::Vec;
 
@@ -16,8 +17,8 @@ pub(super) fn split_outside<'a>(text: &'a str, separator: &str) -> Vec<&'a str> 
     parts
 }
 
-/// Splits a text at the last `separator` after which the rest has no open quote or bracket; none if there is no such separator. The text
-/// before it is not checked, because prose may have a lone apostrophe.
+/// Splits a text at the last `separator` after which the rest has no open quote or bracket; none if there is
+/// no such separator. The text before it is not checked, because prose may have a lone apostrophe.
 pub(super) fn split_last<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a str)> {
     let mut splits = text
         .rmatch_indices(separator)

@@ -114,7 +114,8 @@ pub(super) struct Runner {
 /// Runs a scenario. If its nodes run a user's program, also fails if that program keeps state outside of its
 /// declared fields, because the run could then not be replayed.
 pub(super) fn run(scenario: &Scenario) -> Result<Transcript, Failure> {
-    // `source` and `program` are the user's protocol, as text and loaded. A scenario with built-in nodes has neither.
+    // `source` and `program` are the user's protocol, as text and loaded. A scenario with built-in nodes has
+    // neither.
     let (Some(source), Ok(Some(program))) =
         (scenario.source.as_ref().filter(|_| is_used()), scenario.config.loaded())
     else {
@@ -200,14 +201,16 @@ impl Runner {
     fn run_lines(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
         for line in lines {
             let failed = |why| Failure { line: line.number, why };
-            // Version 0.1.0 accepted a client's answer to an earlier operation, so such a line now waits longer.
+            // Version 0.1.0 accepted a client's answer to an earlier operation, so such a line now waits
+            // longer.
             if matches!(&line.beat, Beat::Until(fact, _) if self.stage.held_only_in_old_release(fact)) {
                 self.corrected.get_or_insert(line.number);
             }
             self.beat(&line.beat).map_err(failed)?;
             self.collect_rules_off();
             let verdicts = self.stage.timeline.subject().verdicts();
-            // True if a violation of this property is expected: the scenario lists it or does not check it, or a rule has been off.
+            // True if a violation of this property is expected: the scenario lists it or does not check it,
+            // or a rule has been off.
             let is_expected = |name| {
                 !self.rules_off.is_empty()
                     || scenario.will_break().any(|known| known == name)
@@ -224,14 +227,16 @@ impl Runner {
         Ok(())
     }
 
-    /// Returns a copy of the stage after the story's last line, from which its goal begins. The counts that facts such as `S3 noted …`
-    /// read are cleared first, so that what the story has done cannot reach the goal.
+    /// Returns a copy of the stage after the story's last line, from which its goal begins. The counts that
+    /// facts such as `S3 noted …` read are cleared first, so that what the story has done cannot reach the
+    /// goal.
     fn goal_stage(&mut self) -> Stage {
         self.stage.note_counts.clear();
         self.stage.clone()
     }
 
-    /// Runs the solution of a goal, and checks it like a user's run. Fails if a line fails, or the solution does not reach the goal.
+    /// Runs the solution of a goal, and checks it like a user's run. Fails if a line fails, or the solution
+    /// does not reach the goal.
     fn play_solution(&mut self, goal: &Goal, scenario: &Scenario) -> Result<Played, Failure> {
         self.text.push_str(&format!("\nTask: {}\n", self.stage.replace_names(&goal.task)));
         self.is_in_paragraph = false;
@@ -253,7 +258,8 @@ impl Runner {
     pub(super) fn would_do(&mut self, beat: &Beat, act: &Act) -> bool {
         match beat {
             Beat::Do(Statement::Flight(flights, fate)) => {
-                // `between` is the sender and the receiver, as ids. The line must select exactly the action's message.
+                // `between` is the sender and the receiver, as ids. The line must select exactly the action's
+                // message.
                 let between = self.stage.with_scene(|scene| scene.between(flights));
                 let found = between.map(|between| flights.find(between, self.stage.timeline.world()));
                 matches!(found.as_deref(), Ok([flight]) if *act == Fault::Flight { flight: *flight, fate: *fate }.into())
@@ -365,7 +371,8 @@ impl Runner {
     /// Advances the clock by `span`, which is not zero, but does not take the steps at its very end.
     fn wait_up_to(&mut self, span: Span) {
         let at = self.stage.timeline.now().at + span;
-        // Take the steps up to one microsecond before the end. The seek then moves only the clock, because its step is the present one.
+        // Take the steps up to one microsecond before the end. The seek then moves only the clock, because
+        // its step is the present one.
         self.wait(Span(span.0 - 1));
         let step = Some(self.stage.timeline.now().step);
         self.stage.timeline.seek(Target { at, step }, &mut || true);
@@ -374,7 +381,8 @@ impl Runner {
     /// Takes this number of steps, however long they take. Fails if the cluster has no further step.
     fn take_steps(&mut self, count: u32) -> Result<(), String> {
         for _ in 0..count {
-            // `MAX_TIME` is the latest possible time of a run, so this takes the next step whenever it is due.
+            // `MAX_TIME` is the latest possible time of a run, so this takes the next step whenever it is
+            // due.
             if !self.stage.timeline.step(MAX_TIME) {
                 return Err("nothing else will ever happen here".into());
             }
@@ -426,7 +434,8 @@ impl Runner {
         Ok(())
     }
 
-    /// Does the actions of a statement to the cluster, in order. Fails at the first action that is not possible.
+    /// Does the actions of a statement to the cluster, in order. Fails at the first action that is not
+    /// possible.
     fn do_statement(&mut self, statement: &Statement) -> Result<(), String> {
         if statement.is_about_a_timer() {
             // A server that boots at this very moment has yet to set its timers.
@@ -452,8 +461,8 @@ impl Runner {
         Ok(())
     }
 
-    /// Resolves the names in a statement, and returns its actions in order; no actions for a statement on messages. A job
-    /// takes its inputs out of `job_inputs`.
+    /// Resolves the names in a statement, and returns its actions in order; no actions for a statement on
+    /// messages. A job takes its inputs out of `job_inputs`.
     fn resolve_acts(&mut self, statement: &Statement) -> Result<Vec<Act>, String> {
         Ok(match statement {
             Statement::Node(words, statement) => {
@@ -510,7 +519,8 @@ impl Runner {
         })
     }
 
-    /// Returns the nodes that these words name. The word `others` is left out: [`Runner::with_others`] fills it in.
+    /// Returns the nodes that these words name. The word `others` is left out: [`Runner::with_others`] fills
+    /// it in.
     fn nodes(&self, words: &[NodeName]) -> Result<Vec<NodeId>, String> {
         words.iter().filter(|word| word.0 != OTHERS).map(|word| self.stage.node(word)).collect()
     }
@@ -531,7 +541,8 @@ impl Runner {
         Ok(links)
     }
 
-    /// Applies `fate` to the selected messages, and fails if there are none. The transcript names them as the scenario does, not by number.
+    /// Applies `fate` to the selected messages, and fails if there are none. The transcript names them as the
+    /// scenario does, not by number.
     fn handle_flights(&mut self, flights: &Flights, fate: FlightAction) -> Result<(), String> {
         let between = self.stage.with_scene(|scene| scene.between(flights))?;
         let found = flights.find(between, self.stage.timeline.world());
@@ -561,7 +572,8 @@ impl Runner {
         groups
     }
 
-    /// Adds the new steps of the chosen topics to the transcript, collects their notes, and evaluates the open questions.
+    /// Adds the new steps of the chosen topics to the transcript, collects their notes, and evaluates the
+    /// open questions.
     fn record_new_steps(&mut self) {
         let roster = self.stage.timeline.subject().roster();
         let Runner { stage, topics, shows_notes, notes, text, .. } = self;
@@ -595,7 +607,8 @@ impl Runner {
     }
 }
 
-/// Returns the action that does a statement to this node. In a scenario's load, 500 of 1,000 operations are writes.
+/// Returns the action that does a statement to this node. In a scenario's load, 500 of 1,000 operations are
+/// writes.
 fn node_act(node: NodeId, statement: NodeStatement) -> Act {
     match statement {
         NodeStatement::Fault(fault) => fault.at(node).into(),
@@ -616,14 +629,16 @@ fn node_act(node: NodeId, statement: NodeStatement) -> Act {
             Act::Concurrent { client: node, requests, writes, value_bytes }
         }
         NodeStatement::Quiet => Act::Quiet { client: node },
-        // `Please` is a named request to a built-in node, such as `begin`. `Request` goes to a node of a user's protocol.
+        // `Please` is a named request to a built-in node, such as `begin`. `Request` goes to a node of a
+        // user's protocol.
         NodeStatement::Please(what) => Act::Ask { node, what },
         NodeStatement::Request { what, value } => Act::Request { node, what, value },
     }
 }
 
 impl Change {
-    /// Returns the fault that makes this change to the links from `from` to `to`. An end that is none stands for every node.
+    /// Returns the fault that makes this change to the links from `from` to `to`. An end that is none stands
+    /// for every node.
     pub(crate) fn on_links(self, from: Option<NodeId>, to: Option<NodeId>) -> Fault {
         let (mut latency, mut loss, mut duplication, mut reordering) = (None, None, None, None);
         match self {

@@ -14,8 +14,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Played {
-    /// Replays the played scenario, and returns a sentence for each action (such as a crash or a client's request) after the step number
-    /// `after`. These sentences tell the user how to reach the goal.
+    /// Replays the played scenario, and returns a sentence for each action (such as a crash or a client's
+    /// request) after the step number `after`. These sentences tell the user how to reach the goal.
     ///
     /// # Errors
     /// If the run cannot be replayed, which would be a bug in the engine.
@@ -39,8 +39,8 @@ impl Played {
     }
 }
 
-/// Describes an action that changes a setting; none for other actions. The step of such an action has only a node's whole new
-/// configuration, which does not say what was changed.
+/// Describes an action that changes a setting; none for other actions. The step of such an action has only a
+/// node's whole new configuration, which does not say what was changed.
 fn describe_setting(act: &Act, roster: Roster) -> Option<String> {
     match act {
         Act::Rule { rule, on } => {

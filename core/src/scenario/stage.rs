@@ -33,7 +33,8 @@ impl Stage {
         Stage { timeline, names: BTreeMap::new(), note_counts: BTreeMap::new(), last_visited_step: 0 }
     }
 
-    /// Returns the user's own protocol that the nodes run; none for a cluster of built-in nodes, such as Raft servers.
+    /// Returns the user's own protocol that the nodes run; none for a cluster of built-in nodes, such as Raft
+    /// servers.
     pub(super) fn program(&self) -> Option<&Program> {
         // Only such a cluster has a checker of properties, and that checker holds the loaded program.
         self.timeline.subject().claims().map(|claims| claims.program())
@@ -64,8 +65,8 @@ impl Stage {
         self.with_scene(|scene| scene.is(fact))
     }
 
-    /// Returns true if the fact is false, but version 0.1.0 took it for true, because it accepted a client's answer to an earlier
-    /// operation. This finds the `until` lines of old scenarios that now wait longer.
+    /// Returns true if the fact is false, but version 0.1.0 took it for true, because it accepted a client's
+    /// answer to an earlier operation. This finds the `until` lines of old scenarios that now wait longer.
     pub(super) fn held_only_in_old_release(&self, fact: &Fact) -> bool {
         // An error counts as false.
         let holds = |fact| self.holds(fact) == Ok(true);
@@ -85,7 +86,8 @@ impl Stage {
         evaluate(Scene { world, watch, noted: &self.note_counts, resolve: &resolve })
     }
 
-    /// Returns a node's name for the reader: `S1`. `leader` becomes `the leader`, because that node can change.
+    /// Returns a node's name for the reader: `S1`. `leader` becomes `the leader`, because that node can
+    /// change.
     pub(super) fn display_name(&self, word: &NodeName) -> String {
         match self.node(word) {
             _ if word.0 == LEADER && self.program().is_none() => "the leader".into(),
@@ -99,8 +101,8 @@ impl Stage {
         replace_names(text, &self.names, self.timeline.subject().roster())
     }
 
-    /// Returns the node that a word means: a name from a `name` line, `leader`, or a node's own name such as `S1`. Fails if the word is
-    /// unknown, or is `leader` while no server leads.
+    /// Returns the node that a word means: a name from a `name` line, `leader`, or a node's own name such as
+    /// `S1`. Fails if the word is unknown, or is `leader` while no server leads.
     pub(super) fn node(&self, word: &NodeName) -> Result<NodeId, String> {
         if let Some(&named) = self.names.get(&word.0) {
             return Ok(named);
@@ -121,8 +123,8 @@ impl Stage {
     }
 }
 
-/// Replaces names such as `OLD` in a text by the names of their nodes. A name with lower-case letters, or of a single letter, is left
-/// alone, because it could be an ordinary word.
+/// Replaces names such as `OLD` in a text by the names of their nodes. A name with lower-case letters, or of
+/// a single letter, is left alone, because it could be an ordinary word.
 pub(super) fn replace_names(text: &str, names: &BTreeMap<String, NodeId>, roster: Roster) -> String {
     let ends_word = |letter: char| !letter.is_alphanumeric() && letter != '_';
     let is_name = |word: &str| word.chars().count() > 1 && !word.contains(char::is_lowercase);

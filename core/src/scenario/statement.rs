@@ -1,4 +1,5 @@
-//! Translates a single line of the scenario language, such as `crash leader`, into actions for an existing run.
+//! Translates a single line of the scenario language, such as `crash leader`, into actions for an existing
+//! run.
 
 use super::parse::beat;
 use super::run::Runner;
@@ -10,8 +11,8 @@ use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// Returns the actions that a line means at the position of a saved run. Fails if the line does not act on the cluster, if it is
-/// not possible at that moment, or if the saved run cannot be replayed that far.
+/// Returns the actions that a line means at the position of a saved run. Fails if the line does not act on
+/// the cluster, if it is not possible at that moment, or if the saved run cannot be replayed that far.
 pub fn acts(script: SavedRun<Watch>, line: &str) -> Result<Vec<Act>, String> {
     let program = script.config.loaded().map_err(|error| error.to_string())?;
     let statement = beat(line.trim(), program.as_ref())?;
@@ -19,7 +20,8 @@ pub fn acts(script: SavedRun<Watch>, line: &str) -> Result<Vec<Act>, String> {
         return Err(format!("`{line}` does nothing to a cluster: write an action, such as `crash leader`"));
     }
     let saved = script.saved;
-    // Only a scenario's `Runner` can execute a line. So an empty scenario is opened, and its run is replaced by the saved run's.
+    // Only a scenario's `Runner` can execute a line. So an empty scenario is opened, and its run is replaced
+    // by the saved run's.
     let mut runner = Runner::open(&Scenario::default()).map_err(|failure| failure.why)?;
     runner.stage.timeline = Timeline::from_saved_run(script)?;
     // Replay up to the saved step. The closure says whether to keep going, so this seek is never interrupted.

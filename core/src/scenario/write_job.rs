@@ -114,7 +114,8 @@ fn parse_job(lines: &str) -> Option<Job> {
     None
 }
 
-/// Writes a job that `submit` cannot express, such as one whose side file is also an input. Without hashes, its texts can still be edited.
+/// Writes a job that `submit` cannot express, such as one whose side file is also an input. Without hashes,
+/// its texts can still be edited.
 fn act_line(job: &Job) -> Result<String, String> {
     let mut act =
         serde_json::to_value(Act::Submit { job: job.clone() }).map_err(|error| error.to_string())?;

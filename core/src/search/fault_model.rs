@@ -5,7 +5,8 @@ use crate::addons::workshop::scripted::{Assumption, AssumptionId, Assumptions, P
 use alloc::vec::Vec;
 use core::ops::AddAssign;
 
-/// Declares the kinds of fault: for each its variant, its stable name, its label, its category, and the assumption that limits it.
+/// Declares the kinds of fault: for each its variant, its stable name, its label, its category, and the
+/// assumption that limits it.
 macro_rules! fault_kinds {
     ($($kind:ident $id:literal $label:literal $category:ident $assumption:ident;)+) => {
         /// A kind of fault, as a search reports it.
@@ -101,7 +102,8 @@ impl Exclusion {
 /// What a search must respect. The default allows every fault that does not concern clocks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FaultModel {
-    /// All assumptions of the protocol. The world is built from these, so a run without one of them replays with the unchanged program.
+    /// All assumptions of the protocol. The world is built from these, so a run without one of them replays
+    /// with the unchanged program.
     pub(super) stated: Assumptions,
     /// The assumptions that the search keeps.
     pub(super) in_force: Assumptions,
@@ -115,7 +117,8 @@ impl FaultModel {
         FaultModel { in_force: stated.clone(), stated, reads_clock: program.reads_clock() }
     }
 
-    /// Returns this model without one assumption. A search then prefers the faults that the assumption excluded.
+    /// Returns this model without one assumption. A search then prefers the faults that the assumption
+    /// excluded.
     #[must_use]
     pub fn without(self, id: AssumptionId) -> FaultModel {
         FaultModel { in_force: self.in_force.without(id), ..self }
@@ -126,7 +129,8 @@ impl FaultModel {
         self.in_force.list()
     }
 
-    /// Returns the kinds of fault, each with the reason why a search of these categories leaves it out, if it does.
+    /// Returns the kinds of fault, each with the reason why a search of these categories leaves it out, if it
+    /// does.
     pub fn kinds(&self, categories: &[FaultCategory]) -> Vec<(FaultKind, Option<Exclusion>)> {
         // Where they are allowed, a pause makes timers late, and loss cuts a broadcast short.
         let is_distinct = |kind: &&FaultKind| match kind {

@@ -1,8 +1,8 @@
 //! Looks for the shortest run in which a client waits longer than a limit for an answer.
 //!
-//! In each run a client reads a key while single servers crash, pause or are cut off. The client itself is left alone, since one fault
-//! would then always be enough. Of two runs the one with fewer faults is shorter, and then the one with fewer steps. The runs are drawn
-//! at random, so a shorter one may exist.
+//! In each run a client reads a key while single servers crash, pause or are cut off. The client itself is
+//! left alone, since one fault would then always be enough. Of two runs the one with fewer faults is shorter,
+//! and then the one with fewer steps. The runs are drawn at random, so a shorter one may exist.
 
 use super::random::StartState;
 use crate::base::time::{Span, Time};
@@ -66,7 +66,8 @@ impl LongWait {
         let client = start.watch.roster().clients().find(|&client| start.world.status(client) == Status::Up);
         let client = client.ok_or("no client is running: restart one, or begin a new run with a client")?;
         let mut wait = Wait { client, number: None, is_over: false };
-        // `wait` sees the steps of this action, and takes the number of the client's pending operation from them.
+        // `wait` sees the steps of this action, and takes the number of the client's pending operation from
+        // them.
         start.act(Act::Get { client, key: "x".into() }, None, &mut wait);
         if wait.number.is_none() {
             return Err("the clients of this run take no operations".into());
@@ -75,8 +76,8 @@ impl LongWait {
         Ok(LongWait { start, wait, deadline, rng: Rng::new(0, 0), shortest: None })
     }
 
-    /// Tries one more run, and keeps it if it is the shortest with a long wait. Returns false if no run can be shorter, because the client
-    /// waits that long without any fault.
+    /// Tries one more run, and keeps it if it is the shortest with a long wait. Returns false if no run can
+    /// be shorter, because the client waits that long without any fault.
     pub fn advance(&mut self) -> bool {
         let (mut play, mut wait) = (self.start.clone(), self.wait);
         let mut servers: Vec<NodeId> = play.watch.roster().servers().collect();
@@ -112,12 +113,14 @@ impl LongWait {
         self.shortest.as_ref().map(|(faults, _)| &faults[..])
     }
 
-    /// Returns the shortest run so far, which ends as soon as the client has waited too long; none if no such run was found.
+    /// Returns the shortest run so far, which ends as soon as the client has waited too long; none if no such
+    /// run was found.
     pub fn saved_run(&self) -> Option<SavedRun<Watch>> {
         self.shortest.as_ref().map(|(_, play)| play.saved_run())
     }
 
-    /// Draws the time before the next fault: zero, up to a few message latencies, or up to two election timeouts.
+    /// Draws the time before the next fault: zero, up to a few message latencies, or up to two election
+    /// timeouts.
     fn draw_pause(&mut self) -> Span {
         let config = &self.start.plan.config;
         let longest =
@@ -126,7 +129,8 @@ impl LongWait {
     }
 }
 
-/// Advances `play` to the time `until`, and returns true if the client still waits then. Stops and returns false when it has its answer.
+/// Advances `play` to the time `until`, and returns true if the client still waits then. Stops and returns
+/// false when it has its answer.
 fn still_waits(until: Time, play: &mut Play, wait: &mut Wait) -> bool {
     // Each `turn` takes one step and shows it to `wait`. It returns `Over` at `plan.end`.
     play.plan.end = until;

@@ -20,7 +20,8 @@ pub fn share(hits: u32, of: u32) -> Share {
         return Share { seen: 0, least: 0, most: 1_000 };
     }
     let (k, n) = (u128::from(hits.min(of)), u128::from(of));
-    // (k + z²/2 ± z·√(k(n−k)/n + z²/4)) / (n + z²) with z = 1.96. All of it is multiplied by 10,000, so that the numbers are whole.
+    // (k + z²/2 ± z·√(k(n−k)/n + z²/4)) / (n + z²) with z = 1.96. All of it is multiplied by 10,000, so that
+    // the numbers are whole.
     const Z_SQUARED: u128 = 38_416;
     let half_width = (10_000 * Z_SQUARED * k * (n - k) / n + Z_SQUARED * Z_SQUARED / 4).isqrt();
     let (middle, denominator) = (10_000 * k + Z_SQUARED / 2, 10_000 * n + Z_SQUARED);

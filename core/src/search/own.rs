@@ -1,6 +1,8 @@
-//! Searches for a run in which nodes of your own violate a property of your own, and shrinks that counterexample.
+//! Searches for a run in which nodes of your own violate a property of your own, and shrinks that
+//! counterexample.
 //!
-//! Implement [`System`] beside your [`Node`], and call [`find`]. `examples/own-protocol.rs` is a whole program.
+//! Implement [`System`] beside your [`Node`], and call [`find`]. `examples/own-protocol.rs` is a whole
+//! program.
 
 use super::attack::Attack;
 use super::random::FaultCategory;
@@ -32,13 +34,14 @@ pub trait System: Clone + Debug + Default {
     /// Returns the configuration of each node.
     fn nodes() -> Vec<<Self::Node as Node>::Config>;
 
-    /// Draws a request and the node that gets it; none to make no request now. It is called a few times in each `PATIENCE`.
+    /// Draws a request and the node that gets it; none to make no request now. It is called a few times in
+    /// each `PATIENCE`.
     fn request(_world: &World<Self::Node>, _rng: &mut Rng) -> Option<(NodeId, Request<Self>)> {
         None
     }
 
-    /// Checks the cluster after every step, also after those of faults and requests. [`World::last_step`] is that step. Report what is
-    /// wrong with [`Verdicts::claim_broken`].
+    /// Checks the cluster after every step, also after those of faults and requests. [`World::last_step`] is
+    /// that step. Report what is wrong with [`Verdicts::claim_broken`].
     fn check(&mut self, world: &World<Self::Node>, verdicts: &mut Verdicts);
 
     /// Returns the settings of the network and the disks at the start. By default no message is lost.
@@ -91,10 +94,12 @@ impl<S: System> fmt::Display for Finding<S> {
     }
 }
 
-/// Runs a system for `lasts` under the faults of each seed. Returns the first run that breaks a property, made as small as it can be.
+/// Runs a system for `lasts` under the faults of each seed. Returns the first run that breaks a property,
+/// made as small as it can be.
 ///
 /// # Panics
-/// If that run does not happen again when it is replayed: a node or the checker then reads a clock, or has state outside of its value.
+/// If that run does not happen again when it is replayed: a node or the checker then reads a clock, or has
+/// state outside of its value.
 pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
     const REPEATS: &str = "a run repeats exactly if nodes and checker depend only on their inputs";
     let (claim, script) = seeds.into_iter().find_map(|seed| {
@@ -137,7 +142,8 @@ impl<S: System> Subject for Checked<S> {
     type Act = Act<Request<S>>;
     type Mark = ();
 
-    /// Creates the system's nodes at time zero with this seed, and a checker that has seen nothing. It never fails.
+    /// Creates the system's nodes at time zero with this seed, and a checker that has seen nothing. It never
+    /// fails.
     fn open(&seed: &u64) -> Result<(Self, World<S::Node>), String> {
         Ok((
             Checked { system: S::default(), verdicts: Verdicts::new() },

@@ -1,4 +1,5 @@
-//! Random search: continues a run from a start state many times, each time under random faults that a seed determines.
+//! Random search: continues a run from a start state many times, each time under random faults that a seed
+//! determines.
 
 use super::attack::Attack;
 use super::protocol::Totals;
@@ -25,9 +26,11 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
-/// Returns the fault profiles for this cluster; a random run's seed picks one of them. The first two find most bugs.
+/// Returns the fault profiles for this cluster; a random run's seed picks one of them. The first two find
+/// most bugs.
 fn fault_profiles(config: &Config) -> Vec<&'static Profile> {
-    // A profile is a mix of faults and client load. Each optional feature of the cluster adds the profiles that aim at that feature.
+    // A profile is a mix of faults and client load. Each optional feature of the cluster adds the profiles
+    // that aim at that feature.
     let mut fault_profiles = alloc::vec![&profile::RAFT, &profile::SERVICE, &profile::RIVALS];
     if config.service == Service::Versions {
         fault_profiles.extend([&profile::VERSIONS, &profile::LOCKS]);
@@ -122,7 +125,8 @@ pub struct RandomRun {
     pub answers: u32,
     /// The longest time that a client waited, or still waits, for an answer.
     pub waited: Span,
-    /// The first violation that matters outside the servers, with which the random run ends; else the first one.
+    /// The first violation that matters outside the servers, with which the random run ends; else the first
+    /// one.
     pub broken: Option<Violation>,
     /// What a user's protocol has spent; none for other clusters.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -134,13 +138,15 @@ pub struct RandomRun {
 pub struct Costs {
     /// The number of requests.
     pub requests: u32,
-    /// The number of messages between the nodes while the random run lasted, without the recovery phase after it.
+    /// The number of messages between the nodes while the random run lasted, without the recovery phase after
+    /// it.
     pub messages: u64,
     /// The time within which half of the requests were answered.
     pub median: Span,
     /// The number of steps.
     pub steps: u64,
-    /// True if the random run had too many steps and was given up, so that not all its properties were checked.
+    /// True if the random run had too many steps and was given up, so that not all its properties were
+    /// checked.
     pub given_up: bool,
 }
 
@@ -177,7 +183,8 @@ impl StartState {
         }
     }
 
-    /// Returns this moment with checkers that also check these properties of progress. Runs that are saved from it ask for them too.
+    /// Returns this moment with checkers that also check these properties of progress. Runs that are saved
+    /// from it ask for them too.
     pub(super) fn checking(&self, properties: &[Property]) -> StartState {
         let mut config = self.config.clone();
         let more = properties.iter().filter(|&&property| !self.watch.asks_for(property));
@@ -198,17 +205,20 @@ impl StartState {
         &self.config
     }
 
-    /// Returns the leader at this moment, that of the highest term if there are several; none if no server leads.
+    /// Returns the leader at this moment, that of the highest term if there are several; none if no server
+    /// leads.
     pub fn leader(&self) -> Option<NodeId> {
         leader(&self.world)
     }
 
-    /// Continues a copy of the run under random faults, and returns how it ended. `options` gives the duration and the allowed faults.
+    /// Continues a copy of the run under random faults, and returns how it ended. `options` gives the
+    /// duration and the allowed faults.
     pub fn random_run(&self, options: &Options, seed: u64) -> RandomRun {
         self.run(options, seed).0
     }
 
-    /// Like [`StartState::random_run`], and also returns what was tried in the run of a user's protocol; none for another cluster.
+    /// Like [`StartState::random_run`], and also returns what was tried in the run of a user's protocol; none
+    /// for another cluster.
     pub fn counted_run(&self, options: &Options, seed: u64) -> (RandomRun, Option<Totals>) {
         if self.config.protocol.is_none() {
             return (self.random_run(options, seed), None);
@@ -222,24 +232,27 @@ impl StartState {
         self.run(options, seed).1
     }
 
-    /// Returns a copy of the run without load, in which a fault happens only when the caller calls `Play::inject`. That fault is drawn from
-    /// all of this cluster's profiles, except for faults of MapReduce and changes of the members.
+    /// Returns a copy of the run without load, in which a fault happens only when the caller calls
+    /// `Play::inject`. That fault is drawn from all of this cluster's profiles, except for faults of
+    /// MapReduce and changes of the members.
     pub(super) fn play(&self) -> Play {
         // The plan has no kinds of fault at first, so that `Play::new` schedules none.
-        // It is drawn for seed 0 and one second from the general profile, and `onto` scales its times to this cluster's latencies.
+        // It is drawn for seed 0 and one second from the general profile, and `onto` scales its times to this
+        // cluster's latencies.
         let mut plan = Plan::draw(0, &profile::SWARM, 1).onto(&self.config);
         (plan.config, plan.loads, plan.kinds) = (self.config.clone(), Vec::new(), Vec::new());
         let mut play = Play::new(plan, self.watch.clone(), self.world.clone(), self.acts.clone());
         let kinds = fault_profiles(&self.config).into_iter().flat_map(|fault_profile| fault_profile.kinds);
         let kinds = kinds.filter(|(kind, ..)| category(*kind).is_some());
-        // A kind's weight here is the share of seeds in which its profile uses it, times its weight in those seeds.
+        // A kind's weight here is the share of seeds in which its profile uses it, times its weight in those
+        // seeds.
         play.plan.kinds =
             kinds.map(|&(kind, per_mille_of_seeds, weight)| (kind, per_mille_of_seeds * weight)).collect();
         play
     }
 
-    /// Does the random run of a seed until its time is up or a property breaks that matters outside the servers.
-    /// Returns its summary and the run.
+    /// Does the random run of a seed until its time is up or a property breaks that matters outside the
+    /// servers. Returns its summary and the run.
     pub(super) fn run(&self, options: &Options, seed: u64) -> (RandomRun, SavedRun<Watch>) {
         if self.config.protocol.is_some() {
             return self.run_protocol(options, seed, true, &mut Totals::default());
@@ -262,11 +275,13 @@ impl StartState {
     fn run_plan(&self, options: &Options, plan: Plan) -> (RandomRun, SavedRun<Watch>) {
         let (seed, violations_before) = (plan.seed, self.watch.verdicts().violations().len());
         let quality = self.link_fault(&plan.config, options);
-        // A drawn plan comes with a random cluster. Only its rates of message faults are used, and the run keeps its own cluster.
+        // A drawn plan comes with a random cluster. Only its rates of message faults are used, and the run
+        // keeps its own cluster.
         let plan = Plan { config: self.config.clone(), ..plan };
         let mut play = Play::new(plan, self.watch.clone(), self.world.clone(), self.acts.clone());
         let mut waits = Waits::from(&self.world);
-        // The new seed gives each random run its own latencies and timeouts. `None` says that the action is not one of the plan's faults.
+        // The new seed gives each random run its own latencies and timeouts. `None` says that the action is
+        // not one of the plan's faults.
         play.act(Fault::Reseed { seed }.into(), None, &mut waits);
         if let Some(quality) = quality {
             play.act(quality.into(), None, &mut waits);
@@ -288,8 +303,9 @@ impl StartState {
         (summary, play.saved_run())
     }
 
-    /// Returns the fault that raises the loss, duplication and reordering on all links to at least the rates in `drawn`, the configuration
-    /// of a random run's plan. Returns none if these rates are 0, or if `options` allows no faults of messages.
+    /// Returns the fault that raises the loss, duplication and reordering on all links to at least the rates
+    /// in `drawn`, the configuration of a random run's plan. Returns none if these rates are 0, or if
+    /// `options` allows no faults of messages.
     fn link_fault(&self, drawn: &Config, options: &Options) -> Option<Fault> {
         let has_faulty_links = options.troubles.contains(&FaultCategory::Messages)
             && drawn.loss + drawn.duplication + drawn.reordering > 0;
@@ -303,8 +319,9 @@ impl StartState {
         })
     }
 
-    /// Does the random run of a seed for a user's JavaScript protocol, and returns its summary and the run. With `recover`, the faults are
-    /// then ended, and the run goes on until the protocol's `eventually` properties are checked.
+    /// Does the random run of a seed for a user's JavaScript protocol, and returns its summary and the run.
+    /// With `recover`, the faults are then ended, and the run goes on until the protocol's `eventually`
+    /// properties are checked.
     pub(super) fn run_protocol(
         &self,
         options: &Options,
@@ -313,7 +330,8 @@ impl StartState {
         totals: &mut Totals,
     ) -> (RandomRun, SavedRun<Watch>) {
         let mut run = self.attack();
-        // The new seed gives each random run its own latencies and timeouts. `inject` then runs the cluster under random faults.
+        // The new seed gives each random run its own latencies and timeouts. `inject` then runs the cluster
+        // under random faults.
         run.act(Fault::Reseed { seed }.into());
         run.inject(seed, options.lasts, &options.troubles);
         // Returns the number of messages between the protocol's nodes so far.
@@ -337,8 +355,9 @@ impl StartState {
         (RandomRun { seed, leader: None, answers, waited, broken, costs }, run.saved_run())
     }
 
-    /// Returns how long each request in the random run `run` of a user's protocol has waited, in ascending order, and how many of them were
-    /// answered. Requests that were answered before the random run began are left out.
+    /// Returns how long each request in the random run `run` of a user's protocol has waited, in ascending
+    /// order, and how many of them were answered. Requests that were answered before the random run began are
+    /// left out.
     fn request_waits(&self, run: &Attack<Watch>) -> (Vec<Span>, u32) {
         // The checker of the protocol's properties keeps the client's list of all requests and answers.
         let asked = run.subject.claims().into_iter().flat_map(|claims| claims.client().asked.iter());
@@ -353,12 +372,14 @@ impl StartState {
         (waits, answers)
     }
 
-    /// Returns a copy of the run as an `Attack`, which injects faults without knowing Raft, and so suits a user's protocol.
+    /// Returns a copy of the run as an `Attack`, which injects faults without knowing Raft, and so suits a
+    /// user's protocol.
     pub(super) fn attack(&self) -> Attack<Watch> {
         Attack::from(self.config.clone(), self.watch.clone(), self.world.clone(), self.acts.clone())
     }
 
-    /// Draws the faults and the client load of a random run, with their times scaled to this cluster's latencies.
+    /// Draws the faults and the client load of a random run, with their times scaled to this cluster's
+    /// latencies.
     fn plan(&self, options: &Options, seed: u64) -> Plan {
         let fault_profiles = fault_profiles(&self.config);
         let fault_profile = fault_profiles[(seed % fault_profiles.len() as u64) as usize];
@@ -374,14 +395,15 @@ impl StartState {
     }
 }
 
-/// Returns the worst violation after the first `violations_before`: the first that matters outside the servers, or else the earliest.
-/// Returns none if there is no new violation.
+/// Returns the worst violation after the first `violations_before`: the first that matters outside the
+/// servers, or else the earliest. Returns none if there is no new violation.
 pub(super) fn worst(play: &Play, violations_before: usize) -> Option<&Rc<Violation>> {
     let new = &play.watch.verdicts().violations()[violations_before..];
     new.iter().find(|violation| matters(violation.property)).or(new.first())
 }
 
-/// Returns true if a property matters outside the servers: a guarantee of Raft or to clients, or progress if the run has asked for it.
+/// Returns true if a property matters outside the servers: a guarantee of Raft or to clients, or progress if
+/// the run has asked for it.
 pub(super) fn matters(property: Property) -> bool {
     property.is_consequence() || property.is_liveness()
 }

@@ -13,18 +13,21 @@ use crate::sim::{Fault, World};
 use crate::swarm::rng::Rng;
 use core::fmt::Debug;
 
-/// A cluster with its checkers, in which runs can be searched and shrunk. [`own`](super::own) implements it for your own nodes.
+/// A cluster with its checkers, in which runs can be searched and shrunk. [`own`](super::own) implements it
+/// for your own nodes.
 pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>> + Debug {
     /// Returns the violations found so far.
     fn verdicts(&self) -> &Verdicts;
 
-    /// Returns the fault in an action, so that the shrinker can read or change its target; none for another action, such as a request.
+    /// Returns the fault in an action, so that the shrinker can read or change its target; none for another
+    /// action, such as a request.
     fn fault(act: &mut Self::Act) -> Option<&mut Fault>;
 
     /// Returns the seed in a configuration, so that the shrinker can try other seeds.
     fn seed(config: &mut Self::Config) -> &mut u64;
 
-    /// Returns about how long a node waits before it gives up on another. The lengths of faults are drawn around it.
+    /// Returns about how long a node waits before it gives up on another. The lengths of faults are drawn
+    /// around it.
     fn patience(config: &Self::Config) -> Span;
 
     /// Returns the same checkers without the records that only a page needs.
@@ -38,8 +41,8 @@ pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>>
         true
     }
 
-    /// Returns true if `node` of this cluster is of the same kind as `other_node` of the cluster `other`. The shrinker uses it to
-    /// check that a smaller run still fails at the same kind of node.
+    /// Returns true if `node` of this cluster is of the same kind as `other_node` of the cluster `other`. The
+    /// shrinker uses it to check that a smaller run still fails at the same kind of node.
     fn are_alike(&self, _node: NodeId, _other: &Self, _other_node: NodeId) -> bool {
         true
     }
@@ -59,12 +62,14 @@ pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>>
         FaultModel::default()
     }
 
-    /// Returns where the run has gone outside the assumptions of its fault model; none if nothing monitors them.
+    /// Returns where the run has gone outside the assumptions of its fault model; none if nothing monitors
+    /// them.
     fn assumption_breaches(&self) -> Option<&Breaches> {
         None
     }
 
-    /// Returns the action that sets a node's clock `offset` microseconds ahead of true time; none if clocks cannot be set.
+    /// Returns the action that sets a node's clock `offset` microseconds ahead of true time; none if clocks
+    /// cannot be set.
     fn clock_action(_node: NodeId, _offset: i64) -> Option<Self::Act> {
         None
     }
@@ -93,7 +98,8 @@ impl Searchable for Watch {
         self.only_checks()
     }
 
-    /// Returns true for every node except the client of a user's protocol, which holds the requests that the checkers read.
+    /// Returns true for every node except the client of a user's protocol, which holds the requests that the
+    /// checkers read.
     fn may_fail(&self, node: NodeId) -> bool {
         self.roster().kind(node) != Some(Kind::Caller)
     }
@@ -103,7 +109,8 @@ impl Searchable for Watch {
         self.roster().kind(node) == other.roster().kind(other_node)
     }
 
-    /// Returns true if the properties of a user's protocol need no more steps to be checked. Always true for other clusters.
+    /// Returns true if the properties of a user's protocol need no more steps to be checked. Always true for
+    /// other clusters.
     fn is_settled(&self) -> bool {
         self.claims().is_none_or(ProtocolChecker::is_settled)
     }

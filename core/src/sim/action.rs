@@ -75,7 +75,8 @@ pub enum ActionError {
 }
 
 impl ActionError {
-    /// Describes why the action is not possible, as part of a sentence. `name` returns a node's name for display.
+    /// Describes why the action is not possible, as part of a sentence. `name` returns a node's name for
+    /// display.
     pub fn describe(&self, name: &dyn Fn(NodeId) -> String) -> String {
         match self {
             Self::NoSuchNode { node, nodes } => {

@@ -1,8 +1,10 @@
-//! The cost model: the time that a message needs because of its size, other traffic, and the distance between sites.
+//! The cost model: the time that a message needs because of its size, other traffic, and the distance between
+//! sites.
 //!
-//! A message passes up to four ports: out of its sender, out of that site, into the receiver's site, and into the receiver. Its packets flow
-//! through all of them at once, so the port that finishes last decides. The time is reserved when the message leaves, and never revised.
-//! So a message takes one event, however large it is. `docs/costs.md` says what that leaves out.
+//! A message passes up to four ports: out of its sender, out of that site, into the receiver's site, and into
+//! the receiver. Its packets flow through all of them at once, so the port that finishes last decides. The
+//! time is reserved when the message leaves, and never revised. So a message takes one event, however large
+//! it is. `docs/costs.md` says what that leaves out.
 
 use crate::base::time::{Span, Time};
 use crate::node::NodeId;
@@ -10,7 +12,8 @@ use alloc::rc::Rc;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// The bytes that are added to each payload: 66 of Ethernet, IP and TCP, and some for the message's small fields.
+/// The bytes that are added to each payload: 66 of Ethernet, IP and TCP, and some for the message's small
+/// fields.
 const HEADER_BYTES: u64 = 100;
 
 /// Messages are classed by size: below 256 bytes, below 4 KiB, and so on by factors of 16.
@@ -30,8 +33,8 @@ pub struct Costs {
     pub sites: Vec<u16>,
     /// The round trip between each two sites. Missing ones take no time.
     pub round_trips: Vec<Vec<Span>>,
-    /// A node that stands for many machines, such as a distributed file system. No bandwidth limits its disk or its end of a link,
-    /// and its writes overlap.
+    /// A node that stands for many machines, such as a distributed file system. No bandwidth limits its disk
+    /// or its end of a link, and its writes overlap.
     pub unlimited: Option<NodeId>,
 }
 
@@ -90,7 +93,8 @@ impl Traffic {
         let side = usize::from(is_reply);
 
         let payload = self.connections[link][side].add_payload(now, transfer);
-        // A run may scale its data and its bandwidth down together. Heartbeats and pings do not shrink, and must not fill such a network.
+        // A run may scale its data and its bandwidth down together. Heartbeats and pings do not shrink, and
+        // must not fill such a network.
         let passed = match payload {
             0 => now,
             _ => self.pass_ports(now, (from, to), payload.saturating_add(HEADER_BYTES)),
@@ -104,7 +108,8 @@ impl Traffic {
             return (connection.sent_by, earliest + latency);
         }
 
-        // The upper limit matters after a slow link is repaired: new messages do not wait for those that it has delayed.
+        // The upper limit matters after a slow link is repaired: new messages do not wait for those that it
+        // has delayed.
         connection.arrives_at = connection.arrives_at.min(earliest + max_latency).max(earliest + latency);
         (connection.sent_by, connection.arrives_at)
     }
@@ -136,7 +141,8 @@ impl Traffic {
     }
 }
 
-/// The last message of a connection. The next one leaves and arrives no earlier, as with TCP. Pipelined `AppendEntries` depend on that.
+/// The last message of a connection. The next one leaves and arrives no earlier, as with TCP. Pipelined
+/// `AppendEntries` depend on that.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Connection {
     sent_by: Time,
@@ -149,8 +155,9 @@ struct Connection {
 impl Connection {
     /// Records a payload, and returns how many of its bytes must be transmitted.
     ///
-    /// A leader repeats unanswered entries with each heartbeat. A real one sees that its socket is still busy with them, but a node here cannot.
-    /// If each retry were charged, two seconds of data would block the link for forty.
+    /// A leader repeats unanswered entries with each heartbeat. A real one sees that its socket is still busy
+    /// with them, but a node here cannot. If each retry were charged, two seconds of data would block the
+    /// link for forty.
     fn add_payload(&mut self, now: Time, &Transfer { position, payload, .. }: &Transfer) -> u64 {
         let is_retry = self.sent_by > now && position.is_some() && position == self.position;
         let queued = if is_retry { self.payload } else { 0 };
@@ -164,11 +171,13 @@ impl Connection {
 
 /// One direction of a network card or an uplink.
 ///
-/// A real port interleaves the packets of its connections, so an entry does not wait for another connection's snapshot. Here a message
-/// waits only for its own size class and the smaller ones, and its time is charged to the larger messages that follow.
+/// A real port interleaves the packets of its connections, so an entry does not wait for another connection's
+/// snapshot. Here a message waits only for its own size class and the smaller ones, and its time is charged
+/// to the larger messages that follow.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Port {
-    /// When the port is free for each size class, in nanoseconds, because a small message takes less than a microsecond.
+    /// When the port is free for each size class, in nanoseconds, because a small message takes less than a
+    /// microsecond.
     free_at: [u64; SIZE_CLASSES],
 }
 

@@ -61,8 +61,8 @@ impl<N: Node> Disk<N> {
         }
     }
 
-    /// Adds a write to the queue and returns when it will be durable; none if the disk is stalled. `rng` is the source
-    /// of random numbers for this disk's writes.
+    /// Adds a write to the queue and returns when it will be durable; none if the disk is stalled. `rng` is
+    /// the source of random numbers for this disk's writes.
     /// `issued_in` is the number of the step in which the node asked for the write.
     pub(super) fn queue(
         &mut self,
@@ -83,7 +83,8 @@ impl<N: Node> Disk<N> {
         done_at
     }
 
-    /// Draws the time at which the write numbered `number` will be durable. Its latency starts when the write before it is done.
+    /// Draws the time at which the write numbered `number` will be durable. Its latency starts when the write
+    /// before it is done.
     fn done_at(&self, number: u64, batch: &Batch<N>, now: Time, rng: KeyedRng) -> Time {
         let free_at =
             self.pending.iter().rev().find(|write| write.number < number).and_then(|write| write.done_at);
@@ -95,7 +96,8 @@ impl<N: Node> Disk<N> {
         free_at.map_or(now, |at| at.max(now)) + rng.key(number).within(self.latency) + Span(transfer)
     }
 
-    /// Returns the bytes of the write numbered `number`. Each put is compared with the previous put to its file.
+    /// Returns the bytes of the write numbered `number`. Each put is compared with the previous put to its
+    /// file.
     #[inline(never)]
     fn size(&self, number: u64, batch: &Batch<N>) -> u64 {
         let size_of_put = |(file, content): (&N::File, &N::Content)| {
@@ -107,8 +109,8 @@ impl<N: Node> Disk<N> {
         batch.iter().filter_map(as_put).map(size_of_put).fold(0, u64::saturating_add)
     }
 
-    /// Starts completing writes again. Returns the numbers of the waiting writes, each with the time at which it will be
-    /// durable.
+    /// Starts completing writes again. Returns the numbers of the waiting writes, each with the time at which
+    /// it will be durable.
     pub(super) fn unstall(&mut self, now: Time, rng: KeyedRng) -> impl Iterator<Item = (u64, Time)> {
         let waiting = if core::mem::replace(&mut self.stalled, false) { self.pending.len() } else { 0 };
         for index in 0..waiting {
@@ -124,13 +126,14 @@ impl<N: Node> Disk<N> {
         self.pending.iter_mut().for_each(|write| write.done_at = None);
     }
 
-    /// Returns true if the oldest pending write has this number and is due at `due`. False means that an event for it is out of date.
+    /// Returns true if the oldest pending write has this number and is due at `due`. False means that an
+    /// event for it is out of date.
     pub(super) fn is_due(&self, number: u64, due: Time) -> bool {
         self.pending.front().is_some_and(|write| write.number == number && write.done_at == Some(due))
     }
 
-    /// Makes the oldest write durable and returns it, if it has this number and is due at this time. Otherwise does nothing and returns
-    /// none.
+    /// Makes the oldest write durable and returns it, if it has this number and is due at this time.
+    /// Otherwise does nothing and returns none.
     pub(super) fn complete(&mut self, number: u64, due: Time) -> Option<PendingWrite<N>> {
         if !self.is_due(number, due) {
             return None;
@@ -140,7 +143,8 @@ impl<N: Node> Disk<N> {
         Some(write)
     }
 
-    /// Makes the disk lie: from now on it reports writes as complete but keeps them only in a cache, which a crash empties.
+    /// Makes the disk lie: from now on it reports writes as complete but keeps them only in a cache, which a
+    /// crash empties.
     pub(super) fn lie(&mut self) {
         // If the disk lies already, the state that a crash goes back to stays the same.
         self.flushed = self.flushed.take().or_else(|| Some(self.files.clone()));
@@ -156,12 +160,14 @@ impl<N: Node> Disk<N> {
         self.flushed.is_some()
     }
 
-    /// Simulates a crash: stops the write in progress at a random point, and drops the queued writes and the cache of a lying disk. Returns
-    /// two flags: whether anything was lost, and whether a file was left half written.
+    /// Simulates a crash: stops the write in progress at a random point, and drops the queued writes and the
+    /// cache of a lying disk. Returns two flags: whether anything was lost, and whether a file was left half
+    /// written.
     pub(super) fn crash(&mut self, rng: KeyedRng) -> (bool, bool) {
         let (lost, torn) = self.interrupt(rng);
         match &self.flushed {
-            // A lying disk goes back to the files that it had when it began to lie, so no half-written file remains.
+            // A lying disk goes back to the files that it had when it began to lie, so no half-written file
+            // remains.
             Some(written) if *written != self.files => {
                 self.files = written.clone();
                 (true, false)
@@ -180,11 +186,13 @@ impl<N: Node> Disk<N> {
         (!whole || !behind.is_empty(), torn)
     }
 
-    /// Carries out a batch up to a random point: before or after any of its puts, or after its renames and removes.
-    /// Returns two flags: whether the whole batch was done, and whether the interrupted put left a half-written file.
+    /// Carries out a batch up to a random point: before or after any of its puts, or after its renames and
+    /// removes. Returns two flags: whether the whole batch was done, and whether the interrupted put left a
+    /// half-written file.
     fn apply_partially(&mut self, batch: &Batch<N>, rng: KeyedRng) -> (bool, bool) {
         let puts = batch.iter().filter(is_put);
-        // The crash comes after 0 to `whole` puts. If the batch also renames or removes, one more point stands for "after all of those".
+        // The crash comes after 0 to `whole` puts. If the batch also renames or removes, one more point
+        // stands for "after all of those".
         let whole = puts.clone().count();
         let points = if whole < batch.len() { whole + 2 } else { whole + 1 };
         let done = rng.key(0).below(points as u32) as usize;
@@ -196,7 +204,8 @@ impl<N: Node> Disk<N> {
         let Some(FileOp::Put(file, content)) = puts.clone().nth(done) else {
             return (done == batch.len(), false);
         };
-        // The interrupted put leaves nothing if it is small, or if its content has no length and so cannot be torn.
+        // The interrupted put leaves nothing if it is small, or if its content has no length and so cannot be
+        // torn.
         let Some(len) = content.bytes().filter(|&len| len > ATOMIC_BYTES) else {
             return (false, false);
         };

@@ -1,4 +1,5 @@
-//! The queue of future events. The earliest comes first; of events at the same time, the one with the smaller ticket.
+//! The queue of future events. The earliest comes first; of events at the same time, the one with the smaller
+//! ticket.
 
 use crate::base::time::Time;
 use crate::node::NodeId;

@@ -1,8 +1,8 @@
 //! The simulated world: nodes, a network between them, a disk for each node, and an event queue.
 //!
-//! The world works for any protocol. It takes the earliest event in the event queue, gives it to a node as one input,
-//! carries out the node's effects in order, and describes all of that as a [`Step`]. Everything that a user can do to the
-//! world is an [`Action`].
+//! The world works for any protocol. It takes the earliest event in the event queue, gives it to a node as
+//! one input, carries out the node's effects in order, and describes all of that as a [`Step`]. Everything
+//! that a user can do to the world is an [`Action`].
 
 mod event_queue;
 mod disk;

@@ -1,7 +1,8 @@
-//! The simulated network: links and the messages on them. Each direction between two nodes is a separate link.
+//! The simulated network: links and the messages on them. Each direction between two nodes is a separate
+//! link.
 //!
-//! The delay and the loss of a message are drawn when it is sent, so that the page can draw its whole flight. Whether the
-//! link is cut is checked again when the message arrives.
+//! The delay and the loss of a message are drawn when it is sent, so that the page can draw its whole flight.
+//! Whether the link is cut is checked again when the message arrives.
 
 use crate::base::rng::{KeyedRng, Ratio};
 use crate::base::time::{Span, Time};
@@ -49,16 +50,16 @@ pub struct Quality {
     pub replies: Option<Replies>,
 }
 
-/// The quality of a link for replies, if it differs from that for requests. The course's network delays requests a little
-/// and some replies for a long time.
+/// The quality of a link for replies, if it differs from that for requests. The course's network delays
+/// requests a little and some replies for a long time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replies {
     /// The shortest and the longest latency.
     pub latency: (Span, Span),
     /// The share of replies that get an extra delay.
     pub reordering: Ratio,
-    /// The range of the extra delay of a reordered reply. First an upper limit is drawn from this range, then the delay
-    /// up to that limit, so short delays are more likely.
+    /// The range of the extra delay of a reordered reply. First an upper limit is drawn from this range, then
+    /// the delay up to that limit, so short delays are more likely.
     pub long_delay: (Span, Span),
 }
 
@@ -130,7 +131,8 @@ pub(super) struct Neighbours {
     pub(super) may_overtake: bool,
 }
 
-/// The rest of a message's way, which it travels at one pace. It says where the message is, and decides nothing.
+/// The rest of a message's way, which it travels at one pace. It says where the message is, and decides
+/// nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Leg {
     /// When this leg began.
@@ -152,11 +154,12 @@ impl<N: Node> Flight<N> {
         self.leg.from + (left * gone.min(whole) / whole) as u16
     }
 
-    /// Returns where the message must be now, in thousandths of its way, to arrive at `arrives_at` at its current speed. The page draws a
-    /// delayed or hurried message from there.
+    /// Returns where the message must be now, in thousandths of its way, to arrive at `arrives_at` at its
+    /// current speed. The page draws a delayed or hurried message from there.
     pub(super) fn travelled_if(&self, now: Time, arrives_at: Time) -> u16 {
         let left = self.arrives_at.map_or(0, |at| at.since(now).0).max(1);
-        // The rest of the way, which takes the time `left`. It is never 0, so that a message that has almost arrived can be moved back.
+        // The rest of the way, which takes the time `left`. It is never 0, so that a message that has almost
+        // arrived can be moved back.
         let part = u64::from(1_000 - self.travelled(now).min(WAITING_POINT));
         1_000 - (part * arrives_at.since(now).0 / left).min(1_000) as u16
     }
@@ -174,7 +177,8 @@ struct Link {
 pub(super) struct Draw {
     pub(super) latency: Span,
     pub(super) lost: bool,
-    /// True if it takes a place in the queue of its link: links are ordered, and it was not drawn to be reordered.
+    /// True if it takes a place in the queue of its link: links are ordered, and it was not drawn to be
+    /// reordered.
     pub(super) is_queued: bool,
     /// The latency of a second copy, if there is one.
     pub(super) copy: Option<Span>,
@@ -187,7 +191,8 @@ fn message_rng(rng: KeyedRng, from: NodeId, to: NodeId, rng_key: u64) -> KeyedRn
     rng.key(u64::from(from.0) << 16 | u64::from(to.0)).key(rng_key)
 }
 
-/// Derives an RNG key for duplicate number `copy` of the message with this key, so that the duplicate has its own random draws.
+/// Derives an RNG key for duplicate number `copy` of the message with this key, so that the duplicate has its
+/// own random draws.
 pub(super) fn duplicate_key(rng_key: u64, copy: u32) -> u64 {
     KeyedRng::new(rng_key).key(u64::from(copy)).draw()
 }
@@ -255,7 +260,8 @@ impl<N: Node> Network<N> {
         own.unwrap_or(self.quality)
     }
 
-    /// Sets the quality of the link `(from, to)`. If `link` is none, sets that of every link and drops their own settings.
+    /// Sets the quality of the link `(from, to)`. If `link` is none, sets that of every link and drops their
+    /// own settings.
     pub(super) fn set_quality(&mut self, link: Option<(NodeId, NodeId)>, quality: Quality) {
         match link {
             Some((from, to)) => {
@@ -269,16 +275,17 @@ impl<N: Node> Network<N> {
         }
     }
 
-    /// Draws the delay, the loss and the duplication of the next message of its class on its link. Messages on a cut link
-    /// are counted too, so that cutting a link does not change the draws for later messages.
+    /// Draws the delay, the loss and the duplication of the next message of its class on its link. Messages
+    /// on a cut link are counted too, so that cutting a link does not change the draws for later messages.
     pub(super) fn draw(&mut self, rng: KeyedRng, from: NodeId, to: NodeId, body: &N::Message) -> Draw {
         let link = self.link(from, to);
         let kind = body.kind();
         let class = usize::from(kind.class) % CLASSES;
         let sent = &mut self.sent[link * CLASSES + class];
         *sent += 1;
-        // Each `key.key(n)` below is an independent draw: 1 for loss, 2 for duplication, 3 for reordering, 4 and 7 for the extra delay, and
-        // 5 for the duplicate's latency. `of > 0` only skips a draw that cannot succeed.
+        // Each `key.key(n)` below is an independent draw: 1 for loss, 2 for duplication, 3 for reordering, 4
+        // and 7 for the extra delay, and 5 for the duplicate's latency. `of > 0` only skips a draw that
+        // cannot succeed.
         let rng_key = (class as u64) << 32 | u64::from(*sent);
         let key = message_rng(rng, from, to, rng_key);
         let quality = self.links[link].quality.as_ref().unwrap_or(&self.quality);
@@ -306,8 +313,9 @@ impl<N: Node> Network<N> {
         }
     }
 
-    /// Draws a new latency for the message in `slot`, which is being released or copied. Returns it with an RNG key for the copy; none if the
-    /// slot is free. Each call counts as a draw, so the next one gives other values.
+    /// Draws a new latency for the message in `slot`, which is being released or copied. Returns it with an
+    /// RNG key for the copy; none if the slot is free. Each call counts as a draw, so the next one gives
+    /// other values.
     pub(super) fn draw_again(&mut self, rng: KeyedRng, slot: u32) -> Option<(Span, u64)> {
         let flight = self.flights.get_mut(slot as usize)?.as_mut()?;
         flight.draws += 1;

@@ -24,7 +24,8 @@ pub struct Step<N: Node> {
     pub deeds: Vec<WorldEvent<N>>,
     /// The node's view before and after, if the view changed.
     pub change: Option<Change<N>>,
-    /// What an action found, for the words about it. It follows from the steps before, so it is no part of a fingerprint.
+    /// What an action found, for the words about it. It follows from the steps before, so it is no part of a
+    /// fingerprint.
     #[serde(skip)]
     pub found: Option<Found<N>>,
 }
@@ -194,8 +195,8 @@ pub enum Fate {
     Copy(Time),
 }
 
-/// A node's view before and after a step; none while the node is down. A step's view after is the next step's view
-/// before, so both steps share it.
+/// A node's view before and after a step; none while the node is down. A step's view after is the next step's
+/// view before, so both steps share it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(bound = "")]
 pub struct Change<N: Node> {
@@ -231,7 +232,8 @@ impl<N: Node> Step<N> {
         }
     }
 
-    /// Returns the intervention that caused this step. Its cause looks like a request, which the node has not got.
+    /// Returns the intervention that caused this step. Its cause looks like a request, which the node has not
+    /// got.
     pub fn intervention(&self) -> Option<Intervention> {
         if let Cause::Action(Action::Call(_, request)) = &self.cause {
             N::intervention(request)
@@ -240,7 +242,8 @@ impl<N: Node> Step<N> {
         }
     }
 
-    /// Returns the number of the step that caused this one; none for actions and for the first boot of each node.
+    /// Returns the number of the step that caused this one; none for actions and for the first boot of each
+    /// node.
     pub fn caused_by(&self) -> Option<u64> {
         match &self.cause {
             Cause::Start { asked_in: step, .. }

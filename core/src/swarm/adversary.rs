@@ -55,8 +55,8 @@ enum Planned {
 }
 
 impl Adversary {
-    /// Creates the adversary for a plan that begins at `now`. Schedules its first fault, its first transaction and the recovery phase, if
-    /// the plan has them.
+    /// Creates the adversary for a plan that begins at `now`. Schedules its first fault, its first
+    /// transaction and the recovery phase, if the plan has them.
     pub fn new(plan: &Plan, now: Time) -> Adversary {
         let mut adversary = Adversary {
             rng: Rng::new(plan.seed, purpose::ADVERSARY),
@@ -91,8 +91,9 @@ impl Adversary {
         self.awaited_trigger.map_or(planned, |(_, until)| planned.min(until))
     }
 
-    /// Reacts to the step just taken: starts the load of a client that has booted, submits a job if none runs, and plans the waiting fault
-    /// if its moment has come. Also plans to crash a spare server that has booted although the plan keeps it away.
+    /// Reacts to the step just taken: starts the load of a client that has booted, submits a job if none
+    /// runs, and plans the waiting fault if its moment has come. Also plans to crash a spare server that has
+    /// booted although the plan keeps it away.
     pub fn see(&mut self, plan: &Plan, world: &World<Member>) {
         let step = world.last_step();
         if let Cause::Start { node, .. } = step.cause {
@@ -123,8 +124,9 @@ impl Adversary {
         }
     }
 
-    /// Takes the next action that is due off the event queue, and returns it with its kind of fault, if it belongs to a fault.
-    /// On the way it plans the faults that are due, and ends all faults if it is time. Returns none if no action is due now.
+    /// Takes the next action that is due off the event queue, and returns it with its kind of fault, if it
+    /// belongs to a fault. On the way it plans the faults that are due, and ends all faults if it is time.
+    /// Returns none if no action is due now.
     pub fn next(&mut self, plan: &Plan, world: &World<Member>) -> Option<(Act, Option<Kind>)> {
         let now = world.now();
         if self.awaited_trigger.is_some_and(|(_, until)| until <= now) {
@@ -154,8 +156,8 @@ impl Adversary {
         self.schedule.insert((at, self.scheduled_count), planned);
     }
 
-    /// Plans that a transaction of two-phase commit begins now, and that each participant refuses in 1 of 20 cases. Also plans the next
-    /// transaction.
+    /// Plans that a transaction of two-phase commit begins now, and that each participant refuses in 1 of 20
+    /// cases. Also plans the next transaction.
     fn plan_transaction(&mut self, plan: &Plan, now: Time) {
         for (kind, what, per_mille) in
             [(NodeKind::Participant, "refuse", 50), (NodeKind::Manager, "begin", 1_000)]
@@ -170,7 +172,8 @@ impl Adversary {
         self.schedule(now + pause, Planned::Transaction);
     }
 
-    /// Plans that each controller, in half of the cases, is asked now to let a random group join or leave. Also plans the next such time.
+    /// Plans that each controller, in half of the cases, is asked now to let a random group join or leave.
+    /// Also plans the next such time.
     fn plan_regrouping(&mut self, plan: &Plan, now: Time) {
         for node in plan.config.roster().all(NodeKind::Controller) {
             let group = self.rng.between(1, plan.config.groups().into()) as u8;
@@ -192,7 +195,8 @@ impl Adversary {
         }
     }
 
-    /// Decides at random whether the next fault comes soon, or first waits for an interesting moment, such as an election.
+    /// Decides at random whether the next fault comes soon, or first waits for an interesting moment, such as
+    /// an election.
     fn choose_fault_timing(&mut self, plan: &Plan, now: Time) {
         // `keen` is how many faults in a thousand wait for a moment.
         if self.rng.happens(plan.keen)
@@ -207,13 +211,15 @@ impl Adversary {
         }
     }
 
-    /// Plans a fault of a random kind within a short time, while the last event still matters, and schedules the pause after it.
-    /// Ends any wait for a moment. `actor` is the node of the last interesting event, which is the preferred target.
+    /// Plans a fault of a random kind within a short time, while the last event still matters, and schedules
+    /// the pause after it. Ends any wait for a moment. `actor` is the node of the last interesting event,
+    /// which is the preferred target.
     fn inject_soon(&mut self, plan: &Plan, now: Time, actor: Option<NodeId>) {
         self.awaited_trigger = None;
         let Some(kind) = self.rng.weighted(&plan.kinds) else { return };
         let (latency, disk) = (plan.config.latency.1, plan.config.disk_latency.1);
-        // The fault comes at once, or within the time of one write, of a message and a write, or of three messages and a write.
+        // The fault comes at once, or within the time of one write, of a message and a write, or of three
+        // messages and a write.
         let longest = match self.rng.below(4) {
             0 => Span::ZERO,
             1 => disk,
@@ -225,8 +231,9 @@ impl Adversary {
         self.schedule_next_fault(plan, now + delay);
     }
 
-    /// Plans a fault that begins now. Restarts the adversary's random numbers from `seed`, which so decides this fault and all later draws.
-    /// `actor` is the node of the last interesting event, which is the preferred target.
+    /// Plans a fault that begins now. Restarts the adversary's random numbers from `seed`, which so decides
+    /// this fault and all later draws. `actor` is the node of the last interesting event, which is the
+    /// preferred target.
     pub(super) fn inject_once(
         &mut self,
         plan: &Plan,
@@ -240,8 +247,8 @@ impl Adversary {
         }
     }
 
-    /// Puts the actions of one fault in the event queue, preferably aimed at `actor`. A fault that needs a write in progress and
-    /// finds none is tried again later; `retries` counts these tries.
+    /// Puts the actions of one fault in the event queue, preferably aimed at `actor`. A fault that needs a
+    /// write in progress and finds none is tried again later; `retries` counts these tries.
     fn inject(
         &mut self,
         plan: &Plan,
@@ -283,8 +290,9 @@ impl Adversary {
         }
     }
 
-    /// Ends all faults: drops those that are planned, and plans actions that restart nodes and restore links, disks and clocks. Only the
-    /// servers that the plan keeps away stay down or cut off. Also plans one put by a random client.
+    /// Ends all faults: drops those that are planned, and plans actions that restart nodes and restore links,
+    /// disks and clocks. Only the servers that the plan keeps away stay down or cut off. Also plans one put
+    /// by a random client.
     fn end_all_faults(&mut self, plan: &Plan, world: &World<Member>) {
         self.is_recovering = true;
         self.awaited_trigger = None;
@@ -325,7 +333,8 @@ impl Adversary {
     }
 }
 
-/// Returns the fault after which every link takes `latency`, and neither loses, duplicates nor reorders messages.
+/// Returns the fault after which every link takes `latency`, and neither loses, duplicates nor reorders
+/// messages.
 pub(crate) fn perfect_links(latency: (Span, Span)) -> Fault {
     let (latency, none) = (Some(latency), Some(0));
     Fault::Quality { from: None, to: None, latency, loss: none, duplication: none, reordering: none }

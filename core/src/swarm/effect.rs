@@ -1,5 +1,5 @@
-//! Counts the faults that changed an outcome. A fault without consequences is not counted, such as dropping a message
-//! that was lost anyway, or a partition during which no message crossed it.
+//! Counts the faults that changed an outcome. A fault without consequences is not counted, such as dropping a
+//! message that was lost anyway, or a partition during which no message crossed it.
 
 use super::kind::Kind;
 use super::plan::Plan;
@@ -103,8 +103,8 @@ impl Effects {
         from.index() * self.nodes + to.index()
     }
 
-    /// Counts a fault if its effect is already certain, or records what to watch for in later steps. Call it just before `act` is done.
-    /// `kind` is the kind of fault that the action belongs to.
+    /// Counts a fault if its effect is already certain, or records what to watch for in later steps. Call it
+    /// just before `act` is done. `kind` is the kind of fault that the action belongs to.
     pub fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
         let Act::Fault(fault) = act else { return };
         match fault {
@@ -135,7 +135,8 @@ impl Effects {
             {
                 self.counts.count(Kind::Stall);
             }
-            // A fired timer counts if it was not due yet. A postponed timer counts later, when it runs out late.
+            // A fired timer counts if it was not due yet. A postponed timer counts later, when it runs out
+            // late.
             Fault::Fire { node, timer } | Fault::Postpone { node, timer, .. } => {
                 let Some((timer, armed)) = world.timers(*node).find(|(which, _)| which.name() == *timer)
                 else {
@@ -153,8 +154,8 @@ impl Effects {
         }
     }
 
-    /// Records in `wiped` the completed maps whose output is on the disk of `node`, which is about to be emptied. `count_worker_faults`
-    /// counts the fault when such a map runs again.
+    /// Records in `wiped` the completed maps whose output is on the disk of `node`, which is about to be
+    /// emptied. `count_worker_faults` counts the fault when such a map runs again.
     fn before_wipe(&mut self, node: NodeId) {
         let Some(job) = &self.job else { return };
         for (&map, task) in job.maps.iter() {
@@ -166,13 +167,15 @@ impl Effects {
         }
     }
 
-    /// Handles a fault that is about to do `fate` to the message `id`. Counts the drop of a message that would have arrived. Records in
-    /// `touched` a message whose time of arrival changes, to be counted when it arrives.
+    /// Handles a fault that is about to do `fate` to the message `id`. Counts the drop of a message that
+    /// would have arrived. Records in `touched` a message whose time of arrival changes, to be counted when
+    /// it arrives.
     fn before_flight(&mut self, id: FlightId, fate: FlightAction, kind: Kind, world: &World<Member>) {
         let Some(flight) = world.flights().find(|flight| flight.id == id) else { return };
         let can_arrive =
             world.status(flight.to) != Status::Down && world.gate(flight.from, flight.to) != Gate::Cut;
-        // A fault changes nothing if the message would not arrive anyway. Only `Deliver` rescues a lost message.
+        // A fault changes nothing if the message would not arrive anyway. Only `Deliver` rescues a lost
+        // message.
         if !can_arrive || flight.corrupt || (flight.lost && fate != FlightAction::Deliver) {
             return;
         }
@@ -213,13 +216,14 @@ impl Effects {
         }
     }
 
-    /// Counts the faults that the cause of `step` shows, such as a message that arrives or is missed, a timer, a completed write or a
-    /// crash. Also records a change of a clock's drift.
+    /// Counts the faults that the cause of `step` shows, such as a message that arrives or is missed, a
+    /// timer, a completed write or a crash. Also records a change of a clock's drift.
     fn count_cause(&mut self, step: &Step<Member>, world: &World<Member>) {
         match &step.cause {
             Cause::Arrival { flight, from, to, .. } => {
                 self.count_arrival(*flight, *from, *to, world);
-                // A transfer of leadership counts if the leader's order to stand for election changed the receiver's state.
+                // A transfer of leadership counts if the leader's order to stand for election changed the
+                // receiver's state.
                 if is_timeout_now(step) && step.change.is_some() {
                     self.counts.count(Kind::Transfer);
                 }
@@ -232,7 +236,8 @@ impl Effects {
                     #[cfg(splitbrain_unstable)]
                     Missed::Incomplete => {}
                     Missed::Down => {
-                        // The store is MapReduce's shared file system. Crashes of other nodes are counted in `count_crash`.
+                        // The store is MapReduce's shared file system. Crashes of other nodes are counted in
+                        // `count_crash`.
                         if self.config.roster().store() == Some(*to) {
                             self.counts.count(Kind::CrashStore);
                         }
@@ -264,8 +269,8 @@ impl Effects {
         }
     }
 
-    /// Counts the faults of workers: a map that runs again after a wipe, and a computation that begins at reduced speed. Also keeps `job`
-    /// up to date.
+    /// Counts the faults of workers: a map that runs again after a wipe, and a computation that begins at
+    /// reduced speed. Also keeps `job` up to date.
     fn count_worker_faults(&mut self, step: &Step<Member>) {
         let Some(change) = &step.change else { return };
         match change.views() {
@@ -273,7 +278,8 @@ impl Effects {
                 self.job.clone_from(&after.job);
                 let Some(job) = &after.job else { return };
                 for (id, map, attempt) in core::mem::take(&mut self.wiped) {
-                    // `attempts` is the number of the task's latest attempt. Entries of earlier jobs are dropped.
+                    // `attempts` is the number of the task's latest attempt. Entries of earlier jobs are
+                    // dropped.
                     let runs_again = job.maps.get(&map).is_some_and(|task| task.attempts > attempt);
                     if id == job.id && runs_again {
                         self.counts.count(Kind::WipeWorker);
@@ -295,8 +301,8 @@ impl Effects {
         }
     }
 
-    /// Counts the faults that an arrival shows: the receiver is slow, or the message was copied, moved in time or
-    /// overtaken.
+    /// Counts the faults that an arrival shows: the receiver is slow, or the message was copied, moved in
+    /// time or overtaken.
     fn count_arrival(&mut self, flight: FlightId, from: NodeId, to: NodeId, world: &World<Member>) {
         if world.slowness(to).0 > 0 {
             self.counts.count(Kind::Slow);
@@ -322,8 +328,8 @@ impl Effects {
         self.late.remove(&flight);
     }
 
-    /// Counts the fault that a message meets as it leaves. A late message or a copy is only marked, to be counted on
-    /// arrival.
+    /// Counts the fault that a message meets as it leaves. A late message or a copy is only marked, to be
+    /// counted on arrival.
     fn count_departure(
         &mut self,
         flight: FlightId,
@@ -340,8 +346,8 @@ impl Effects {
                     .then(|| world.flights().find(|sent| sent.id == flight))
                     .flatten();
                 let took = sent.and_then(|sent| world.latency_of(sent)).unwrap_or(at.since(world.now()));
-                // A delay above the link's current range comes from reordering. A delay that is only outside the configured range comes
-                // from a fault that changed the link's latency.
+                // A delay above the link's current range comes from reordering. A delay that is only outside
+                // the configured range comes from a fault that changed the link's latency.
                 if took > quality.latency.1 {
                     self.late.insert(flight);
                 } else if took < self.config.latency.0 || took > self.config.latency.1 {
@@ -365,8 +371,8 @@ impl Effects {
         }
     }
 
-    /// Counts the crash of `node` in `step` if the node lost something: applied commands, a role other than follower, a pending operation,
-    /// an attempt or a job. Also counts it if no server is left.
+    /// Counts the crash of `node` in `step` if the node lost something: applied commands, a role other than
+    /// follower, a pending operation, an attempt or a job. Also counts it if no server is left.
     fn count_crash(&mut self, node: NodeId, step: &Step<Member>, world: &World<Member>) {
         let lost = step.change.as_ref().and_then(|change| change.before.as_deref());
         match lost {

@@ -1,5 +1,5 @@
-//! Plans one fault of one kind: the actions that cause it, and those that end it. The caller does them. A function returns no actions if
-//! the fault has no target now. Probabilities are in thousandths.
+//! Plans one fault of one kind: the actions that cause it, and those that end it. The caller does them. A
+//! function returns no actions if the fault has no target now. Probabilities are in thousandths.
 
 use super::kind::Kind;
 use super::plan::Plan;
@@ -40,8 +40,8 @@ impl Injector<'_> {
         self.world.ids().filter(|&node| role.is_none_or(|role| roster.kind(node) == Some(role))).collect()
     }
 
-    /// Picks a node of this kind, or of any kind if `role` is none, that is up and not paused; none if there is no such node.
-    /// Prefers the node of the last interesting event.
+    /// Picks a node of this kind, or of any kind if `role` is none, that is up and not paused; none if there
+    /// is no such node. Prefers the node of the last interesting event.
     pub(super) fn target(&mut self, role: Option<NodeKind>) -> Option<NodeId> {
         let running: Vec<NodeId> =
             self.nodes_of(role).into_iter().filter(|&node| self.world.status(node) == Status::Up).collect();
@@ -69,8 +69,8 @@ impl Injector<'_> {
         self.lasting(Fault::Wipe { node }, Fault::Restart { node })
     }
 
-    /// Makes a worker slow for longer than most attempts take. There is only one slow worker at a time: if there were
-    /// two, the task of one could be given to the other.
+    /// Makes a worker slow for longer than most attempts take. There is only one slow worker at a time: if
+    /// there were two, the task of one could be given to the other.
     pub(super) fn slow_worker(&mut self) -> Acts {
         if self.nodes_of(Some(NodeKind::Worker)).into_iter().any(|node| self.is_slow(node)) {
             return Acts::new();
@@ -86,7 +86,8 @@ impl Injector<'_> {
     /// Returns true if a worker is slow, or still works on a task that it began when it was slow.
     fn is_slow(&self, node: NodeId) -> bool {
         let soon = self.world.now() + Span::millis(500);
-        // A worker's timer `work` runs out when its computation ends. `speed` is in per cent of the normal speed.
+        // A worker's timer `work` runs out when its computation ends. `speed` is in per cent of the normal
+        // speed.
         let has_long_work = self
             .world
             .timers(node)
@@ -107,7 +108,8 @@ impl Injector<'_> {
         acts
     }
 
-    /// Crashes a node in the middle of a write. If `large` is true, the write must be large enough to be torn.
+    /// Crashes a node in the middle of a write. If `large` is true, the write must be large enough to be
+    /// torn.
     pub(super) fn crash_writing(&mut self, large: bool) -> Acts {
         // True if the node's disk is in the middle of a write that suits this fault.
         // A put of up to 4,096 bytes is atomic on the simulated disk, so only a larger one can be torn.
@@ -125,8 +127,8 @@ impl Injector<'_> {
         node.map_or_else(Acts::new, |node| self.crash_and_restart(node, Span::ZERO))
     }
 
-    /// Picks a running node, and asks `fault_and_undo` for two faults: one to do now, and one that undoes it a random time
-    /// later.
+    /// Picks a running node, and asks `fault_and_undo` for two faults: one to do now, and one that undoes it
+    /// a random time later.
     pub(super) fn for_a_while(
         &mut self,
         fault_and_undo: impl FnOnce(NodeId, &mut Self) -> (Fault, Fault),
@@ -141,14 +143,15 @@ impl Injector<'_> {
         vec![(Span::ZERO, begin.into()), (self.span(), end.into())]
     }
 
-    /// Draws a slower range of latencies from the given one: its upper end is 2 to 12 times as long, and its lower end grows by half that
-    /// factor.
+    /// Draws a slower range of latencies from the given one: its upper end is 2 to 12 times as long, and its
+    /// lower end grows by half that factor.
     pub(super) fn slower(&mut self, (shortest, longest): (Span, Span)) -> (Span, Span) {
         let times = u64::from(self.rng.between(2, 12));
         (Span(shortest.0 * times / 2), Span(longest.0 * times))
     }
 
-    /// Picks a timer of a running node. Fires it now if `kind` is `FireTimer`, or else postpones it by up to 1 s.
+    /// Picks a timer of a running node. Fires it now if `kind` is `FireTimer`, or else postpones it by up to
+    /// 1 s.
     pub(super) fn timer(&mut self, kind: Kind) -> Acts {
         let Some(node) = self.target(None) else { return Acts::new() };
         let armed: Vec<_> = self.world.timers(node).map(|(timer, _)| timer).collect();
@@ -160,8 +163,8 @@ impl Injector<'_> {
         vec![(Span::ZERO, act)]
     }
 
-    /// Splits the nodes into two groups, or sometimes three, and heals the network after a while. In half of the cases the node of the last
-    /// interesting event is put into the smallest group.
+    /// Splits the nodes into two groups, or sometimes three, and heals the network after a while. In half of
+    /// the cases the node of the last interesting event is put into the smallest group.
     pub(super) fn partition(&mut self) -> Acts {
         let sides = if self.rng.happens(150) { 3 } else { 2 };
         let mut groups: Vec<Vec<NodeId>> = vec![Vec::new(); sides];
@@ -183,7 +186,8 @@ impl Injector<'_> {
         leaders(self.world).map(|(_, node)| node).collect()
     }
 
-    /// Cuts a leader off for a while, with too few followers to commit anything. Clients and other nodes are on either side.
+    /// Cuts a leader off for a while, with too few followers to commit anything. Clients and other nodes are
+    /// on either side.
     pub(super) fn minority(&mut self) -> Acts {
         let leaders = self.leaders();
         let actor_if_leader = self.actor.filter(|actor| leaders.contains(actor));
@@ -212,10 +216,12 @@ impl Injector<'_> {
         vec![(Span::ZERO, Act::Transfer { node, to })]
     }
 
-    /// Cuts one server, in most cases a leader, off from the other servers for a while. Clients still reach all of them.
+    /// Cuts one server, in most cases a leader, off from the other servers for a while. Clients still reach
+    /// all of them.
     ///
-    /// In 40% of the cases both directions are cut at once. Otherwise the server's outgoing links are cut first and its incoming links
-    /// later. Until then the incoming messages either arrive as usual, or are held and arrive all at once.
+    /// In 40% of the cases both directions are cut at once. Otherwise the server's outgoing links are cut
+    /// first and its incoming links later. Until then the incoming messages either arrive as usual, or are
+    /// held and arrive all at once.
     pub(super) fn sever(&mut self) -> Acts {
         let leaders = self.leaders();
         let server = if self.rng.happens(800) { self.rng.pick(&leaders) } else { None };
@@ -246,13 +252,13 @@ impl Injector<'_> {
         acts
     }
 
-    /// Holds what the other servers answer to a leader, and delivers it when they have elected another one. Clients reach
-    /// all of them the whole time.
+    /// Holds what the other servers answer to a leader, and delivers it when they have elected another one.
+    /// Clients reach all of them the whole time.
     ///
     /// 1. The leader's heartbeats arrive for a while, but the answers are held.
     /// 2. Both directions are cut, and the others elect a new leader.
-    /// 3. The old answers arrive, before the old leader hears of the later term. They prove nothing about a read that
-    ///    it received in the meantime.
+    /// 3. The old answers arrive, before the old leader hears of the later term. They prove nothing about a
+    ///    read that it received in the meantime.
     pub(super) fn deafen(&mut self) -> Acts {
         let leaders = self.leaders();
         let Some(leader) = self.rng.pick(&leaders) else { return Acts::new() };
@@ -276,7 +282,8 @@ impl Injector<'_> {
         acts
     }
 
-    /// Splits the nodes for a while into two groups that do not hear each other, and one server that hears both.
+    /// Splits the nodes for a while into two groups that do not hear each other, and one server that hears
+    /// both.
     pub(super) fn bridge(&mut self) -> Acts {
         let Some(bridge) = self.target(Some(NodeKind::Server)) else { return Acts::new() };
         let mut groups = vec![Vec::new(); 2];
@@ -287,12 +294,12 @@ impl Injector<'_> {
         self.lasting(Fault::Partition { groups }, Fault::Heal)
     }
 
-    /// Draws a clock drift in parts per million, positive or negative: up to 20%, or with leases up to 45% of the drift that they allow
-    /// for.
+    /// Draws a clock drift in parts per million, positive or negative: up to 20%, or with leases up to 45% of
+    /// the drift that they allow for.
     pub(super) fn drift(&mut self) -> i32 {
         let max = match self.plan.config.reads {
-            // A lease is safe as long as two clocks do not differ by more than it allows for. One clock may be fast and
-            // another slow, so each gets less than half.
+            // A lease is safe as long as two clocks do not differ by more than it allows for. One clock may
+            // be fast and another slow, so each gets less than half.
             Reads::Lease => self.plan.config.lease_drift * 9 / 20,
             _ => 200_000,
         };
@@ -300,12 +307,14 @@ impl Injector<'_> {
         if self.rng.happens(500) { ppm } else { -ppm }
     }
 
-    /// Picks the sender and the receiver of a link, preferring nodes that talk to each other; none if there are no two such nodes.
+    /// Picks the sender and the receiver of a link, preferring nodes that talk to each other; none if there
+    /// are no two such nodes.
     fn pick_link(&mut self) -> Option<(NodeId, NodeId)> {
         let one = self.target(None)?;
         let role = self.plan.config.roster().kind(one);
         let mut others = self.nodes_of(Some(NodeKind::Server));
-        // A client is paired with a server, and a server with a server or sometimes a client. Other nodes are paired with any node.
+        // A client is paired with a server, and a server with a server or sometimes a client. Other nodes are
+        // paired with any node.
         if !matches!(role, Some(NodeKind::Server | NodeKind::Client)) {
             others = self.nodes_of(None);
         } else if role == Some(NodeKind::Server) && self.rng.happens(300) {
@@ -316,7 +325,8 @@ impl Injector<'_> {
         Some(if self.rng.happens(500) { (one, other) } else { (other, one) })
     }
 
-    /// Cuts one direction of a random link or holds its messages, as `state` says, and opens it again after a while.
+    /// Cuts one direction of a random link or holds its messages, as `state` says, and opens it again after a
+    /// while.
     pub(super) fn link(&mut self, state: Gate) -> Acts {
         let Some((from, to)) = self.pick_link() else { return Acts::new() };
         self.lasting(Fault::Link { from, to, state }, Fault::Link { from, to, state: Gate::Open })
@@ -332,7 +342,8 @@ impl Injector<'_> {
             _ => self.pick_link().map_or((None, None), |(from, to)| (Some(from), Some(to))),
         };
         let config = &self.plan.config;
-        // The change that does the harm, and the one that restores the configured value. Shares are per mille.
+        // The change that does the harm, and the one that restores the configured value. Shares are per
+        // mille.
         let (begin, end) = match kind {
             Kind::Latency => (Change::Latency(self.slower(config.latency)), Change::Latency(config.latency)),
             Kind::Loss => (Change::Loss(self.rng.between(50, 600)), Change::Loss(config.loss)),
@@ -344,8 +355,8 @@ impl Injector<'_> {
         self.lasting(begin.on_links(from, to), end.on_links(from, to))
     }
 
-    /// Changes a message in flight, in most cases one from or to the node of the last interesting event. `fate` returns
-    /// what is done to it now, and perhaps what is done after a delay.
+    /// Changes a message in flight, in most cases one from or to the node of the last interesting event.
+    /// `fate` returns what is done to it now, and perhaps what is done after a delay.
     pub(super) fn flight(
         &mut self,
         fate: impl FnOnce(&mut Self) -> (FlightAction, Option<(Span, FlightAction)>),

@@ -1,7 +1,9 @@
-//! The kinds of fault that random testing injects. Wiping a server's disk is not among them, because Raft does not survive it.
+//! The kinds of fault that random testing injects. Wiping a server's disk is not among them, because Raft
+//! does not survive it.
 //!
-//! Each has its name, its probability in [`super::profile::SWARM`], the sentence that says when it counts, and its actions. Most are
-//! counted in [`super::effect`], because that takes a memory of earlier steps; the others say after `when` which steps count.
+//! Each has its name, its probability in [`super::profile::SWARM`], the sentence that says when it counts,
+//! and its actions. Most are counted in [`super::effect`], because that takes a memory of earlier steps; the
+//! others say after `when` which steps count.
 
 use super::injector::{Acts, Injector};
 use super::members::{MemberChange, changed};
@@ -16,7 +18,8 @@ use serde::{Serialize, Serializer};
 /// Whether a fault of some kind has changed an outcome in this step.
 type Seen = fn(&Step<Member>, &World<Member>) -> bool;
 
-/// Declares the kinds: `Variant "name" in (per mille of the seeds, weight) "when one counts" |inject| acts, when |step, world| seen;`.
+/// Declares the kinds: `Variant "name" in (per mille of the seeds, weight) "when one counts" |inject| acts,
+/// when |step, world| seen;`.
 macro_rules! kinds {
     ($(
         $(#[cfg($gate:meta)])? $kind:ident $name:literal $(in ($on:literal, $weight:literal))? $counts:literal
@@ -33,7 +36,8 @@ macro_rules! kinds {
             /// All kinds, in the order of reports.
             pub const ALL: &'static [Kind] = &[$($(#[cfg($gate)])? Kind::$kind),+];
 
-            /// For a swarm in which everything can happen: in how many seeds in a thousand a kind is on, and its weight there.
+            /// For a swarm in which everything can happen: in how many seeds in a thousand a kind is on, and
+            /// its weight there.
             pub const EVERYWHERE: &'static [(Kind, u32, u32)] = &[$($((Kind::$kind, $on, $weight),)?)+];
 
             /// Calls `found` with each kind whose own test says that it has changed an outcome in this step.
@@ -51,13 +55,14 @@ macro_rules! kinds {
                 match self { $($(#[cfg($gate)])? Kind::$kind => $name),+ }
             }
 
-            /// Returns the sentence for reports that says when a fault of this kind counts as having changed an outcome.
+            /// Returns the sentence for reports that says when a fault of this kind counts as having changed
+            /// an outcome.
             pub fn counts(self) -> &'static str {
                 match self { $($(#[cfg($gate)])? Kind::$kind => $counts),+ }
             }
 
-            /// Plans one fault of this kind, and returns its actions with their delays; no actions if there is nothing now to which it
-            /// could be done.
+            /// Plans one fault of this kind, and returns its actions with their delays; no actions if there
+            /// is nothing now to which it could be done.
             pub(super) fn acts(self, inject: &mut Injector<'_>) -> Acts {
                 match self { $($(#[cfg($gate)])? Kind::$kind => { let $inject = inject; $acts })+ }
             }
@@ -249,13 +254,15 @@ impl Kind {
             || self.is_of_workers()
     }
 
-    /// Returns true if the fault changes the members. These kinds are drawn from a random source of their own.
+    /// Returns true if the fault changes the members. These kinds are drawn from a random source of their
+    /// own.
     pub fn is_of_members(self) -> bool {
         matches!(self, Kind::AddMember | Kind::RemoveMember | Kind::ReplaceMembers)
     }
 
-    /// Returns true if the fault wipes a worker's disk, slows a worker, or makes its disk report writes as durable that are not. These
-    /// kinds are drawn from a random source of their own, so that they do not affect seeds without MapReduce.
+    /// Returns true if the fault wipes a worker's disk, slows a worker, or makes its disk report writes as
+    /// durable that are not. These kinds are drawn from a random source of their own, so that they do not
+    /// affect seeds without MapReduce.
     pub fn is_of_workers(self) -> bool {
         matches!(self, Kind::WipeWorker | Kind::SlowWorker | Kind::LyingDisk)
     }

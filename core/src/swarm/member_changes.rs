@@ -1,4 +1,5 @@
-//! Checks that a change of the members ends. The other checks of progress miss this: a cluster answers its clients during such a change.
+//! Checks that a change of the members ends. The other checks of progress miss this: a cluster answers its
+//! clients during such a change.
 
 use crate::base::time::{Span, Time};
 use crate::check::{Property, Verdicts};
@@ -16,18 +17,21 @@ pub(super) struct Changes {
     limit: Span,
     /// The highest term that has had a leader.
     term: Term,
-    /// The time since which a change has been unfinished, and the latest leader that had it; none if no change is under way.
+    /// The time since which a change has been unfinished, and the latest leader that had it; none if no
+    /// change is under way.
     unfinished: Option<(Time, NodeId)>,
 }
 
 impl Changes {
-    /// Creates the checker. From the time `recovery_from`, when faults are over, a change of the members may take at most `limit`.
+    /// Creates the checker. From the time `recovery_from`, when faults are over, a change of the members may
+    /// take at most `limit`.
     pub(super) fn new(recovery_from: Time, limit: Span) -> Changes {
         Changes { recovery_from, limit, term: Term(0), unfinished: None }
     }
 
-    /// Records whether `leader` still has a change of the members to finish, so that `check` can time it. A change is open while it is
-    /// joint or not committed, or while the removed leader still leads. Ignores a leader of an old term.
+    /// Records whether `leader` still has a change of the members to finish, so that `check` can time it. A
+    /// change is open while it is joint or not committed, or while the removed leader still leads. Ignores a
+    /// leader of an old term.
     pub(super) fn see(&mut self, now: Time, leader: NodeId, view: &View<Command>) {
         if view.current_term < self.term {
             return;

@@ -22,13 +22,15 @@ pub(super) enum MemberChange {
 }
 
 impl Injector<'_> {
-    /// Returns an action that asks a random leader to add, remove or replace members, as `change` says; no action if that does not fit now.
+    /// Returns an action that asks a random leader to add, remove or replace members, as `change` says; no
+    /// action if that does not fit now.
     pub(super) fn members(&mut self, change: MemberChange) -> Acts {
         let leaders = self.leaders();
         let Some(node) = self.rng.pick(&leaders) else { return Acts::new() };
         let roster = self.plan.config.roster();
         let mut voters = members_of(self.world, roster, node);
-        // Single changes stay near the number of servers at the beginning. Otherwise most clusters would end with one or two members.
+        // Single changes stay near the number of servers at the beginning. Otherwise most clusters would end
+        // with one or two members.
         let usual = usize::from(self.plan.config.servers);
         match change {
             MemberChange::Add if voters.len() > usual => return Acts::new(),
@@ -51,7 +53,8 @@ impl Injector<'_> {
     }
 }
 
-/// Returns the way in which the members changed, if a leader committed the end of such a change in this step; otherwise none.
+/// Returns the way in which the members changed, if a leader committed the end of such a change in this step;
+/// otherwise none.
 pub(super) fn changed(step: &Step<Member>, world: &World<Member>) -> Option<MemberChange> {
     let (server, before, after) = step.raft_change()?;
     let (old, new) = (before.log.members_at(before.commit_index), after.log.members_at(after.commit_index)?);

@@ -1,9 +1,10 @@
-//! Mutation tests, which show that a rule is needed: something important fails if the rule is off, and only then.
+//! Mutation tests, which show that a rule is needed: something important fails if the rule is off, and only
+//! then.
 //!
-//! A safety rule is needed if, without it, a property is violated that is a *consequence* of the rule. A check that only
-//! repeats the rule does not count: if votes are not saved, it proves nothing that a checker reports unsaved votes. A
-//! liveness rule is needed if a time limit is missed in the recovery phase after the faults; a cost rule, if a budget is exceeded.
-//! In each case the same seeds must pass with the rule on.
+//! A safety rule is needed if, without it, a property is violated that is a *consequence* of the rule. A
+//! check that only repeats the rule does not count: if votes are not saved, it proves nothing that a checker
+//! reports unsaved votes. A liveness rule is needed if a time limit is missed in the recovery phase after the
+//! faults; a cost rule, if a budget is exceeded. In each case the same seeds must pass with the rule on.
 
 use super::plan::Plan;
 use super::profile::{self, Profile};
@@ -28,7 +29,8 @@ pub struct Budget {
 }
 
 impl Budget {
-    /// Returns the budget of a cost rule, which is a rule that only saves messages, time or space; none for any other rule.
+    /// Returns the budget of a cost rule, which is a rule that only saves messages, time or space; none for
+    /// any other rule.
     pub fn of(rule: AnyRule) -> Option<Budget> {
         Some(match rule {
             // With fast back-up each step skips a whole term (§5.3), and logs seldom differ in many terms.
@@ -45,8 +47,8 @@ impl Budget {
             AnyRule::Kv(kv::Rule::PauseBetweenRounds) => {
                 Budget { what: "rounds per pause", most: 2, spent: |outcome| outcome.costs.rounds }
             }
-            // The time allows for the server's message to the client and a request that was in flight. Without the rule,
-            // a client waits until its own timeout.
+            // The time allows for the server's message to the client and a request that was in flight.
+            // Without the rule, a client waits until its own timeout.
             AnyRule::Kv(kv::Rule::ReleaseWaiters) => {
                 Budget { what: "message times stranded", most: 3, spent: |outcome| outcome.costs.stranded }
             }
@@ -76,7 +78,8 @@ impl Budget {
         })
     }
 
-    /// Returns what the run spent, in this budget's unit, if that exceeds the limit; none if the run kept the budget.
+    /// Returns what the run spent, in this budget's unit, if that exceeds the limit; none if the run kept the
+    /// budget.
     fn overspent(&self, outcome: &Outcome) -> Option<u64> {
         Some((self.spent)(outcome)).filter(|&spent| spent > self.most)
     }
@@ -105,7 +108,8 @@ pub enum Evidence {
 }
 
 impl MutationTest {
-    /// Returns how to show that `rule` is needed: the profile and the length of the runs, and the properties that do not count as evidence.
+    /// Returns how to show that `rule` is needed: the profile and the length of the runs, and the properties
+    /// that do not count as evidence.
     pub fn of(rule: AnyRule) -> MutationTest {
         let profile = match rule {
             AnyRule::Raft(raft::Rule::VotePersisted | raft::Rule::StaleRepliesIgnored) => &profile::VOTES,
@@ -155,11 +159,11 @@ impl MutationTest {
             _ => &profile::SWARM,
         };
         let restated_by: &[Property] = match rule {
-            // The rule forbids answers about commands that were not applied yet, so such an answer is no evidence.
-            // Evidence is that a client misses its write.
+            // The rule forbids answers about commands that were not applied yet, so such an answer is no
+            // evidence. Evidence is that a client misses its write.
             AnyRule::Kv(kv::Rule::AnswerAfterApply) => &[Property::ExactlyOnce],
-            // The rule forbids different session tables, so they are no evidence. Evidence is that a command is executed
-            // twice.
+            // The rule forbids different session tables, so they are no evidence. Evidence is that a command
+            // is executed twice.
             AnyRule::Kv(kv::Rule::SessionsOnEveryReplica) => &[Property::SameState],
             // The rule forbids such a store, so it is no evidence. Evidence is a lock that two clients hold.
             AnyRule::Kv(kv::Rule::VersionsChecked) => &[Property::ExactlyOnce],
@@ -174,7 +178,8 @@ impl MutationTest {
         MutationTest { rule, profile, seconds, restated_by }
     }
 
-    /// Returns true if a violation of `property` is evidence that the rule is needed. Never for a cost rule, whose evidence is its budget.
+    /// Returns true if a violation of `property` is evidence that the rule is needed. Never for a cost rule,
+    /// whose evidence is its budget.
     pub fn counts(&self, property: Property) -> bool {
         match self.rule.about().promise {
             Promise::Safety => property.is_consequence() && !self.restated_by.contains(&property),
@@ -190,8 +195,8 @@ impl MutationTest {
         Run::new(plan)
     }
 
-    /// Runs a seed with the rule off, until a violation counts as evidence or the run ends. Returns the outcome and the evidence: that
-    /// violation or an exceeded budget; none if this seed shows neither.
+    /// Runs a seed with the rule off, until a violation counts as evidence or the run ends. Returns the
+    /// outcome and the evidence: that violation or an exceeded budget; none if this seed shows neither.
     pub fn without(&self, seed: u64) -> (Outcome, Option<Evidence>) {
         let outcome = self.run(seed).until(|property| self.counts(property));
         let broken = outcome.violations.iter().find(|violation| self.counts(violation.property));
@@ -202,8 +207,8 @@ impl MutationTest {
         (outcome, notice)
     }
 
-    /// Runs a seed with the rule on, to show that the seed then passes. Fails with a description of the first violation, or of the exceeded
-    /// budget.
+    /// Runs a seed with the rule on, to show that the seed then passes. Fails with a description of the first
+    /// violation, or of the exceeded budget.
     pub fn with(&self, seed: u64) -> Result<Outcome, String> {
         let outcome = Run::new(Plan::draw(seed, self.profile, self.seconds)).until(|_| true);
         match outcome.violations.first() {
@@ -220,7 +225,8 @@ impl MutationTest {
         Budget::of(self.rule)?.overspent(outcome)
     }
 
-    /// Describes an exceeded budget, such as `30 steps back, not 12`. Returns an empty text if the rule has no budget.
+    /// Describes an exceeded budget, such as `30 steps back, not 12`. Returns an empty text if the rule has
+    /// no budget.
     pub fn describe(&self, spent: u64) -> String {
         Budget::of(self.rule)
             .map_or(String::new(), |budget| format!("{spent} {}, not {}", budget.what, budget.most))

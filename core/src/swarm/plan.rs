@@ -22,9 +22,11 @@ pub(super) mod purpose {
     pub(in crate::swarm) const ADVERSARY: u64 = 2;
     /// How jobs run. This has its own source, so seeds without MapReduce did not change when it was added.
     pub(in crate::swarm) const WORKERS: u64 = 3;
-    /// Which servers stay away in the recovery phase. This has its own source, so the other seeds did not change when it was added.
+    /// Which servers stay away in the recovery phase. This has its own source, so the other seeds did not
+    /// change when it was added.
     pub(in crate::swarm) const ABSENT: u64 = 4;
-    /// Whether and how the members change. This has its own source, so seeds in which they do not are as they were before.
+    /// Whether and how the members change. This has its own source, so seeds in which they do not are as they
+    /// were before.
     pub(in crate::swarm) const MEMBERS: u64 = 5;
     /// How often clients take locks. This has its own source, so seeds without locks are as they were before.
     pub(in crate::swarm) const LOCKS: u64 = 6;
@@ -45,7 +47,8 @@ pub struct Plan {
     pub end: Time,
     /// When faults stop, if they do.
     pub calm_from: Option<Time>,
-    /// The servers that stay away after the faults, always a minority. Where the members change, these are spares that never come up.
+    /// The servers that stay away after the faults, always a minority. Where the members change, these are
+    /// spares that never come up.
     pub absent: Vec<NodeId>,
     /// True if the absent servers are cut off, false if they are down.
     pub cut_off: bool,
@@ -78,14 +81,15 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// Draws the plan of a seed from a profile, for a run of this many simulated seconds. The order of the draws is fixed: another order
-    /// would give every seed another plan.
+    /// Draws the plan of a seed from a profile, for a run of this many simulated seconds. The order of the
+    /// draws is fixed: another order would give every seed another plan.
     pub fn draw(seed: u64, profile: &Profile, seconds: u32) -> Plan {
         let rng = &mut Rng::new(seed, purpose::PLAN);
         let has_mapreduce = rng.happens(profile.mapreduce);
         let workers = if has_mapreduce { rng.between(profile.workers.0, profile.workers.1) } else { 0 };
         let worker_rng = &mut Rng::new(seed, purpose::WORKERS);
-        // True if maps keep their output on their workers' disks. Only then can wiping a worker's disk lose a map's output.
+        // True if maps keep their output on their workers' disks. Only then can wiping a worker's disk lose a
+        // map's output.
         let local = worker_rng.happens(profile.local);
         let (backups, (soonest, latest)) = profile.backups;
         let backs_up = worker_rng.happens(backups);
@@ -94,7 +98,8 @@ impl Plan {
         let member_rng = &mut Rng::new(seed, purpose::MEMBERS);
         // True if the members change in this run. The cluster then gets spare servers that can be added.
         let changes = member_rng.happens(profile.changes);
-        // The faults of workers and the changes of members have their own `Rng`, so they do not shift the draws of the others.
+        // The faults of workers and the changes of members have their own `Rng`, so they do not shift the
+        // draws of the others.
         let mut kinds = draw_kinds(rng, profile, |kind| !kind.is_of_workers() && !kind.is_of_members());
         kinds.extend(draw_kinds(worker_rng, profile, Kind::is_of_workers));
         kinds.extend(draw_kinds(member_rng, profile, |kind| changes && kind.is_of_members()));
@@ -122,7 +127,8 @@ impl Plan {
             ..Config::default()
         };
         profile.draw_newer_settings(&mut config, &mut Rng::new(seed, purpose::COSTS));
-        // The shortest election timeout is given in twentieths of a round of votes, and the longest in tenths of the shortest.
+        // The shortest election timeout is given in twentieths of a round of votes, and the longest in tenths
+        // of the shortest.
         let (twentieths, tenths) = rng.weighted(profile.elections).unwrap_or((100, 20));
         // A round of votes takes two messages and a write.
         let round = 2 * config.longest_latency().0 + config.disk_latency.1.0;
@@ -135,8 +141,8 @@ impl Plan {
         let end = Time(u64::from(seconds) * 1_000_000);
         let calm = rng.happens(profile.calm);
         if calm && changes {
-            // Two members can remain, and must both answer. With tight timeouts they would stand for election at the same time
-            // again and again.
+            // Two members can remain, and must both answer. With tight timeouts they would stand for election
+            // at the same time again and again.
             let shortest = shortest.max(round * 5);
             config.election_timeout = (Span(shortest), Span(shortest * 2));
         }
@@ -169,9 +175,10 @@ impl Plan {
         }
     }
 
-    /// Adapts the plan to servers that run a user's Raft program, and switches off the features that such a program lacks. The program's
-    /// election timeouts are in its code, and much longer than the ones that are drawn here. So latencies and pauses are stretched by the
-    /// same factor, because what a plan finds depends on the ratios of its times. `program` names the program, and `guests` runs it.
+    /// Adapts the plan to servers that run a user's Raft program, and switches off the features that such a
+    /// program lacks. The program's election timeouts are in its code, and much longer than the ones that are
+    /// drawn here. So latencies and pauses are stretched by the same factor, because what a plan finds
+    /// depends on the ratios of its times. `program` names the program, and `guests` runs it.
     #[must_use]
     pub fn with_program(mut self, program: Program, guests: Guests) -> Plan {
         const TIMEOUT: (Span, Span) = (Span::millis(300), Span::millis(600));
@@ -182,7 +189,8 @@ impl Plan {
         ranges.into_iter().for_each(|(least, max)| [least, max].into_iter().for_each(stretch));
         self.loads.iter_mut().for_each(|(think, _)| stretch(think));
         stretch(&mut self.gap);
-        // Where progress is checked, messages and writes are about as fast as in MIT's tests, for which the program's timeouts are made.
+        // Where progress is checked, messages and writes are about as fast as in MIT's tests, for which the
+        // program's timeouts are made.
         if self.calm_from.is_some() {
             for ((least, max), limit) in
                 [(&mut config.latency, Span::millis(25)), (&mut config.disk_latency, Span(200))]
@@ -207,7 +215,8 @@ impl Plan {
         config.heartbeat = Span::millis(100);
         (config.pre_vote, config.check_quorum, config.reads) = (false, false, Reads::Log);
         (config.program, config.guests) = (Some(program), Some(guests));
-        // `seating` has the options with which the program is run. They depend on whether the service takes snapshots.
+        // `seating` has the options with which the program is run. They depend on whether the service takes
+        // snapshots.
         config.seating = GuestOptions::new(config.max_raft_state.is_some());
         // No sweep has shown yet that a correct program passes with a minority away.
         self.absent.clear();
@@ -215,8 +224,9 @@ impl Plan {
         self
     }
 
-    /// Adapts the faults and the load of this plan to the cluster `config`: their times are scaled by how much slower its messages and
-    /// writes are. No jobs are submitted, and the faults never stop. The plan's own `config` is not replaced.
+    /// Adapts the faults and the load of this plan to the cluster `config`: their times are scaled by how
+    /// much slower its messages and writes are. No jobs are submitted, and the faults never stop. The plan's
+    /// own `config` is not replaced.
     #[must_use]
     pub fn onto(mut self, config: &Config) -> Plan {
         // Returns the longest time of a round of votes, two messages and a write, in microseconds.
@@ -242,13 +252,14 @@ impl Plan {
     }
 }
 
-/// Draws the faults that all links have from the start, and the servers' options: snapshots, pre-votes, reads and so on. Also copies the
-/// service, the participants of two-phase commit and the groups from the profile. `kinds` are the kinds of fault that are on in the plan.
+/// Draws the faults that all links have from the start, and the servers' options: snapshots, pre-votes, reads
+/// and so on. Also copies the service, the participants of two-phase commit and the groups from the profile.
+/// `kinds` are the kinds of fault that are on in the plan.
 fn draw_settings(config: &mut Config, rng: &mut Rng, profile: &Profile, kinds: &[(Kind, u32)]) {
     // True if this kind of fault is on in the plan.
     let has = |kind| kinds.iter().any(|&(on, _)| on == kind);
-    // Draws a rate per thousand messages that holds from the start of the run: up to `max` in 4 of 10 plans that have this kind of
-    // fault, otherwise 0.
+    // Draws a rate per thousand messages that holds from the start of the run: up to `max` in 4 of 10 plans
+    // that have this kind of fault, otherwise 0.
     let draw_rate = |rng: &mut Rng, kind, max: u32| {
         if has(kind) && rng.happens(400) { rng.between(1, max) } else { 0 }
     };
@@ -276,7 +287,8 @@ fn draw_settings(config: &mut Config, rng: &mut Rng, profile: &Profile, kinds: &
     }
 }
 
-/// Draws one client's pause between operations, and its mix of operations. The share of locks is drawn from `lock_rng`.
+/// Draws one client's pause between operations, and its mix of operations. The share of locks is drawn from
+/// `lock_rng`.
 fn draw_load(rng: &mut Rng, lock_rng: &mut Rng, profile: &Profile) -> (Span, Mix) {
     let think = rng.within(Span(profile.think.0), Span(profile.think.1));
     // Draws a number from one of the profile's ranges.
@@ -288,9 +300,10 @@ fn draw_load(rng: &mut Rng, lock_rng: &mut Rng, profile: &Profile) -> (Span, Mix
     (think, Mix { keys, hot, writes, cas, deletes, locks, versions })
 }
 
-/// Draws the servers that stay away in the recovery phase. The flag is true if they are cut off, and false if they are down.
-/// No server stays away if the election timeouts differ little. With a minority missing, a candidate needs the votes of all the others,
-/// and split votes could then prevent an election during the whole recovery phase.
+/// Draws the servers that stay away in the recovery phase. The flag is true if they are cut off, and false if
+/// they are down. No server stays away if the election timeouts differ little. With a minority missing, a
+/// candidate needs the votes of all the others, and split votes could then prevent an election during the
+/// whole recovery phase.
 fn draw_absent(seed: u64, profile: &Profile, config: &Config) -> (Vec<NodeId>, bool) {
     let rng = &mut Rng::new(seed, purpose::ABSENT);
     let mut servers: Vec<NodeId> = config.roster().servers().collect();
@@ -321,13 +334,15 @@ fn log_uniform_span(rng: &mut Rng, (from, to): (u64, u64)) -> Span {
     rng.within(Span::millis(from), Span::millis((2 * from).min(to.max(from))))
 }
 
-/// Draws a number from `from` to `to`, log-uniformly: 32 to 64 is as likely as 64 to 128. `to` must be at least twice `from`.
+/// Draws a number from `from` to `to`, log-uniformly: 32 to 64 is as likely as 64 to 128. `to` must be at
+/// least twice `from`.
 fn log_uniform(rng: &mut Rng, from: u32, to: u32) -> u32 {
     let from = from << rng.below((to / from).ilog2());
     rng.between(from, 2 * from)
 }
 
-/// Returns the ranges for the durations of short, medium and long faults, from this cluster's latency and election timeouts.
+/// Returns the ranges for the durations of short, medium and long faults, from this cluster's latency and
+/// election timeouts.
 fn fault_durations(config: &Config) -> Spans {
     let (latency, (shortest, longest)) = (config.longest_latency().0, config.election_timeout);
     let (shortest, longest) = (shortest.0, longest.0);
@@ -338,7 +353,8 @@ fn fault_durations(config: &Config) -> Spans {
     }
 }
 
-/// Draws for each of the profile's kinds of fault that is `in_group` whether it is on. Returns those that are, with their weights.
+/// Draws for each of the profile's kinds of fault that is `in_group` whether it is on. Returns those that
+/// are, with their weights.
 fn draw_kinds(rng: &mut Rng, profile: &Profile, in_group: impl Fn(Kind) -> bool) -> Vec<(Kind, u32)> {
     let on = profile.kinds.iter().filter(|&&(kind, per_mille, _)| in_group(kind) && rng.happens(per_mille));
     on.map(|&(kind, _, weight)| (kind, weight)).collect()

@@ -1,4 +1,5 @@
-//! Runs a cluster together with its adversary. In each turn the cluster takes a step, or the adversary does an action.
+//! Runs a cluster together with its adversary. In each turn the cluster takes a step, or the adversary does
+//! an action.
 
 use super::adversary::Adversary;
 use super::kind::Kind;
@@ -14,7 +15,8 @@ pub use crate::compat::swarm::play::*;
 
 /// Sees every step of a run, to count or to check. It cannot change the run.
 pub trait Observer {
-    /// Is called with each action that belongs to a fault, and the kind of that fault, just before the action is done.
+    /// Is called with each action that belongs to a fault, and the kind of that fault, just before the action
+    /// is done.
     fn before(&mut self, _act: &Act, _kind: Kind, _world: &World<Member>) {}
     /// Is called after each step, when the checkers in `watch` have seen it.
     fn see(&mut self, world: &World<Member>, watch: &Watch);
@@ -48,25 +50,28 @@ pub struct Play {
 }
 
 impl Play {
-    /// Creates a run that continues `world` under the faults of `plan`. `watch` has the checkers, and `acts` is what was done before.
+    /// Creates a run that continues `world` under the faults of `plan`. `watch` has the checkers, and `acts`
+    /// is what was done before.
     pub fn new(plan: Plan, watch: Watch, world: World<Member>, acts: Vec<Recorded<Act>>) -> Play {
         Play { adversary: Adversary::new(&plan, world.now()), plan, world, watch, acts }
     }
 
-    /// Makes the adversary plan a fault for now, drawn from `seed` and preferably aimed at the node `at`. The next turns carry it out.
+    /// Makes the adversary plan a fault for now, drawn from `seed` and preferably aimed at the node `at`. The
+    /// next turns carry it out.
     pub fn inject(&mut self, seed: u64, at: Option<NodeId>) {
         self.adversary.inject_once(&self.plan, &self.world, seed, at);
     }
 
-    /// Makes the adversary plan the start of every client's stream of operations, as it does when a client boots.
+    /// Makes the adversary plan the start of every client's stream of operations, as it does when a client
+    /// boots.
     pub fn begin_loads(&mut self) {
         for client in self.plan.config.roster().clients() {
             self.adversary.begin_load(&self.plan, &self.world, client);
         }
     }
 
-    /// Advances the run by one turn: takes the world's next step, or does the adversary's next action if that comes first. Returns which
-    /// happened. `observer` observes the steps.
+    /// Advances the run by one turn: takes the world's next step, or does the adversary's next action if that
+    /// comes first. Returns which happened. `observer` observes the steps.
     pub fn turn(&mut self, observer: &mut impl Observer) -> Turn {
         let until = self.adversary.due().min(self.plan.end);
         if self.world.step_until(until).is_some() {
@@ -83,10 +88,11 @@ impl Play {
         }
     }
 
-    /// Does and records an action; does nothing if it is not possible now. `kind` is the kind of fault that it belongs to, or none if it is
-    /// no fault, such as a client's load. `observer` observes its steps.
+    /// Does and records an action; does nothing if it is not possible now. `kind` is the kind of fault that
+    /// it belongs to, or none if it is no fault, such as a client's load. `observer` observes its steps.
     pub fn act(&mut self, act: Act, kind: Option<Kind>, observer: &mut impl Observer) {
-        // An `Act` consists of `Action`s on the world, each of which is one step. It is done only if all of them are possible.
+        // An `Act` consists of `Action`s on the world, each of which is one step. It is done only if all of
+        // them are possible.
         let Ok(actions) = self.watch.translate(&act, &self.world) else { return };
         if actions.iter().any(|action| self.world.validate(action).is_err()) {
             return;
@@ -102,7 +108,8 @@ impl Play {
         }
     }
 
-    /// Returns everything that was done to the cluster as a saved run, from which the run can be replayed up to this moment.
+    /// Returns everything that was done to the cluster as a saved run, from which the run can be replayed up
+    /// to this moment.
     pub fn saved_run(&self) -> SavedRun<Watch> {
         SavedRun::of(self.plan.config.clone(), self.acts.clone(), &self.watch, &self.world)
     }

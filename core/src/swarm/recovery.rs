@@ -37,18 +37,19 @@ pub struct Recovery {
     members: Option<Rc<Members>>,
 }
 
-/// The time within which 99 of 100 clusters without a leader must elect one, in hundredths of the longest election
-/// timeout. On the first 2,000 seeds 99 of 100 need 102 or less, and the slowest needs 134.
+/// The time within which 99 of 100 clusters without a leader must elect one, in hundredths of the longest
+/// election timeout. On the first 2,000 seeds 99 of 100 need 102 or less, and the slowest needs 134.
 pub const P99_ELECTION_TIME: u64 = 200;
 
-/// Returns the time limits after all faults: for electing a leader, answering a client, catching up a follower and finishing a job.
+/// Returns the time limits after all faults: for electing a leader, answering a client, catching up a
+/// follower and finishing a job.
 ///
-/// A leader must be elected within ten times the longest election timeout, counted from the moment when nothing left
-/// behind by faults delays the election. Of the clusters that had no leader at first, 99 of 100 elect one within
-/// [`P99_ELECTION_TIME`]. An answer may take twice the limit for a leader and a second more, because a client may have to ask every
-/// server, and to pause. A job has a few tasks and its workers have nothing else to do, so it may take three task timeouts
-/// and three seconds: the tasks of crashed workers are given out again after one timeout, and an attempt takes much less
-/// than a second.
+/// A leader must be elected within ten times the longest election timeout, counted from the moment when
+/// nothing left behind by faults delays the election. Of the clusters that had no leader at first, 99 of 100
+/// elect one within [`P99_ELECTION_TIME`]. An answer may take twice the limit for a leader and a second more,
+/// because a client may have to ask every server, and to pause. A job has a few tasks and its workers have
+/// nothing else to do, so it may take three task timeouts and three seconds: the tasks of crashed workers are
+/// given out again after one timeout, and an attempt takes much less than a second.
 pub fn bounds(plan: &Plan) -> Bounds {
     let config = &plan.config;
     let times = |span: Span, n: u64| Span(span.0 * n);
@@ -93,8 +94,9 @@ impl Recovery {
         calm
     }
 
-    /// Returns how long it took after the faults until there was a leader, in hundredths of the longest election timeout.
-    /// Returns none if there is no leader yet. Also none if the plan keeps servers away, because split votes are then common.
+    /// Returns how long it took after the faults until there was a leader, in hundredths of the longest
+    /// election timeout. Returns none if there is no leader yet. Also none if the plan keeps servers away,
+    /// because split votes are then common.
     pub fn led_after(&self, plan: &Plan) -> Option<u64> {
         if !plan.absent.is_empty() {
             return None;
@@ -121,8 +123,8 @@ impl Recovery {
         self.changes.check(verdicts);
     }
 
-    /// Records the members in a leader's log, and stops expecting progress of removed servers. `members` is none if they never changed.
-    /// A change that began before the recovery phase can end in it.
+    /// Records the members in a leader's log, and stops expecting progress of removed servers. `members` is
+    /// none if they never changed. A change that began before the recovery phase can end in it.
     fn update_members(&mut self, members: Option<&Rc<Members>>) {
         if self.members.as_ref() != members {
             self.members = members.cloned();
@@ -133,7 +135,8 @@ impl Recovery {
         }
     }
 
-    /// Passes a node's current view to the checkers of progress, so that they learn of leaders, answers and finished jobs.
+    /// Passes a node's current view to the checkers of progress, so that they learn of leaders, answers and
+    /// finished jobs.
     fn observe_view(&mut self, world: &World<Member>, node: NodeId, view: &View, verdicts: &mut Verdicts) {
         match view {
             View::Server(view) => {
@@ -146,7 +149,8 @@ impl Recovery {
                     return;
                 }
                 self.liveness.server(world.now(), node, &view.raft);
-                // True for a leader that is still a member. A removed leader is about to step down, so it does not count.
+                // True for a leader that is still a member. A removed leader is about to step down, so it
+                // does not count.
                 let is_member =
                     |&leader: &NodeId| self.members.as_ref().is_none_or(|members| members.contains(leader));
                 let term_and_leader = (view.raft.current_term, view.raft.leader.filter(is_member));
@@ -172,18 +176,19 @@ impl Recovery {
     }
 }
 
-/// Checks that a leader is stable. It follows from the beginning of a run which servers hear from the leader, and checks
-/// candidates only in the recovery phase.
+/// Checks that a leader is stable. It follows from the beginning of a run which servers hear from the leader,
+/// and checks candidates only in the recovery phase.
 #[derive(Clone, Debug)]
 pub struct StableLeader {
-    /// Records which servers hear from the leader, and reports a server that stands for election although a majority does.
+    /// Records which servers hear from the leader, and reports a server that stands for election although a
+    /// majority does.
     stays: PreVoteStability,
 }
 
 impl StableLeader {
-    /// Creates the checker, or returns none if a stable leader may be replaced in this run: without pre-votes a server
-    /// that returns may do so, and with leases a leader whose lease has run out would itself vote for another server. A majority is also
-    /// not the same throughout a run in which the members change.
+    /// Creates the checker, or returns none if a stable leader may be replaced in this run: without pre-votes
+    /// a server that returns may do so, and with leases a leader whose lease has run out would itself vote
+    /// for another server. A majority is also not the same throughout a run in which the members change.
     pub fn new(plan: &Plan) -> Option<StableLeader> {
         let config = &plan.config;
         if !config.pre_vote || config.reads == Reads::Lease || config.spares > 0 || plan.calm_from.is_none() {
@@ -193,17 +198,19 @@ impl StableLeader {
         let delays_no_message =
             plan.kinds.iter().all(|(kind, _)| matches!(kind, Kind::Isolate | Kind::Partition));
         let longest_delay = if delays_no_message { Span::ZERO } else { plan.spans.long.1 };
-        // A candidate is a violation only if a majority has heard the leader for `margin`, so that no older vote can still be in flight.
-        // An old message was held, delayed or paused for at most one long fault, and perhaps for a second one.
+        // A candidate is a violation only if a majority has heard the leader for `margin`, so that no older
+        // vote can still be in flight. An old message was held, delayed or paused for at most one long fault,
+        // and perhaps for a second one.
         let margin = Span(2 * (longest_delay.0 + longest.0));
-        // A server counts as hearing the leader for `silence` after each of its messages. This is less than the shortest election
-        // timeout, because clocks are up to a fifth too fast.
+        // A server counts as hearing the leader for `silence` after each of its messages. This is less than
+        // the shortest election timeout, because clocks are up to a fifth too fast.
         let silence = Span(shortest.0 * 3 / 4);
         Some(StableLeader { stays: PreVoteStability::new(config.roster().servers(), silence, margin) })
     }
 
-    /// Records who leads and who hears the leader after the last step, and checks a server that has just become a candidate.
-    /// `calm` gets the violations; while faults last it is none, and candidates are not checked.
+    /// Records who leads and who hears the leader after the last step, and checks a server that has just
+    /// become a candidate. `calm` gets the violations; while faults last it is none, and candidates are not
+    /// checked.
     pub fn see(&mut self, world: &World<Member>, calm: Option<&mut Verdicts>) {
         progress::follow(&mut self.stays, world, calm);
     }

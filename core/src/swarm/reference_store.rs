@@ -1,5 +1,5 @@
-//! A reference key/value store, as plain as possible. The checker of the service executes commands with the same code as the replicas, so
-//! it cannot see a bug in that code. This store shares nothing with it.
+//! A reference key/value store, as plain as possible. The checker of the service executes commands with the
+//! same code as the replicas, so it cannot see a bug in that code. This store shares nothing with it.
 
 use crate::check::{Property, Verdicts};
 use crate::cluster::Member;
@@ -26,8 +26,8 @@ pub(super) struct ReferenceStore {
 }
 
 impl ReferenceStore {
-    /// Reports a violation if the server that took the last step differs from this store, after executing the new commands here.
-    /// `applied` is the longest log that any server has applied.
+    /// Reports a violation if the server that took the last step differs from this store, after executing the
+    /// new commands here. `applied` is the longest log that any server has applied.
     pub(super) fn see(&mut self, world: &World<Member>, applied: &Log<Command>, verdicts: &mut Verdicts) {
         let Some(change) = &world.last_step().change else { return };
         let Some(View::Server(server)) = change.after.as_deref() else { return };
@@ -36,8 +36,9 @@ impl ReferenceStore {
         }
     }
 
-    /// Executes the commands of `applied` that are new to this store, and compares `server` with the result. Returns a sentence about the
-    /// first difference. Returns none if there is none, or if the server is not at the same index as this store.
+    /// Executes the commands of `applied` that are new to this store, and compares `server` with the result.
+    /// Returns a sentence about the first difference. Returns none if there is none, or if the server is not
+    /// at the same index as this store.
     fn catch_up_and_compare(&mut self, server: &ServerView, applied: &Log<Command>) -> Option<String> {
         let mut executed = Vec::new();
         // A link holds the log's entry at an index. Entries without a client's command are passed over.
@@ -58,8 +59,8 @@ impl ReferenceStore {
         executed.into_iter().find_map(|(command, reply)| self.find_difference(server, command, &reply))
     }
 
-    /// Compares a replica with this store after `command`: the key's value and version, and the replica's stored answer with `reply`.
-    /// Returns a sentence about the first difference; none if they agree.
+    /// Compares a replica with this store after `command`: the key's value and version, and the replica's
+    /// stored answer with `reply`. Returns a sentence about the first difference; none if they agree.
     fn find_difference(&self, server: &ServerView, command: &Command, reply: &Reply) -> Option<String> {
         let key = command.op.key();
         let (own, plain) = (server.store.get(key).map(|text| text.as_str()), self.texts.get(key.as_str()));
@@ -71,7 +72,8 @@ impl ReferenceStore {
                 command.op, versions.0, versions.1
             ));
         }
-        // A replica keeps only the answer to each session's last command, so earlier answers cannot be compared.
+        // A replica keeps only the answer to each session's last command, so earlier answers cannot be
+        // compared.
         let stored = server.sessions.get(&command.session).filter(|last| last.number == command.number)?;
         (stored.reply != *reply).then(|| {
             format!(
@@ -81,8 +83,8 @@ impl ReferenceStore {
         })
     }
 
-    /// Executes one operation on this store and returns the reply. A `PutAt` succeeds only if it names the key's current version, and then
-    /// raises that version.
+    /// Executes one operation on this store and returns the reply. A `PutAt` succeeds only if it names the
+    /// key's current version, and then raises that version.
     fn execute(&mut self, op: &Op) -> Reply {
         let Op::PutAt { key, value, version } = op else { return execute(&mut self.texts, op) };
         let current_version = self.versions.entry(key.as_str().into()).or_default();
@@ -96,8 +98,8 @@ impl ReferenceStore {
     }
 }
 
-/// Executes an operation on the map `texts` without looking at versions, and returns the reply. Refuses a key over 1 KiB and a value over 1
-/// MiB.
+/// Executes an operation on the map `texts` without looking at versions, and returns the reply. Refuses a key
+/// over 1 KiB and a value over 1 MiB.
 fn execute(texts: &mut BTreeMap<String, String>, op: &Op) -> Reply {
     let key = op.key().as_str();
     if key.len() > 1 << 10 {
@@ -136,8 +138,8 @@ mod tests {
     use crate::protocols::raft::view::View;
     use alloc::rc::Rc;
 
-    /// Returns the difference, if any, that this store finds in a replica that answers the last of `ops` with `reply`, and then holds the
-    /// value `x` under the key "x".
+    /// Returns the difference, if any, that this store finds in a replica that answers the last of `ops` with
+    /// `reply`, and then holds the value `x` under the key "x".
     fn difference(ops: &[Op], reply: Reply, x: &str) -> Option<String> {
         let (mut log, session) = (Log::new(), Session::new(NodeId(5), 1));
         for (number, op) in (1..).zip(ops) {

@@ -11,12 +11,14 @@ pub struct Rng {
 }
 
 impl Rng {
-    /// Creates a sequence of draws from `seed`. Each value of `purpose` gives a separate sequence, so one use does not affect another.
+    /// Creates a sequence of draws from `seed`. Each value of `purpose` gives a separate sequence, so one use
+    /// does not affect another.
     pub fn new(seed: u64, purpose: u64) -> Rng {
         Rng { keyed: KeyedRng::new(seed).key(purpose), drawn: 0 }
     }
 
-    /// Counts one more draw and returns its random source, which depends only on the seed, the purpose and the draw's number.
+    /// Counts one more draw and returns its random source, which depends only on the seed, the purpose and
+    /// the draw's number.
     fn next(&mut self) -> KeyedRng {
         self.drawn += 1;
         self.keyed.key(self.drawn)
@@ -47,7 +49,8 @@ impl Rng {
         from.get(self.below(from.len() as u32) as usize).copied()
     }
 
-    /// Returns an item of `from`, with a probability in proportion to the weight beside it; none if all weights are zero.
+    /// Returns an item of `from`, with a probability in proportion to the weight beside it; none if all
+    /// weights are zero.
     pub fn weighted<T: Copy>(&mut self, from: &[(T, u32)]) -> Option<T> {
         let mut left = self.below(from.iter().map(|&(_, weight)| weight).sum());
         from.iter().find_map(|&(one, weight)| {
@@ -59,7 +62,8 @@ impl Rng {
         })
     }
 
-    /// Draws a duration from one of the three ranges in `spans`: short or medium in 4 of 10 cases each, long in the other 2.
+    /// Draws a duration from one of the three ranges in `spans`: short or medium in 4 of 10 cases each, long
+    /// in the other 2.
     pub fn span(&mut self, spans: &Spans) -> Span {
         let range =
             self.weighted(&[(spans.short, 4), (spans.medium, 4), (spans.long, 2)]).unwrap_or(spans.medium);

@@ -105,8 +105,8 @@ impl Run {
         self.outcome()
     }
 
-    /// Runs until the plan's end, or until any property is violated. Returns the outcome and the run as a saved run, which opens
-    /// where it ended.
+    /// Runs until the plan's end, or until any property is violated. Returns the outcome and the run as a
+    /// saved run, which opens where it ended.
     pub fn trial(self) -> (Outcome, SavedRun<Watch>) {
         self.trial_until(|_| true)
     }
@@ -118,7 +118,8 @@ impl Run {
         (self.outcome(), saved)
     }
 
-    /// Runs until the plan's end and returns the run as a saved run that can be replayed and opened in the page.
+    /// Runs until the plan's end and returns the run as a saved run that can be replayed and opened in the
+    /// page.
     pub fn saved_run(mut self) -> SavedRun<Watch> {
         while self.advance() {}
         self.play.saved_run()
@@ -135,15 +136,16 @@ impl Run {
         }
     }
 
-    /// Returns the violations so far: first those of the cluster's own checkers, then those of this run's additional checks.
+    /// Returns the violations so far: first those of the cluster's own checkers, then those of this run's
+    /// additional checks.
     fn violations(&self) -> impl Iterator<Item = &Violation> {
         let found =
             self.play.watch.verdicts().violations().iter().chain(self.observers.verdicts.violations());
         found.map(|violation| &**violation)
     }
 
-    /// Ends the run and returns its summary, with the violations in the order in which they happened. If the servers ran a user's program
-    /// and a property broke, adds what they printed and where they are stuck.
+    /// Ends the run and returns its summary, with the violations in the order in which they happened. If the
+    /// servers ran a user's program and a property broke, adds what they printed and where they are stuck.
     fn outcome(self) -> Outcome {
         let mut violations: Vec<Violation> = self.violations().cloned().collect();
         violations.sort_by_key(|violation| violation.moment);
@@ -171,8 +173,9 @@ impl Run {
         }
     }
 
-    /// Takes one step of the world or does one action of the adversary, and starts the checks of progress once all faults are over.
-    /// Returns false at the end of the run, or if it takes so many steps per second that it might never end.
+    /// Takes one step of the world or does one action of the adversary, and starts the checks of progress
+    /// once all faults are over. Returns false at the end of the run, or if it takes so many steps per second
+    /// that it might never end.
     fn advance(&mut self) -> bool {
         let Run { play, observers } = self;
         if observers.verdicts.of(Property::PacedRetries).is_some() {

@@ -1,5 +1,6 @@
-//! A limit on the steps of a simulated second. A node that tries again at once, or that answers one message with two, can
-//! take so many steps that time hardly advances. The run would never end, and a sweep would not name its seed.
+//! A limit on the steps of a simulated second. A node that tries again at once, or that answers one message
+//! with two, can take so many steps that time hardly advances. The run would never end, and a sweep would not
+//! name its seed.
 
 use crate::check::{Property, StepTime, Verdicts};
 use alloc::format;
@@ -15,8 +16,9 @@ pub(super) struct StepLimit {
 }
 
 impl StepLimit {
-    /// Reports a violation if the current simulated second has taken more than `MAX_STEPS_PER_SECOND` steps, and restarts the count in each new second.
-    /// Call it after every step; it takes the step's number and time from `verdicts`.
+    /// Reports a violation if the current simulated second has taken more than `MAX_STEPS_PER_SECOND` steps,
+    /// and restarts the count in each new second. Call it after every step; it takes the step's number and
+    /// time from `verdicts`.
     pub(super) fn see(&mut self, verdicts: &mut Verdicts) {
         let now = verdicts.now();
         // Times are in microseconds.

@@ -58,10 +58,11 @@ tally! {
 pub struct Costs {
     /// The most steps back that a leader needed to find where a follower's log agrees with its own.
     pub steps_back: u64,
-    /// The most rounds of requests to all servers that an operation needed, for each pause that there was time for.
+    /// The most rounds of requests to all servers that an operation needed, for each pause that there was
+    /// time for.
     pub rounds: u64,
-    /// The longest time that an operation waited for a server that no longer led, in multiples of the longest message
-    /// latency.
+    /// The longest time that an operation waited for a server that no longer led, in multiples of the longest
+    /// message latency.
     pub stranded: u64,
     /// The largest Raft state, in multiples of the size near which a snapshot is due.
     pub state: u64,
@@ -174,7 +175,8 @@ impl Counter {
         }
     }
 
-    /// Counts a server's election, commits and truncation between two views, and measures the size of its log.
+    /// Counts a server's election, commits and truncation between two views, and measures the size of its
+    /// log.
     fn count_raft_events(&mut self, before: &raft::View<kv::Command>, after: &raft::View<kv::Command>) {
         let leads = matches!(after.role, Role::Leader { .. });
         if leads && !matches!(before.role, Role::Leader { .. }) {
@@ -209,8 +211,8 @@ impl Counter {
         }
     }
 
-    /// Counts how often a leader steps back in a follower's log to find where their logs agree (§5.3), and keeps the highest count as the
-    /// cost `steps_back`. Each step back is a round trip.
+    /// Counts how often a leader steps back in a follower's log to find where their logs agree (§5.3), and
+    /// keeps the highest count as the cost `steps_back`. Each step back is a round trip.
     fn measure_steps_back(
         &mut self,
         leader: NodeId,
@@ -223,7 +225,8 @@ impl Counter {
             return;
         };
         for ((follower, before), (_, after)) in before.iter().zip(after.iter()) {
-            // `Probing` means that the leader is still searching. The count starts again with each new search.
+            // `Probing` means that the leader is still searching. The count starts again with each new
+            // search.
             if after.sending == Sending::Probing && after.next_index < before.next_index {
                 let steps = self.steps_back.entry((leader, *follower)).or_default();
                 *steps = if before.sending == Sending::Probing { *steps + 1 } else { 1 };
@@ -232,8 +235,8 @@ impl Counter {
         }
     }
 
-    /// If this server has just stopped leading, records the time for each client that waits for it. `measure_stranded_wait` measures from
-    /// that time.
+    /// If this server has just stopped leading, records the time for each client that waits for it.
+    /// `measure_stranded_wait` measures from that time.
     fn record_step_down(
         &mut self,
         now: Time,
@@ -248,9 +251,11 @@ impl Counter {
         }
     }
 
-    /// Records which server a client waits for. When it stops waiting for a former leader, updates the cost `stranded` with the time lost.
+    /// Records which server a client waits for. When it stops waiting for a former leader, updates the cost
+    /// `stranded` with the time lost.
     fn measure_stranded_wait(&mut self, now: Time, clerk: NodeId, after: &kv::ClerkView) {
-        // `to` is the server that was asked last. A client that pauses between two rounds of requests waits for no server.
+        // `to` is the server that was asked last. A client that pauses between two rounds of requests waits
+        // for no server.
         let awaited_now = after.pending.as_ref().filter(|pending| !pending.pausing).map(|pending| pending.to);
         let awaited_before = self.awaited_servers.get(&clerk).copied();
         if let Some((server, Some(since))) = awaited_before
@@ -265,8 +270,9 @@ impl Counter {
         }
     }
 
-    /// Counts a client's answers and retries between two views. Also updates the cost `rounds`: how often the operation was sent to all
-    /// servers, divided by the number of pauses that fit into its time. The cost is high if the client retries without pausing.
+    /// Counts a client's answers and retries between two views. Also updates the cost `rounds`: how often the
+    /// operation was sent to all servers, divided by the number of pauses that fit into its time. The cost is
+    /// high if the client retries without pausing.
     fn count_client_events(&mut self, now: Time, before: &kv::ClerkView, after: &kv::ClerkView) {
         self.tally.answers += after.history.count().saturating_sub(before.history.count());
         if let (Some(before), Some(after)) = (&before.pending, &after.pending)

@@ -58,8 +58,9 @@ const ADDRESSES: [&str; 4] = [
     "https://sea.example/deep",
 ];
 
-/// Draws a MapReduce job over a few random texts of up to about `longest` bytes each. The programs of MIT's lab 1 that only spend time are
-/// left out: their results are trivial, they take longer than tasks may take here, and the tests of lab 1 run them.
+/// Draws a MapReduce job over a few random texts of up to about `longest` bytes each. The programs of MIT's
+/// lab 1 that only spend time are left out: their results are trivial, they take longer than tasks may take
+/// here, and the tests of lab 1 run them.
 pub(super) fn job(rng: &mut Rng, longest: u32) -> Job {
     let app = match rng.below(9) {
         0..3 => Program::WordCount,
@@ -86,7 +87,8 @@ pub(super) fn job(rng: &mut Rng, longest: u32) -> Job {
     Job::from(Spec { records, combine: rng.happens(500), skip_bad_records, ..job.spec().clone() })
 }
 
-/// Draws a text of about `bytes` bytes. With `is_bad`, one or two of its lines end in U+FFFD, which makes them invalid records.
+/// Draws a text of about `bytes` bytes. With `is_bad`, one or two of its lines end in U+FFFD, which makes
+/// them invalid records.
 fn text(rng: &mut Rng, bytes: usize, is_bad: bool) -> String {
     let mut text = String::with_capacity(bytes + 32);
     // Some inputs have few different words, so some reduce tasks get none.

@@ -36,7 +36,8 @@ pub enum Trigger {
     Stored,
 }
 
-/// Returns the interesting event that happened in `step`, and its node, so that a fault can follow it; none if there was no such event.
+/// Returns the interesting event that happened in `step`, and its node, so that a fault can follow it; none
+/// if there was no such event.
 pub fn after(step: &Step<Member>) -> Option<(Trigger, NodeId)> {
     let change = step.change.as_ref()?;
     let (before, after) = change.views();
@@ -66,7 +67,8 @@ pub fn after(step: &Step<Member>) -> Option<(Trigger, NodeId)> {
     Some((trigger, change.node))
 }
 
-/// Returns the event that a change of a server's view shows; of several, the most interesting. Returns none if it shows none.
+/// Returns the event that a change of a server's view shows; of several, the most interesting. Returns none
+/// if it shows none.
 fn at_server(before: &kv::ServerView, after: &kv::ServerView) -> Option<Trigger> {
     let (before, after) = (&before.raft, &after.raft);
     let leads = matches!(after.role, Role::Leader { .. });

@@ -1,4 +1,5 @@
-//! The causal chain of a violation: what its sentences name, what they leave out, and which steps the diagram gets.
+//! The causal chain of a violation: what its sentences name, what they leave out, and which steps the diagram
+//! gets.
 
 use super::*;
 use splitbrain::describe::causes::CausalChain;

@@ -1,4 +1,5 @@
-//! Every mistake in a protocol ends in a sentence with its line. In each program here, the line to blame ends with `//!`.
+//! Every mistake in a protocol ends in a sentence with its line. In each program here, the line to blame ends
+//! with `//!`.
 
 use super::*;
 use splitbrain::addons::workshop::scripted::ProtocolError;
@@ -56,7 +57,8 @@ fn a_protocol_that_does_not_load_or_hides_state_is_refused() {
             "two runs diverge in timer(\"tick\", …)",
         ),
         (
-            // One handler writes and another reads, so a call that is only repeated at once gives the same answer.
+            // One handler writes and another reads, so a call that is only repeated at once gives the same
+            // answer.
             "const state = memory({ seen: null });\n{ let shared = 0;\nstart(() => { after(10, 'read'); after(20, 'write'); });\n\
              timer('read', () => { state.seen = shared; }); //!\ntimer('write', () => { shared = 1; }); }",
             "two runs diverge in timer(\"read\", …)",

@@ -76,7 +76,8 @@ fn the_requests_of_a_run_are_checked() {
 
 #[test]
 fn a_history_that_is_too_hard_gets_no_verdict() {
-    // Each read needs a write of its own, and one is missing. The search tries the equal writes in every combination.
+    // Each read needs a write of its own, and one is missing. The search tries the equal writes in every
+    // combination.
     let history = "...Array.from({ length: 40 }, (_, i) => ['put', i % 2, i + 1]), \
                    ...Array.from({ length: 41 }, (_, i) => ['get', 0, 100 + 2 * i, 101 + 2 * i, i % 2])";
     let run = checked(history, "");

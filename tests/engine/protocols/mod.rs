@@ -1,4 +1,5 @@
-//! Protocols that users write in JavaScript: their language, their mistakes, their claims, and the searches on the shelf's programs.
+//! Protocols that users write in JavaScript: their language, their mistakes, their claims, and the searches
+//! on the shelf's programs.
 
 mod language;
 mod errors;

@@ -1,4 +1,5 @@
-//! Protocols that were written for release 1.0.0 run as they did. The errors of their handlers are part of a saved run's fingerprint.
+//! Protocols that were written for release 1.0.0 run as they did. The errors of their handlers are part of a
+//! saved run's fingerprint.
 
 use super::*;
 
@@ -26,7 +27,8 @@ fn the_later_names_of_the_api_are_free() {
     }
 }
 
-/// Each line of the loop is one step, so one more call or jump in our JavaScript moves the error to the line before.
+/// Each line of the loop is one step, so one more call or jump in our JavaScript moves the error to the line
+/// before.
 #[test]
 fn an_endless_loop_ends_in_the_line_in_which_the_release_ended_it() {
     let declarations = "const s = disk({ a: 1, log: Array(99).fill(1) }); on('m', f); timer('t', f); ask('p', f); \

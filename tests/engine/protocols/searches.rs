@@ -76,7 +76,8 @@ fn each_change_to_an_example_breaks_its_property_in_a_run_of_a_few_actions() {
         assert!(!changes.is_empty(), "{name}");
         for (place, Change { from, to, claim }) in changes.into_iter().enumerate() {
             assert_eq!(code(&name).matches(&from).count(), 1, "{name}: {from}");
-            // The first change must lead straight to its claim. With a further one, another claim may break earlier in some runs.
+            // The first change must lead straight to its claim. With a further one, another claim may break
+            // earlier in some runs.
             let config = cluster(&code(&name).replace(&from, &to), nodes);
             let mut finds = (1..=if place == 0 { 1 } else { 3 }).map(|seed| hunt(config.clone(), seed));
             let (script, broken) =

@@ -11,7 +11,8 @@ const DIJKSTRA_SAFRA: &str = include_str!("textbook/dijkstra-safra.js");
 const BEST_EFFORT: &str = include_str!("textbook/best-effort.js");
 const FLOODSET: &str = include_str!("textbook/floodset.js");
 
-/// Returns the property that the default number of runs breaks first. The shrunk run must break no assumption but `without`.
+/// Returns the property that the default number of runs breaks first. The shrunk run must break no assumption
+/// but `without`.
 fn broken(code: &str, nodes: u16, without: Option<AssumptionId>) -> Option<String> {
     let mut search = ProtocolSearch::new(&cluster(code, nodes), without).unwrap();
     let run = (1..=1_000).map(|seed| search.run(seed).unwrap()).find(|run| run.broken().is_some());

@@ -1,7 +1,8 @@
-//! Every sentence of the headline and of the hint below it is true: over random runs under faults each is judged against the state, by a
-//! reading that shares nothing with the code that chose it.
+//! Every sentence of the headline and of the hint below it is true: over random runs under faults each is
+//! judged against the state, by a reading that shares nothing with the code that chose it.
 //!
-//! The judgements know every sentence. One that they do not know fails, and so does one about a state that hardly occurs.
+//! The judgements know every sentence. One that they do not know fails, and so does one about a state that
+//! hardly occurs.
 
 mod decisive;
 mod reading;
@@ -17,7 +18,8 @@ use states::Gaps;
 use std::collections::BTreeMap;
 use steps::{Event, STEPS};
 
-/// States that random moments miss. [`taught`] brings about the first, the tests in `headline.rs` the second, and those of protocols the others.
+/// States that random moments miss. [`taught`] brings about the first, the tests in `headline.rs` the second,
+/// and those of protocols the others.
 const SHORT: [&str; 4] = [
     "Membership is changing: {leader} needs both {old} and {new}.",
     "The storage is loading the job's input files: it has {loaded} of {all}.",
@@ -25,7 +27,8 @@ const SHORT: [&str; 4] = [
     "“{claim}” was violated outside the assumptions: {breach}.",
 ];
 
-/// Sentences that need a load, a chosen system, or a fault of MapReduce. The random runs have none of these, so [`taught`] stages them.
+/// Sentences that need a load, a chosen system, or a fault of MapReduce. The random runs have none of these,
+/// so [`taught`] stages them.
 const STAGED: [&str; 28] = [
     "The coordinator pings its workers. If one stays silent, its tasks and its completed maps run again.",
     "Map output stays on its worker's disk, so all maps of a failed worker run again.",

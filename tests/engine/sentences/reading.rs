@@ -1,4 +1,5 @@
-//! The state of a cluster, read for the judgements: who reaches whom, who is a majority, what is on the disks.
+//! The state of a cluster, read for the judgements: who reaches whom, who is a majority, what is on the
+//! disks.
 
 use splitbrain::base::time::Time;
 use splitbrain::cluster::member::{MemberConfig, View};

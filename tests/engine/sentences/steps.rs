@@ -75,7 +75,8 @@ impl Event<'_> {
         self.at(gaps) && matches!(is.role, Role::Candidate { .. }) && is.current_term.0 == gaps.number(term)
     }
 
-    /// Whether the leader committed up to an index, which is on the disks of as many members as the sentence says, and these are a majority.
+    /// Whether the leader committed up to an index, which is on the disks of as many members as the sentence
+    /// says, and these are a majority.
     fn committed(&self, index: u64, holders: u64, all: u64) -> bool {
         let (was, is) = (self.was().unwrap(), self.is().unwrap());
         let holds = |&node: &NodeId| {

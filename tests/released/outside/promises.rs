@@ -1,4 +1,5 @@
-//! The two promises for a user of the crate, who builds without `--cfg splitbrain_unstable`. `cargo.sh` runs these tests.
+//! The two promises for a user of the crate, who builds without `--cfg splitbrain_unstable`. `cargo.sh` runs
+//! these tests.
 
 use serde_json::Value;
 use splitbrain::cluster::{Config, Watch};
@@ -48,8 +49,8 @@ fn the_programs_of_releases_run() {
     }
 }
 
-/// `stored.test.ts` expects the same fingerprints of the WebAssembly modules, which are built with the switch.
-/// A run with a newer setting must be refused, and not replayed without that setting.
+/// `stored.test.ts` expects the same fingerprints of the WebAssembly modules, which are built with the
+/// switch. A run with a newer setting must be refused, and not replayed without that setting.
 #[test]
 fn the_saved_runs_of_releases_end_where_they_ended() {
     let mut replayed = 0;

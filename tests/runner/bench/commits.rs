@@ -1,8 +1,9 @@
-//! Benchmark of Raft without a simulator: one command after the other, each message delivered at once and in order,
-//! nothing batched.
+//! Benchmark of Raft without a simulator: one command after the other, each message delivered at once and in
+//! order, nothing batched.
 //!
-//! A round ends when every server has applied the command. Our leader reports its commit index with its next message, so
-//! it gets a heartbeat at the end of each round. The crate `raft` sends a message for it by itself.
+//! A round ends when every server has applied the command. Our leader reports its commit index with its next
+//! message, so it gets a heartbeat at the end of each round. The crate `raft` sends a message for it by
+//! itself.
 //!
 //! In the last row one of three servers is replaced by a new one, with an empty log, again and again.
 

@@ -1,5 +1,5 @@
-//! Benchmarks of the linearizability checker: healthy histories and some with one stale read, traceable ones and some that
-//! must be searched.
+//! Benchmarks of the linearizability checker: healthy histories and some with one stale read, traceable ones
+//! and some that must be searched.
 
 use crate::measure::{Row, cpu_seconds, median};
 use splitbrain::base::rng::KeyedRng;
@@ -106,9 +106,9 @@ fn rival(history: &[Operation]) -> String {
     }
 }
 
-/// Draws a history of clients that call without pauses, on three keys, with the course's mix: half of the calls append, a
-/// twentieth write, and the others read. If the kind is `stale`, one read in the middle returns a value that its key held
-/// long before.
+/// Draws a history of clients that call without pauses, on three keys, with the course's mix: half of the
+/// calls append, a twentieth write, and the others read. If the kind is `stale`, one read in the middle
+/// returns a value that its key held long before.
 fn history(seed: u64, kind: &Kind) -> Vec<Operation> {
     let Kind { clients, operations, stale, .. } = *kind;
     let rng = KeyedRng::new(seed);

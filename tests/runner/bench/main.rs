@@ -1,8 +1,10 @@
-//! The native half of `make bench`. It prints one JSON object on each line: `{ name, value, unit, aim?, peers? }`.
+//! The native half of `make bench`. It prints one JSON object on each line:
+//! `{ name, value, unit, aim?, peers? }`.
 //!
-//! Figures are medians over several samples of this thread's CPU time, so that other programs on the machine have little
-//! influence. Each workload is a fixed run, which takes the same steps on every machine. Arguments name the groups to
-//! run: storm, commits, lab, timeline, sizes, clone, seek, suites, histories, words, orders.
+//! Figures are medians over several samples of this thread's CPU time, so that other programs on the machine
+//! have little influence. Each workload is a fixed run, which takes the same steps on every machine.
+//! Arguments name the groups to run: storm, commits, lab, timeline, sizes, clone, seek, suites, histories,
+//! words, orders.
 
 #![expect(clippy::float_arithmetic, reason = "figures are for people; none of them reaches a run")]
 

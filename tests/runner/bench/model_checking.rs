@@ -108,7 +108,8 @@ pub(crate) fn rows() -> Vec<Row> {
     vec![raft(), voters()]
 }
 
-/// Three servers of our Raft from their first start, with every checker: only the order of messages and timeouts.
+/// Three servers of our Raft from their first start, with every checker: only the order of messages and
+/// timeouts.
 fn raft() -> Row {
     let config = Config { servers: 3, clients: 0, workers: 0, ..Config::default() };
     let mut run: Timeline<Watch> = Timeline::open(config).expect("it is a cluster");

@@ -1,6 +1,6 @@
-//! Benchmark of the crate `raft` (TiKV's) in the same loop as `commits`: one command after the other, each message
-//! delivered at once and in order. Its storage is its own `MemStorage`, and each `Ready` is handled as in the crate's
-//! example.
+//! Benchmark of the crate `raft` (TiKV's) in the same loop as `commits`: one command after the other, each
+//! message delivered at once and in order. Its storage is its own `MemStorage`, and each `Ready` is handled
+//! as in the crate's example.
 
 use crate::commits::{BETWEEN, COMMANDS};
 use crate::measure::cpu_seconds;

@@ -1,4 +1,5 @@
-//! Benchmark of the linearizability tester in the crate `stateright`, on the same histories, one key after the other.
+//! Benchmark of the linearizability tester in the crate `stateright`, on the same histories, one key after
+//! the other.
 
 use cpu_time::ThreadTime;
 use splitbrain::check::linearizable::{Call, Operation, Reply};
@@ -35,8 +36,8 @@ impl SequentialSpec for Cell {
     }
 }
 
-/// Returns the CPU seconds that it takes; none if it gives no answer in time. Its thread then continues in the
-/// background.
+/// Returns the CPU seconds that it takes; none if it gives no answer in time. Its thread then continues in
+/// the background.
 pub(crate) fn check(history: &[Operation]) -> Option<f64> {
     let mut keys: BTreeMap<Option<Text>, Vec<Operation>> = BTreeMap::new();
     for operation in history {

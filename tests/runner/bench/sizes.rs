@@ -1,5 +1,5 @@
-//! Benchmarks of a step in clusters of different sizes, and with logs of different lengths. The cost may only grow with
-//! the number of messages in a step.
+//! Benchmarks of a step in clusters of different sizes, and with logs of different lengths. The cost may only
+//! grow with the number of messages in a step.
 //!
 //! The lab runs as in a sweep, with all checks. The WebAssembly benchmark makes the same runs.
 

@@ -1,5 +1,5 @@
-//! Benchmark of the simulator alone: five nodes pass 64-byte messages on and do nothing else, with a hundred messages in
-//! flight.
+//! Benchmark of the simulator alone: five nodes pass 64-byte messages on and do nothing else, with a hundred
+//! messages in flight.
 
 use crate::measure::{Row, cpu_seconds};
 use crate::median;

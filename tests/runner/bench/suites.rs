@@ -8,7 +8,8 @@ use splitbrain_mit::{self as mit, Options, Test};
 const SEEDS: u64 = 5;
 
 pub(crate) fn rows() -> Vec<Row> {
-    // The other projects' figures are for lab 2 or lab 3 alone. In lab 3 our tests also check linearizability.
+    // The other projects' figures are for lab 2 or lab 3 alone. In lab 3 our tests also check
+    // linearizability.
     vec![
         row('2', "2A to 2D", "CPU: MadRaft 0.73; on the clock: the Go harness 390").aim("0.3"),
         row('3', "3A and 3B", "CPU: MadRaft 8.8; on the clock: the Go harness 376").aim("2"),

@@ -1,5 +1,5 @@
-//! Benchmarks of counting the words in 20 MB: with the built-in program, with a user program, and with simpler programs
-//! for comparison.
+//! Benchmarks of counting the words in 20 MB: with the built-in program, with a user program, and with
+//! simpler programs for comparison.
 
 use super::measure::{Row, cpu_seconds, median};
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,8 @@ const REDUCES: u32 = 10;
 /// The number of different words. English text of this length has a few more.
 const WORDS: u32 = 20_000;
 
-/// Creates texts whose words are about as frequent as in English: the n-th word is about 1/n as frequent as the first.
+/// Creates texts whose words are about as frequent as in English: the n-th word is about 1/n as frequent as
+/// the first.
 fn texts() -> Vec<String> {
     let mut state = 42u64;
     let mut draw = || {

@@ -1,4 +1,5 @@
-//! All profiles that can be swept, and how many seeds of each the tests take. The engine has most of them, and the others are defined here.
+//! All profiles that can be swept, and how many seeds of each the tests take. The engine has most of them,
+//! and the others are defined here.
 
 use super::outages::{self, Jobs};
 use splitbrain::cluster::config::MapReduce;
@@ -22,7 +23,8 @@ pub(super) enum Tier {
     Test,
     /// The seeds after those, for `make test-all`.
     TestAll,
-    /// Many seeds, for `make proofs`. They begin at 1, because a report checks its coverage only from 1,000 seeds on.
+    /// Many seeds, for `make proofs`. They begin at 1, because a report checks its coverage only from 1,000
+    /// seeds on.
     Proofs,
 }
 
@@ -78,8 +80,8 @@ pub(super) const ALL: &[Swept] = &[
     outages(&CHAINS, Jobs::Chains, [12, 40, 40]),
 ];
 
-/// The faults of [`LEASES`] and crashes of clients, while a client keeps several requests open. That client never pauses, so a slow network
-/// has to limit the steps of a run.
+/// The faults of [`LEASES`] and crashes of clients, while a client keeps several requests open. That client
+/// never pauses, so a slow network has to limit the steps of a run.
 const CONCURRENT_LEASES: Profile = Profile {
     name: "concurrent-leases",
     concurrent: 4,
@@ -106,7 +108,8 @@ const CONCURRENT_LEASES: Profile = Profile {
     ..LEASES
 };
 
-/// Like [`SWARM`], with every optional mechanism on at once. Only the kind of reads varies, because the kinds exclude each other.
+/// Like [`SWARM`], with every optional mechanism on at once. Only the kind of reads varies, because the kinds
+/// exclude each other.
 const EVERYTHING: Profile = Profile {
     name: "everything",
     servers: &[(3, 2), (5, 1)],
@@ -133,7 +136,8 @@ const EVERYTHING: Profile = Profile {
     ..SWARM
 };
 
-/// Like [`JOBS`], with a standby in most seeds. In the second part of a run, workers and coordinators fail and stay away.
+/// Like [`JOBS`], with a standby in most seeds. In the second part of a run, workers and coordinators fail
+/// and stay away.
 const OUTAGES: Profile = Profile { name: "outages", standbys: 600, workers: (2, 5), ..JOBS };
 
 /// Like [`OUTAGES`], with chains of jobs.
@@ -174,7 +178,8 @@ mod tests {
     use super::*;
     use splitbrain::cluster::Config;
 
-    /// Lists the settings of `swept`, each with whether `config` changes it. The pattern does not compile unless it names every setting.
+    /// Lists the settings of `swept`, each with whether `config` changes it. The pattern does not compile
+    /// unless it names every setting.
     macro_rules! changed_settings {
         ($config:expr; swept: $($swept:ident),+; exempt: $($exempt:ident),+) => {{
             let Config { $($swept,)+ $($exempt: _,)+ } = $config;
@@ -189,7 +194,8 @@ mod tests {
                 heartbeat, election_timeout, max_raft_state, snapshot_chunk, entries_per_message, pre_vote, check_quorum,
                 service, reads, lease_drift, lease_look, task_timeout, backup_after, intermediate, coordinator, no_op,
                 stable_fingerprint, bandwidth, disk_bandwidth, topology, batching, parallel_write, map_reduce, long_poll;
-            // These bring in a user's code or a tester, choose rules and checks, or give the logs at the start.
+            // These bring in a user's code or a tester, choose rules and checks, or give the logs at the
+            // start.
             exempt: protocol, runtime, program, guests, seating, engine, host, without, judged, logs, non_exhaustive
         )
     }

@@ -1,7 +1,8 @@
 //! `cargo sweep --prove`: shows for every rule that a checker or a budget detects when the rule is off.
 //!
-//! The seed that showed this last time is tried first, which saves nine tenths of the time. If it no longer does, or if the rule has no
-//! recorded seed, the search begins at seed 1. `cargo sweep --prove --record` updates the record.
+//! The seed that showed this last time is tried first, which saves nine tenths of the time. If it no longer
+//! does, or if the rule has no recorded seed, the search begins at seed 1. `cargo sweep --prove --record`
+//! updates the record.
 
 use super::args::Args;
 use crate::{Status, pool};
@@ -29,7 +30,8 @@ struct Proved {
 
 /// Tries to prove every rule, and prints the results.
 pub(super) fn prove(args: &Args) -> Status {
-    // Random faults seldom turn a lost vote of two-phase commit into harm. A test beside that protocol shows what its rules are for.
+    // Random faults seldom turn a lost vote of two-phase commit into harm. A test beside that protocol shows
+    // what its rules are for.
     let swept = AnyRule::all().filter(|rule| !matches!(rule, AnyRule::TwoPhaseCommit(_)));
     let rules: Vec<AnyRule> =
         swept.filter(|rule| args.only.as_deref().is_none_or(|only| only == rule.name())).collect();

@@ -33,8 +33,8 @@ impl Report {
         self.sums.violations.is_empty() && self.never().is_empty() && !self.is_slow()
     }
 
-    /// Returns true if too many clusters took too long to elect a leader after the faults. One in a hundred may. Their number
-    /// varies by about its square root, so three times that is allowed on top.
+    /// Returns true if too many clusters took too long to elect a leader after the faults. One in a hundred
+    /// may. Their number varies by about its square root, so three times that is allowed on top.
     fn is_slow(&self) -> bool {
         let (runs, slow) = self.sums.slower_than(P99_ELECTION_TIME);
         let excess = (100 * slow).saturating_sub(runs);

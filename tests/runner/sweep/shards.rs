@@ -1,9 +1,9 @@
-//! The division of a long sweep into shards. Finished shards are recorded in a file, so that a second call continues from
-//! there.
+//! The division of a long sweep into shards. Finished shards are recorded in a file, so that a second call
+//! continues from there.
 //!
-//! The file has a line of JSON for each shard. The first line describes the sweep and the engine, because shards of
-//! different sweeps or engines must not be added up. If the last line is incomplete because the sweep was interrupted,
-//! that shard is run again.
+//! The file has a line of JSON for each shard. The first line describes the sweep and the engine, because
+//! shards of different sweeps or engines must not be added up. If the last line is incomplete because the
+//! sweep was interrupted, that shard is run again.
 
 use super::args::Args;
 use super::sums::Sums;
@@ -30,8 +30,8 @@ struct Shard {
     sums: Sums,
 }
 
-/// Returns the sums over all seeds. Shards in the file are read from there; the others are run with `sweep` and added to
-/// the file.
+/// Returns the sums over all seeds. Shards in the file are read from there; the others are run with `sweep`
+/// and added to the file.
 pub(super) fn each(args: &Args, sweep: impl Fn(u64, u64) -> Sums) -> io::Result<Sums> {
     let mut sums = Sums::default();
     let Some(path) = &args.resume else {

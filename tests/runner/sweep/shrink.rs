@@ -1,4 +1,5 @@
-//! `cargo sweep --shrink`: for every safety rule of Raft and of the service, finds a counterexample without the rule, and shrinks it.
+//! `cargo sweep --shrink`: for every safety rule of Raft and of the service, finds a counterexample without
+//! the rule, and shrinks it.
 
 use super::args::Args;
 use crate::{Status, pool};

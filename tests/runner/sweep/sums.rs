@@ -15,8 +15,8 @@ pub(super) struct Sums {
     paces: Vec<u64>,
     pub(super) tally: Tally,
     pub(super) faults: Counts,
-    /// The time until there was a leader after the faults, in hundredths of the longest election timeout, for each run
-    /// whose faults stopped.
+    /// The time until there was a leader after the faults, in hundredths of the longest election timeout, for
+    /// each run whose faults stopped.
     pub(super) led_after: Vec<u64>,
     pub(super) violations: Vec<SeedViolation>,
 }
@@ -65,8 +65,8 @@ impl Sums {
         self.violations.extend(other.violations);
     }
 
-    /// Returns how many runs had no leader when faults stopped and elected one later, and the time within which this
-    /// share of them did so.
+    /// Returns how many runs had no leader when faults stopped and elected one later, and the time within
+    /// which this share of them did so.
     pub(super) fn led_after(&self, per_mille: usize) -> (usize, u64) {
         let mut spans: Vec<u64> = self.led_after.iter().copied().filter(|&span| span > 0).collect();
         spans.sort_unstable();
@@ -74,7 +74,8 @@ impl Sums {
         (spans.len(), spans.get(index).copied().unwrap_or(0))
     }
 
-    /// Returns the number of runs that had to elect a leader after the faults, and how many of them took longer than this.
+    /// Returns the number of runs that had to elect a leader after the faults, and how many of them took
+    /// longer than this.
     pub(super) fn slower_than(&self, hundredths: u64) -> (u64, u64) {
         let count = |least: u64| self.led_after.iter().filter(|&&span| span > least).count() as u64;
         (count(0), count(hundredths))

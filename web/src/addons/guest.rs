@@ -1,5 +1,5 @@
-//! Holds the guest, a user's own Raft program, for the runs whose config names one. This crate cannot run a guest. The extras module
-//! can: it includes this crate, and sets the guest here.
+//! Holds the guest, a user's own Raft program, for the runs whose config names one. This crate cannot run a
+//! guest. The extras module can: it includes this crate, and sets the guest here.
 
 use splitbrain::protocols::kv::Guests;
 use std::cell::RefCell;

@@ -1,5 +1,6 @@
-//! Holds the runtime of protocols that users write, and converts what only such a run has for the page. This crate cannot reach an
-//! interpreter for them. The extras module can: it includes this crate, and sets the runtime here.
+//! Holds the runtime of protocols that users write, and converts what only such a run has for the page. This
+//! crate cannot reach an interpreter for them. The extras module can: it includes this crate, and sets the
+//! runtime here.
 
 use crate::run::moment::Micros;
 use serde::{Serialize, Serializer};
@@ -16,7 +17,8 @@ thread_local! {
     static RUNTIME: RefCell<Runtime> = RefCell::default();
 }
 
-/// Sets the runtime, which gives a run the interpreter of users' protocols, for the runs that are opened from now on.
+/// Sets the runtime, which gives a run the interpreter of users' protocols, for the runs that are opened from
+/// now on.
 pub fn set_runtime(runtime: Runtime) {
     RUNTIME.set(runtime);
 }
@@ -43,7 +45,8 @@ pub struct ProtocolFrame {
     pub median: Option<Micros>,
     /// What the protocol states with `assume(…)`.
     pub assumptions: Vec<WatchedAssumption>,
-    /// For each node of the protocol, by how many microseconds its clock is ahead of true time, or behind it if negative.
+    /// For each node of the protocol, by how many microseconds its clock is ahead of true time, or behind it
+    /// if negative.
     pub clocks: Vec<i64>,
 }
 
@@ -81,7 +84,8 @@ impl From<&breaches::Breach> for Breach {
     }
 }
 
-/// Serializes a value that only a run of a protocol has. The first module has no such runs, so it is built without this code.
+/// Serializes a value that only a run of a protocol has. The first module has no such runs, so it is built
+/// without this code.
 pub(crate) fn only_with_protocols<T: Serialize, S: Serializer>(
     value: &T,
     serializer: S,
@@ -104,8 +108,8 @@ impl From<scripted::ProtocolError> for ProtocolMistake {
     }
 }
 
-/// Returns what the page shows of a user's protocol at this moment; none if the nodes run none. `watch.claims()` is the checker that
-/// follows such a protocol.
+/// Returns what the page shows of a user's protocol at this moment; none if the nodes run none.
+/// `watch.claims()` is the checker that follows such a protocol.
 pub(crate) fn frame(world: &World<Member>, watch: &Watch) -> Option<ProtocolFrame> {
     let claims = watch.claims()?;
     let on_disk = claims.program().outline().fields.iter().filter(|field| field.is_on_disk);

@@ -47,7 +47,8 @@ pub struct Flight {
     pub letter: &'static str,
     /// True if it is a reply to another message.
     pub reply: bool,
-    /// The outline of its mark: a box between servers, a disc to and from their clients, a sheet for MapReduce.
+    /// The outline of its mark: a box between servers, a disc to and from their clients, a sheet for
+    /// MapReduce.
     #[tsify(type = "\"box\" | \"disc\" | \"sheet\"")]
     pub shape: &'static str,
     /// The sender's term, for messages between Raft servers.
@@ -117,8 +118,9 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 shape,
                 term,
                 text: if flight.corrupt { format!("{text} (damaged)") } else { text },
-                // `is_used` is true once an interpreter of users' protocols exists. The test lets the optimiser remove this code from the
-                // page's first WebAssembly module, which never creates one.
+                // `is_used` is true once an interpreter of users' protocols exists. The test lets the
+                // optimiser remove this code from the page's first WebAssembly module, which never creates
+                // one.
                 label: if let Message::Scripted(message) = &flight.body
                     && scripted::is_used()
                 {

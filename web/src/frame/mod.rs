@@ -1,4 +1,5 @@
-//! The state of the cluster at one moment, as the page draws it. With a frame, the page can draw any time until the next step.
+//! The state of the cluster at one moment, as the page draws it. With a frame, the page can draw any time
+//! until the next step.
 
 pub mod node;
 pub mod flight;
@@ -85,7 +86,8 @@ pub struct Frame {
 pub struct Members {
     /// The servers that vote.
     pub voters: Vec<NodeId>,
-    /// The servers that will vote after the present joint change, or null. Until then a decision needs a majority of both sets.
+    /// The servers that will vote after the present joint change, or null. Until then a decision needs a
+    /// majority of both sets.
     pub next: Option<Vec<NodeId>>,
 }
 
@@ -100,7 +102,8 @@ pub struct Link {
     pub state: Closed,
 }
 
-/// The quality of one direction of a link, if it differs from the run's configuration. Ratios are in messages per thousand.
+/// The quality of one direction of a link, if it differs from the run's configuration. Ratios are in messages
+/// per thousand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct LinkQuality {
     /// The sender.
@@ -209,8 +212,9 @@ fn members(world: &World<Member>, watch: &Watch) -> Members {
     Members { voters: members.voters.to_vec(), next: members.next.as_ref().map(|next| next.to_vec()) }
 }
 
-/// Returns the properties that are checked while a user watches a run. Liveness properties are left out: something must happen
-/// within a time after the faults have stopped, and a user may cause more faults at any time. Sweeps check them, and runs that ask for them.
+/// Returns the properties that are checked while a user watches a run. Liveness properties are left out:
+/// something must happen within a time after the faults have stopped, and a user may cause more faults at any
+/// time. Sweeps check them, and runs that ask for them.
 pub(crate) fn checked_properties(watch: &Watch) -> impl Iterator<Item = Property> {
     use Property::{CountersEqualSequential, NoTaskForgotten, OutputEqualsSequential, TaskCommittedOnce};
     let roster = watch.roster();
@@ -223,7 +227,8 @@ pub(crate) fn checked_properties(watch: &Watch) -> impl Iterator<Item = Property
             TaskCommittedOnce | OutputEqualsSequential | CountersEqualSequential | NoTaskForgotten
         )
     };
-    // `checks` selects the properties for what the nodes run: our Raft, a user's own Raft, or a user's protocol.
+    // `checks` selects the properties for what the nodes run: our Raft, a user's own Raft, or a user's
+    // protocol.
     Property::ALL
         .iter()
         .copied()

@@ -1,4 +1,5 @@
-//! The state that all kinds of nodes have: status, timers and disk. The state of a particular kind is in a field of its own.
+//! The state that all kinds of nodes have: status, timers and disk. The state of a particular kind is in a
+//! field of its own.
 
 use crate::kv::client::{self, Client};
 use crate::mapreduce::job::{self, Worker};
@@ -156,8 +157,8 @@ pub struct Write {
     pub what: String,
 }
 
-/// Converts the state of every node for the page, in the order of their numbers. `watch` has the nodes' names and kinds and, in `claims`,
-/// what is known of a user's protocol.
+/// Converts the state of every node for the page, in the order of their numbers. `watch` has the nodes' names
+/// and kinds and, in `claims`, what is known of a user's protocol.
 pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Vec<Node> {
     let roster = watch.roster();
     let sites = config.sites();
@@ -167,7 +168,8 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
         let claims = watch.claims().filter(|_| kind == Kind::Scripted);
         // A node of a user's protocol that is down is shown as it would start again.
         let view_after_restart = claims.map(|claims| View::Scripted(claims.view(id)));
-        // The user can ask a node for what its kind offers, and for what a user's protocol has a request handler for.
+        // The user can ask a node for what its kind offers, and for what a user's protocol has a request
+        // handler for.
         let requests = claims.into_iter().flat_map(|claims| claims.program().handlers(Event::Request));
         let asks = config.asks(kind).into_iter().map(|ask| Asked { name: ask.name, title: ask.title });
         Some(Node {
@@ -255,7 +257,8 @@ fn writes(world: &World<Member>, id: NodeId, names: Names<'_>) -> Vec<Write> {
         .collect()
 }
 
-/// Describes a batch of disk writes in a few words: the first one, and the number of the others. `names` gives the names of nodes.
+/// Describes a batch of disk writes in a few words: the first one, and the number of the others. `names`
+/// gives the names of nodes.
 fn describe_batch(batch: &Batch<Member>, names: Names<'_>) -> String {
     let first = batch.first().map_or_else(|| "nothing".to_owned(), |first| written(first, names));
     match batch.len().saturating_sub(1) {

@@ -1,8 +1,9 @@
 //! Converts values between JavaScript and Rust, with `serde-wasm-bindgen`.
 //!
-//! A foreign value may be an object whose getter throws, or a proxy. An exception that unwinds through a call of ours would leave the
-//! playground borrowed for ever. So JavaScript's own `structuredClone` makes plain data of the value first, and its exception is
-//! caught. The copy may still be a cycle or a million levels deep: it is read as plain data within limits, and then as its type.
+//! A foreign value may be an object whose getter throws, or a proxy. An exception that unwinds through a call
+//! of ours would leave the playground borrowed for ever. So JavaScript's own `structuredClone` makes plain
+//! data of the value first, and its exception is caught. The copy may still be a cycle or a million levels
+//! deep: it is read as plain data within limits, and then as its type.
 
 use crate::javascript::error::{CallError, Code};
 use js_sys::JsString;
@@ -33,8 +34,8 @@ extern "C" {
     fn structured_clone(value: &JsValue) -> Result<JsValue, JsValue>;
 }
 
-/// Converts a JavaScript value to a `T`. Fails if it is not plain data of that type, or is too large or too deeply nested. `what` names the
-/// value in the error, for example "an action".
+/// Converts a JavaScript value to a `T`. Fails if it is not plain data of that type, or is too large or too
+/// deeply nested. `what` names the value in the error, for example "an action".
 pub fn from_js<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, CallError> {
     parse_plain_data(what, to_plain_data(what, value)?)
 }
@@ -65,8 +66,8 @@ pub(crate) fn optional_from_js<T: DeserializeOwned>(
     if value.is_undefined() || value.is_null() { Ok(None) } else { from_js(what, value).map(Some) }
 }
 
-/// Converts a value into a JavaScript value. `None` becomes `null`. A map becomes a `Map`, because a key such as `__proto__` would do
-/// harm in an object.
+/// Converts a value into a JavaScript value. `None` becomes `null`. A map becomes a `Map`, because a key such
+/// as `__proto__` would do harm in an object.
 pub(crate) fn to_js<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, CallError> {
     let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
     value
@@ -74,7 +75,8 @@ pub(crate) fn to_js<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, CallErr
         .map_err(|error| Code::InvalidArgument.because(format!("this cannot be shown: {error}")))
 }
 
-/// Reads a string from JavaScript. Fails for another type, or if it is longer than `MAX_LENGTH`. `what` names the value in the error.
+/// Reads a string from JavaScript. Fails for another type, or if it is longer than `MAX_LENGTH`. `what` names
+/// the value in the error.
 pub fn text(what: &str, value: &JsValue) -> Result<String, CallError> {
     let text: &JsString = value.dyn_ref().ok_or_else(|| {
         Code::InvalidArgument.because(format!("{what} must be a string, and is {}", describe_value(value)))
@@ -86,7 +88,8 @@ pub fn text(what: &str, value: &JsValue) -> Result<String, CallError> {
     Ok(String::from(text))
 }
 
-/// Reads a whole number from 0 to 2^53 - 1, such as a step number. Fails for any other value, which the error calls `what`.
+/// Reads a whole number from 0 to 2^53 - 1, such as a step number. Fails for any other value, which the error
+/// calls `what`.
 pub fn whole_number(what: &str, value: &JsValue) -> Result<u64, CallError> {
     match value.as_f64() {
         Some(number) if (0.0..=MAX_SAFE_INTEGER).contains(&number) && number.trunc() == number => {
@@ -119,7 +122,8 @@ pub(crate) fn rounded(number: f64) -> Option<u64> {
     (0.0..=MAX_SAFE_INTEGER).contains(&number).then(|| number.round_ties_even() as u64)
 }
 
-/// Reads how long a call may work, in milliseconds of real time: at most ten minutes, or without a limit for `undefined` and `Infinity`.
+/// Reads how long a call may work, in milliseconds of real time: at most ten minutes, or without a limit for
+/// `undefined` and `Infinity`.
 pub fn budget(value: &JsValue) -> Result<f64, CallError> {
     match value.as_f64() {
         None if value.is_undefined() => Ok(f64::INFINITY),

@@ -1,4 +1,5 @@
-//! The errors that JavaScript gets. A program reads their `code` and fields; the message is for people, and may be reworded.
+//! The errors that JavaScript gets. A program reads their `code` and fields; the message is for people, and
+//! may be reworded.
 
 use js_sys::Reflect;
 use splitbrain::sim::timeline::SavedRunError;
@@ -76,8 +77,8 @@ impl From<CallError> for JsError {
     }
 }
 
-/// Cuts the middle out of a sentence of more than 400 characters. The page shows the sentence, and it may quote an input of several
-/// megabytes.
+/// Cuts the middle out of a sentence of more than 400 characters. The page shows the sentence, and it may
+/// quote an input of several megabytes.
 fn shorten(sentence: &str) -> String {
     const FIRST: usize = 300;
     const LAST: usize = 100;

@@ -29,7 +29,8 @@ struct SizeLimits {
     log: u32,
 }
 
-/// Decodes a text file in UTF-8, UTF-16 or Windows-1252. Throws an error that says what the file is if it is no text.
+/// Decodes a text file in UTF-8, UTF-16 or Windows-1252. Throws an error that says what the file is if it is
+/// no text.
 // The name `decodeText` is taken by a function in the code that wasm-bindgen generates.
 #[wasm_bindgen(js_name = decodeTextFile, unchecked_return_type = "DecodedText")]
 pub fn decode_text_file(bytes: &[u8]) -> JsResult {

@@ -1,4 +1,5 @@
-//! The memory allocator of the WebAssembly module. Rust's default allocator for WebAssembly is larger and slower.
+//! The memory allocator of the WebAssembly module. Rust's default allocator for WebAssembly is larger and
+//! slower.
 #![cfg(all(target_arch = "wasm32", not(target_feature = "atomics")))]
 
 use splitbrain_allocator::{FreeLists, GrowAhead};

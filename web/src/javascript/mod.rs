@@ -1,4 +1,5 @@
-//! The boundary to JavaScript: values, errors and files that cross it, and the host's clock, memory and console.
+//! The boundary to JavaScript: values, errors and files that cross it, and the host's clock, memory and
+//! console.
 
 pub mod convert;
 pub(crate) mod names_and_times;

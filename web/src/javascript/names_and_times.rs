@@ -30,7 +30,8 @@ const NODE_FIELDS: &[&str] = &["node", "client", "from", "to", "vote", "voters",
 /// The fields that hold times, apart from the settings that their table declares as times.
 const TIME_FIELDS: &[&str] = &["by", "every", "delay", "hurry", "roundTrips"];
 
-/// Like [`crate::javascript::convert::from_js`], but accepts the names of the nodes of `roster`, and rounds times.
+/// Like [`crate::javascript::convert::from_js`], but accepts the names of the nodes of `roster`, and rounds
+/// times.
 pub(crate) fn from_js<T: DeserializeOwned>(
     what: &str,
     value: &JsValue,

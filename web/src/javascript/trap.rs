@@ -9,7 +9,8 @@ extern "C" {
     fn report(line: &str);
 }
 
-/// Installs a panic hook that writes the panic's message and place to the console. This runs once, when the module is loaded.
+/// Installs a panic hook that writes the panic's message and place to the console. This runs once, when the
+/// module is loaded.
 #[wasm_bindgen(start)]
 fn say_where_it_failed() {
     std::panic::set_hook(Box::new(|panic| report(&format!("Splitbrain's engine failed: {panic}"))));

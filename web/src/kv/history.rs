@@ -1,4 +1,5 @@
-//! The history of the clients, for the timeline: their operations with linearization points, and the verdict on it.
+//! The history of the clients, for the timeline: their operations with linearization points, and the verdict
+//! on it.
 
 use crate::kv::operations::{Returned, When};
 use crate::raft::server::describe_for_console;
@@ -44,7 +45,8 @@ pub struct Interval {
     pub returned: Option<Returned>,
     /// The moment at which its client crashed while it waited.
     pub abandoned: Option<When>,
-    /// Its linearization point; null if it has not taken effect, or if its answer is unexplained. A get has it from its return on.
+    /// Its linearization point; null if it has not taken effect, or if its answer is unexplained. A get has
+    /// it from its return on.
     pub point: Option<LinearizationPoint>,
     /// True if its answer does not fit the order of the log.
     pub unexplained: bool,
@@ -64,7 +66,8 @@ pub struct LinearizationPoint {
 /// Whether the history of the clients is linearizable so far.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Linearizability {
-    /// The verdict. It is `unknown` if an answer does not fit the order of the log, but another order may explain it.
+    /// The verdict. It is `unknown` if an answer does not fit the order of the log, but another order may
+    /// explain it.
     #[tsify(type = "\"linearizable\" | \"violated\" | \"unknown\" | \"not-checked\"")]
     pub verdict: &'static str,
     /// For `violated` and `unknown`, the operation with that answer.

@@ -48,11 +48,13 @@ pub struct OperationTime {
     pub network: Micros,
     /// The time that the writes of the operation's entry took.
     pub disk: Micros,
-    /// The remaining time, in which the operation waited for earlier writes or rounds of heartbeats, for a timeout, or for the end of a fault.
+    /// The remaining time, in which the operation waited for earlier writes or rounds of heartbeats, for a
+    /// timeout, or for the end of a fault.
     pub waiting: Micros,
 }
 
-/// Returns the number of answers to clients and their waiting times, for each period from the beginning of the run to its last answer.
+/// Returns the number of answers to clients and their waiting times, for each period from the beginning of
+/// the run to its last answer.
 pub(crate) fn service(run: &Run) -> Service {
     let periods = run.timeline().subject().operations().periods();
     let percentiles = |percent| periods.percentiles(percent).map(|span| span.0).collect();

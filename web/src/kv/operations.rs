@@ -48,7 +48,8 @@ pub struct Way {
 /// An event on the path of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct PathEvent {
-    /// What happened. `remembered` is an answer to a retry from the session table, and `read` an answer to a get without a log entry.
+    /// What happened. `remembered` is an answer to a retry from the session table, and `read` an answer to a
+    /// get without a log entry.
     #[tsify(type = "\"sent\" | \"request-lost\" | \"redirected\" | \"timed-out\" | \"logged\" \
                 | \"committed\" | \"executed\" | \"skipped\" | \"refused\" | \"remembered\" | \"read\" \
                 | \"reply-lost\" | \"returned\"")]
@@ -84,7 +85,8 @@ pub struct FurtherOperations {
     /// One more operation, if it is still kept.
     #[tsify(optional)]
     pub pinned: Option<OperationId>,
-    /// True to cut each reply after 120 characters and to leave out its `value`, so that long values do not slow down a drawing.
+    /// True to cut each reply after 120 characters and to leave out its `value`, so that long values do not
+    /// slow down a drawing.
     #[serde(default)]
     #[tsify(optional)]
     pub shorten: bool,
@@ -202,7 +204,8 @@ pub(crate) fn operations(run: &Run, count: u64) -> Vec<Way> {
     selected_operations(run, count, FurtherOperations::default(), describe_reply)
 }
 
-/// Returns the latest `count` operations and the `further` ones, newest first, with the replies that a console prints.
+/// Returns the latest `count` operations and the `further` ones, newest first, with the replies that a
+/// console prints.
 pub(crate) fn operations_with(run: &Run, count: u64, further: FurtherOperations) -> Vec<Way> {
     selected_operations(run, count, further, describe_for_console)
 }

@@ -1,4 +1,5 @@
-//! A request to drop the next reply to a client. The run waits for that reply, and then records ordinary faults.
+//! A request to drop the next reply to a client. The run waits for that reply, and then records ordinary
+//! faults.
 
 use crate::javascript::error::{CallError, Code};
 use serde::{Deserialize, Serialize};
@@ -17,8 +18,8 @@ pub struct ReplyDrop {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub client: Option<NodeId>,
-    /// True if the server that answered is also cut off. The next leader then does not know that the entry is committed, so it puts the
-    /// retry into its log too.
+    /// True if the server that answered is also cut off. The next leader then does not know that the entry is
+    /// committed, so it puts the retry into its log too.
     #[serde(default)]
     #[tsify(optional)]
     pub isolate: bool,

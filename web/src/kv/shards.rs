@@ -1,4 +1,5 @@
-//! Converts the state of a sharded key/value service for the page: its configurations, and the shards that each group holds.
+//! Converts the state of a sharded key/value service for the page: its configurations, and the shards that
+//! each group holds.
 
 use serde::Serialize;
 use splitbrain::cluster::shards::Overview;

@@ -41,7 +41,8 @@ pub struct MachineQuery {
 pub struct StateMachine {
     /// The server.
     pub server: NodeId,
-    /// True if the server is down. The state is then that of the snapshot on its disk, and empty if there is none.
+    /// True if the server is down. The state is then that of the snapshot on its disk, and empty if there is
+    /// none.
     pub on_disk: bool,
     /// The index of the last entry that the state includes.
     pub applied: u64,
@@ -124,8 +125,8 @@ pub(crate) fn state_machines(run: &Run, query: &MachineQuery) -> Vec<StateMachin
     watch.roster().servers().map(machine).collect()
 }
 
-/// Returns the keys that the last entries up to `applied` wrote, with their indexes, newest first. They are read from the longest applied
-/// log, so that a snapshot does not change which keys are shown.
+/// Returns the keys that the last entries up to `applied` wrote, with their indexes, newest first. They are
+/// read from the longest applied log, so that a snapshot does not change which keys are shown.
 fn recent_writes(watch: &Watch, server: NodeId, applied: u64) -> Vec<(&Text, u64)> {
     let links = watch.applied_log().range(applied.saturating_sub(MAX_RECENT_ENTRIES), applied);
     let executed = links

@@ -1,5 +1,5 @@
-//! The interpreter of user code. It is another WebAssembly module, which the page loads only if there is user code. The page
-//! passes it to this module as a function from a request to an answer, both in JSON.
+//! The interpreter of user code. It is another WebAssembly module, which the page loads only if there is user
+//! code. The page passes it to this module as a function from a request to an answer, both in JSON.
 
 use crate::javascript::error::Code;
 use crate::mapreduce::pairs::take_pairs;
@@ -20,14 +20,15 @@ thread_local! {
     static INTERPRETER: RefCell<Option<Function>> = const { RefCell::new(None) };
 }
 
-/// Creates the engine through which a run calls users' MapReduce programs. It uses the page's interpreter, and has its own cache of
-/// answers.
+/// Creates the engine through which a run calls users' MapReduce programs. It uses the page's interpreter,
+/// and has its own cache of answers.
 #[must_use]
 pub fn engine() -> Engine {
     Engine::new(Rc::new(JsInterpreter))
 }
 
-/// Sets the interpreter for user code in all runs: a function that takes a request as JSON and returns the answer as JSON.
+/// Sets the interpreter for user code in all runs: a function that takes a request as JSON and returns the
+/// answer as JSON.
 #[wasm_bindgen(js_name = setInterpreter)]
 pub fn set_interpreter(
     #[wasm_bindgen(unchecked_param_type = "(request: string) => string")] run: JsValue,
@@ -41,7 +42,8 @@ pub fn set_interpreter(
 /// Forwards each call to the JavaScript function that [`set_interpreter`] set last.
 struct JsInterpreter;
 
-/// The types of this and of `Response` are generic, so that the first WebAssembly module has no code for modules.
+/// The types of this and of `Response` are generic, so that the first WebAssembly module has no code for
+/// modules.
 #[derive(Serialize)]
 struct Request<'a, M> {
     code: &'a str,
@@ -82,7 +84,8 @@ impl Interpreter for JsInterpreter {
     }
 }
 
-/// Makes one call of a user's program, past the cache of any run. Also returns its details, and what it printed even if it failed.
+/// Makes one call of a user's program, past the cache of any run. Also returns its details, and what it
+/// printed even if it failed.
 pub fn run_with_console(program: &Program, call: &Call<'_>) -> (Result<Answer, Failure>, Details, Printed) {
     let code = &program.code().map(Bytes::text).unwrap_or_default();
     call_interpreter(&Request { code, module: program.module(), call, console: true })
@@ -107,8 +110,8 @@ fn call_interpreter<D: DeserializeOwned + Default, P: DeserializeOwned + Default
     }
 }
 
-/// Sends a request to the page's interpreter as JSON, and returns its response. Fails as `Unavailable` if no interpreter is set or it gives
-/// no text. A trap of the interpreter is thrown on to JavaScript.
+/// Sends a request to the page's interpreter as JSON, and returns its response. Fails as `Unavailable` if no
+/// interpreter is set or it gives no text. A trap of the interpreter is thrown on to JavaScript.
 fn send_request(request: &impl Serialize) -> Result<String, Failure> {
     let request = serde_json::to_string(request).map_err(|error| unavailable(&error.to_string()))?;
     let run = INTERPRETER
@@ -121,10 +124,10 @@ fn send_request(request: &impl Serialize) -> Result<String, Failure> {
     response.ok_or_else(|| unavailable("it did not answer"))
 }
 
-/// Returns true if the interpreter's module has trapped or has used up the host's stack, which Firefox reports as an
-/// `InternalError`. The module's memory and stack pointer are then in an undefined state, so its later answers cannot be
-/// trusted. The error is therefore handled like a trap of this module: it is thrown without releasing what is borrowed here,
-/// and the caller discards both modules.
+/// Returns true if the interpreter's module has trapped or has used up the host's stack, which Firefox
+/// reports as an `InternalError`. The module's memory and stack pointer are then in an undefined state, so
+/// its later answers cannot be trusted. The error is therefore handled like a trap of this module: it is
+/// thrown without releasing what is borrowed here, and the caller discards both modules.
 fn is_trap(error: &JsValue) -> bool {
     let error: Option<&js_sys::Error> = error.dyn_ref();
     error.is_some_and(|error| {

@@ -19,7 +19,8 @@ use tsify::Tsify;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Tsify)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct JobInput {
-    /// The program. A `module` has the whole programming model, and needs `splitbrain/extras`. A `script` has that of release 1.0.
+    /// The program. A `module` has the whole programming model, and needs `splitbrain/extras`. A `script` has
+    /// that of release 1.0.
     #[tsify(
         type = "\"word-count\" | \"inverted-index\" | \"sort\" | \"url-frequency\" | \"reverse-links\" \
                 | \"map-timing\" | \"reduce-timing\" | \"job-count\" | \"early-exit\" | \"crash\" \
@@ -37,7 +38,8 @@ pub struct JobInput {
     #[serde(default)]
     #[tsify(optional)]
     pub combine: bool,
-    /// True if a record is left out after the program has failed on it twice. If false, repeated failures make the job fail.
+    /// True if a record is left out after the program has failed on it twice. If false, repeated failures
+    /// make the job fail.
     #[serde(default)]
     #[tsify(optional)]
     pub skip_bad_records: bool,
@@ -57,7 +59,8 @@ pub struct Text {
     #[serde(default)]
     #[tsify(optional)]
     pub bundled: bool,
-    /// The number of the text's first line in the file `name`, if the text is a part of that file. The default is 1.
+    /// The number of the text's first line in the file `name`, if the text is a part of that file. The
+    /// default is 1.
     #[serde(default)]
     #[tsify(optional, type = "number")]
     pub first_line: Option<NonZeroU32>,
@@ -98,8 +101,8 @@ pub struct Job {
     pub counters: Vec<Counter>,
     /// True if the output equals that of a sequential run; null until that is known.
     pub equal: Option<bool>,
-    /// True if the run may differ on another machine: a program has reached a limit that depends on the machine, or was not
-    /// run because there is no interpreter.
+    /// True if the run may differ on another machine: a program has reached a limit that depends on the
+    /// machine, or was not run because there is no interpreter.
     pub unportable: bool,
 }
 
@@ -198,7 +201,8 @@ impl JobInput {
         })
     }
 
-    /// Returns the hashes of this job's inputs that are bundled with the page. A saved run needs only the hash of such a text.
+    /// Returns the hashes of this job's inputs that are bundled with the page. A saved run needs only the
+    /// hash of such a text.
     pub(crate) fn bundled(&self) -> impl Iterator<Item = Hash> {
         let bundled = self.inputs.iter().filter(|input| input.bundled);
         bundled.map(|input| mapreduce::Bytes::from(input.text.as_str()).hash())
@@ -272,7 +276,8 @@ pub(crate) fn worker(view: &WorkerView) -> Worker {
     }
 }
 
-/// Returns the latest job of the coordinator in charge; none if it has no job, if it is down, or if the cluster has no MapReduce.
+/// Returns the latest job of the coordinator in charge; none if it has no job, if it is down, or if the
+/// cluster has no MapReduce.
 pub(crate) fn latest_job(world: &World<Member>, roster: Roster) -> Option<&JobView> {
     coordinator(world, in_charge(world, roster)?)?.job.as_ref()
 }

@@ -23,8 +23,8 @@ use wasm_bindgen::{JsError, JsValue};
 
 #[wasm_bindgen]
 impl Playground {
-    /// Checks that a user's MapReduce program in JavaScript loads and has its functions, without running a job. Returns the problem, or
-    /// undefined if there is none.
+    /// Checks that a user's MapReduce program in JavaScript loads and has its functions, without running a
+    /// job. Returns the problem, or undefined if there is none.
     #[wasm_bindgen(js_name = checkScript, unchecked_return_type = "ScriptProblem | undefined")]
     pub fn check_script(&self, #[wasm_bindgen(unchecked_param_type = "string")] code: &JsValue) -> JsResult {
         let code = mapreduce::Bytes::from(text("a program", code)?.as_str());
@@ -37,9 +37,9 @@ impl Playground {
         }
     }
 
-    /// Tries a job sequentially, without a cluster, to find errors before it is submitted. Returns the problem of its program, or
-    /// undefined if there is none. A failure on a single record is not reported if the job skips bad records. Throws if the job's size is
-    /// not allowed.
+    /// Tries a job sequentially, without a cluster, to find errors before it is submitted. Returns the
+    /// problem of its program, or undefined if there is none. A failure on a single record is not reported if
+    /// the job skips bad records. Throws if the job's size is not allowed.
     #[wasm_bindgen(js_name = tryJob, unchecked_return_type = "ScriptProblem | undefined")]
     pub fn try_job(&self, #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> JsResult {
         let input: job::JobInput = from_js("a job", job)?;
@@ -69,7 +69,8 @@ impl Playground {
         Ok(local.outputs.iter().map(|file| file.text().into_owned()).collect())
     }
 
-    /// Returns a `taskTimeout` that the tasks of a job meet on the healthy workers of a cluster: a multiple of 10 s, and at most an hour.
+    /// Returns a `taskTimeout` that the tasks of a job meet on the healthy workers of a cluster: a multiple
+    /// of 10 s, and at most an hour.
     #[wasm_bindgen(js_name = taskTimeout, unchecked_return_type = "Micros")]
     pub fn task_timeout(
         #[wasm_bindgen(unchecked_param_type = "Partial<Config>")] config: &JsValue,
@@ -96,8 +97,8 @@ impl Playground {
         output(&self.run).map_or(Ok(JsValue::UNDEFINED), |output| Ok(to_js(&output)?))
     }
 
-    /// Returns the attempts at the tasks of the last job, in the order in which they began. Only the last 4,096 attempts are
-    /// kept.
+    /// Returns the attempts at the tasks of the last job, in the order in which they began. Only the last
+    /// 4,096 attempts are kept.
     #[wasm_bindgen(unchecked_return_type = "Attempt[]")]
     pub fn attempts(&self) -> JsResult {
         Ok(to_js(&attempts(&self.run))?)
@@ -109,8 +110,8 @@ impl Playground {
         Ok(to_js(&files(&self.run))?)
     }
 
-    /// Returns up to `count` bytes of the file `name` on the disk of the node `at` as text, starting with byte `from`. Returns an empty
-    /// text if the file does not exist.
+    /// Returns up to `count` bytes of the file `name` on the disk of the node `at` as text, starting with
+    /// byte `from`. Returns an empty text if the file does not exist.
     pub fn file(
         &self,
         #[wasm_bindgen(unchecked_param_type = "NodeId | string")] at: &JsValue,
@@ -120,7 +121,8 @@ impl Playground {
     ) -> Result<String, JsError> {
         let at = match at.as_string() {
             Some(name) => names_and_times::node(&name, self.roster())?,
-            // A number that is too large becomes that of a node that does not exist, so the result is an empty text.
+            // A number that is too large becomes that of a node that does not exist, so the result is an
+            // empty text.
             None => NodeId(u16::try_from(whole_number("a node", at)?).unwrap_or(u16::MAX)),
         };
         let (from, count) =
@@ -243,7 +245,8 @@ fn files(run: &Run) -> Vec<StoredFile> {
         .collect()
 }
 
-/// Returns up to `count` bytes of a file of the node `at` as text, starting with byte `from`; empty if the file does not exist.
+/// Returns up to `count` bytes of a file of the node `at` as text, starting with byte `from`; empty if the
+/// file does not exist.
 fn file(run: &Run, at: NodeId, name: &str, from: u64, count: u64) -> String {
     let files = disk(run.timeline().world(), at).map(|store| &store.files);
     let found = files.and_then(|files| files.iter().find(|(file_name, _)| file_name.to_string() == name));
@@ -254,8 +257,8 @@ fn file(run: &Run, at: NodeId, name: &str, from: u64, count: u64) -> String {
     text[char_boundary(from)..char_boundary(from.saturating_add(count))].to_owned()
 }
 
-/// Returns the files of the node `at` if it is a worker or the store, which is the shared file system; none for other nodes, and while the
-/// node is down.
+/// Returns the files of the node `at` if it is a worker or the store, which is the shared file system; none
+/// for other nodes, and while the node is down.
 fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
     match world.view(at)? {
         View::Store(store) => Some(store),
@@ -264,7 +267,8 @@ fn disk(world: &World<Member>, at: NodeId) -> Option<&StoreView> {
     }
 }
 
-/// Returns the output of the last job; none until the job is done and compared with a sequential run, and while the store is down.
+/// Returns the output of the last job; none until the job is done and compared with a sequential run, and
+/// while the store is down.
 fn output(run: &Run) -> Option<JobOutput> {
     let (world, watch) = (run.timeline().world(), run.timeline().subject());
     let view = latest_job(world, watch.roster())?;

@@ -1,11 +1,13 @@
-//! Reads the pairs of a map's answer straight from its JSON. The general reader would first build a tree with three nodes for each pair.
+//! Reads the pairs of a map's answer straight from its JSON. The general reader would first build a tree with
+//! three nodes for each pair.
 
 use splitbrain::base::json;
 
 /// How the interpreter begins the answer of a map.
 const HEAD: &str = r#"{"ok":{"combine":false,"partition":false,"pairs":["#;
 
-/// Returns the pairs of a response, and the response without them. None if it is written in any other way than the interpreter's own.
+/// Returns the pairs of a response, and the response without them. None if it is written in any other way
+/// than the interpreter's own.
 pub(crate) fn take_pairs(response: &str) -> Option<(Vec<(String, String)>, String)> {
     let mut pairs = Vec::new();
     let mut rest = response.strip_prefix(HEAD)?;

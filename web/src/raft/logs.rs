@@ -23,8 +23,8 @@ const MAX_ENTRIES: u64 = 1_000;
 pub struct LogRow {
     /// The server.
     pub server: NodeId,
-    /// The index of the first entry that the log contains, or of the next entry if the log is empty. Earlier entries were
-    /// replaced by a snapshot.
+    /// The index of the first entry that the log contains, or of the next entry if the log is empty. Earlier
+    /// entries were replaced by a snapshot.
     pub first: u64,
     /// The index of its last entry.
     pub last_index: u64,
@@ -47,7 +47,8 @@ pub struct Lost {
     pub at: Micros,
     /// The step in which it lost them.
     pub step: u64,
-    /// The leader that replaced them with its own entries; none if the server crashed before they were on its disk.
+    /// The leader that replaced them with its own entries; none if the server crashed before they were on its
+    /// disk.
     pub leader: Option<NodeId>,
     /// The lost entries of this section.
     pub entries: Vec<Entry>,
@@ -75,7 +76,8 @@ pub struct Entry {
     pub outcome: Option<ApplyResult>,
 }
 
-/// Returns up to `count` entries of each server's log, starting with index `from`. `count` is limited to `MAX_ENTRIES`.
+/// Returns up to `count` entries of each server's log, starting with index `from`. `count` is limited to
+/// `MAX_ENTRIES`.
 pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let (world, roster) = (run.timeline().world(), run.timeline().subject().roster());
     // The section has the entries whose index is above `after` and at most `upto`.
@@ -88,8 +90,8 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let no_op = if run.timeline().config().no_op { "no-op" } else { "" };
     let name = |node| roster.name(node);
     let names = Names(&name);
-    // Builds one server's row: from its memory if it is up, otherwise from its disk. A guest is a user's own Raft program. Only it can read
-    // what it has saved, so its whole log is shown as durable.
+    // Builds one server's row: from its memory if it is up, otherwise from its disk. A guest is a user's own
+    // Raft program. Only it can read what it has saved, so its whole log is shown as durable.
     let row = |server: NodeId| {
         let state = durable_state(world, server);
         let (disk, is_guest) =
@@ -112,7 +114,8 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
                 .into_iter()
                 .map(|link| entry(link, outcome(link), names, no_op))
                 .collect(),
-            // `loss.log` is the whole log before its last loss. The entries that the log has now are left out of it.
+            // `loss.log` is the whole log before its last loss. The entries that the log has now are left out
+            // of it.
             lost: losses.of(server).and_then(|loss| {
                 let lost_entries = loss.log.range(log.last_common_index(&loss.log).max(after), upto);
                 (!lost_entries.is_empty()).then(|| Lost {
@@ -127,14 +130,16 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     roster.servers().map(row).collect()
 }
 
-/// Converts a log entry for the page. `link` is the entry with its index, and `names` names the servers in a change of the members.
+/// Converts a log entry for the page. `link` is the entry with its index, and `names` names the servers in a
+/// change of the members.
 fn entry(link: &Link<Command>, outcome: Option<ApplyResult>, names: Names<'_>, no_op: &str) -> Entry {
     let command = link.entry.command();
     Entry {
         index: link.index,
         term: link.entry.term.0,
         text: match &link.entry.content {
-            // A struct of a user's program, which has no key. Its first fields are often long ids, so more of it is kept.
+            // A struct of a user's program, which has no key. Its first fields are often long ids, so more of
+            // it is kept.
             Content::Command(Command { op: Op::Put { key, value }, .. })
                 if key.is_empty() && value.as_str().starts_with('{') =>
             {

@@ -1,5 +1,5 @@
-//! The state of a key/value server: the Raft state of Figure 2 of the paper, the store that the log is applied to, and the
-//! state on disk that would survive a crash.
+//! The state of a key/value server: the Raft state of Figure 2 of the paper, the store that the log is
+//! applied to, and the state on disk that would survive a crash.
 
 use serde::Serialize;
 use splitbrain::cluster::member::{Content, File, Member};
@@ -102,7 +102,8 @@ pub struct FollowerProgress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Durable {
-    /// False if a guest, a user's own Raft, saved the state. Only the guest can read it, so the other fields mean nothing.
+    /// False if a guest, a user's own Raft, saved the state. Only the guest can read it, so the other fields
+    /// mean nothing.
     pub known: bool,
     /// The current term.
     pub term: u64,
@@ -142,7 +143,8 @@ impl Durable {
     /// Converts the state on a disk for the page. A server that has never written has the initial state.
     pub(crate) fn of(state: Option<&HardState<Command>>) -> Durable {
         Durable {
-            // `is_saved_by_guest` is true if a user's own Raft saved this state, in a format that only that program can read.
+            // `is_saved_by_guest` is true if a user's own Raft saved this state, in a format that only that
+            // program can read.
             known: !state.is_some_and(HardState::is_saved_by_guest),
             term: state.map_or(0, |state| state.current_term.0),
             voted_for: state.and_then(|state| state.voted_for),
@@ -232,12 +234,14 @@ fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgr
     progress.iter().map(follower).collect()
 }
 
-/// Returns the latest session of each client. A client that crashed begins a new session. This relies on `table` being sorted by
-/// client, and then oldest first. `describe` is [`describe_reply`] or [`describe_for_console`].
+/// Returns the latest session of each client. A client that crashed begins a new session. This relies on
+/// `table` being sorted by client, and then oldest first. `describe` is [`describe_reply`] or
+/// [`describe_for_console`].
 pub(crate) fn sessions(table: &Sessions, describe: DescribeReply) -> Vec<Session> {
     let mut latest: Vec<Session> = Vec::new();
     for (session, last) in table.iter().filter(|(session, _)| is_followed(**session)) {
-        // Of a client's own session and the first stream of its concurrent load, the one with the later command is shown.
+        // Of a client's own session and the first stream of its concurrent load, the one with the later
+        // command is shown.
         if latest.last().is_some_and(|own| {
             (own.client, own.life) == (session.client, session.incarnation) && own.number > last.number
         }) {
@@ -254,8 +258,8 @@ pub(crate) fn sessions(table: &Sessions, describe: DescribeReply) -> Vec<Session
     latest
 }
 
-/// Formats a reply for the page: the value that was read, or the result of a write. If `op` is known to be a put with a version, a refusal
-/// gets its name from MIT's labs.
+/// Formats a reply for the page: the value that was read, or the result of a write. If `op` is known to be a
+/// put with a version, a refusal gets its name from MIT's labs.
 pub(crate) fn describe_reply(reply: &Reply, op: Option<&Op>) -> String {
     match reply {
         Reply::NotEqual if matches!(op, Some(Op::PutAt { .. })) => "another version (ErrVersion)".to_owned(),
@@ -266,7 +270,8 @@ pub(crate) fn describe_reply(reply: &Reply, op: Option<&Op>) -> String {
     }
 }
 
-/// Like [`describe_reply`], but a write gets `ok`. The released calls keep `done`, because programs have had no other way to recognise success.
+/// Like [`describe_reply`], but a write gets `ok`. The released calls keep `done`, because programs have had
+/// no other way to recognise success.
 pub(crate) fn describe_for_console(answer: &Reply, op: Option<&Op>) -> String {
     if *answer == Reply::Done { "ok".to_owned() } else { describe_reply(answer, op) }
 }

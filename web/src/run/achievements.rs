@@ -1,4 +1,5 @@
-//! Achievements: instructive events that a user can cause in free play, and which of them have happened in a run.
+//! Achievements: instructive events that a user can cause in free play, and which of them have happened in a
+//! run.
 
 use crate::run::Run;
 use serde::Serialize;

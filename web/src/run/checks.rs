@@ -21,7 +21,8 @@ pub struct Check {
     pub holds: bool,
     /// The first violation, if there was one.
     pub violation: Option<Violation>,
-    /// For a property of a user's protocol, what else is known of it. Its citation is `always` or `eventually`.
+    /// For a property of a user's protocol, what else is known of it. Its citation is `always` or
+    /// `eventually`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub claim: Option<Claim>,
@@ -33,7 +34,8 @@ pub struct Check {
 pub struct Claim {
     /// The line in which it is made.
     pub line: u32,
-    /// For an `eventually` property, whether it is true at this moment. It has to be only ten seconds after the last fault and request.
+    /// For an `eventually` property, whether it is true at this moment. It has to be only ten seconds after
+    /// the last fault and request.
     pub so_now: Option<bool>,
 }
 
@@ -54,8 +56,8 @@ pub struct Violation {
     pub outside: Option<Breach>,
 }
 
-/// Returns each property that is checked in this run, with its first violation so far. If the nodes run a user's protocol, returns its
-/// own properties instead, and the check that no handler fails.
+/// Returns each property that is checked in this run, with its first violation so far. If the nodes run a
+/// user's protocol, returns its own properties instead, and the check that no handler fails.
 pub(crate) fn checks(run: &Run) -> Vec<Check> {
     let watch = run.bare_timeline().subject();
     let roster = watch.roster();
@@ -74,13 +76,15 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
         Check { name, sentence, citation, holds: violation.is_none(), violation, claim }
     };
     let Some(claims) = watch.claims() else {
-        // `checked_properties` leaves out liveness properties, because the user may cause another fault at any time.
+        // `checked_properties` leaves out liveness properties, because the user may cause another fault at
+        // any time.
         return checked_properties(watch)
             .map(|property| check(property.name(), property.sentence(), property.citation(), None))
             .collect();
     };
     let program = claims.program();
-    // The outline has each property's line and kind, and `program.properties()` has its name. That name is also its sentence.
+    // The outline has each property's line and kind, and `program.properties()` has its name. That name is
+    // also its sentence.
     let claim_checks = (0..=u8::MAX).zip(&program.outline().claims).zip(program.properties()).map(
         |((index, claim), &name)| {
             let so_now = (!claim.is_always).then(|| claims.is_true(index));

@@ -40,8 +40,8 @@ pub struct Mark {
     pub text: String,
     /// Its subject and verb only, for a place with little room: `S2 crashed`.
     pub label: String,
-    /// For the kind `fault`, the `do` of the action that caused it, such as `crash` or `rule`, or `clock` if a clock was set. For a
-    /// `snapshot` that an action asked for, `ask`.
+    /// For the kind `fault`, the `do` of the action that caused it, such as `crash` or `rule`, or `clock` if
+    /// a clock was set. For a `snapshot` that an action asked for, `ask`.
     pub action: Option<&'static str>,
 }
 
@@ -54,13 +54,15 @@ pub struct Ahead {
     pub marks: Vec<Mark>,
 }
 
-/// Returns the marks that the run would get up to the time `at`, without moving the run. Stops earlier if `keep_going` returns false.
+/// Returns the marks that the run would get up to the time `at`, without moving the run. Stops earlier if
+/// `keep_going` returns false.
 pub(crate) fn forecast(run: &Run, at: Time, mut keep_going: impl FnMut() -> bool) -> Ahead {
     let (until, marks) = run.timeline().look_ahead(at.min(MAX_TIME), &mut keep_going);
     Ahead { until: until.0, marks: marks.iter().map(|event| mark_with_action(run, event)).collect() }
 }
 
-/// Returns the timeline's marks on the current branch of the run, without the first `since`, so that the page can fetch only new ones.
+/// Returns the timeline's marks on the current branch of the run, without the first `since`, so that the page
+/// can fetch only new ones.
 pub(crate) fn marks(run: &Run, since: u64) -> Vec<Mark> {
     let since = usize::try_from(since).unwrap_or(usize::MAX);
     run.timeline().marks().skip(since).map(|event| mark_with_action(run, event)).collect()

@@ -33,7 +33,8 @@ pub struct Run {
     timeline: Deferred,
     /// The action with which each branch began, except for the first branch.
     labels: Vec<String>,
-    /// The hashes of the texts that are bundled with the page. A saved run contains only the hashes of these texts.
+    /// The hashes of the texts that are bundled with the page. A saved run contains only the hashes of these
+    /// texts.
     bundled: BTreeSet<Hash>,
     unfinished_seek: Option<Seek>,
     /// The request to drop the next reply, until a reply was dropped.
@@ -48,8 +49,9 @@ struct Seek {
 }
 
 impl Run {
-    /// Creates a new run. It gives `config` what runs users' code: the interpreter of MapReduce programs (`engine`), a user's own Raft
-    /// (`guests`) and the interpreter of protocols (`runtime`). Fails if the config is invalid.
+    /// Creates a new run. It gives `config` what runs users' code: the interpreter of MapReduce programs
+    /// (`engine`), a user's own Raft (`guests`) and the interpreter of protocols (`runtime`). Fails if the
+    /// config is invalid.
     pub fn open(mut config: Config) -> Result<Run, CallError> {
         config.engine = engine();
         config.guests = current_guest();
@@ -63,12 +65,13 @@ impl Run {
         Ok(Run::from_timeline(timeline, BTreeSet::new()))
     }
 
-    /// Opens a saved run at its beginning. If the saved run contains only the hash of a text, the text is taken from `texts`. If the saved run
-    /// contains a user's MapReduce program and `programs` is false, no user's MapReduce program runs in this run, not even one that is
-    /// submitted later.
+    /// Opens a saved run at its beginning. If the saved run contains only the hash of a text, the text is
+    /// taken from `texts`. If the saved run contains a user's MapReduce program and `programs` is false, no
+    /// user's MapReduce program runs in this run, not even one that is submitted later.
     pub fn from_saved_run(json: &str, texts: Vec<String>, programs: bool) -> Result<Run, CallError> {
         let mut saved = read_saved_run(json)?;
-        // A job has `code` only if a user wrote its program. Unless they are set below, `engine` and `runtime` have no interpreter.
+        // A job has `code` only if a user wrote its program. Unless they are set below, `engine` and
+        // `runtime` have no interpreter.
         let has_program = |act: &Act| matches!(act, Act::Submit { job } if job.spec().app.code().is_some());
         if programs || !saved.acts.iter().any(|recorded| has_program(&recorded.act)) {
             saved.config.engine = engine();
@@ -83,8 +86,8 @@ impl Run {
         Ok(Run::from_timeline(timeline.into(), bundled))
     }
 
-    /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it leaves the present branch. The
-    /// saved run must have the same config as this run.
+    /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it
+    /// leaves the present branch. The saved run must have the same config as this run.
     pub fn branch(&mut self, json: &str, texts: Vec<String>, label: String) -> Result<Moment, CallError> {
         let mut saved = read_saved_run(json)?;
         // JSON cannot hold what runs users' code (see `open`), so the saved run gets that from this run.
@@ -105,12 +108,14 @@ impl Run {
         self.timeline.into_recorded()
     }
 
-    /// Wraps a timeline that has only its first branch. `bundled` has the hashes of the page's own texts that its jobs read.
+    /// Wraps a timeline that has only its first branch. `bundled` has the hashes of the page's own texts that
+    /// its jobs read.
     fn from_timeline(timeline: Deferred, bundled: BTreeSet<Hash>) -> Run {
         Run { timeline, labels: Vec::new(), bundled, unfinished_seek: None, reply_drop: None }
     }
 
-    /// Returns the timeline of the run, with its marks and records. The first call may have to replay the run.
+    /// Returns the timeline of the run, with its marks and records. The first call may have to replay the
+    /// run.
     pub fn timeline(&self) -> &Timeline<Watch> {
         self.timeline.recorded()
     }
@@ -131,8 +136,8 @@ impl Run {
             return self.now();
         }
         let (now, end) = (self.timeline.bare().now(), self.timeline.bare().end());
-        // A copy of the cluster finds the time of its next event. Recorded actions may come up to the end of the branch, so the limit covers
-        // both.
+        // A copy of the cluster finds the time of its next event. Recorded actions may come up to the end of
+        // the branch, so the limit covers both.
         let next = self
             .timeline
             .bare()
@@ -153,14 +158,15 @@ impl Run {
         self.now()
     }
 
-    /// Runs forward to a time, for as long as `keep_going` returns true. A time in the past counts as the present.
+    /// Runs forward to a time, for as long as `keep_going` returns true. A time in the past counts as the
+    /// present.
     pub fn run_until(&mut self, at: Time, keep_going: impl FnMut() -> bool) -> Result<Progress, CallError> {
         let at = at.max(self.timeline.bare().now().at);
         self.seek(Target { at, step: None }, keep_going)
     }
 
-    /// Moves towards any moment of this branch for as long as `keep_going` returns true, and returns how far it came. Fails if the time is
-    /// after `MAX_TIME`, the limit of all runs.
+    /// Moves towards any moment of this branch for as long as `keep_going` returns true, and returns how far
+    /// it came. Fails if the time is after `MAX_TIME`, the limit of all runs.
     pub fn seek(&mut self, to: Target, mut keep_going: impl FnMut() -> bool) -> Result<Progress, CallError> {
         if to.at > MAX_TIME {
             return Err(Code::InvalidArgument.because(format!(
@@ -170,7 +176,8 @@ impl Run {
         }
         let now = self.timeline.bare().now();
         let is_in_the_past = to.at < now.at || to.step.is_some_and(|step| step < now.step);
-        // `from` only serves to measure the progress. A seek that takes several calls keeps it; a seek into the past counts from time 0.
+        // `from` only serves to measure the progress. A seek that takes several calls keeps it; a seek into
+        // the past counts from time 0.
         let from = match self.unfinished_seek.take() {
             Some(seek) if seek.to == to => seek.from,
             _ if is_in_the_past => (Time::ZERO, 0),
@@ -192,15 +199,16 @@ impl Run {
         self.reply_drop
     }
 
-    /// Has the next reply to a client dropped as soon as it is in flight, or with none withdraws that request. Going back in time withdraws
-    /// it too.
+    /// Has the next reply to a client dropped as soon as it is in flight, or with none withdraws that
+    /// request. Going back in time withdraws it too.
     pub fn drop_next_reply(&mut self, how: Option<ReplyDrop>) -> Result<(), CallError> {
         how.map_or(Ok(()), |how| how.check(self.timeline.bare().subject().roster()))?;
         self.reply_drop = how;
         Ok(())
     }
 
-    /// Takes single steps towards `to` while a reply is to be dropped. Returns false if `keep_going` stopped that.
+    /// Takes single steps towards `to` while a reply is to be dropped. Returns false if `keep_going` stopped
+    /// that.
     fn advance_until_dropped(&mut self, to: Target, keep_going: &mut dyn FnMut() -> bool) -> bool {
         while self.reply_drop.is_some()
             && to.step.is_none_or(|step| self.timeline.bare().now().step < step)
@@ -223,8 +231,8 @@ impl Run {
         faults.into_iter().all(|fault| self.act(fault.into()).is_ok())
     }
 
-    /// Returns how much of the way from `from` (a time and a step number) to `to` is done, in thousandths. It is measured in steps if the
-    /// target names a later step, otherwise in time.
+    /// Returns how much of the way from `from` (a time and a step number) to `to` is done, in thousandths. It
+    /// is measured in steps if the target names a later step, otherwise in time.
     fn progress_in_thousandths(&self, from: (Time, u64), to: Target) -> u32 {
         let now = self.timeline.bare().now();
         let (from_time, from_step) = from;
@@ -260,7 +268,8 @@ impl Run {
         Ok(self.now())
     }
 
-    /// Submits a MapReduce job, and notes which of its texts come with the page, so that a saved run can name them by hash.
+    /// Submits a MapReduce job, and notes which of its texts come with the page, so that a saved run can name
+    /// them by hash.
     pub fn submit(&mut self, input: &JobInput) -> Result<Moment, CallError> {
         let job = input.job();
         let moment = self.act(Act::Submit { job })?;
@@ -290,7 +299,8 @@ impl Run {
         }
     }
 
-    /// Returns the current branch as a saved run, the JSON from which a run is replayed. Its field `saved` is the present moment.
+    /// Returns the current branch as a saved run, the JSON from which a run is replayed. Its field `saved` is
+    /// the present moment.
     pub fn saved_run(&self) -> Result<String, CallError> {
         self.json_of(self.timeline.bare().saved_run())
     }
@@ -315,7 +325,8 @@ impl Run {
     }
 }
 
-/// Adds to the jobs of a saved run those of `texts` that it names only by their hashes, and returns these hashes. Fails if a text is missing.
+/// Adds to the jobs of a saved run those of `texts` that it names only by their hashes, and returns these
+/// hashes. Fails if a text is missing.
 fn resolve_texts(saved: &mut SavedRun<Watch>, texts: Vec<String>) -> Result<BTreeSet<Hash>, CallError> {
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();
     let mut bundled = BTreeSet::new();

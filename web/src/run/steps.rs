@@ -57,7 +57,8 @@ pub struct BlamedFault {
     pub text: String,
 }
 
-/// Returns the steps after step `step`, oldest first. If there are more than `limit`, returns only the newest.
+/// Returns the steps after step `step`, oldest first. If there are more than `limit`, returns only the
+/// newest.
 pub(crate) fn since(run: &Run, step: u64, limit: u64) -> Vec<ToldStep> {
     let roster = run.timeline().subject().roster();
     let limit = limit.min(MAX_STEPS) as usize;
@@ -67,8 +68,8 @@ pub(crate) fn since(run: &Run, step: u64, limit: u64) -> Vec<ToldStep> {
     steps
 }
 
-/// Returns a step, then the step that caused it, then the cause of that one, and so on. Stops when `keep_going` returns false,
-/// because old steps are computed again by replay and that takes time.
+/// Returns a step, then the step that caused it, then the cause of that one, and so on. Stops when
+/// `keep_going` returns false, because old steps are computed again by replay and that takes time.
 pub(crate) fn why(
     run: &Run,
     step: u64,

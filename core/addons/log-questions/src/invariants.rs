@@ -180,7 +180,8 @@ impl Drawing {
         None
     }
 
-    /// Checks that a majority can have voted in the term that this server leads, or in that of its last entry.
+    /// Checks that a majority can have voted in the term that this server leads, or in that of its last
+    /// entry.
     fn check_majority(&self, row: usize, terms: &[u64]) -> Option<Contradiction> {
         let server = &self.servers[row];
         let term = if server.leader { terms[row] } else { rank(&server.log).0 };

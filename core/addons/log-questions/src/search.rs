@@ -294,7 +294,8 @@ impl<'a> Search<'a> {
             let next = State { term: term + 1, possible: self.servers().map(at_end).collect(), ..state };
             let Some(mut history) = self.try_commits(next, ends_with, leader) else { continue };
 
-            // The rest of the history is found. Go back from the logs that it needs to the start of this term.
+            // The rest of the history is found. Go back from the logs that it needs to the start of this
+            // term.
             let mut copies = Vec::new();
             for (server, log) in history.logs.iter_mut().enumerate() {
                 if server != leader && !has(at_election(server), *log) {

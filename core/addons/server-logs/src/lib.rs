@@ -1,7 +1,8 @@
 //! Reads the logs of Raft servers as facts, puts them in order and checks them.
 //!
-//! There are four stages, and each uses only those before it. `reading` turns lines into facts by [`patterns`]. `identity` gives each line
-//! its server. `ordering` sorts the facts into groups and tests, and corrects the clocks. `reporting` checks them and finds the outages.
+//! There are four stages, and each uses only those before it. `reading` turns lines into facts by
+//! [`patterns`]. `identity` gives each line its server. `ordering` sorts the facts into groups and tests, and
+//! corrects the clocks. `reporting` checks them and finds the outages.
 //!
 //! ```
 //! let mut logs = splitbrain_logs::Logs::default();

@@ -102,7 +102,8 @@ impl Logs {
         (self.names, self.tally, self.findings, self.sentences) = Default::default();
     }
 
-    /// Reads about so many bytes more, and at least one line. After the last line it checks the properties. Returns true if there is more to do.
+    /// Reads about so many bytes more, and at least one line. After the last line it checks the properties.
+    /// Returns true if there is more to do.
     pub fn advance(&mut self, bytes: usize) -> bool {
         let (mut line, mut tokens, mut left) = (Line::default(), Tokens::default(), bytes.max(1));
         for (file, index) in self.files.iter_mut().zip(0..) {
@@ -155,7 +156,8 @@ impl Logs {
         self.findings.as_ref().map_or(&[], |findings| &findings.parts)
     }
 
-    /// Returns the chosen part, or an empty one. At first it is the first part in which a property is violated, or else the first part.
+    /// Returns the chosen part, or an empty one. At first it is the first part in which a property is
+    /// violated, or else the first part.
     pub fn part(&self) -> &Part {
         self.parts().get(self.chosen).unwrap_or(&self.empty)
     }
@@ -239,8 +241,8 @@ impl Logs {
         (from.max(1)..=text.line_count()).take(count as usize).map(|number| text.line(number)).collect()
     }
 
-    /// Returns the different sentences of the logs: first those with a guess or a word of Raft, and of these the rare ones.
-    /// Their order does not depend on the patterns.
+    /// Returns the different sentences of the logs: first those with a guess or a word of Raft, and of these
+    /// the rare ones. Their order does not depend on the patterns.
     pub fn sentences(&self) -> &[Sentence] {
         if self.findings.is_none() {
             return &[];
@@ -370,7 +372,8 @@ impl Logs {
         self.findings = Some(Findings { parts, identities, alerts, errors, broken, verdicts, remarks });
     }
 
-    /// Returns each line of the user's pattern file that had no effect, with the reason. A typo in it could hide a violation.
+    /// Returns each line of the user's pattern file that had no effect, with the reason. A typo in it could
+    /// hide a violation.
     fn unused_patterns(&self) -> impl Iterator<Item = (&Pattern, &'static str)> {
         let unused = self.patterns.user.lines().filter_map(|pattern| {
             let best = self.files.iter().filter_map(|file| file.reading.matches.get(&pattern.line)).max();

@@ -1,7 +1,8 @@
-//! The content of frames and files, as JSON: Raft's messages between servers, and the requests and answers between clients and servers.
+//! The content of frames and files, as JSON: Raft's messages between servers, and the requests and answers
+//! between clients and servers.
 //!
-//! In the simulator, an AppendEntries message shares its sender's whole log. Here it carries only the new entries, with
-//! the index, term and hash of the entry just before them.
+//! In the simulator, an AppendEntries message shares its sender's whole log. Here it carries only the new
+//! entries, with the index, term and hash of the entry just before them.
 
 use crate::store::{Put, Store};
 use serde::de::{DeserializeOwned, Error};
@@ -53,22 +54,23 @@ pub(crate) fn encode(value: &impl Serialize) -> Vec<u8> {
     serde_json::to_vec(value).expect("plain data can be written as JSON")
 }
 
-/// Decodes bytes that may come from an unknown sender or from a damaged disk. The decoder reserves no more memory than the bytes can
-/// fill.
+/// Decodes bytes that may come from an unknown sender or from a damaged disk. The decoder reserves no more
+/// memory than the bytes can fill.
 pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> serde_json::Result<T> {
     serde_json::from_slice(bytes)
 }
 
 pub(crate) fn encode_message(mut message: Message<Put>) -> Vec<u8> {
-    // `entries` is the sender's log from its beginning. Drop the entries up to `prev_log_index`, so that only the new ones are sent.
+    // `entries` is the sender's log from its beginning. Drop the entries up to `prev_log_index`, so that only
+    // the new ones are sent.
     if let Message::AppendEntries { prev_log_index, entries, .. } = &mut message {
         entries.compact(*prev_log_index);
     }
     encode(&message)
 }
 
-/// Decodes a message from a peer. The sender is not verified. Entries must continue after the previous one that the message names, and
-/// none may be from a later term than the message itself.
+/// Decodes a message from a peer. The sender is not verified. Entries must continue after the previous one
+/// that the message names, and none may be from a later term than the message itself.
 pub(crate) fn decode_message(bytes: &[u8]) -> serde_json::Result<Message<Put>> {
     let message = decode(bytes)?;
     if let Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } = &message

@@ -129,8 +129,8 @@ fn what_clients_and_servers_say_arrives_as_it_was_said() {
     }
 }
 
-/// Changes some bytes of valid messages at random, and decodes them. If the result is still a message, a server gets it
-/// and must not panic.
+/// Changes some bytes of valid messages at random, and decodes them. If the result is still a message, a
+/// server gets it and must not panic.
 #[test]
 fn no_bytes_make_a_decoder_or_a_server_panic() {
     use splitbrain::base::time::Time;

@@ -9,7 +9,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Call {
-    /// Creates the call of `method` with the gob-encoded arguments `body`. The process `caller` matches the reply by `number`.
+    /// Creates the call of `method` with the gob-encoded arguments `body`. The process `caller` matches the
+    /// reply by `number`.
     pub(super) fn new(caller: u64, number: u64, method: Rc<str>, body: Bytes) -> Call {
         Call::decode(caller, number, method, body, None)
     }
@@ -20,14 +21,15 @@ impl Call {
         if self.sort == Sort::Call && reply.sort != Sort::Reply { reply.outside_raft() } else { reply }
     }
 
-    /// Returns this message as one of the service and not of Raft: nothing in it counts as a vote, an entry or a term.
+    /// Returns this message as one of the service and not of Raft: nothing in it counts as a vote, an entry
+    /// or a term.
     pub(super) fn outside_raft(self) -> Call {
         let sort = if self.sort.is_reply() { Sort::Reply } else { Sort::Call };
         Call { sort, term: Term(0), ..self }
     }
 
-    /// Creates a call or a reply: decodes `body`, and guesses the message's kind and term from the names in it. `request_term` is none for
-    /// a call, and for a reply the term of its call.
+    /// Creates a call or a reply: decodes `body`, and guesses the message's kind and term from the names in
+    /// it. `request_term` is none for a call, and for a reply the term of its call.
     fn decode(caller: u64, number: u64, method: Rc<str>, body: Bytes, request_term: Option<Term>) -> Call {
         // A body that is no gob-encoded struct has no fields, so its kind is guessed from the method alone.
         let fields = gob::fields(body.as_slice()).unwrap_or_default();
@@ -47,8 +49,8 @@ impl Call {
         self.format_with(self.position_fields())
     }
 
-    /// Returns true if this request looks like a retry of `other`: it has the same method, terms and log indexes. It may carry more entries
-    /// or another commit index.
+    /// Returns true if this request looks like a retry of `other`: it has the same method, terms and log
+    /// indexes. It may carry more entries or another commit index.
     pub fn repeats(&self, other: &Call) -> bool {
         self.method == other.method && self.position_fields().eq(other.position_fields())
     }
@@ -71,7 +73,8 @@ impl Call {
 
 /// Guesses the kind of a call or a reply from the name of its method and from its fields.
 fn guess_sort(method: &str, fields: &[Field], is_reply: bool) -> Sort {
-    // The value of the first field whose name contains `name`. Gob leaves out fields that are zero, false or empty.
+    // The value of the first field whose name contains `name`. Gob leaves out fields that are zero, false or
+    // empty.
     let value = |name: &str| {
         fields.iter().find(|(field, _)| normalised(field).contains(name)).map(|(_, value)| value.as_str())
     };
@@ -79,7 +82,8 @@ fn guess_sort(method: &str, fields: &[Field], is_reply: bool) -> Sort {
     match (is_reply, normalised(method).as_str()) {
         (false, method) if method.contains("vote") => Sort::VoteRequest,
         (true, method) if method.contains("vote") => {
-            // Users name their fields freely. These are parts of the usual names, such as `VoteGranted`; "entr" below finds `Entries`.
+            // Users name their fields freely. These are parts of the usual names, such as `VoteGranted`;
+            // "entr" below finds `Entries`.
             if any_is_true(&["grant", "vote", "success", "ok"]) { Sort::Vote } else { Sort::RefusedVote }
         }
         (false, method) if method.contains("snapshot") => Sort::Snapshot,
@@ -96,7 +100,8 @@ fn guess_sort(method: &str, fields: &[Field], is_reply: bool) -> Sort {
     }
 }
 
-/// Guesses the sender's term: the field `Term` or `CurrentTerm`, or else the first field whose name ends in "term"; 0 if there is none.
+/// Guesses the sender's term: the field `Term` or `CurrentTerm`, or else the first field whose name ends in
+/// "term"; 0 if there is none.
 fn guess_term(fields: &[Field]) -> Term {
     let exact = fields.iter().find(|(field, _)| matches!(normalised(field).as_str(), "term" | "currentterm"));
     let field = exact.or_else(|| fields.iter().find(|(field, _)| normalised(field).ends_with("term")));

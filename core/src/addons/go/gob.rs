@@ -1,5 +1,6 @@
-//! Reads a message as Go's package `encoding/gob` writes it, as far as a picture of the cluster needs it: the fields of a struct
-//! by name. The format describes its own types, so nothing needs to be known of the program.
+//! Reads a message as Go's package `encoding/gob` writes it, as far as a picture of the cluster needs it: the
+//! fields of a struct by name. The format describes its own types, so nothing needs to be known of the
+//! program.
 
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -41,7 +42,8 @@ pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
         let length = rest.uint()?;
         let mut message = Reader(rest.take(length)?);
         let id = message.int()?;
-        // A negative id announces the description of the type `-id`. The value follows after all descriptions.
+        // A negative id announces the description of the type `-id`. The value follows after all
+        // descriptions.
         if id >= 0 {
             let Some(Type::Struct(fields)) = types.get(&id) else { return None };
             return message.fields(fields, &types, 0);
@@ -50,7 +52,8 @@ pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
     }
 }
 
-/// A reader over the bytes that have not been read yet. Each method returns none if the bytes end too early or are not valid gob.
+/// A reader over the bytes that have not been read yet. Each method returns none if the bytes end too early
+/// or are not valid gob.
 struct Reader<'a>(&'a [u8]);
 
 impl<'a> Reader<'a> {
@@ -60,7 +63,8 @@ impl<'a> Reader<'a> {
         Some(taken)
     }
 
-    /// Reads an unsigned number. Below 128 it is one byte; otherwise a byte with its negated length comes before its bytes.
+    /// Reads an unsigned number. Below 128 it is one byte; otherwise a byte with its negated length comes
+    /// before its bytes.
     fn uint(&mut self) -> Option<u64> {
         let first = self.take(1)?[0];
         if first < 128 {
@@ -88,17 +92,17 @@ impl<'a> Reader<'a> {
         Some(String::from_utf8_lossy(self.bytes()?).into_owned())
     }
 
-    /// Advances `field` to the next field that is present, and returns false at the end of the struct. Gob sends the distance from the
-    /// previous field, and zero for the end.
+    /// Advances `field` to the next field that is present, and returns false at the end of the struct. Gob
+    /// sends the distance from the previous field, and zero for the end.
     fn next_field(&mut self, field: &mut u64) -> Option<bool> {
         let distance = self.uint()?;
         *field = field.checked_add(distance)?;
         Some(distance > 0)
     }
 
-    /// Reads the description of a type, which gob sends before the values of that type. A description is itself a struct. Its field 1 names
-    /// the type. Field 2 has a struct's fields, or the type id of a list's elements or of a map's keys. Field 3 has an array's length, or
-    /// the type id of a map's values.
+    /// Reads the description of a type, which gob sends before the values of that type. A description is
+    /// itself a struct. Its field 1 names the type. Field 2 has a struct's fields, or the type id of a list's
+    /// elements or of a map's keys. Field 3 has an array's length, or the type id of a map's values.
     fn type_description(&mut self) -> Option<Type> {
         let mut kind = 0;
         self.next_field(&mut kind)?;
@@ -137,8 +141,8 @@ impl<'a> Reader<'a> {
         Some((name, id))
     }
 
-    /// Reads the fields of a struct, each as its name and its formatted value. `declared` has the name and the type id of each field,
-    /// `types` the types described so far, and `depth` is the level of nesting.
+    /// Reads the fields of a struct, each as its name and its formatted value. `declared` has the name and
+    /// the type id of each field, `types` the types described so far, and `depth` is the level of nesting.
     fn fields(
         &mut self,
         declared: &[(String, i64)],
@@ -154,13 +158,14 @@ impl<'a> Reader<'a> {
         Some(fields)
     }
 
-    /// Reads a value of the type `id` and formats it. Of lists, maps and bytes only the length is given. Returns none for an unknown type,
-    /// or if `depth`, the level of nesting, has reached `MAX_DEPTH`.
+    /// Reads a value of the type `id` and formats it. Of lists, maps and bytes only the length is given.
+    /// Returns none for an unknown type, or if `depth`, the level of nesting, has reached `MAX_DEPTH`.
     fn value(&mut self, id: i64, types: &BTreeMap<i64, Type>, depth: u32) -> Option<String> {
         if depth == MAX_DEPTH {
             return None;
         }
-        // The value is read a second time from `start`, if its text has a name or a count that `skip` has passed over.
+        // The value is read a second time from `start`, if its text has a name or a count that `skip` has
+        // passed over.
         let mut start = Reader(self.0);
         Some(match (id, types.get(&id)) {
             (BOOL, _) => (self.uint()? == 1).to_string(),
@@ -189,7 +194,8 @@ impl<'a> Reader<'a> {
         })
     }
 
-    /// Passes over a value as [`Reader::value`] does, but makes no text. A message can have thousands of log entries.
+    /// Passes over a value as [`Reader::value`] does, but makes no text. A message can have thousands of log
+    /// entries.
     fn skip(&mut self, id: i64, types: &BTreeMap<i64, Type>, depth: u32) -> Option<()> {
         if depth == MAX_DEPTH {
             return None;
@@ -197,7 +203,8 @@ impl<'a> Reader<'a> {
         match (id, types.get(&id)) {
             (BOOL | INT | UINT | FLOAT, _) => self.uint().map(drop),
             (BYTES | STRING, _) | (_, Some(Type::SelfEncoding)) => self.bytes().map(drop),
-            // An interface: the name of the type in it, the number of that type, and the value with its length.
+            // An interface: the name of the type in it, the number of that type, and the value with its
+            // length.
             (INTERFACE, _) => {
                 if !self.bytes()?.is_empty() {
                     self.int()?;
@@ -231,7 +238,8 @@ mod tests {
 
     #[test]
     fn the_fields_behind_lists_maps_and_interfaces_are_read() {
-        // What Go writes for `A{Log: []E{{1, "a"}, {2, nil}}, Map: map[string]int{"k": 1}, Any: 7, Data: []byte("xy"), Term: 3}`.
+        // What Go writes for `A{Log: []E{{1, "a"}, {2, nil}}, Map: map[string]int{"k": 1}, Any: 7, Data:
+        // []byte("xy"), Term: 3}`.
         let message = b"\
             \x3a\x7f\x03\x01\x01\x01\x41\x01\xff\x80\x00\x01\x05\x01\x03\x4c\x6f\x67\x01\xff\x84\x00\x01\x03\
             \x4d\x61\x70\x01\xff\x86\x00\x01\x03\x41\x6e\x79\x01\x10\x00\x01\x04\x44\x61\x74\x61\x01\x0a\x00\

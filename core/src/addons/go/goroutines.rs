@@ -1,4 +1,5 @@
-//! Reads what Go prints of its goroutines, so that a sentence about a user's program can name a line of the user's code.
+//! Reads what Go prints of its goroutines, so that a sentence about a user's program can name a line of the
+//! user's code.
 
 use alloc::format;
 use alloc::string::String;
@@ -45,7 +46,8 @@ fn goroutine(block: &str) -> Option<Goroutine<'_>> {
     let mut lines = block.lines().skip_while(|line| !line.starts_with("goroutine "));
     // The first line is like `goroutine 7 [chan send, 2 minutes]:`.
     let waits = lines.next()?.split_once('[')?.1.split([',', ']']).next()?;
-    // A function stands above its place: `6.5840/raft.(*Raft).ticker(0xc0000)`, then a tab and `/src/raft/raft.go:210 +0x4`.
+    // A function stands above its place: `6.5840/raft.(*Raft).ticker(0xc0000)`, then a tab and
+    // `/src/raft/raft.go:210 +0x4`.
     let frames: Vec<_> =
         lines.clone().zip(lines.skip(1)).filter_map(|(call, place)| frame(call, place)).collect();
     (!frames.is_empty()).then(|| Goroutine { waits, frames, is_called: block.contains(OUR_FILE) })
@@ -80,7 +82,8 @@ impl Goroutine<'_> {
     }
 }
 
-/// Describes why a Go program ended, and where in the user's code. `text` is all that it printed in its last step.
+/// Describes why a Go program ended, and where in the user's code. `text` is all that it printed in its last
+/// step.
 pub fn ending(text: &str) -> String {
     let is_crash = |line: &&str| line.starts_with("panic: ") || line.starts_with("fatal error: ");
     let crash = text.lines().find(is_crash);
@@ -98,21 +101,25 @@ pub fn ending(text: &str) -> String {
     format!("{}{place}.", reason.unwrap_or_default().trim_end_matches('.'))
 }
 
-/// Describes where a stuck program waits for a lock, and where it waits to send on a channel, perhaps while holding that lock.
-/// `text` has the stack traces of its goroutines. Returns none if no goroutine waits for a lock.
+/// Describes where a stuck program waits for a lock, and where it waits to send on a channel, perhaps while
+/// holding that lock. `text` has the stack traces of its goroutines. Returns none if no goroutine waits for a
+/// lock.
 pub fn blocked(text: &str) -> Option<String> {
     let all = read(text);
-    // Go does not record who holds a lock. A call from outside that waits deep in the code tells most: it may hold the lock itself.
+    // Go does not record who holds a lock. A call from outside that waits deep in the code tells most: it may
+    // hold the lock itself.
     let waiting = all.iter().rev().filter(|one| one.waits.contains("Mutex") || one.waits == "semacquire");
     let first = waiting.max_by_key(|one| (one.is_called, one.frames.len()))?;
-    // A service and its Raft each have a lock. A goroutine that holds this one is most likely in the same file as the one that waits.
+    // A service and its Raft each have a lock. A goroutine that holds this one is most likely in the same
+    // file as the one that waits.
     let senders = all.iter().filter(|one| one.waits.starts_with("chan send"));
     let sender = senders.min_by_key(|one| one.file() != first.file());
     let sends = sender.map(|one| format!(", while it waits to send on a channel in {}", one.whereabouts()));
     Some(format!("waits for a lock in {}{}", first.whereabouts(), sends.unwrap_or_default()))
 }
 
-/// Describes each different stack in one line, with the user's frames only: `3 × sync.Mutex.Lock in GetState (raft.go:80)`.
+/// Describes each different stack in one line, with the user's frames only:
+/// `3 × sync.Mutex.Lock in GetState (raft.go:80)`.
 pub(crate) fn grouped(text: &str) -> Vec<String> {
     let mut groups: Vec<(Goroutine<'_>, u32)> = Vec::new();
     for one in read(text) {

@@ -1,11 +1,12 @@
-//! Runs the processes of a user's program, and remembers what makes it fast to go back and forth in a run: running instances,
-//! copies of their memory, and earlier answers.
+//! Runs the processes of a user's program, and remembers what makes it fast to go back and forth in a run:
+//! running instances, copies of their memory, and earlier answers.
 //!
-//! These caches are no part of the simulation's state. A run that is copied or replayed sends the same events, gets the cached answers, and
-//! executes no code. A run that branches off gets an instance that is restored from the last copy before the branch, and is then given the
-//! events since that copy.
+//! These caches are no part of the simulation's state. A run that is copied or replayed sends the same
+//! events, gets the cached answers, and executes no code. A run that branches off gets an instance that is
+//! restored from the last copy before the branch, and is then given the events since that copy.
 //!
-//! `chain` is the hash of a process's program, seed and events so far. It identifies a state of the process in the caches.
+//! `chain` is the hash of a process's program, seed and events so far. It identifies a state of the process
+//! in the caches.
 
 use super::process::{Event, Process};
 use super::record::{Record, decode};
@@ -64,7 +65,8 @@ struct Cache {
     last_node: usize,
 }
 
-/// This many instances are kept running besides one for each node. A dropped one is recreated when it is needed.
+/// This many instances are kept running besides one for each node. A dropped one is recreated when it is
+/// needed.
 const SPARE_RUNNING: usize = 5;
 
 /// A process is copied whenever its time passes a multiple of this span.
@@ -77,8 +79,8 @@ const MAX_SAVED_BYTES: u64 = 120 << 20;
 const MAX_ANSWER_BYTES: u64 = 48 << 20;
 
 impl Program {
-    /// Creates the program whose file has this hash, and which `machine` runs. If `rewinds` is false, no answers and copies are cached: for
-    /// runs that only go forward.
+    /// Creates the program whose file has this hash, and which `machine` runs. If `rewinds` is false, no
+    /// answers and copies are cached: for runs that only go forward.
     pub fn new(hash: &str, machine: Rc<dyn Machine>, rewinds: bool) -> Program {
         Program { hash: hash.into(), machine, rewinds, cache: Rc::default() }
     }
@@ -99,7 +101,8 @@ impl Program {
         fingerprint(&(&*self.hash, seed))
     }
 
-    /// Returns the answer of a process to its next event: from the cache, or by running the program and updating the caches.
+    /// Returns the answer of a process to its next event: from the cache, or by running the program and
+    /// updating the caches.
     pub(super) fn run(&self, process: &Process, event: &Event) -> Rc<Vec<Record>> {
         if let Some(answer) = self.cache.borrow().answers.get(&event.chain) {
             return answer.clone();
@@ -122,7 +125,8 @@ impl Program {
         answer
     }
 
-    /// Inspects a process without changing it: delivers the encoded event `question` to a copy, and returns the records of its answer.
+    /// Inspects a process without changing it: delivers the encoded event `question` to a copy, and returns
+    /// the records of its answer.
     pub(super) fn query(&self, process: &Process, at: Time, question: &Bytes) -> Vec<Record> {
         let mut instance = self.instance(process);
         let records = decode(&instance.save().restore().feed(at, question.as_slice()));
@@ -130,8 +134,8 @@ impl Program {
         records
     }
 
-    /// Returns an instance in the state of this process. It is taken out of the cache of running ones, or else is restored from the latest
-    /// copy (or booted) and given the events since.
+    /// Returns an instance in the state of this process. It is taken out of the cache of running ones, or
+    /// else is restored from the latest copy (or booted) and given the events since.
     fn instance(&self, process: &Process) -> Box<dyn Instance> {
         let found = self.cache.borrow_mut().take_running(process.chain());
         if let Some(instance) = found {
@@ -159,7 +163,8 @@ impl Cache {
         Some(self.running.remove(position).1)
     }
 
-    /// Caches a running instance in the state `chain`, and drops the least recently used one if there are too many.
+    /// Caches a running instance in the state `chain`, and drops the least recently used one if there are too
+    /// many.
     fn add_running(&mut self, chain: u64, instance: Box<dyn Instance>) {
         if self.running.len() > self.last_node + SPARE_RUNNING {
             self.running.remove(0);
@@ -183,7 +188,8 @@ impl Cache {
         }
     }
 
-    /// Caches the answer to the event that led to the state `chain`, and drops the oldest answers if they take too many bytes.
+    /// Caches the answer to the event that led to the state `chain`, and drops the oldest answers if they
+    /// take too many bytes.
     fn add_answer(&mut self, chain: u64, answer: &Rc<Vec<Record>>) {
         // Estimates of the memory that an answer and a record take besides their data, in bytes.
         const ANSWER_OVERHEAD: u64 = 100;

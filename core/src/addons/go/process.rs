@@ -1,8 +1,8 @@
 //! A process of a user's program, as a value.
 //!
-//! A running program cannot be copied or compared cheaply: it is megabytes of memory in a module that the host runs. But it is
-//! deterministic. So a process *is* its program and the events since its start; everything else can be computed from these, and
-//! what the host keeps of it ([`Program`]) only saves time.
+//! A running program cannot be copied or compared cheaply: it is megabytes of memory in a module that the
+//! host runs. But it is deterministic. So a process *is* its program and the events since its start;
+//! everything else can be computed from these, and what the host keeps of it ([`Program`]) only saves time.
 
 use super::machines::Program;
 use super::record::Record;
@@ -47,8 +47,9 @@ impl Process {
         self.events.last().map_or_else(|| self.program.origin(self.seed), |event| event.chain)
     }
 
-    /// Runs the process on the event `bytes` at the time `at`, and adds the event to its list. Returns the program's answer: a record for
-    /// each thing that it did, such as a message or a write. No bytes mean that a timer is due.
+    /// Runs the process on the event `bytes` at the time `at`, and adds the event to its list. Returns the
+    /// program's answer: a record for each thing that it did, such as a message or a write. No bytes mean
+    /// that a timer is due.
     pub(super) fn feed(&mut self, at: Time, bytes: Bytes) -> Rc<Vec<Record>> {
         let mut chain = Fingerprint::default();
         chain.word(self.chain());

@@ -1,4 +1,5 @@
-//! The binary format in which the engine and a guest communicate: records of one operation, three numbers and data.
+//! The binary format in which the engine and a guest communicate: records of one operation, three numbers and
+//! data.
 //!
 //! The file `splitbrain_test.go`, which is built into the program, has the other side of this.
 
@@ -25,7 +26,8 @@ impl Record {
 pub(super) mod event {
     /// Start as server `a` of `b`. The data is the saved Raft state, `c` bytes long, and then the snapshot.
     pub(crate) const BOOT: u8 = 1;
-    /// Server `a` calls a method. `b` is the handle of the call; the data is the method, a zero and the arguments.
+    /// Server `a` calls a method. `b` is the handle of the call; the data is the method, a zero and the
+    /// arguments.
     pub(crate) const REQUEST: u8 = 2;
     /// The call number `b` was answered, with success if `a` is 1.
     pub(crate) const REPLY: u8 = 3;
@@ -35,22 +37,26 @@ pub(super) mod event {
     pub(crate) const SNAPSHOT: u8 = 5;
     /// Describe your state and the stack of each goroutine. This is sent only to a copy of the process.
     pub(crate) const TELL: u8 = 6;
-    /// Like `BOOT`, for a server of a key/value service. The data begins with the limit of Raft's state, in eight bytes.
+    /// Like `BOOT`, for a server of a key/value service. The data begins with the limit of Raft's state, in
+    /// eight bytes.
     pub(crate) const BOOT_SERVICE: u8 = 7;
     /// Start as a client of `b` servers. Make `a` clerks before the one that is used.
     pub(crate) const BOOT_CLERK: u8 = 8;
-    /// Call the clerk's method number `a`, with the version `b`. The data is the key, `c` bytes long, and then the value.
+    /// Call the clerk's method number `a`, with the version `b`. The data is the key, `c` bytes long, and
+    /// then the value.
     pub(crate) const ASK: u8 = 9;
     /// Calls have no timeout from now on. Programs of the first two releases ignore this.
     pub(crate) const WAIT_FOR_REPLIES: u8 = 10;
-    /// For the Go runtime, before the start: the date is `a` microseconds ahead, snapshots come between two commands if `b` is 1,
-    /// and busy waits are parked if `c` is 1. Goroutines are delayed if the data is the byte 1.
+    /// For the Go runtime, before the start: the date is `a` microseconds ahead, snapshots come between two
+    /// commands if `b` is 1, and busy waits are parked if `c` is 1. Goroutines are delayed if the data is the
+    /// byte 1.
     pub(crate) const OPTIONS: u8 = 200;
 }
 
 /// The operations that a guest sends to the engine. Those from 200 on come from its Go runtime.
 pub(super) mod report {
-    /// It calls a method of server `a`. `b` is the call's number; the data is the method, a zero and the arguments.
+    /// It calls a method of server `a`. `b` is the call's number; the data is the method, a zero and the
+    /// arguments.
     pub(crate) const REQUEST: u8 = 1;
     /// It answers the call with the handle `b`.
     pub(crate) const REPLY: u8 = 2;
@@ -66,7 +72,8 @@ pub(super) mod report {
     pub(crate) const SAVED_SNAPSHOT: u8 = 7;
     /// It is in term `a`, which it leads if `b` is 1. The data has more, a `name=value` on each line.
     pub(crate) const STATE: u8 = 8;
-    /// Its log from index `a` on; the log no longer holds the entries up to `b`. If `a` is 0, its indexes are not known any more.
+    /// Its log from index `a` on; the log no longer holds the entries up to `b`. If `a` is 0, its indexes are
+    /// not known any more.
     pub(crate) const LOG: u8 = 9;
     /// Its state (`a` is 0) or its goroutines (`a` is 1) in words.
     pub(crate) const TOLD: u8 = 10;
@@ -89,7 +96,8 @@ pub(super) mod report {
 /// The length of a record without its data.
 const HEADER: usize = 25;
 
-/// Encodes an event for the guest: the operation code `op`, three numbers whose meaning depends on it, and the parts of `data`.
+/// Encodes an event for the guest: the operation code `op`, three numbers whose meaning depends on it, and
+/// the parts of `data`.
 pub(super) fn encode(op: u8, [a, b, c]: [i64; 3], data: &[&[u8]]) -> Bytes {
     let mut bytes = Vec::with_capacity(HEADER + data.iter().map(|part| part.len()).sum::<usize>());
     bytes.push(op);
@@ -98,7 +106,8 @@ pub(super) fn encode(op: u8, [a, b, c]: [i64; 3], data: &[&[u8]]) -> Bytes {
     Bytes::new(&bytes)
 }
 
-/// Decodes a guest's answer to an event: records, each after its length in four bytes. Malformed records are left out.
+/// Decodes a guest's answer to an event: records, each after its length in four bytes. Malformed records are
+/// left out.
 pub(super) fn decode(mut bytes: &[u8]) -> Vec<Record> {
     let mut records = Vec::new();
     while let Some((len, rest)) = bytes.split_first_chunk() {

@@ -1,4 +1,5 @@
-//! Tests of what a world knows of a program. A small machine takes the place of the page's: the real one is tested with it.
+//! Tests of what a world knows of a program. A small machine takes the place of the page's: the real one is
+//! tested with it.
 
 use super::machines::{Instance, Machine, Program, Saved};
 use super::process::Process;

@@ -1,4 +1,5 @@
-//! Implements the traits of [`kv::guest`](crate::protocols::kv::guest) for a guest that is compiled to WebAssembly.
+//! Implements the traits of [`kv::guest`](crate::protocols::kv::guest) for a guest that is compiled to
+//! WebAssembly.
 
 use super::service::{ClerkCall, ClerkResult, Method};
 use super::{WasmGuest, machines};
@@ -57,8 +58,8 @@ impl Guest for WasmGuest<Command> {
         &self.printed
     }
 
-    /// Calls the method of the user's `Clerk` for this operation. MIT's clerks have none for a compare-and-set or a delete, so a cluster
-    /// with a user's service refuses these before they come here.
+    /// Calls the method of the user's `Clerk` for this operation. MIT's clerks have none for a
+    /// compare-and-set or a delete, so a cluster with a user's service refuses these before they come here.
     fn ask(&mut self, at: Time, boots: u64, op: &Op, out: &mut Vec<Effect<Raft<Command>>>) {
         let (method, version) = match op {
             Op::Get { .. } => (Method::Get, 0),
@@ -71,7 +72,8 @@ impl Guest for WasmGuest<Command> {
         self.ask(at, boots, &ClerkCall { method, key, value, version }, out);
     }
 
-    /// Converts what the user's `Clerk` has returned. A clerk without versions gives version 0, and reads a missing key as an empty text.
+    /// Converts what the user's `Clerk` has returned. A clerk without versions gives version 0, and reads a
+    /// missing key as an empty text.
     fn take_reply(&mut self, op: &Op) -> Option<Reply> {
         Some(match self.returned.take()? {
             ClerkResult::Ok(..) if !op.is_read() => Reply::Done,

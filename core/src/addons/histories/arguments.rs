@@ -1,4 +1,5 @@
-//! Checks that the calls of a history have their values, and takes a value from the answer if only that has it.
+//! Checks that the calls of a history have their values, and takes a value from the answer if only that has
+//! it.
 
 use super::Malformed;
 use super::datum::{Datum, ParseError};
@@ -38,7 +39,8 @@ impl Arguments {
         }
     }
 
-    /// Compares a call with the value of its `:ok`, and completes it. `has_field` is true if the call has the field `value`.
+    /// Compares a call with the value of its `:ok`, and completes it. `has_field` is true if the call has the
+    /// field `value`.
     pub(super) fn answered(
         &mut self,
         reading: &mut Reading<'_>,

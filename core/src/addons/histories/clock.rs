@@ -1,7 +1,8 @@
-//! The times of a record: those of its operations, and estimates for notes, of which a page may keep only the rank.
+//! The times of a record: those of its operations, and estimates for notes, of which a page may keep only the
+//! rank.
 //!
-//! Each operation and annotation on a Porcupine page has a `Start` and an `End`. On newer pages these are ranks: 0 for the earliest time,
-//! 100 for the next.
+//! Each operation and annotation on a Porcupine page has a `Start` and an `End`. On newer pages these are
+//! ranks: 0 for the earliest time, 100 for the next.
 
 use super::record::Times;
 use alloc::vec::Vec;
@@ -42,8 +43,8 @@ const RANK_STEP: i64 = 100;
 const MIN_DURATION: i64 = 1_000_000;
 
 impl Clock {
-    /// Creates the clock from the moments of all operations, and the `Start` and `End` of each note. Returns none if the
-    /// times are too far apart.
+    /// Creates the clock from the moments of all operations, and the `Start` and `End` of each note. Returns
+    /// none if the times are too far apart.
     pub(super) fn new(
         operations: impl Iterator<Item = Endpoint>,
         notes: impl Iterator<Item = [i64; 2]>,
@@ -88,12 +89,14 @@ impl Clock {
         self.times
     }
 
-    /// Converts the time `at` to nanoseconds since the earliest moment. If the page has only ranks, the result counts moments: 0, 1, 2.
+    /// Converts the time `at` to nanoseconds since the earliest moment. If the page has only ranks, the
+    /// result counts moments: 0, 1, 2.
     pub(super) fn since_first(&self, at: i64) -> u64 {
         (at.saturating_sub(self.first) / self.unit).max(0) as u64
     }
 
-    /// Converts a `Start` or `End` to the time since the earliest moment. A rank without a known time is interpolated from its neighbours.
+    /// Converts a `Start` or `End` to the time since the earliest moment. A rank without a known time is
+    /// interpolated from its neighbours.
     pub(super) fn of_rank(&self, rank: i64) -> u64 {
         let after = self.known.partition_point(|&(known, _)| known < rank);
         let at = match (after.checked_sub(1).map(|index| self.known[index]), self.known.get(after)) {

@@ -50,7 +50,8 @@ impl<'a> Datum<'a> {
         if let Datum::List(items) = self { items[..].try_into().ok() } else { None }
     }
 
-    /// Parses the datum as a `u64`, also if it is written as `1.0` or in quotes; none if it is not such a number.
+    /// Parses the datum as a `u64`, also if it is written as `1.0` or in quotes; none if it is not such a
+    /// number.
     pub(super) fn whole(&self) -> Option<u64> {
         number::plain(self.name()?)?.parse().ok()
     }
@@ -60,8 +61,8 @@ impl<'a> Datum<'a> {
         self.name()?.to_ascii_lowercase().parse().ok()
     }
 
-    /// Converts a word or a string to its text, and nil to none. All unquoted spellings of a number give the same text.
-    /// Fails for a list, a set or a map.
+    /// Converts a word or a string to its text, and nil to none. All unquoted spellings of a number give the
+    /// same text. Fails for a list, a set or a map.
     pub(super) fn scalar(&self) -> Result<Value, ParseError> {
         match self {
             Datum::Nil => Ok(None),
@@ -83,7 +84,8 @@ impl<'a> Datum<'a> {
         }
     }
 
-    /// Converts each item of a list or a set with `scalar`. Nil counts as an empty list. Fails for any other datum, and for nested ones.
+    /// Converts each item of a list or a set with `scalar`. Nil counts as an empty list. Fails for any other
+    /// datum, and for nested ones.
     pub(super) fn scalars(&self) -> Result<Vec<Value>, ParseError> {
         match self {
             Datum::List(items) | Datum::Set(items) => items.iter().map(Datum::scalar).collect(),
@@ -92,7 +94,8 @@ impl<'a> Datum<'a> {
         }
     }
 
-    /// Returns the datum as JSON. Keywords become strings, and so do whole numbers that JavaScript would round.
+    /// Returns the datum as JSON. Keywords become strings, and so do whole numbers that JavaScript would
+    /// round.
     pub(super) fn json(&self) -> String {
         match self {
             Datum::Nil => "null".into(),
@@ -107,7 +110,8 @@ impl<'a> Datum<'a> {
                 format!("[{}]", items.iter().map(Datum::json).collect::<Vec<_>>().join(","))
             }
             Datum::Map(fields) => {
-                // Writes one field as `"key":value`. JSON needs a string as the key, so any other key is written as its EDN text.
+                // Writes one field as `"key":value`. JSON needs a string as the key, so any other key is
+                // written as its EDN text.
                 let field = |(key, value): &(Datum<'_>, Datum<'_>)| {
                     format!(
                         "{}:{}",
@@ -120,7 +124,8 @@ impl<'a> Datum<'a> {
         }
     }
 
-    /// Returns the error for a datum of the wrong kind. `expected` describes the right kind, such as "a list of values".
+    /// Returns the error for a datum of the wrong kind. `expected` describes the right kind, such as "a list
+    /// of values".
     pub(super) fn is_not(&self, expected: impl Into<String>) -> ParseError {
         (expected.into(), shown(self))
     }

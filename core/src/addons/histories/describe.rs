@@ -3,7 +3,8 @@
 use crate::check::linearizable::{Call, Operation, Reply, Value};
 use core::fmt::{self, Display};
 
-/// Writes the key, the call and the answer: `x: read → 1`. An unknown outcome is `→ ?`, and a plain "done" is left out.
+/// Writes the key, the call and the answer: `x: read → 1`. An unknown outcome is `→ ?`, and a plain "done" is
+/// left out.
 impl Display for Operation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(key) = &self.key {

@@ -1,4 +1,5 @@
-//! The files `operations.json` of etcd's robustness tests. A report has one for each client; they are read joined.
+//! The files `operations.json` of etcd's robustness tests. A report has one for each client; they are read
+//! joined.
 
 use super::Malformed;
 use super::datum::{Datum, ParseError};
@@ -14,14 +15,16 @@ use alloc::string::ToString;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-/// Returns true if `text` looks like etcd's `operations.json`: its first record has the fields `Input` and `Call`.
+/// Returns true if `text` looks like etcd's `operations.json`: its first record has the fields `Input` and
+/// `Call`.
 pub(super) fn is_one(text: &str) -> bool {
     let first = Reader::of_records(text).and_then(|mut reader| reader.record("").ok()?);
     first.is_some_and(|first| first.datum.field("Input").is_some() && first.datum.field("Call").is_some())
 }
 
-/// Parses the text of `reading` as etcd's operations, and adds them to `reading`, with a warning if all are of one client. Fails if the
-/// chosen model is not etcd, or at the first record that is not a valid operation.
+/// Parses the text of `reading` as etcd's operations, and adds them to `reading`, with a warning if all are
+/// of one client. Fails if the chosen model is not etcd, or at the first record that is not a valid
+/// operation.
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     if reading.model != Model::Etcd {
         return Err(Malformed::at(
@@ -88,7 +91,8 @@ fn deserialize<T: DeserializeOwned>(datum: &Datum<'_>, expected: &str) -> Result
         .map_err(|error| (expected.into(), without_type_names(&error.to_string())))
 }
 
-/// Converts a datum to a JSON value. Fields that are null are left out, since Go writes that for what is absent.
+/// Converts a datum to a JSON value. Fields that are null are left out, since Go writes that for what is
+/// absent.
 fn to_json(datum: &Datum<'_>) -> Value {
     match datum {
         Datum::Nil => Value::Null,

@@ -62,7 +62,8 @@ pub(super) struct Events {
 }
 
 impl Events {
-    /// Adds the next event, which begins or ends an operation. `offset` is the event's position in the text, in bytes.
+    /// Adds the next event, which begins or ends an operation. `offset` is the event's position in the text,
+    /// in bytes.
     pub(super) fn add(
         &mut self,
         reading: &mut Reading<'_>,
@@ -74,7 +75,8 @@ impl Events {
         if let Some(time) = event.time {
             self.times.add(reading, self.count, time, offset);
         }
-        // Names are compared in lower case, but a user's own model gets the names of its calls as they are written.
+        // Names are compared in lower case, but a user's own model gets the names of its calls as they are
+        // written.
         let f = if reading.model == Model::Own { event.f.into() } else { models::lower(event.f) };
         let event = &Event { kind: &models::lower(event.kind), f: &f, ..*event };
         match event.kind {
@@ -100,21 +102,24 @@ impl Events {
         // A user's own model (`Model::Own`) gets the whole value, so a pair is not split into key and value.
         let (key, value) = self.key_and_value(event, reading.model != Model::Own)?;
         let call = if is_drain(reading, f) { Call::Dequeue } else { models::call(reading.model, f, value)? };
-        // Only for a store with versions is `:put` parsed as `Call::Put`. It is refused, because Jepsen's events cannot express its
-        // answers. For a register or a plain store, `:put` is parsed as `Call::Write` and is valid.
+        // Only for a store with versions is `:put` parsed as `Call::Put`. It is refused, because Jepsen's
+        // events cannot express its answers. For a register or a plain store, `:put` is parsed as
+        // `Call::Write` and is valid.
         if matches!(call, Call::Put(..)) {
             return Err(models::foreign(reading.model, f));
         }
         let key = key.key()?;
-        // The names `:get` and `:put` mean a store in which a missing key reads as the empty string: see `finish`.
+        // The names `:get` and `:put` mean a store in which a missing key reads as the empty string: see
+        // `finish`.
         reading.empty_is_nil |= matches!(f, "get" | "put");
         let operation = Operation { process, key, call, called: self.count, returned: None };
         self.open.insert(process, Open { operation, f: f.into(), has_value: event.value.is_some(), offset });
         Ok(())
     }
 
-    /// Ends the open operation of a process: `:ok` adds it to `reading` with its answer, `:info` adds it without one, `:fail` drops it.
-    /// A `:drain` is added as one dequeue for each value. Fails if the event does not match an open call.
+    /// Ends the open operation of a process: `:ok` adds it to `reading` with its answer, `:info` adds it
+    /// without one, `:fail` drops it. A `:drain` is added as one dequeue for each value. Fails if the event
+    /// does not match an open call.
     fn handle_completion(
         &mut self,
         reading: &mut Reading<'_>,
@@ -244,8 +249,8 @@ impl Events {
         })
     }
 
-    /// Returns the value of an `:ok`. If values are `[key value]` in this history, strips the key, and fails unless it is that of
-    /// `operation`.
+    /// Returns the value of an `:ok`. If values are `[key value]` in this history, strips the key, and fails
+    /// unless it is that of `operation`.
     fn strip_key<'a>(
         &self,
         operation: &Operation,
@@ -259,9 +264,10 @@ impl Events {
         }
     }
 
-    /// Adds the calls that never ended to `reading`, as operations without an answer; fails for an open `:drain`.
-    /// If the history uses `:get` or `:put`, also replaces empty strings by nil in all operations, and drops appends of the empty string.
-    /// Fails also if values are missing, or if the times of the events contradict their order.
+    /// Adds the calls that never ended to `reading`, as operations without an answer; fails for an open
+    /// `:drain`. If the history uses `:get` or `:put`, also replaces empty strings by nil in all operations,
+    /// and drops appends of the empty string. Fails also if values are missing, or if the times of the events
+    /// contradict their order.
     pub(super) fn finish(mut self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
         reading.is_parsed = true;
         for Open { mut operation, f, has_value, offset } in self.open.into_values() {
@@ -289,8 +295,8 @@ fn unanswered_drain_error() -> ParseError {
     ("a :drain that lists its values".into(), "one without an answer: check the history before it".into())
 }
 
-/// Replaces the empty string by nil, for a store in which a missing key reads as the empty string. Returns false for an
-/// operation that then does nothing: it appends the empty string.
+/// Replaces the empty string by nil, for a store in which a missing key reads as the empty string. Returns
+/// false for an operation that then does nothing: it appends the empty string.
 fn replace_empty_by_nil(operation: &mut Operation) -> bool {
     // Replaces the value by nil if it is the empty string.
     let none_if_empty = |value: &mut Value| {

@@ -8,7 +8,8 @@ use alloc::string::String;
 const YES: &str = "linearizable";
 const NO: &str = "not linearizable";
 
-/// Checks how the report or the error begins, and that it has `words`. Without words there must be no note about the reading.
+/// Checks how the report or the error begins, and that it has `words`. Without words there must be no note
+/// about the reading.
 #[track_caller]
 fn check(text: &str, beginning: &str, words: &str) {
     let said = said(text, &Options::default());

@@ -18,7 +18,8 @@ pub struct Options {
     pub model: Option<Model>,
     /// What a register, or each key of a store, holds at first, written as in EDN: `0`, `:empty`, `"007"`.
     pub initial: Option<String>,
-    /// True if a read of nil says nothing about the value, as in Jepsen. Otherwise it says that there was no value.
+    /// True if a read of nil says nothing about the value, as in Jepsen. Otherwise it says that there was no
+    /// value.
     pub nil_is_unknown: bool,
     /// The field that says which object a call is about, if that is not `key`.
     pub key: Option<String>,
@@ -58,7 +59,8 @@ impl File {
         }
     }
 
-    /// Parses the bytes of a file like `open`, but fails also if the history is empty or not understood, so that it cannot be checked.
+    /// Parses the bytes of a file like `open`, but fails also if the history is empty or not understood, so
+    /// that it cannot be checked.
     ///
     /// # Errors
     /// Why there is no history to check.
@@ -67,7 +69,8 @@ impl File {
         file.obstacle().map_or(Ok(file), Err)
     }
 
-    /// Parses the bytes of a file in any known format. The result may be good only for display; see [`File::obstacle`].
+    /// Parses the bytes of a file in any known format. The result may be good only for display; see
+    /// [`File::obstacle`].
     ///
     /// # Errors
     /// Why the file cannot be read.
@@ -107,7 +110,8 @@ impl File {
         Ok(file)
     }
 
-    /// Returns why there can be no verdict: the file is empty, or has operations that are not understood. None if it can be checked.
+    /// Returns why there can be no verdict: the file is empty, or has operations that are not understood.
+    /// None if it can be checked.
     pub fn obstacle(&self) -> Option<String> {
         match &self.record {
             Some(Record { history: Err(unclear), .. }) => Some(unclear.to_string()),
@@ -121,7 +125,8 @@ impl File {
         }
     }
 
-    /// Creates the checker that decides whether this history is linearizable, with the file's built-in model and initial value.
+    /// Creates the checker that decides whether this history is linearizable, with the file's built-in model
+    /// and initial value.
     pub fn checker(&self) -> Checker<'_> {
         let operations = &self.history.operations;
         if self.is_of_values() {
@@ -136,10 +141,12 @@ impl File {
         matches!(self.model, Model::Register | Model::KeyValue)
     }
 
-    /// Parses an HTML page of Porcupine, or its JSON data. If any operation is not understood, the history is left empty.
+    /// Parses an HTML page of Porcupine, or its JSON data. If any operation is not understood, the history is
+    /// left empty.
     fn parse_porcupine_page(text: &str, options: &Options) -> Result<File, Malformed> {
         let mut record = record::read(text)?;
-        // If some operations are not understood, the model is a placeholder: `obstacle` then prevents a verdict.
+        // If some operations are not understood, the model is a placeholder: `obstacle` then prevents a
+        // verdict.
         let (model, operations) = match &mut record.history {
             Ok((model, operations)) => (*model, core::mem::take(operations)),
             Err(_) => (Model::KeyValue, Vec::new()),
@@ -153,9 +160,11 @@ impl File {
         Ok(file)
     }
 
-    /// Parses a history for the model in `options`, or for the first model that fits. If none fits, returns the error furthest in the text.
+    /// Parses a history for the model in `options`, or for the first model that fits. If none fits, returns
+    /// the error furthest in the text.
     fn parse_history(text: &str, options: &Options) -> Result<File, Malformed> {
-        // One attempt to parse the whole text as a history for this model. With an error it returns how far it got.
+        // One attempt to parse the whole text as a history for this model. With an error it returns how far
+        // it got.
         let read = |model: Model| {
             let mut reading = Reading::new(text, model);
             reading.key = options.key.as_deref().map_or("key", |key| key.trim_start_matches(':'));

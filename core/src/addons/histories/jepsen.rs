@@ -1,4 +1,5 @@
-//! Jepsen's formats: events in EDN or JSON, as a list of maps or one map after the other; a table of them; and the lines of its log.
+//! Jepsen's formats: events in EDN or JSON, as a list of maps or one map after the other; a table of them;
+//! and the lines of its log.
 //!
 //! ```text
 //! {:process 0, :type :invoke, :f :write, :value 1}
@@ -11,19 +12,21 @@
 //! INFO  jepsen.util - 0  :ok  :write  1
 //! ```
 //!
-//! `:ok` was done, `:fail` did not happen, `:info` may have happened or may yet; so may what has no completion at all. Where a
-//! history is about many keys, the field `:key` has the key, or values are `[key value]`. Calls are `:read`, `:write`,
-//! `:cas [old new]`, and, of a store, `:append` and `:delete`, of a queue `:enqueue` and `:dequeue`; `models` has all.
+//! `:ok` was done, `:fail` did not happen, `:info` may have happened or may yet; so may what has no
+//! completion at all. Where a history is about many keys, the field `:key` has the key, or values are
+//! `[key value]`. Calls are `:read`, `:write`, `:cas [old new]`, and, of a store, `:append` and `:delete`, of
+//! a queue `:enqueue` and `:dequeue`; `models` has all.
 //!
-//! `:get` and `:put` are the calls of a store in which a missing key reads as the empty string: where they occur, `""` and `nil`
-//! are the same value.
+//! `:get` and `:put` are the calls of a store in which a missing key reads as the empty string: where they
+//! occur, `""` and `nil` are the same value.
 //!
-//! Events of the nemesis are skipped. A read of `nil` says that there was no value; Knossos takes it as unknown, and
-//! [`Options`](super::Options) can do so too.
+//! Events of the nemesis are skipped. A read of `nil` says that there was no value; Knossos takes it as
+//! unknown, and [`Options`](super::Options) can do so too.
 //!
-//! Events happen in the order in which they stand; `:index`, where it is given, must go up with it. If the events have a `:time` and
-//! stand client by client, they are ordered by it. Other contradictions between the two are errors. Values are numbers, strings,
-//! keywords, symbols, `true`, `false` and `nil`. A number and the string of its digits are taken for the same.
+//! Events happen in the order in which they stand; `:index`, where it is given, must go up with it. If the
+//! events have a `:time` and stand client by client, they are ordered by it. Other contradictions between the
+//! two are errors. Values are numbers, strings, keywords, symbols, `true`, `false` and `nil`. A number and
+//! the string of its digits are taken for the same.
 
 use super::datum::{Datum, ParseError, quoted, shown};
 use super::events::{Event, Events};
@@ -46,10 +49,12 @@ pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
     Reading::new(text, model).strictly(read_into)
 }
 
-/// Parses the text of `reading` as Jepsen's events (EDN, JSON, a table or a log), and adds their operations to `reading`.
+/// Parses the text of `reading` as Jepsen's events (EDN, JSON, a table or a log), and adds their operations
+/// to `reading`.
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     let (mut events, mut last_index) = (Events::default(), None);
-    // Handles the map of one event: checks its `:index`, remembers its unknown fields, and adds it to `events` if a client made it.
+    // Handles the map of one event: checks its `:index`, remembers its unknown fields, and adds it to
+    // `events` if a client made it.
     let mut add_event = |reading: &mut Reading<'_>, map: &Datum<'_>, offset: usize| {
         check_index_order(map, &mut last_index)?;
         let Some(event) = parse_event(reading, map)? else { return Ok(()) };
@@ -93,7 +98,8 @@ fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Opti
     if !matches!(map, Datum::Map(_)) {
         return Err(map.is_not("an event as a map"));
     }
-    // The keyword or string in the field `name`. `missing` is what the error expects if there is no such field.
+    // The keyword or string in the field `name`. `missing` is what the error expects if there is no such
+    // field.
     let word = |name: &str, missing: &str| {
         let found = map.field(name).ok_or_else(|| map.is_not(missing))?;
         found.name().ok_or_else(|| found.is_not(format!("a keyword as :{name}")))
@@ -102,7 +108,8 @@ fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Opti
     let kind = map.field("type").and_then(Datum::name).unwrap_or_default();
     let Some(process) = client(reading, process, kind)? else { return Ok(None) };
     let value = map.field("value");
-    // Histories for Elle, Jepsen's checker of transactions, may leave out `:f`, because their only call is `:txn`.
+    // Histories for Elle, Jepsen's checker of transactions, may leave out `:f`, because their only call is
+    // `:txn`.
     let is_transaction =
         matches!(value, Some(Datum::List(steps)) if matches!(steps.first(), Some(Datum::List(_))));
     let f =
@@ -111,8 +118,9 @@ fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Opti
     Ok(Some(Event { process, kind, f, key: map.field(reading.key), value, time: map.field("time") }))
 }
 
-/// Returns the number of the client that made an event of the type `kind`. Returns none for the nemesis, the process with which Jepsen
-/// injects faults. Also returns none, with a note, for another keyword that only informs, as a nemesis does.
+/// Returns the number of the client that made an event of the type `kind`. Returns none for the nemesis, the
+/// process with which Jepsen injects faults. Also returns none, with a note, for another keyword that only
+/// informs, as a nemesis does.
 pub(super) fn client(
     reading: &mut Reading<'_>,
     process: &Datum<'_>,
@@ -140,8 +148,9 @@ pub(super) fn client(
     }
 }
 
-/// Formats a history as Jepsen's EDN: one event a line, in the order in which they happened. Puts with versions, and calls of etcd or of a
-/// user's model, cannot be parsed again from this format; use [`lines`](super::lines) for them.
+/// Formats a history as Jepsen's EDN: one event a line, in the order in which they happened. Puts with
+/// versions, and calls of etcd or of a user's model, cannot be parsed again from this format; use
+/// [`lines`](super::lines) for them.
 pub fn write(operations: &[Operation]) -> String {
     let keyed = operations.iter().any(|operation| operation.key.is_some());
     // Each event is its time, true for a completion, and the position of its operation.
@@ -158,7 +167,8 @@ pub fn write(operations: &[Operation]) -> String {
         let operation = &operations[position];
         let kind = match operation.reply() {
             _ if !is_completion => "invoke",
-            // A refused call had no effect, which is `:fail`. Only a lock's refusal is written as `:ok` with the value false.
+            // A refused call had no effect, which is `:fail`. Only a lock's refusal is written as `:ok` with
+            // the value false.
             Some(Reply::Refused) if !Model::Lock.has(&operation.call) => "fail",
             // A put with a version gets this reply if its key does not exist, and then has no effect.
             Some(Reply::Value(None)) if matches!(operation.call, Call::Put(..)) => "fail",
@@ -177,8 +187,9 @@ pub fn write(operations: &[Operation]) -> String {
     text
 }
 
-/// Returns the process number to write for each operation. Jepsen allows a process one open call, so a client that calls again before its
-/// answer goes on under a new number. `events` are sorted; each is a time, true for an answer, and its operation's index.
+/// Returns the process number to write for each operation. Jepsen allows a process one open call, so a client
+/// that calls again before its answer goes on under a new number. `events` are sorted; each is a time, true
+/// for an answer, and its operation's index.
 fn sequential_processes(operations: &[Operation], events: &[(u64, bool, usize)]) -> Vec<u64> {
     let mut processes: Vec<u64> = operations.iter().map(|operation| operation.process).collect();
     let used: BTreeSet<u64> = processes.iter().copied().collect();
@@ -215,7 +226,8 @@ fn f_and_value(operation: &Operation, is_completion: bool) -> (&str, String) {
         Some(Reply::Own(answer)) if is_completion => quoted(answer.as_str()),
         _ => "nil".into(),
     };
-    // The `:value` of a call on a set: the element, or `[element answer]` in a completion that says true or false.
+    // The `:value` of a call on a set: the element, or `[element answer]` in a completion that says true or
+    // false.
     let set_value = |value: &Value| match operation.reply() {
         Some(Reply::Whether(answer)) if is_completion => format!("[{} {answer}]", written(value)),
         _ => written(value),

@@ -1,6 +1,8 @@
-//! Jepsen's events as lines of text: its `history.txt`, and its `jepsen.log`, in which other lines stand between them.
+//! Jepsen's events as lines of text: its `history.txt`, and its `jepsen.log`, in which other lines stand
+//! between them.
 //!
-//! A line that is plainly a damaged event is an error. Other lines are skipped, and counted in a note if they could be events.
+//! A line that is plainly a damaged event is an error. Other lines are skipped, and counted in a note if they
+//! could be events.
 
 use super::Malformed;
 use super::datum::{Datum, ParseError, shown};
@@ -55,7 +57,8 @@ pub(super) fn read(reading: &mut Reading<'_>, events: &mut Events) -> Result<(),
     if reading.has_events { Ok(()) } else { Err(no_history()) }
 }
 
-/// Returns true if a line has `invoke`, `ok` or `fail` after a number, as a keyword or in quotes. Java's stack traces have a plain `invoke`.
+/// Returns true if a line has `invoke`, `ok` or `fail` after a number, as a keyword or in quotes. Java's
+/// stack traces have a plain `invoke`.
 pub(super) fn mentions_event(line: &str) -> bool {
     let words =
         line.split(|c: char| c.is_whitespace() || ",;|{}[]()".contains(c)).filter(|word| !word.is_empty());
@@ -137,7 +140,8 @@ fn add_event(
     )
 }
 
-/// Checks what follows the value. Jepsen writes an event's `:error` there, but it could also be the rest of a value without quotes.
+/// Checks what follows the value. Jepsen writes an event's `:error` there, but it could also be the rest of a
+/// value without quotes.
 fn check_rest(reading: &mut Reading<'_>, kind: &str, rest: &str, offset: usize) -> Result<(), ParseError> {
     let trimmed = rest.trim_start_matches(|c: char| c.is_whitespace() || c == ',');
     let has_event =

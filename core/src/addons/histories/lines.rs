@@ -6,7 +6,8 @@
 //! {"process":2,"key":"x","call":{"append":"2"},"called":4,"returned":null}
 //! ```
 //!
-//! The lines may also be the items of an array. Times are numbers in any unit. `returned` is null if the client never learned the outcome.
+//! The lines may also be the items of an array. Times are numbers in any unit. `returned` is null if the
+//! client never learned the outcome.
 
 use super::datum::{Datum, ParseError};
 use super::reading::Reading;
@@ -121,7 +122,8 @@ fn parse_time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, Pars
     ))
 }
 
-/// Splits `{"name": content}` into the name and the content. The content of a plain `"name"` is nil. None for any other shape.
+/// Splits `{"name": content}` into the name and the content. The content of a plain `"name"` is nil. None for
+/// any other shape.
 fn split_variant<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
     match datum.fields() {
         [(name, content)] => Some((name.name()?, content)),
@@ -135,7 +137,8 @@ fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, ParseError> {
         split_variant(datum).ok_or_else(|| datum.is_not("a call such as \"read\" or {\"write\": 1}"))?;
     match (name, model, argument.pair()) {
         ("etcd", Model::Etcd, _) => etcd::call(argument),
-        // The format in which `write` saves a call of a user's model: `{"own": [name, argument as a JSON text]}`.
+        // The format in which `write` saves a call of a user's model:
+        // `{"own": [name, argument as a JSON text]}`.
         ("own", Model::Own, Some([Datum::Text(name), Datum::Text(json)])) => {
             Ok(Call::Own((&**name).into(), (&**json).into()))
         }
@@ -149,12 +152,13 @@ fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, ParseError> {
     }
 }
 
-/// Parses the answer in the field `returned`; none if it is a response of etcd that leaves the outcome unknown.
+/// Parses the answer in the field `returned`; none if it is a response of etcd that leaves the outcome
+/// unknown.
 fn parse_reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, ParseError> {
     let wrong = || datum.is_not("an answer such as \"done\", \"refused\" or {\"value\": 1}");
     Ok(Some(match (split_variant(datum), model) {
-        // A user's model gets its answer as JSON. `write` saves it as `{"own": text}`; users write `{"value": answer}` or the answer
-        // alone.
+        // A user's model gets its answer as JSON. `write` saves it as `{"own": text}`; users write
+        // `{"value": answer}` or the answer alone.
         (Some(("own", Datum::Text(json))), Model::Own) => Reply::Own((&**json).into()),
         (Some(("value", value)), Model::Own) => Reply::Own(value.json().into()),
         (_, Model::Own) => Reply::Own(datum.json().into()),
@@ -184,7 +188,8 @@ pub fn write(operations: &[Operation]) -> String {
     text
 }
 
-/// Checks that the operation's answer, if it has one, is of a kind that its call can get. The error describes the expected kind.
+/// Checks that the operation's answer, if it has one, is of a kind that its call can get. The error describes
+/// the expected kind.
 fn check_reply_kind(operation: &Operation, model: Model) -> Result<(), String> {
     let Some(reply) = operation.reply() else { return Ok(()) };
     let (fits, expected) = match &operation.call {

@@ -22,7 +22,8 @@ impl Malformed {
         Malformed::at("", 0, "a file of at most 512 MiB", "one that is longer")
     }
 
-    /// Creates the error for the byte `offset` of `text`. `expected` describes what should be there, and `found` what is there.
+    /// Creates the error for the byte `offset` of `text`. `expected` describes what should be there, and
+    /// `found` what is there.
     pub(super) fn at(
         text: &str,
         offset: usize,

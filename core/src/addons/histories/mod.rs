@@ -1,9 +1,10 @@
 //! Reading and writing of history files, which record what the clients of any system saw.
 //!
-//! Two formats are read: Jepsen's, in EDN or as its log ([`jepsen`]), and this project's own, a line of JSON for each operation
-//! ([`lines`]). Both are written as well, and a checked history can be written as the data that Porcupine's page draws
-//! ([`porcupine`]). The pages that MIT's tests write with Porcupine are read too ([`record`]), and so are the
-//! reports of etcd's tests. [`File`] takes the bytes of any of them, and tells what it assumed or passed over.
+//! Two formats are read: Jepsen's, in EDN or as its log ([`jepsen`]), and this project's own, a line of JSON
+//! for each operation ([`lines`]). Both are written as well, and a checked history can be written as the data
+//! that Porcupine's page draws ([`porcupine`]). The pages that MIT's tests write with Porcupine are read too
+//! ([`record`]), and so are the reports of etcd's tests. [`File`] takes the bytes of any of them, and tells
+//! what it assumed or passed over.
 
 pub mod jepsen;
 pub mod lines;
@@ -69,8 +70,8 @@ pub struct History {
 /// Reads a history of an object of this kind. The format is recognised by the beginning of the text.
 ///
 /// # Errors
-/// The place where the text is not a valid history, and what is expected there. An unknown field that could be a key is
-/// an error here; [`File::read`] passes it over with a note.
+/// The place where the text is not a valid history, and what is expected there. An unknown field that could
+/// be a key is an error here; [`File::read`] passes it over with a note.
 pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
     if text.len() > MAX_FILE_BYTES {
         return Err(Malformed::too_long());

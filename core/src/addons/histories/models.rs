@@ -7,7 +7,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Each model with its name, what it is, and its calls. A file's model is the first one here that has all its calls.
+/// Each model with its name, what it is, and its calls. A file's model is the first one here that has all its
+/// calls.
 pub(super) const MODELS: &[(Model, &str, &str, &str)] = &[
     (Model::Register, "register", "a register", ":read, :write or :cas"),
     (Model::KeyValue, "kv", "a store", ":read or :get, :write or :put, :cas, :append or :delete"),
@@ -41,7 +42,8 @@ pub fn model_names() -> String {
     MODELS.iter().map(|&(_, name, ..)| name).collect::<Vec<_>>().join(", ")
 }
 
-/// Returns the error for the call `name`, which `model` does not have. The error lists the calls that the model has.
+/// Returns the error for the call `name`, which `model` does not have. The error lists the calls that the
+/// model has.
 pub(super) fn foreign(model: Model, name: &str) -> ParseError {
     let (what, calls) = MODELS
         .iter()
@@ -54,8 +56,9 @@ pub(super) fn foreign(model: Model, name: &str) -> ParseError {
     (format!("a call of {what}: {calls}"), format!(":{name} ({advice})"))
 }
 
-/// Builds the call with this name, in upper or lower case, and this argument. A priority queue also accepts the names that queues and
-/// stacks use. Fails if `model` has no such call, or if the argument has the wrong shape.
+/// Builds the call with this name, in upper or lower case, and this argument. A priority queue also accepts
+/// the names that queues and stacks use. Fails if `model` has no such call, or if the argument has the wrong
+/// shape.
 pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Call, ParseError> {
     // The two items of the argument, or an error that names `expected` if the argument is not a pair.
     let pair = |expected: &str| argument.pair().ok_or_else(|| argument.is_not(expected));

@@ -4,7 +4,8 @@ use alloc::borrow::Cow;
 use alloc::format;
 use alloc::string::ToString;
 
-/// Returns the plainest spelling of a number: `12` for `12.0`, `+12`, `1.2E+1`, `12N` and `0xC`. Returns none for other words.
+/// Returns the plainest spelling of a number: `12` for `12.0`, `+12`, `1.2E+1`, `12N` and `0xC`. Returns none
+/// for other words.
 pub(super) fn plain(word: &str) -> Option<Cow<'_, str>> {
     let are_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     if are_digits(word) && (word.len() == 1 || word.starts_with(|first| first != '0')) {

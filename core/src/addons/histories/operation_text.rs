@@ -1,4 +1,5 @@
-//! Operations as MIT's tests describe them to Porcupine. Since 2025 puts and gets have a version and an error:
+//! Operations as MIT's tests describe them to Porcupine. Since 2025 puts and gets have a version and an
+//! error:
 //!
 //! ```text
 //! put('x', 'a', '0') -> ('OK')
@@ -30,7 +31,8 @@ pub(super) struct ParsedOperation {
 impl ParsedOperation {
     /// Returns true if the operation belongs to the store with versions.
     pub(super) fn has_version(&self) -> bool {
-        // `Call::Put` is a put with a version; a plain put is a `Call::Write`. Only `ErrNoKey` gives a read `Value(None)`.
+        // `Call::Put` is a put with a version; a plain put is a `Call::Write`. Only `ErrNoKey` gives a read
+        // `Value(None)`.
         matches!(self.call, Call::Put(..))
             || self.call.is_read() && matches!(self.reply, Reply::Versioned(..) | Reply::Value(None))
     }
@@ -53,7 +55,8 @@ pub(super) fn read(text: &str) -> Option<ParsedOperation> {
     }
 }
 
-/// Parses what follows `get(`: `'x') -> ('a', '1', 'OK')`, `'x') -> 'a'`, or `) -> 'a'` for an object without keys.
+/// Parses what follows `get(`: `'x') -> ('a', '1', 'OK')`, `'x') -> 'a'`, or `) -> 'a'` for an object without
+/// keys.
 fn get(text: &str) -> Option<ParsedOperation> {
     let (key, answer) = split_exactly_once(text, ") -> ")?;
     let key = if key.is_empty() { None } else { Some(unquoted(key).into()) };
@@ -72,7 +75,8 @@ fn get(text: &str) -> Option<ParsedOperation> {
     Some(ParsedOperation { key, call: Call::Read, reply })
 }
 
-/// Parses what follows `put(` in a put with a version: `'x', 'a', '0') -> ('OK')`. Returns none for any other format.
+/// Parses what follows `put(` in a put with a version: `'x', 'a', '0') -> ('OK')`. Returns none for any other
+/// format.
 fn put_at_version(text: &str) -> Option<ParsedOperation> {
     let (arguments, error) = text.rsplit_once(") -> ")?;
     let reply = match unquoted(error.trim_matches(['(', ')'])) {
@@ -87,7 +91,8 @@ fn put_at_version(text: &str) -> Option<ParsedOperation> {
     Some(ParsedOperation { key, call: Call::Put(Some(value.into()), unquoted(version).parse().ok()?), reply })
 }
 
-/// Parses `'x', 'a'` into the key and the value, or `'a'` into no key and the value. None if the text is ambiguous or not quoted.
+/// Parses `'x', 'a'` into the key and the value, or `'a'` into no key and the value. None if the text is
+/// ambiguous or not quoted.
 fn key_and_value(text: &str) -> Option<(Value, &str)> {
     // An arrow means an answer in an unknown format, which must not become a part of the value.
     let inside = text.strip_prefix('\'')?.strip_suffix('\'').filter(|inside| !inside.contains("') -> "))?;
@@ -97,7 +102,8 @@ fn key_and_value(text: &str) -> Option<(Value, &str)> {
     split_exactly_once(inside, "', '").map(|(key, value)| (Some(key.into()), value))
 }
 
-/// Splits a text at `separator`; none unless the separator occurs exactly once, because the split would be a guess.
+/// Splits a text at `separator`; none unless the separator occurs exactly once, because the split would be a
+/// guess.
 fn split_exactly_once<'a>(text: &'a str, separator: &str) -> Option<(&'a str, &'a str)> {
     text.split_once(separator).filter(|(_, after)| !after.contains(separator))
 }

@@ -1,7 +1,8 @@
 //! Compares the order of the events in a file with their times, and decides which of the two counts.
 //!
-//! A verdict depends only on which operations on a key ended before which others began. So nothing is said about times that go back
-//! between two calls, between two answers, or between different keys. The other cases are:
+//! A verdict depends only on which operations on a key ended before which others began. So nothing is said
+//! about times that go back between two calls, between two answers, or between different keys. The other
+//! cases are:
 //!
 //! | the file | what counts |
 //! | --- | --- |
@@ -21,7 +22,8 @@ use alloc::vec::Vec;
 
 #[derive(Default)]
 pub(super) struct Times {
-    /// The time and the byte offset of each event, by its number. It ends with the last event that has a time.
+    /// The time and the byte offset of each event, by its number. It ends with the last event that has a
+    /// time.
     stamps: Vec<Option<(Timestamp, u32)>>,
     latest: Option<Timestamp>,
     go_back: bool,
@@ -67,7 +69,8 @@ impl Times {
         self.stamps.push(Some((time, offset as u32)));
     }
 
-    /// Keeps the order of the operations or replaces it by that of their times, with a note. Fails if neither can be trusted.
+    /// Keeps the order of the operations or replaces it by that of their times, with a note. Fails if neither
+    /// can be trusted.
     pub(super) fn reconcile(&self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
         if !self.go_back {
             return Ok(());
@@ -185,7 +188,8 @@ fn order_by_time(keys: Vec<Vec<Stamped>>, operations: &mut [(Operation, usize)])
         events.sort_unstable_by_key(|event| (event.time, event.number));
         for same_time in events.chunk_by(|a, b| a.time == b.time) {
             let is_shared = same_time.iter().any(|event| event.process != same_time[0].process);
-            // Events of several clients get one number, so they overlap. The checker keeps the order of each client.
+            // Events of several clients get one number, so they overlap. The checker keeps the order of each
+            // client.
             all.extend(same_time.iter().map(|&event| (if is_shared { 0 } else { event.number }, event)));
         }
     }

@@ -1,8 +1,8 @@
-//! Writes a checked history as the data that Porcupine's page draws. Put it where Porcupine's `visualization/index.html`
-//! has its data.
+//! Writes a checked history as the data that Porcupine's page draws. Put it where Porcupine's
+//! `visualization/index.html` has its data.
 //!
-//! Since version 1.0.2 that page expects ranks times 100 as `Start` and `End`, and the times as texts beside them. It has a row
-//! for each number up to the highest client's, so clients are numbered by rank too.
+//! Since version 1.0.2 that page expects ranks times 100 as `Start` and `End`, and the times as texts beside
+//! them. It has a row for each number up to the highest client's, so clients are numbered by rank too.
 
 use super::describe::Shown;
 use crate::check::linearizable::{Checker, Operation, Part, Value, Verdict};
@@ -49,7 +49,8 @@ struct Point {
     state_description: String,
 }
 
-/// Returns the JSON that Porcupine's page draws: the operations of `history`, and the orders that `checker` has found for them.
+/// Returns the JSON that Porcupine's page draws: the operations of `history`, and the orders that `checker`
+/// has found for them.
 pub fn write(history: &[Operation], checker: &Checker<'_>) -> String {
     let all_times = history
         .iter()
@@ -73,8 +74,8 @@ fn sorted_distinct(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
     numbers
 }
 
-/// Builds the bars and the orders of one key. `end` is the time at which unanswered operations end; `times` and `clients`
-/// are sorted lists in which ranks are looked up.
+/// Builds the bars and the orders of one key. `end` is the time at which unanswered operations end; `times`
+/// and `clients` are sorted lists in which ranks are looked up.
 fn partition(
     history: &[Operation],
     checker: &Checker<'_>,
@@ -103,7 +104,8 @@ fn partition(
             description: operation.to_string(),
         }
     };
-    // One order if the key's history is linearizable; otherwise the longest orders that explain the answers before the failure.
+    // One order if the key's history is linearizable; otherwise the longest orders that explain the answers
+    // before the failure.
     let mut orders: Vec<&[u32]> = match &part.verdict {
         Verdict::Yes(order) => Vec::from([&order[..]]),
         Verdict::No(failure) => failure.partial.iter().map(|order| &order[..]).collect(),
@@ -111,7 +113,8 @@ fn partition(
     };
     orders.sort_by_key(|order| core::cmp::Reverse(order.len()));
     let mut largest = BTreeMap::new();
-    // Converts an order to its linearization points. Also records in `largest` the first, and so longest, order with each operation.
+    // Converts an order to its linearization points. Also records in `largest` the first, and so longest,
+    // order with each operation.
     let points = |(number, order): (usize, &&[u32])| -> Vec<Point> {
         // Builds the point of one operation. `contents` is what the object holds after it.
         let point = |(&position, contents): (&u32, Vec<Value>)| {

@@ -1,4 +1,5 @@
-//! One attempt to parse a history file for one model: the settings, the operations so far, and the fields that were ignored.
+//! One attempt to parse a history file for one model: the settings, the operations so far, and the fields
+//! that were ignored.
 
 use super::datum::{Datum, ParseError, shown};
 use super::malformed::line_and_column;
@@ -87,7 +88,8 @@ impl<'a> Reading<'a> {
         };
         // True if the first record has this field.
         let has = |name: &str| first.datum.field(name).is_some();
-        // `call` and `called` are fields of this project's lines of JSON; `process` and `f` are fields of Jepsen's events.
+        // `call` and `called` are fields of this project's lines of JSON; `process` and `f` are fields of
+        // Jepsen's events.
         if etcd::is_one(self.text) {
             etcd::read_into(self)
         } else if (has("call") || has("called")) && !has("f") {
@@ -105,8 +107,9 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// Parses the text record by record, and calls `take` with each record and its byte offset. Stops at the first error.
-    /// `expected` describes a record in the message of a syntax error, for example "an operation as a line of JSON".
+    /// Parses the text record by record, and calls `take` with each record and its byte offset. Stops at the
+    /// first error. `expected` describes a record in the message of a syntax error, for example "an operation
+    /// as a line of JSON".
     pub(super) fn records(
         &mut self,
         expected: &str,
@@ -137,8 +140,9 @@ impl<'a> Reading<'a> {
         self.line_notes.entry(note).and_modify(|(_, more)| *more += 1).or_insert((offset, 0));
     }
 
-    /// Adds the operation found at the byte `offset` and returns true. If it is a read of nil and `nil_is_unknown` is set, adds a note
-    /// instead and returns false. Fails if the history already has `MAX_OPERATIONS` operations.
+    /// Adds the operation found at the byte `offset` and returns true. If it is a read of nil and
+    /// `nil_is_unknown` is set, adds a note instead and returns false. Fails if the history already has
+    /// `MAX_OPERATIONS` operations.
     pub(super) fn add(&mut self, operation: Operation, offset: usize) -> Result<bool, ParseError> {
         if self.nil_is_unknown && reads_nil(&operation) {
             self.note("Reads of nil are taken as unknown, as Jepsen takes them, and are left out.");
@@ -180,8 +184,8 @@ impl<'a> Reading<'a> {
         self.ignored_fields.keys().next()
     }
 
-    /// Runs the parser `read` and returns the history without notes. An unknown field that could be a key is then an error,
-    /// since no note can warn of it.
+    /// Runs the parser `read` and returns the history without notes. An unknown field that could be a key is
+    /// then an error, since no note can warn of it.
     pub(super) fn strictly(
         mut self,
         read: fn(&mut Self) -> Result<(), Malformed>,
@@ -201,8 +205,8 @@ impl<'a> Reading<'a> {
         Ok(self.finish().0)
     }
 
-    /// Returns the history, sorted by call and with a line number for each operation, and the warnings, including those about ignored
-    /// fields.
+    /// Returns the history, sorted by call and with a line number for each operation, and the warnings,
+    /// including those about ignored fields.
     pub(super) fn finish(mut self) -> (History, Vec<String>) {
         self.note_ignored_fields();
         self.note_similar_keys();
@@ -217,7 +221,8 @@ impl<'a> Reading<'a> {
         (History { operations, lines }, self.notes.into_iter().collect())
     }
 
-    /// Adds a warning if two keys are spellings of one number, since a spreadsheet may have changed one of them.
+    /// Adds a warning if two keys are spellings of one number, since a spreadsheet may have changed one of
+    /// them.
     fn note_similar_keys(&mut self) {
         let keys =
             || self.operations.iter().filter_map(|(operation, _)| Some(operation.key.as_ref()?.as_str()));

@@ -1,12 +1,13 @@
-//! Records of tests: the pages `porcupine-*.html` that MIT's tester writes since 2025 when a test fails. They have
-//! the operations of the clients, the faults, the results of the tester's checks, and the student's own notes.
+//! Records of tests: the pages `porcupine-*.html` that MIT's tester writes since 2025 when a test fails. They
+//! have the operations of the clients, the faults, the results of the tester's checks, and the student's own
+//! notes.
 //!
-//! The page may come from anywhere, so its HTML and scripts never run. Only the JSON in `const data = {…}` is read. The pages
-//! of 2021 to 2024 have only the list of partitions there.
+//! The page may come from anywhere, so its HTML and scripts never run. Only the JSON in `const data = {…}` is
+//! read. The pages of 2021 to 2024 have only the list of partitions there.
 //!
-//! Since Porcupine 1.0.2, `Start` and `End` are not times but ranks: 0 for the earliest moment of the page, 100 for the next.
-//! Operations keep their times in other fields, notes do not. So the time of a note is estimated from the operations before
-//! and after it; without operations only the order is known.
+//! Since Porcupine 1.0.2, `Start` and `End` are not times but ranks: 0 for the earliest moment of the page,
+//! 100 for the next. Operations keep their times in other fields, notes do not. So the time of a note is
+//! estimated from the operations before and after it; without operations only the order is known.
 
 use super::clock::Clock;
 use super::operation_text::{self, ParsedOperation};
@@ -158,7 +159,8 @@ struct Annotation {
     background_color: String,
 }
 
-/// Returns true if a text looks like a page of Porcupine, or the data of one, and not like a history in another format.
+/// Returns true if a text looks like a page of Porcupine, or the data of one, and not like a history in
+/// another format.
 pub fn is_one(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim_start();
     let inside = text.strip_prefix('[').unwrap_or(text).trim_start().strip_prefix('{').map(str::trim_start);
@@ -203,7 +205,8 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     let last_call = elements.iter().map(|element| element.start).max().unwrap_or(i64::MIN);
     let clients: BTreeSet<i64> = elements.iter().map(|element| element.client_id).collect();
     let clients: Vec<i64> = clients.into_iter().collect();
-    // Converts an operation of the page: its client becomes an index into `clients`, and its times count from the earliest moment.
+    // Converts an operation of the page: its client becomes an index into `clients`, and its times count from
+    // the earliest moment.
     let bar = |(element, [called, returned]): (Element, [super::clock::Endpoint; 2])| Bar {
         client: clients.partition_point(|&client| client < element.client_id) as u64,
         called: clock.since_first(called.at),
@@ -283,7 +286,8 @@ fn parse_page_data(text: &str) -> Result<(Data, usize), Malformed> {
 }
 
 impl Element {
-    /// Returns the moments of the call and of the answer; none if `OriginalStart` or `OriginalEnd` is not a number.
+    /// Returns the moments of the call and of the answer; none if `OriginalStart` or `OriginalEnd` is not a
+    /// number.
     fn moments(&self) -> Option<[super::clock::Endpoint; 2]> {
         // Older pages have no `time`. There `rank`, the `Start` or `End`, is the time itself.
         let moment = |rank: i64, time: &str| {
@@ -294,7 +298,8 @@ impl Element {
     }
 }
 
-/// Parses the descriptions of the bars into operations, and chooses their model. Fails if any is not understood.
+/// Parses the descriptions of the bars into operations, and chooses their model. Fails if any is not
+/// understood.
 fn parse_operations(bars: &[Bar]) -> Result<(Model, Vec<Operation>), Unclear> {
     let mut parsed: Vec<Option<ParsedOperation>> =
         bars.iter().map(|bar| operation_text::read(&bar.description)).collect();
@@ -333,8 +338,8 @@ fn test_name(annotation: &Annotation) -> Option<String> {
     (annotation.tag == TEST && name.starts_with("Test") && is_function).then(|| name.to_string())
 }
 
-/// Converts annotations to notes, sorted by their beginnings, and adds a note “healed” wherever all faults have ended.
-/// `last_call` is the `Start` of the last operation.
+/// Converts annotations to notes, sorted by their beginnings, and adds a note “healed” wherever all faults
+/// have ended. `last_call` is the `Start` of the last operation.
 fn to_notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<Note> {
     let mut notes: Vec<(i64, Note)> = heal_times(&annotations, last_call)
         .into_iter()
@@ -366,9 +371,10 @@ fn to_notes(annotations: Vec<Annotation>, last_call: i64, clock: &Clock) -> Vec<
     notes.into_iter().map(|(_, note)| note).collect()
 }
 
-/// Returns the moments at which the cluster was healed, since the page has no annotation for them: the `End` of each fault at which no
-/// other fault starts. Leaves out a fault that lasts until the end of the test. Such a fault ends after `last_call`, the `Start` of the
-/// last operation, and after the `Start` of all annotations but at most one.
+/// Returns the moments at which the cluster was healed, since the page has no annotation for them: the `End`
+/// of each fault at which no other fault starts. Leaves out a fault that lasts until the end of the test.
+/// Such a fault ends after `last_call`, the `Start` of the last operation, and after the `Start` of all
+/// annotations but at most one.
 fn heal_times(annotations: &[Annotation], last_call: i64) -> Vec<i64> {
     let faults = || annotations.iter().filter(|one| one.tag == FAULT);
     let mut starts: Vec<i64> = annotations.iter().map(|one| one.start).collect();

@@ -1,4 +1,5 @@
-//! Tests of records of tests: pages as Porcupine writes them, in both formats of times, with everything in them invented.
+//! Tests of records of tests: pages as Porcupine writes them, in both formats of times, with everything in
+//! them invented.
 
 use super::operation_text::{self, ParsedOperation};
 use super::record::{Kind, Record, Times, is_one, read};

@@ -22,7 +22,8 @@ pub enum Doubt {
 }
 
 impl Doubt {
-    /// Returns the value of [`Options::initial`](super::Options::initial) that would remove the doubt; none if the doubt is about nil.
+    /// Returns the value of [`Options::initial`](super::Options::initial) that would remove the doubt; none
+    /// if the doubt is about nil.
     pub fn initial(&self) -> Option<String> {
         let Doubt::Initial(value) = self else { return None };
         Some(super::jepsen::written(&Some(value.clone())))
@@ -60,7 +61,8 @@ impl File {
                 format!("not linearizable ({size})\n{}", self.explain(part, failure))
             }
             _ if checker.is_linearizable().is_some() => format!("linearizable ({size})\n"),
-            // A shortage means that the search reached its memory limit. If it is stuck, more steps cannot help.
+            // A shortage means that the search reached its memory limit. If it is stuck, more steps cannot
+            // help.
             (_, Some(shortage)) if shortage.is_stuck => {
                 format!("undecided ({size}): give more with --memory\n{shortage}\n")
             }
@@ -81,15 +83,18 @@ impl File {
     /// Returns the assumption that the user should check before believing the verdict “not linearizable”.
     /// Returns none for any other verdict, and if the failure is not of a kind that `Doubt` lists.
     pub fn doubt(&self, checker: &Checker<'_>) -> Option<Doubt> {
-        // Only registers and key/value stores have these doubts. A history without line numbers, such as a page of Porcupine, has none.
+        // Only registers and key/value stores have these doubts. A history without line numbers, such as a
+        // page of Porcupine, has none.
         let (part, failure) =
             checker.failed().filter(|_| self.is_of_values() && !self.history.lines.is_empty())?;
         let operation_at = |&index: &u32| &self.history.operations[index as usize];
         let blamed = operation_at(&failure.blamed);
-        // True if `other` may have changed the value, and was answered before the blamed operation was called.
+        // True if `other` may have changed the value, and was answered before the blamed operation was
+        // called.
         let wrote_before = |other: &Operation| !other.call.is_read() && other.returned_at() < blamed.called;
         match (&blamed.call, blamed.reply()?) {
-            // With `empty_is_nil`, nil stands for the empty string that was really read, so it cannot mean “unknown”.
+            // With `empty_is_nil`, nil stands for the empty string that was really read, so it cannot mean
+            // “unknown”.
             _ if reads_nil(blamed) => (!self.empty_is_nil).then_some(Doubt::Nil),
             _ if self.initial.is_some() || part.operations.iter().map(operation_at).any(wrote_before) => None,
             (Call::CompareAndSet(seen, _), Reply::Done) | (_, Reply::Value(seen)) => {
@@ -99,8 +104,9 @@ impl File {
         }
     }
 
-    /// Describes a failure in lines of text: the blamed operation, the others that fit into no order either, and the last five of the
-    /// longest order that explains its answers. One of the others that was answered before the blamed one may be the real mistake.
+    /// Describes a failure in lines of text: the blamed operation, the others that fit into no order either,
+    /// and the last five of the longest order that explains its answers. One of the others that was answered
+    /// before the blamed one may be the real mistake.
     fn explain(&self, part: &Part, failure: &Failure) -> String {
         let mut text = format!("nothing explains {}\n", self.describe_operation(failure.blamed));
         // The time at which an operation was answered.

@@ -1,10 +1,11 @@
 //! The reader of EDN and JSON, one record at a time.
 //!
-//! It is not a library's, because a checker needs each number's own digits: 64-bit values and times in nanoseconds do not survive
-//! floating point. It also takes comments, trailing commas, Python's literals and the fences of Markdown.
+//! It is not a library's, because a checker needs each number's own digits: 64-bit values and times in
+//! nanoseconds do not survive floating point. It also takes comments, trailing commas, Python's literals and
+//! the fences of Markdown.
 //!
-//! EDN is Clojure's notation for data, in which Jepsen writes histories. A parameter `depth` counts the brackets around a value, so that
-//! deep nesting is an error and not a stack overflow.
+//! EDN is Clojure's notation for data, in which Jepsen writes histories. A parameter `depth` counts the
+//! brackets around a value, so that deep nesting is an error and not a stack overflow.
 
 use super::Malformed;
 use super::datum::{Datum, shown};
@@ -41,8 +42,8 @@ impl<'a> Reader<'a> {
         Reader { text, at: 0, is_json: false, is_cell: false, closing: None }
     }
 
-    /// Creates a reader for a sequence or a list of maps, and detects from the first map whether they are JSON or EDN.
-    /// Returns none if the text begins with something else, such as a table or a log.
+    /// Creates a reader for a sequence or a list of maps, and detects from the first map whether they are
+    /// JSON or EDN. Returns none if the text begins with something else, such as a table or a log.
     pub(super) fn of_records(text: &'a str) -> Option<Reader<'a>> {
         let mut lookahead = Reader::new(text);
         if matches!(lookahead.peek_at_top(), Some('[' | '(')) {
@@ -61,7 +62,8 @@ impl<'a> Reader<'a> {
         Some(Reader { is_json, ..Reader::new(text) })
     }
 
-    /// Reads the next top-level value; none at the end. `expected` describes a record in the message of a syntax error.
+    /// Reads the next top-level value; none at the end. `expected` describes a record in the message of a
+    /// syntax error.
     pub(super) fn record(&mut self, expected: &str) -> Result<Option<Record<'a>>, Malformed> {
         let is_first = self.at == 0;
         if let Some(open @ ('[' | '(')) = self.peek_at_top().filter(|_| is_first) {
@@ -132,7 +134,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads a value that begins with `#`: a set, a regular expression, a variable, or a tagged value, whose tag is dropped.
+    /// Reads a value that begins with `#`: a set, a regular expression, a variable, or a tagged value, whose
+    /// tag is dropped.
     fn tagged(&mut self, depth: u32) -> Result<Datum<'a>, String> {
         self.at += 1;
         match self.rest().chars().next() {
@@ -228,11 +231,13 @@ impl<'a> Reader<'a> {
         &self.text[self.at..]
     }
 
-    /// Moves past white space, commas and comments, and returns the next character without consuming it; none at the end of the text.
+    /// Moves past white space, commas and comments, and returns the next character without consuming it; none
+    /// at the end of the text.
     fn peek(&mut self) -> Option<char> {
         loop {
             match self.rest().chars().next()? {
-                // Right after a JSON object it separates records. As a comment it would hide the rest of the line.
+                // Right after a JSON object it separates records. As a comment it would hide the rest of the
+                // line.
                 ';' if self.is_json
                     && self.text[..self.at].ends_with('}')
                     && self.rest()[1..].trim_start().starts_with('{') =>
@@ -250,8 +255,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Like [`Reader::peek`], but also skips what may stand between records: values marked with `#_`, Markdown fences, and lines that begin
-    /// with `# ` or `//`.
+    /// Like [`Reader::peek`], but also skips what may stand between records: values marked with `#_`,
+    /// Markdown fences, and lines that begin with `# ` or `//`.
     fn peek_at_top(&mut self) -> Option<char> {
         loop {
             let next = self.peek()?;
@@ -275,7 +280,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Decodes the backslash escape at the beginning of `text` into its character and its length in bytes; none if it is no known escape.
+/// Decodes the backslash escape at the beginning of `text` into its character and its length in bytes; none
+/// if it is no known escape.
 fn decode_escape(text: &str) -> Option<(char, usize)> {
     let character = match text.as_bytes().get(1)? {
         b'n' => '\n',

@@ -31,8 +31,8 @@ struct Cell {
 }
 
 impl<'a> Table<'a> {
-    /// Finds the header row in the first ten lines, since a title may stand above it, and detects the separator.
-    /// Returns none if no line has the columns `process`, `type` and `f`.
+    /// Finds the header row in the first ten lines, since a title may stand above it, and detects the
+    /// separator. Returns none if no line has the columns `process`, `type` and `f`.
     pub(super) fn of(text: &'a str) -> Option<Table<'a>> {
         let mut offset = 0;
         for line in text.split_inclusive('\n').take(10) {
@@ -111,7 +111,8 @@ fn is_header(row: &[Cell]) -> bool {
     COLUMNS[..3].iter().all(|name| row.iter().any(|cell| cell.is(name)))
 }
 
-/// Returns the names in lower case, but that of the key as the user spells it. Fails if a column with a meaning is there twice.
+/// Returns the names in lower case, but that of the key as the user spells it. Fails if a column with a
+/// meaning is there twice.
 fn column_names(header: &[Cell], key: &str) -> Result<Vec<String>, ParseError> {
     let is_repeated = |name: &&str| header.iter().filter(|cell| cell.is(name)).count() > 1;
     if let Some(name) = COLUMNS.into_iter().chain([key]).find(is_repeated) {
@@ -123,7 +124,8 @@ fn column_names(header: &[Cell], key: &str) -> Result<Vec<String>, ParseError> {
         .collect())
 }
 
-/// Converts a row to a map. Keys are texts, whatever they look like. So are values if the table has appends, which join texts.
+/// Converts a row to a map. Keys are texts, whatever they look like. So are values if the table has appends,
+/// which join texts.
 fn parse_row<'a>(
     reading: &mut Reading<'_>,
     names: &'a [String],
@@ -214,7 +216,8 @@ fn is_nil(word: &str) -> bool {
     matches!(word, "nil" | "null" | "NULL" | "None" | "NA" | "N/A" | "#N/A" | "NaN")
 }
 
-/// Returns true for a number that can be read in two ways: it has a decimal comma, leading zeros, or what may separate thousands.
+/// Returns true for a number that can be read in two ways: it has a decimal comma, leading zeros, or what may
+/// separate thousands.
 fn is_ambiguous(cell: &str) -> bool {
     const SEPARATORS: [char; 6] = ['.', ',', '\'', ' ', '\u{a0}', '\u{202f}'];
     let groups: Vec<&str> = cell.trim_start_matches('-').split(SEPARATORS).collect();
@@ -227,7 +230,8 @@ fn is_ambiguous(cell: &str) -> bool {
     !is_plain && groups.iter().all(|group| group.parse::<u64>().is_ok())
 }
 
-/// Removes the first CSV row (RFC 4180) from `text` and returns its cells. Blanks around a quoted cell are allowed.
+/// Removes the first CSV row (RFC 4180) from `text` and returns its cells. Blanks around a quoted cell are
+/// allowed.
 fn take_row(text: &mut &str, separator: char) -> Result<Vec<Cell>, ParseError> {
     let mut row = Vec::new();
     let mut cell = Cell::default();

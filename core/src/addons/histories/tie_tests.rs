@@ -17,7 +17,8 @@ struct Drawn {
     returned: Option<u32>,
 }
 
-/// Draws the operations of one client after the other. With unique values, the checker first tries to decide without a search.
+/// Draws the operations of one client after the other. With unique values, the checker first tries to decide
+/// without a search.
 fn drawn(seed: u64) -> Vec<Drawn> {
     let mut draws = 0..;
     let mut below = |n| KeyedRng::new(seed).key(draws.next().unwrap()).below(n);
@@ -47,7 +48,8 @@ fn drawn(seed: u64) -> Vec<Drawn> {
     all
 }
 
-/// Returns true if some order of the operations that are `left` is possible, in a register or a queue that has the values `held`.
+/// Returns true if some order of the operations that are `left` is possible, in a register or a queue that
+/// has the values `held`.
 fn has_order(left: &[Drawn], held: &[u32], is_queue: bool, keeps_own_order: bool) -> bool {
     if left.iter().all(|one| one.returned.is_none()) {
         return true;

@@ -7,7 +7,8 @@ use alloc::format;
 /// A time: whole units, and billionths of a unit. For a date the unit is a second.
 pub(super) type Timestamp = (i64, u32);
 
-/// Parses a number, a date with its time (`2024-05-01T12:00:00.5Z`), or a time of day. Returns none for anything else.
+/// Parses a number, a date with its time (`2024-05-01T12:00:00.5Z`), or a time of day. Returns none for
+/// anything else.
 pub(super) fn parse(text: &str) -> Option<Timestamp> {
     if let Ok(whole) = text.parse() {
         return Some((whole, 0));

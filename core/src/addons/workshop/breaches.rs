@@ -1,7 +1,9 @@
-//! The breaches of a protocol's assumptions: the steps in which a run has left the world that the protocol is written for.
+//! The breaches of a protocol's assumptions: the steps in which a run has left the world that the protocol is
+//! written for.
 //!
-//! A breach is no violation, and nothing is refused because of it. It says that a later violation proves nothing against the protocol.
-//! The monitor that finds breaches reads the world, so it is a part of `cluster`.
+//! A breach is no violation, and nothing is refused because of it. It says that a later violation proves
+//! nothing against the protocol. The monitor that finds breaches reads the world, so it is a part of
+//! `cluster`.
 
 use crate::addons::workshop::scripted::{AssumptionId, Assumptions};
 use crate::check::{StepTime, Violation};
@@ -9,7 +11,8 @@ use crate::node::NodeId;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// An event that contradicts an assumption. A state that lasts, such as a pause, is a breach in the step in which it begins.
+/// An event that contradicts an assumption. A state that lasts, such as a pause, is a breach in the step in
+/// which it begins.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Breach {
@@ -21,11 +24,13 @@ pub struct Breach {
     pub node: Option<NodeId>,
     /// The numbers of the messages that `why` names, in that order.
     pub flights: Vec<u64>,
-    /// What happened, as a clause without a full stop: `“marker” overtook “transfer” on the link from N1 to N2`.
+    /// What happened, as a clause without a full stop:
+    /// `“marker” overtook “transfer” on the link from N1 to N2`.
     pub why: String,
 }
 
-/// The first and the latest breach of each assumption. The others are forgotten, so a long run needs no more memory.
+/// The first and the latest breach of each assumption. The others are forgotten, so a long run needs no more
+/// memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Breaches {
     /// In the order of the first breaches.
@@ -78,7 +83,8 @@ impl Breaches {
         self.after(after).any(|breach| in_force.has(breach.id))
     }
 
-    /// Returns the earliest breach, if it is not later than this violation. The violation is then outside the assumptions.
+    /// Returns the earliest breach, if it is not later than this violation. The violation is then outside the
+    /// assumptions.
     pub fn before(&self, violation: &Violation) -> Option<&Breach> {
         self.first().next().filter(|breach| breach.moment.step <= violation.moment.step)
     }

@@ -1,8 +1,8 @@
 //! Reads a type from plain data. An error names the place of the error, such as `acts[3].act.node`.
 //!
-//! Libraries that add the place wrap every reader of every type, and this took a tenth of the engine's code. Here each list and each
-//! object adds its own step to an error that comes out of it. Functions are cold and never inlined, because each type that is read gets
-//! its own copy of them.
+//! Libraries that add the place wrap every reader of every type, and this took a tenth of the engine's code.
+//! Here each list and each object adds its own step to an error that comes out of it. Functions are cold and
+//! never inlined, because each type that is read gets its own copy of them.
 
 use alloc::borrow::ToOwned;
 use alloc::format;
@@ -76,7 +76,8 @@ impl serde::de::Error for Error {
     }
 }
 
-/// Describes an unexpected value for an error. Serde's own text is not used, because it would link in the code that formats floats.
+/// Describes an unexpected value for an error. Serde's own text is not used, because it would link in the
+/// code that formats floats.
 fn describe(found: Unexpected<'_>) -> String {
     match found {
         Unexpected::Bool(flag) => format!("boolean `{flag}`"),
@@ -220,7 +221,8 @@ impl Data {
         if let Value::String(text) = self.0 { visitor.visit_string(text) } else { Err(self.wrong(&visitor)) }
     }
 
-    /// Passes an array's items to `visitor`. Other data is an error, and so are items that the visitor leaves unread.
+    /// Passes an array's items to `visitor`. Other data is an error, and so are items that the visitor leaves
+    /// unread.
     #[cold]
     #[inline(never)]
     fn list<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {

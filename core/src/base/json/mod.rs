@@ -1,7 +1,7 @@
 //! Reading of JSON that comes from outside: saved runs, links, histories, and arguments from the page.
 //!
-//! `serde_json` makes plain data of a text, and `data` reads a type from that. An error names its place, such as `acts[3].act.node`,
-//! because a person has to find the error in a long text.
+//! `serde_json` makes plain data of a text, and `data` reads a type from that. An error names its place, such
+//! as `acts[3].act.node`, because a person has to find the error in a long text.
 
 pub(super) mod data;
 
@@ -16,8 +16,8 @@ use data::Data;
 use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, Error as _, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Number, Value};
 
-/// Parses a JSON text into a `T`. Fails if anything follows the value, or if it is nested deeper than 128 levels.
-/// A byte order mark before it is ignored.
+/// Parses a JSON text into a `T`. Fails if anything follows the value, or if it is nested deeper than 128
+/// levels. A byte order mark before it is ignored.
 pub fn read<T: DeserializeOwned>(text: &str) -> Result<T, Error> {
     let mut reader = serde_json::Deserializer::from_str(text.trim_start_matches('\u{feff}'));
     // No limits of our own: `serde_json` itself refuses more than 128 levels.
@@ -26,7 +26,8 @@ pub fn read<T: DeserializeOwned>(text: &str) -> Result<T, Error> {
     understand(data.map_err(Error::of_syntax)?)
 }
 
-/// Deserialises a `T` from parsed JSON. All outside input goes through here, so each type's reader is compiled only once.
+/// Deserialises a `T` from parsed JSON. All outside input goes through here, so each type's reader is
+/// compiled only once.
 pub fn understand<T: DeserializeOwned>(data: Value) -> Result<T, Error> {
     T::deserialize(Data(data))
 }
@@ -42,7 +43,8 @@ pub struct Limits {
     pub nulls: bool,
 }
 
-/// Deserialises any data into a JSON value. Fails if the data is nested deeper, or has more values, than `limits` allows.
+/// Deserialises any data into a JSON value. Fails if the data is nested deeper, or has more values, than
+/// `limits` allows.
 pub fn plain<'de, D: Deserializer<'de>>(data: D, limits: Limits) -> Result<Value, D::Error> {
     Plain { limits, left: &Cell::new(limits.values) }.deserialize(data)
 }
@@ -58,7 +60,8 @@ struct Plain<'a> {
 impl<'de> DeserializeSeed<'de> for Plain<'_> {
     type Value = Value;
 
-    /// Reads one value and counts it against the limits. Fails if it is nested too deep, or if it is one value too many.
+    /// Reads one value and counts it against the limits. Fails if it is nested too deep, or if it is one
+    /// value too many.
     fn deserialize<D: Deserializer<'de>>(self, value: D) -> Result<Value, D::Error> {
         let levels = self.limits.levels.checked_sub(1);
         let levels = levels.ok_or_else(|| D::Error::custom("it is nested too deep"))?;
@@ -114,7 +117,8 @@ impl<'de> Visitor<'de> for Plain<'_> {
         Ok(list.into())
     }
 
-    /// Reads an object. A repeated field is an error, and null fields are dropped unless the limits allow nulls.
+    /// Reads an object. A repeated field is an error, and null fields are dropped unless the limits allow
+    /// nulls.
     fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<Value, A::Error> {
         let mut object = Map::new();
         while let Some(name) = fields.next_key::<String>()? {

@@ -1,6 +1,8 @@
-//! Finds the operation to blame, for checks that only tell whether the history up to some time is linearizable.
+//! Finds the operation to blame, for checks that only tell whether the history up to some time is
+//! linearizable.
 //!
-//! An order for the answers up to one time also serves for each earlier time. So bisection finds the first time without one.
+//! An order for the answers up to one time also serves for each earlier time. So bisection finds the first
+//! time without one.
 
 use super::operation::Operation;
 use super::search::Failure;
@@ -15,8 +17,8 @@ pub(super) fn times(history: &[Operation], indexes: &[u32]) -> Vec<u64> {
     times
 }
 
-/// Builds the failure that blames an operation which was answered at `time`; panics if there is no such operation.
-/// `order` has the places of a linearization that explains all earlier answers.
+/// Builds the failure that blames an operation which was answered at `time`; panics if there is no such
+/// operation. `order` has the places of a linearization that explains all earlier answers.
 pub(super) fn failure(history: &[Operation], indexes: &[u32], time: u64, mut order: Vec<u32>) -> Failure {
     let answered_at = |index: u32| history[index as usize].returned_at();
     // Cut the order after the last operation that was answered before `time`.

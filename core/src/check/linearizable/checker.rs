@@ -66,7 +66,8 @@ type Check<'a> = Box<dyn Advance + 'a>;
 
 /// A verdict that needed no search counts as one step.
 impl Advance for Found {
-    /// Returns this verdict, which is known without a search, for one step of `budget`; `NotYet` if no step is left.
+    /// Returns this verdict, which is known without a search, for one step of `budget`; `NotYet` if no step
+    /// is left.
     fn advance(&mut self, budget: &mut u64, _: usize) -> Found {
         let Some(left) = budget.checked_sub(1) else { return Found::NotYet };
         *budget = left;
@@ -74,8 +75,8 @@ impl Advance for Found {
     }
 }
 
-/// Checks whether `history` is linearizable for this kind of object, in at most `budget` steps. A step tries one operation as the next.
-/// Returns the checker, whose verdict may still be undecided.
+/// Checks whether `history` is linearizable for this kind of object, in at most `budget` steps. A step tries
+/// one operation as the next. Returns the checker, whose verdict may still be undecided.
 pub fn check(history: &[Operation], model: Model, budget: u64) -> Checker<'_> {
     let mut checker = Checker::new(history, model);
     checker.advance(budget);
@@ -83,7 +84,8 @@ pub fn check(history: &[Operation], model: Model, budget: u64) -> Checker<'_> {
 }
 
 impl<'a> Checker<'a> {
-    /// Creates a checker of `history` by a built-in model; `advance` runs it. With `Model::Own` it never advances: use `with` for that.
+    /// Creates a checker of `history` by a built-in model; `advance` runs it. With `Model::Own` it never
+    /// advances: use `with` for that.
     pub fn new(history: &'a [Operation], model: Model) -> Checker<'a> {
         // A fast check for a lock or a collection; none if this key needs the general search.
         let direct = |indexes: &[u32]| direct::check(history, indexes, model);
@@ -96,7 +98,8 @@ impl<'a> Checker<'a> {
             Model::Etcd => Checker::with_checks(history, etcd::Store::default(), |indexes| {
                 Some(Box::new(etcd::Check::new(history, indexes)))
             }),
-            // The user's model is not available here. `Cell::Unseen` is only a placeholder, because a stuck check takes no step.
+            // The user's model is not available here. `Cell::Unseen` is only a placeholder, because a stuck
+            // check takes no step.
             Model::Own => Checker { is_stuck: true, ..Checker::with_checks(history, Cell::Unseen, |_| None) },
             _ => Checker::with_checks(history, Collection::new(model), direct),
         }
@@ -105,7 +108,8 @@ impl<'a> Checker<'a> {
     /// Creates a checker for a register or a key/value store in which every key holds this value at first.
     pub fn starting_at(history: &'a [Operation], initial: &Value) -> Checker<'a> {
         Checker::with_checks(history, Cell::Holds(initial.clone()), |indexes| {
-            // `traceable` decides without a search if each read shows which writes built its value. Otherwise it returns none.
+            // `traceable` decides without a search if each read shows which writes built its value. Otherwise
+            // it returns none.
             Some(Box::new(traceable::check(history, indexes, initial)?))
         })
     }
@@ -150,14 +154,16 @@ impl<'a> Checker<'a> {
         }
     }
 
-    /// Limits the memory for the states of the search, of all keys together. The history itself is not counted.
+    /// Limits the memory for the states of the search, of all keys together. The history itself is not
+    /// counted.
     #[must_use]
     pub fn within(self, bytes: u64) -> Checker<'a> {
         Checker { memory: usize::try_from(bytes).unwrap_or(usize::MAX), ..self }
     }
 
-    /// Continues for at most `budget` steps, or until everything is decided or one key is found not to be linearizable.
-    /// Returns true if there is nothing left to do, or if the limit of memory allows no further step.
+    /// Continues for at most `budget` steps, or until everything is decided or one key is found not to be
+    /// linearizable. Returns true if there is nothing left to do, or if the limit of memory allows no further
+    /// step.
     pub fn advance(&mut self, budget: u64) -> bool {
         let mut left = budget;
         while !self.is_over()
@@ -195,7 +201,8 @@ impl<'a> Checker<'a> {
         self.is_over()
     }
 
-    /// Frees every search's cache of tried states. Marks the checker as stuck if 7/8 of the memory limit or more is still in use.
+    /// Frees every search's cache of tried states. Marks the checker as stuck if 7/8 of the memory limit or
+    /// more is still in use.
     fn drop_caches(&mut self) {
         self.checks.iter_mut().for_each(|(_, check)| check.forget());
         let remaining = self.checks.iter().map(|(_, check)| check.bytes()).sum();
@@ -205,7 +212,8 @@ impl<'a> Checker<'a> {
         self.is_stuck = remaining >= self.memory / 8 * 7;
     }
 
-    /// Returns how much memory the searches needed, and whether they are stuck; none if the memory limit never made them drop a cache.
+    /// Returns how much memory the searches needed, and whether they are stuck; none if the memory limit
+    /// never made them drop a cache.
     pub fn shortage(&self) -> Option<Shortage> {
         (self.freed_bytes > 0).then_some(Shortage {
             needed: self.freed_bytes + self.used_bytes as u64,
@@ -213,7 +221,8 @@ impl<'a> Checker<'a> {
         })
     }
 
-    /// Returns `Some(true)` if every key is linearizable, `Some(false)` if one is not, and none if that is not decided yet.
+    /// Returns `Some(true)` if every key is linearizable, `Some(false)` if one is not, and none if that is
+    /// not decided yet.
     pub fn is_linearizable(&self) -> Option<bool> {
         if self.failed.is_some() { Some(false) } else { self.checks.is_empty().then_some(true) }
     }
@@ -254,8 +263,8 @@ impl<'a> Checker<'a> {
     }
 }
 
-/// Returns the places in `of_key`, sorted by the time of the call. Leaves out reads without an answer, because they fit everywhere.
-/// `is_read` returns true for an operation that changes nothing.
+/// Returns the places in `of_key`, sorted by the time of the call. Leaves out reads without an answer,
+/// because they fit everywhere. `is_read` returns true for an operation that changes nothing.
 fn in_order_of_calls(
     history: &[Operation],
     of_key: &[u32],

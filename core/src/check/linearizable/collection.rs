@@ -24,12 +24,14 @@ impl Collection {
         Collection { model, held: Rc::default() }
     }
 
-    /// Searches a set or a priority queue: returns the index of the value, or as an error the index at which it belongs.
+    /// Searches a set or a priority queue: returns the index of the value, or as an error the index at which
+    /// it belongs.
     fn find(&self, value: &Value) -> Result<usize, usize> {
         self.held.binary_search_by(|held| priority(self.model, held, value))
     }
 
-    /// Returns true if the model has the operation's call, and its answer is possible with the current contents.
+    /// Returns true if the model has the operation's call, and its answer is possible with the current
+    /// contents.
     fn fits(&self, operation: &Operation) -> bool {
         match (&operation.call, operation.reply()) {
             (call, _) if !self.model.has(call) => false,
@@ -47,7 +49,8 @@ impl Collection {
                     && values.iter().filter_map(|value| self.find(value).ok()).collect::<BTreeSet<_>>().len()
                         == values.len()
             }
-            // What remains fits if it has no answer, or is a change whose answer says nothing about the contents.
+            // What remains fits if it has no answer, or is a change whose answer says nothing about the
+            // contents.
             (call, reply) => reply.is_none() || !call.is_read(),
         }
     }
@@ -59,7 +62,8 @@ impl Object for Collection {
         self.clone().into_next(operation)
     }
 
-    /// Applies `operation` to this collection and returns the result; none if its answer is impossible with these contents.
+    /// Applies `operation` to this collection and returns the result; none if its answer is impossible with
+    /// these contents.
     fn into_next(mut self, operation: &Operation) -> Option<Self> {
         if !self.fits(operation) {
             return None;
@@ -112,8 +116,8 @@ pub(super) fn first_of(mut values: impl Iterator<Item = Value>) -> Vec<Value> {
     first
 }
 
-/// Compares two values by the order in which a priority queue of this `model` gives them out: `Less` comes out first.
-/// Only identical values compare as equal.
+/// Compares two values by the order in which a priority queue of this `model` gives them out: `Less` comes
+/// out first. Only identical values compare as equal.
 pub(super) fn priority(model: Model, one: &Value, other: &Value) -> Ordering {
     let by_number = match (parse_decimal(one), parse_decimal(other)) {
         (Some(one), Some(other)) => match (one.is_negative, other.is_negative) {

@@ -1,16 +1,16 @@
-//! The memory of a search: the pairs that it has tried, each a set of executed operations with the state that they led
-//! to.
+//! The memory of a search: the pairs that it has tried, each a set of executed operations with the state that
+//! they led to.
 //!
-//! Pairs are compared completely; the hash is only used to find them. A set is stored from its first gap to its last
-//! member, so its size depends on how many operations overlap, not on how many there are.
+//! Pairs are compared completely; the hash is only used to find them. A set is stored from its first gap to
+//! its last member, so its size depends on how many operations overlap, not on how many there are.
 
 use alloc::vec;
 use alloc::vec::Vec;
 
 /// The set of pairs that were tried, as a hash table.
 pub(super) struct Memo<S> {
-    /// The hash table: one more than the index of a pair in `pairs`, or 0 for an empty slot. Its size is a power of two and at least
-    /// twice the number of pairs.
+    /// The hash table: one more than the index of a pair in `pairs`, or 0 for an empty slot. Its size is a
+    /// power of two and at least twice the number of pairs.
     slots: Vec<u32>,
     pairs: Vec<Pair<S>>,
     /// The words of all sets, one set after the other.
@@ -29,7 +29,8 @@ struct Pair<S> {
 
 const INITIAL_SLOTS: usize = 64;
 
-/// The most bytes of `slots` for each pair. While the table grows, the old one has 2 slots a pair and the new one 8, of 4 bytes each.
+/// The most bytes of `slots` for each pair. While the table grows, the old one has 2 slots a pair and the new
+/// one 8, of 4 bytes each.
 const SLOT_BYTES_PER_PAIR: usize = 40;
 
 impl<S: Eq> Memo<S> {
@@ -37,9 +38,9 @@ impl<S: Eq> Memo<S> {
         Memo { slots: vec![0; INITIAL_SLOTS], pairs: Vec::new(), words: Vec::new() }
     }
 
-    /// Adds a pair of a set of executed operations and the `state` that they led to. Returns false if the pair was already there.
-    /// The set has all operations below `low`, and those in the bitmap `words`, which starts at the word that has bit `low`.
-    /// `hash` is the caller's hash of the whole pair.
+    /// Adds a pair of a set of executed operations and the `state` that they led to. Returns false if the
+    /// pair was already there. The set has all operations below `low`, and those in the bitmap `words`, which
+    /// starts at the word that has bit `low`. `hash` is the caller's hash of the whole pair.
     pub(super) fn insert(&mut self, hash: u64, low: u32, words: &[u64], state: S) -> bool {
         let mut slot = self.first_slot(hash);
         while let Some(index) = self.slots[slot].checked_sub(1) {
@@ -63,7 +64,8 @@ impl<S: Eq> Memo<S> {
         true
     }
 
-    /// Returns the bytes that the table takes at most, also while it grows. What the states allocate is not included.
+    /// Returns the bytes that the table takes at most, also while it grows. What the states allocate is not
+    /// included.
     pub(super) fn bytes(&self) -> usize {
         // A vector may have twice as much capacity as it uses.
         2 * (size_of_val(&self.pairs[..]) + size_of_val(&self.words[..]))

@@ -10,18 +10,20 @@ use alloc::vec::Vec;
 pub enum Model {
     /// A register with read, write and compare-and-set.
     Register,
-    /// A value in a key/value store: like a register, and also with append and delete. A missing key reads as nothing or,
-    /// as in MIT's labs, as the empty text.
+    /// A value in a key/value store: like a register, and also with append and delete. A missing key reads as
+    /// nothing or, as in MIT's labs, as the empty text.
     KeyValue,
     /// A queue: first in, first out. A dequeue from an empty queue returns nothing.
     Queue,
-    /// A value in a key/value store with versions, as in MIT's labs since 2025. A put names the version that it replaces.
+    /// A value in a key/value store with versions, as in MIT's labs since 2025. A put names the version that
+    /// it replaces.
     Versions,
     /// A stack: last in, first out.
     Stack,
     /// A set with add, remove, contains, and a read of all its values.
     Set,
-    /// A priority queue that gives out its smallest value. Numbers are compared as numbers, and come before other texts.
+    /// A priority queue that gives out its smallest value. Numbers are compared as numbers, and come before
+    /// other texts.
     PriorityQueue,
     /// A priority queue that gives out its largest value.
     MaxPriorityQueue,
@@ -29,7 +31,8 @@ pub enum Model {
     Lock,
     /// etcd: one revision for all keys, ranges, transactions, leases and compaction.
     Etcd,
-    /// A user's [`Specification`](super::Specification). Only [`Checker::with`](super::Checker::with) can decide such a history.
+    /// A user's [`Specification`](super::Specification). Only [`Checker::with`](super::Checker::with) can
+    /// decide such a history.
     Own,
 }
 
@@ -45,14 +48,14 @@ pub(super) trait Object: Clone + Eq {
         self.step(operation)
     }
 
-    /// Returns true if this operation, with its answer, leaves every state unchanged, as a read does. The search need not try it in several
-    /// positions.
+    /// Returns true if this operation, with its answer, leaves every state unchanged, as a read does. The
+    /// search need not try it in several positions.
     fn only_looked(&self, operation: &Operation) -> bool {
         operation.only_looked()
     }
 
-    /// Returns true if the operation's answer is impossible in this state and in every state that can follow it, so that the search
-    /// can backtrack at once. False is always safe.
+    /// Returns true if the operation's answer is impossible in this state and in every state that can follow
+    /// it, so that the search can backtrack at once. False is always safe.
     fn is_past(&self, _: &Operation) -> bool {
         false
     }
@@ -60,8 +63,9 @@ pub(super) trait Object: Clone + Eq {
     /// Returns about how many bytes the state has allocated.
     fn bytes(&self) -> usize;
 
-    /// Lets the search merge states: returns one shared state if no remaining operation can observe this value, now or after more calls,
-    /// and otherwise this state. The argument has the texts that the remaining operations read or compare with.
+    /// Lets the search merge states: returns one shared state if no remaining operation can observe this
+    /// value, now or after more calls, and otherwise this state. The argument has the texts that the
+    /// remaining operations read or compare with.
     fn seen_by(self, _: &PendingReads) -> Self {
         self
     }
@@ -73,7 +77,8 @@ pub(super) trait Object: Clone + Eq {
 
     fn hash(&self) -> u64;
 
-    /// Returns the contents: the one value of a register, or the values of a collection in the order in which it gives them out.
+    /// Returns the contents: the one value of a register, or the values of a collection in the order in which
+    /// it gives them out.
     fn held(&self) -> Vec<Value>;
 
     /// Returns the contents for display: of a large state, only the first values.
@@ -83,7 +88,8 @@ pub(super) trait Object: Clone + Eq {
 }
 
 impl Model {
-    /// Returns true if this kind of object supports the call. For example, a queue supports `Enqueue` but not `Write`.
+    /// Returns true if this kind of object supports the call. For example, a queue supports `Enqueue` but not
+    /// `Write`.
     pub fn has(self, call: &Call) -> bool {
         match call {
             Call::Read => matches!(self, Model::Register | Model::KeyValue | Model::Versions | Model::Set),
@@ -106,9 +112,9 @@ impl Model {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Cell {
     Holds(Value),
-    /// It holds a value that no remaining operation reads or compares with, and that is not the beginning of such a
-    /// value. Operations that overlap can be executed in many orders, and most of these lead here, so the search has far
-    /// fewer states.
+    /// It holds a value that no remaining operation reads or compares with, and that is not the beginning of
+    /// such a value. Operations that overlap can be executed in many orders, and most of these lead here, so
+    /// the search has far fewer states.
     Unseen,
 }
 

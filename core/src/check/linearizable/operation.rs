@@ -78,10 +78,11 @@ pub enum Call {
 pub enum Reply {
     /// It was done.
     Done,
-    /// The compare-and-set was not done, because the object held another value; or the put was not done, because the key
-    /// had another version.
+    /// The compare-and-set was not done, because the object held another value; or the put was not done,
+    /// because the key had another version.
     Refused,
-    /// The value that a read or a dequeue returned. To a put, no value means that it was not done, because the key has none.
+    /// The value that a read or a dequeue returned. To a put, no value means that it was not done, because
+    /// the key has none.
     Value(Value),
     /// The value that a read returned, with its version.
     Versioned(Text, u64),
@@ -121,7 +122,8 @@ impl Operation {
     /// Returns true if the operation certainly changed nothing: it is a read, or its answer says so.
     pub(super) fn only_looked(&self) -> bool {
         match (&self.call, self.reply()) {
-            // A put that was not done, or a set's answer "no": the added value was not new, or the value was not there.
+            // A put that was not done, or a set's answer "no": the added value was not new, or the value was
+            // not there.
             (Call::Put(..), Some(Reply::Refused | Reply::Value(None))) | (_, Some(Reply::Whether(false))) => {
                 true
             }

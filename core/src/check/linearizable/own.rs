@@ -45,8 +45,9 @@ pub trait Specification {
     /// Returns the state before the first operation.
     fn initial(&self) -> Self::State;
 
-    /// Returns the state after an operation, or none if its answer is impossible in this state. For an operation without an
-    /// answer, return the state in which it took effect: the checker also tries to leave it out.
+    /// Returns the state after an operation, or none if its answer is impossible in this state. For an
+    /// operation without an answer, return the state in which it took effect: the checker also tries to leave
+    /// it out.
     fn step(&self, state: &Self::State, operation: &Operation) -> Option<Self::State>;
 
     /// Returns true if this operation changes no state at all. That only makes the search faster.

@@ -1,7 +1,7 @@
 //! The texts that the operations on one key read or compare with, and how many of these operations remain.
 //!
-//! If no remaining operation asks for a text that begins with the current value, then no operation will see that value,
-//! not even after appends. The search need not tell such values apart.
+//! If no remaining operation asks for a text that begins with the current value, then no operation will see
+//! that value, not even after appends. The search need not tell such values apart.
 
 use super::operation::{Call, Operation, Reply};
 use crate::protocols::kv::text::Text;
@@ -74,7 +74,8 @@ impl PendingReads {
         self.count_below(to) > self.count_below(from)
     }
 
-    /// Returns true if the operation with this index is an append whose text occurs in no text that any operation asks for.
+    /// Returns true if the operation with this index is an append whose text occurs in no text that any
+    /// operation asks for.
     pub(super) fn never_show(&self, operation: u32) -> bool {
         self.is_unread_append[operation as usize]
     }
@@ -84,7 +85,8 @@ impl PendingReads {
         self.only_reads
     }
 
-    /// Changes the number of remaining operations that ask for `texts[index]` by one. This is the update of a Fenwick tree.
+    /// Changes the number of remaining operations that ask for `texts[index]` by one. This is the update of a
+    /// Fenwick tree.
     fn change_count(&mut self, index: u32, change: Change) {
         // The nodes of the tree are numbered from 1.
         let mut node = index as usize + 1;
@@ -98,7 +100,8 @@ impl PendingReads {
         }
     }
 
-    /// Returns how many remaining operations ask for a text whose index is below `end`. This is the prefix sum of a Fenwick tree.
+    /// Returns how many remaining operations ask for a text whose index is below `end`. This is the prefix
+    /// sum of a Fenwick tree.
     fn count_below(&self, end: usize) -> u32 {
         let (mut sum, mut node) = (0, end);
         while node > 0 {
@@ -114,7 +117,8 @@ fn lowest_bit(number: usize) -> usize {
     number & number.wrapping_neg()
 }
 
-/// Returns the text that an operation's answer returned, or that a compare-and-set expects; none if there is no such text.
+/// Returns the text that an operation's answer returned, or that a compare-and-set expects; none if there is
+/// no such text.
 fn asked_text(operation: &Operation) -> Option<Text> {
     match (&operation.call, operation.reply()) {
         (Call::CompareAndSet(Some(old), _), _) => Some(old.clone()),

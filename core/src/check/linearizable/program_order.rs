@@ -1,15 +1,17 @@
-//! The order of one client's operations where their times do not show it: one is answered at the time at which the next is called.
+//! The order of one client's operations where their times do not show it: one is answered at the time at
+//! which the next is called.
 //!
-//! Operations of two clients overlap in that case. No numbering of the events can express both, so the search takes this order as a
-//! constraint of its own. The checks without a search know only times, so their linearizations are verified.
+//! Operations of two clients overlap in that case. No numbering of the events can express both, so the search
+//! takes this order as a constraint of its own. The checks without a search know only times, so their
+//! linearizations are verified.
 
 use super::operation::Operation;
 use super::search::{Advance, Found};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-/// Returns for each of `indexes`, which are sorted by call, the position in `indexes` of the operation that precedes it in this way.
-/// The list is empty if there is no such operation.
+/// Returns for each of `indexes`, which are sorted by call, the position in `indexes` of the operation that
+/// precedes it in this way. The list is empty if there is no such operation.
 pub(super) fn predecessors(history: &[Operation], indexes: &[u32]) -> Vec<Option<u32>> {
     let operation = |position: u32| &history[indexes[position as usize] as usize];
     let mut by_client: Vec<u32> = (0..indexes.len() as u32).collect();
@@ -49,12 +51,14 @@ pub(super) fn predecessors(history: &[Operation], indexes: &[u32]) -> Vec<Option
     found
 }
 
-/// Sorts numbers stably by a key. It is not generic, because each type of key or closure would add 2 KB to the page's first load.
+/// Sorts numbers stably by a key. It is not generic, because each type of key or closure would add 2 KB to
+/// the page's first load.
 pub(super) fn sort_by(numbers: &mut [u32], key: &dyn Fn(u32) -> (u64, bool)) {
     numbers.sort_by_key(|&number| key(number));
 }
 
-/// A check that knows only times, and gives way to a search if its linearization breaks the order of a client.
+/// A check that knows only times, and gives way to a search if its linearization breaks the order of a
+/// client.
 pub(super) struct Verified<'a> {
     pub(super) check: Box<dyn Advance + 'a>,
     /// Returns the search, if a linearization needs one.

@@ -1,7 +1,7 @@
 //! The search for an order of the operations on one key that explains all answers.
 //!
-//! `indexes` selects the operations of `history` that are checked together, and an `op` is an index into the search's own list `ops`. The
-//! search places an operation by appending it to the order that it builds.
+//! `indexes` selects the operations of `history` that are checked together, and an `op` is an index into the
+//! search's own list `ops`. The search places an operation by appending it to the order that it builds.
 
 use super::memo::Memo;
 use super::model::Object;
@@ -16,12 +16,13 @@ use core::ops::Range;
 /// The explanation why there is no order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// The place of the operation whose answer cannot be explained. All earlier answers can be explained, except perhaps those
-    /// in `unplaced`, which were too hard to decide.
+    /// The place of the operation whose answer cannot be explained. All earlier answers can be explained,
+    /// except perhaps those in `unplaced`, which were too hard to decide.
     pub blamed: u32,
     /// A few of the longest orders that explain all answers before it.
     pub partial: Vec<Vec<u32>>,
-    /// The operations that were answered by that time and are in none of these orders, including the blamed one.
+    /// The operations that were answered by that time and are in none of these orders, including the blamed
+    /// one.
     pub unplaced: Vec<u32>,
 }
 
@@ -35,8 +36,8 @@ pub(super) struct Search<'a, S> {
     indexes: Vec<u32>,
     /// See [`predecessors`].
     predecessors: Vec<Option<u32>>,
-    /// A doubly linked ring of the operations that are not executed yet, in the order of their calls. The index `ops.len()` is
-    /// the head of the ring.
+    /// A doubly linked ring of the operations that are not executed yet, in the order of their calls. The
+    /// index `ops.len()` is the head of the ring.
     next: Vec<u32>,
     previous: Vec<u32>,
     /// The executed operations in order, each with the highest operation executed before it.
@@ -73,8 +74,8 @@ struct Frame<S> {
     first_candidate: usize,
     /// The number of attempts so far. Each candidate is tried once in each pass; see [`pass`].
     tried: usize,
-    /// The remaining operation that was answered first. If the others can be executed but change nothing, this is the
-    /// first one that cannot be executed.
+    /// The remaining operation that was answered first. If the others can be executed but change nothing,
+    /// this is the first one that cannot be executed.
     first_answered: u32,
 }
 
@@ -99,7 +100,8 @@ pub(super) enum Found {
 /// A check of the operations on one key, which can be stopped and continued.
 pub(super) trait Advance {
     /// Continues the search for an order, and returns what it has found.
-    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `max_bytes` bytes.
+    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds
+    /// more than `max_bytes` bytes.
     fn advance(&mut self, budget: &mut u64, max_bytes: usize) -> Found;
 
     /// Returns about how many bytes the states of the search take.
@@ -112,8 +114,8 @@ pub(super) trait Advance {
 }
 
 impl<'a, S: Object> Search<'a, S> {
-    /// Creates a search over the operations at `indexes`, which must be sorted by the time of the call. `initial` is the object's state
-    /// before the first operation.
+    /// Creates a search over the operations at `indexes`, which must be sorted by the time of the call.
+    /// `initial` is the object's state before the first operation.
     pub(super) fn new(history: &'a [Operation], indexes: Vec<u32>, initial: S) -> Search<'a, S> {
         let ops: Vec<&Operation> = indexes.iter().map(|&position| &history[position as usize]).collect();
         let len = ops.len() as u32;
@@ -140,7 +142,8 @@ impl<'a, S: Object> Search<'a, S> {
         }
     }
 
-    /// Limits the search to explaining the answers up to the time `until`. Call it before the first `advance`.
+    /// Limits the search to explaining the answers up to the time `until`. Call it before the first
+    /// `advance`.
     pub(super) fn until(self, until: u64) -> Self {
         Search { until, unexplained: self.ops.iter().filter(|op| op.is_answered_by(until)).count(), ..self }
     }
@@ -159,7 +162,8 @@ impl<S: Object> Advance for Search<'_, S> {
     }
 
     /// Continues the depth-first search for an order.
-    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `max_bytes` bytes.
+    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds
+    /// more than `max_bytes` bytes.
     fn advance(&mut self, budget: &mut u64, max_bytes: usize) -> Found {
         if let Some(initial) = self.initial.take()
             && self.enter(initial)
@@ -170,7 +174,8 @@ impl<S: Object> Advance for Search<'_, S> {
             *budget -= 1;
             let Some(frame) = self.frames.last_mut() else { return Found::None(self.failure()) };
             let candidates = &self.candidates[frame.first_candidate..];
-            // The candidates are gone through `PASSES` times. With several passes, the function `pass` assigns each to one of them.
+            // The candidates are gone through `PASSES` times. With several passes, the function `pass`
+            // assigns each to one of them.
             if frame.tried == S::PASSES * candidates.len() {
                 self.backtrack();
                 continue;
@@ -180,7 +185,8 @@ impl<S: Object> Advance for Search<'_, S> {
             frame.tried += 1;
             let operation = self.ops[op as usize];
             let state = frame.state.step(operation);
-            // `op` counts as executed for a moment, so that only the other operations decide whether the new value can be observed.
+            // `op` counts as executed for a moment, so that only the other operations decide whether the new
+            // value can be observed.
             self.questions.executed(op, true);
             let state = state.map(|state| state.seen_by(&self.questions));
             self.questions.executed(op, false);
@@ -188,7 +194,8 @@ impl<S: Object> Advance for Search<'_, S> {
             else {
                 continue;
             };
-            // An operation without an answer may be left out, so it is only placed where it changes something.
+            // An operation without an answer may be left out, so it is only placed where it changes
+            // something.
             if operation.returned.is_none() && state == frame.state {
                 continue;
             }
@@ -207,8 +214,9 @@ impl<S: Object> Advance for Search<'_, S> {
 }
 
 impl<S: Object> Search<'_, S> {
-    /// Moves the search to `state`: executes the operations that can be placed at once, and pushes a frame with the candidates for the next
-    /// one, unless this state was tried before. Returns true if the search has succeeded: no answer is left to explain.
+    /// Moves the search to `state`: executes the operations that can be placed at once, and pushes a frame
+    /// with the candidates for the next one, unless this state was tried before. Returns true if the search
+    /// has succeeded: no answer is left to explain.
     fn enter(&mut self, mut state: S) -> bool {
         let first_candidate = self.candidates.len();
         let mut first_answered = loop {
@@ -240,7 +248,8 @@ impl<S: Object> Search<'_, S> {
             first_answered = stuck;
             self.candidates.truncate(first_candidate);
         }
-        // `is_past` is true if the operation's answer fits neither this state nor any later one, which is a dead end too.
+        // `is_past` is true if the operation's answer fits neither this state nor any later one, which is a
+        // dead end too.
         if self.ops.get(first_answered as usize).is_some_and(|urgent| state.is_past(urgent)) {
             self.candidates.truncate(first_candidate);
         }
@@ -253,8 +262,9 @@ impl<S: Object> Search<'_, S> {
 
     /// Returns true if `op` can be executed next without trying the alternatives. There are two cases:
     /// 1. It is a read, or like one, that fits `state` and leaves it unchanged.
-    /// 2. No remaining operation can observe the current value, nor what `op` writes or appends. This case needs a history without a
-    ///    compare-and-set, because that may be refused for a value that no operation reads.
+    /// 2. No remaining operation can observe the current value, nor what `op` writes or appends. This case
+    ///    needs a history without a compare-and-set, because that may be refused for a value that no
+    ///    operation reads.
     fn can_place_at_once(&self, op: u32, state: &S) -> bool {
         let operation = self.ops[op as usize];
         let after = || state.step(operation);
@@ -271,9 +281,10 @@ impl<S: Object> Search<'_, S> {
         is_value_irrelevant && (self.questions.never_show(op) || writes_unobserved_value())
     }
 
-    /// Detects a dead end at the state `unseen`, whose value no remaining operation can observe. Returns the remaining `op` with the
-    /// earliest answer that does not fit this state. Returns none if there is no such operation, or if a write or a delete that could
-    /// replace the value was called by the time of that answer.
+    /// Detects a dead end at the state `unseen`, whose value no remaining operation can observe. Returns the
+    /// remaining `op` with the earliest answer that does not fit this state. Returns none if there is no such
+    /// operation, or if a write or a delete that could replace the value was called by the time of that
+    /// answer.
     fn stuck_at(&self, unseen: &S) -> Option<u32> {
         let head = self.ops.len() as u32;
         let (mut stuck, mut earliest_answer) = (None, u64::MAX);
@@ -291,8 +302,9 @@ impl<S: Object> Search<'_, S> {
         stuck
     }
 
-    /// Appends to `candidates`, whose length must be `first_candidate`, the remaining operations that may come next: those that were
-    /// called no later than the earliest remaining answer. Returns the `op` with that earliest answer.
+    /// Appends to `candidates`, whose length must be `first_candidate`, the remaining operations that may
+    /// come next: those that were called no later than the earliest remaining answer. Returns the `op` with
+    /// that earliest answer.
     fn push_candidates(&mut self, first_candidate: usize) -> u32 {
         let head = self.ops.len() as u32;
         let (mut first_answered, mut earliest_answer) = (head, u64::MAX);
@@ -305,7 +317,8 @@ impl<S: Object> Search<'_, S> {
             self.candidates.push(op);
             op = self.next[op as usize];
         }
-        // The loop may have added operations that were called after the first answer, or after an answer to their own client.
+        // The loop may have added operations that were called after the first answer, or after an answer to
+        // their own client.
         let ops = &self.ops;
         let mut kept = first_candidate;
         for index in first_candidate..self.candidates.len() {
@@ -349,8 +362,9 @@ impl<S: Object> Search<'_, S> {
         }
     }
 
-    /// Backtracks: pops the top frame, which has nothing left to try, and undoes the operations since the frame before it.
-    /// Records the dead end in `furthest` if no earlier one got further, so that a failure can be explained.
+    /// Backtracks: pops the top frame, which has nothing left to try, and undoes the operations since the
+    /// frame before it. Records the dead end in `furthest` if no earlier one got further, so that a failure
+    /// can be explained.
     fn backtrack(&mut self) {
         let Some(frame) = self.frames.pop() else { return };
         self.frame_state_bytes = self.frame_state_bytes.saturating_sub(frame.state.bytes());
@@ -370,8 +384,8 @@ impl<S: Object> Search<'_, S> {
         self.undo(depth);
     }
 
-    /// Returns a partial order as a list of `op`s: the executed operations, then the remaining ones that were answered before the time
-    /// `until`, sorted by the time of the answer.
+    /// Returns a partial order as a list of `op`s: the executed operations, then the remaining ones that were
+    /// answered before the time `until`, sorted by the time of the answer.
     fn partial_order(&self, until: u64) -> Vec<u32> {
         let mut order: Vec<u32> = self.trail.iter().map(|&(op, _)| op).collect();
         let executed = order.len();
@@ -389,7 +403,8 @@ impl<S: Object> Search<'_, S> {
         Found::Order(self.trail.iter().map(|&(op, _)| self.indexes[op as usize]).collect())
     }
 
-    /// Explains why the operations are not linearizable, by the furthest dead end. Call it only when the search has tried everything.
+    /// Explains why the operations are not linearizable, by the furthest dead end. Call it only when the
+    /// search has tried everything.
     fn failure(&self) -> Failure {
         let furthest = self.furthest.as_ref();
         let Furthest { blamed, partial, .. } = furthest.expect("a search that ends has left its first frame");
@@ -407,8 +422,9 @@ impl<S: Object> Search<'_, S> {
     }
 }
 
-/// Ranks a candidate that leads to the state `after`: the search tries the candidates of pass 0 first. Returns 2 if no remaining operation
-/// can observe that state, otherwise 1 for a write or a delete, and 0 for any other operation.
+/// Ranks a candidate that leads to the state `after`: the search tries the candidates of pass 0 first.
+/// Returns 2 if no remaining operation can observe that state, otherwise 1 for a write or a delete, and 0 for
+/// any other operation.
 fn pass<S: Object>(operation: &Operation, after: &S) -> usize {
     match (after.is_unseen(), operation.call.replaces()) {
         (false, false) => 0,
@@ -424,8 +440,9 @@ fn op_hash(op: u32) -> u64 {
     number.value()
 }
 
-/// Returns the range of 64-bit words of a bitmap that covers the bits `low` to `high`. For the set of executed operations, `low` is the
-/// first that is not executed and `high` the last that is, so the other words need not be stored.
+/// Returns the range of 64-bit words of a bitmap that covers the bits `low` to `high`. For the set of
+/// executed operations, `low` is the first that is not executed and `high` the last that is, so the other
+/// words need not be stored.
 pub(super) fn words_between(low: u32, high: u32) -> Range<usize> {
     let first = low as usize / 64;
     first..(high as usize / 64 + 1).max(first)

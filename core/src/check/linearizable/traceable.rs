@@ -1,16 +1,16 @@
-//! A fast check without a search, for histories in which every text can have been built in one way only. There each read
-//! shows which write its value begins with, and which appends followed in which order. Such a history is called traceable
-//! (Kingsbury and Alvaro, "Elle", 2020).
+//! A fast check without a search, for histories in which every text can have been built in one way only.
+//! There each read shows which write its value begins with, and which appends followed in which order. Such a
+//! history is called traceable (Kingsbury and Alvaro, "Elle", 2020).
 //!
-//! - A write begins an *era*: the write, the appends that a read saw after it, and the reads that saw them. Any other
-//!   write or append between them would have been seen too. So the order within an era is known, and eras do not overlap.
-//!   A write or append that no read saw is an era by itself, or is left out if it has no answer either. What was seen
-//!   before any write is the first era.
-//! - Era A must come before era B if an operation in A was answered before an operation in B was called, that is, if A's
-//!   first answer is before B's last call. Unless B must also come before A, B's first answer is not before A's last
-//!   call. The sum of both inequalities says that A has the smaller sum of first answer and last call. So if eras are
-//!   sorted by this sum, each comes after those that must precede it (Gibbons and Korach, "Testing shared memories",
-//!   1997, compare the same two times).
+//! - A write begins an *era*: the write, the appends that a read saw after it, and the reads that saw them.
+//!   Any other write or append between them would have been seen too. So the order within an era is known,
+//!   and eras do not overlap. A write or append that no read saw is an era by itself, or is left out if it
+//!   has no answer either. What was seen before any write is the first era.
+//! - Era A must come before era B if an operation in A was answered before an operation in B was called, that
+//!   is, if A's first answer is before B's last call. Unless B must also come before A, B's first answer is
+//!   not before A's last call. The sum of both inequalities says that A has the smaller sum of first answer
+//!   and last call. So if eras are sorted by this sum, each comes after those that must precede it (Gibbons
+//!   and Korach, "Testing shared memories", 1997, compare the same two times).
 //! - So it is enough to check this one order: if the times contradict it, they contradict every order.
 //! - The answer to blame is the first one for which there is no order. The answers before it still have one.
 //!
@@ -21,14 +21,14 @@ use super::search::{Failure, Found};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Returns the verdict on the operations in `indexes`, which are sorted by call, for an object that holds `initial` at first.
-/// Returns none if they are not traceable, so that they must be searched.
+/// Returns the verdict on the operations in `indexes`, which are sorted by call, for an object that holds
+/// `initial` at first. Returns none if they are not traceable, so that they must be searched.
 pub(super) fn check(history: &[Operation], indexes: &[u32], initial: &Value) -> Option<Found> {
     if initial.is_none() {
         return Some(Traceable::new(history, indexes.to_vec())?.check());
     }
-    // The initial value is a write before everything else, which the verdict does not mention. It happens at time 0, so all
-    // other times are shifted by 1.
+    // The initial value is a write before everything else, which the verdict does not mention. It happens at
+    // time 0, so all other times are shifted by 1.
     let call = Call::Write(initial.clone());
     let mut with_initial =
         vec![Operation { process: 0, key: None, call, called: 0, returned: Some((0, Reply::Done)) }];
@@ -64,13 +64,13 @@ struct Traceable<'a> {
     consistent_answers: u32,
 }
 
-/// Stands for a missing number: the answer of an operation that has none, the `first_seen` of a text that no read saw, or the place of
-/// the write that is added for the initial value.
+/// Stands for a missing number: the answer of an operation that has none, the `first_seen` of a text that no
+/// read saw, or the place of the write that is added for the initial value.
 const NEVER: u32 = u32::MAX;
 
 impl<'a> Traceable<'a> {
-    /// Traces the reads in these places back to their writes. Returns none if a text may have been built in more than one
-    /// way, or if there are other calls than read, write and append.
+    /// Traces the reads in these places back to their writes. Returns none if a text may have been built in
+    /// more than one way, or if there are other calls than read, write and append.
     fn new(history: &'a [Operation], indexes: Vec<u32>) -> Option<Traceable<'a>> {
         let ops: Vec<&Operation> = indexes.iter().map(|&position| &history[position as usize]).collect();
         let texts = Texts::of(&ops)?;
@@ -93,8 +93,9 @@ impl<'a> Traceable<'a> {
         Some(traceable)
     }
 
-    /// Finds for each read the write or append whose result it saw, and stores that in `reads`. Goes through the answers in order; at the
-    /// first impossible one it sets `consistent_answers` and stops. Returns none if the history turns out not to be traceable.
+    /// Finds for each read the write or append whose result it saw, and stores that in `reads`. Goes through
+    /// the answers in order; at the first impossible one it sets `consistent_answers` and stops. Returns none
+    /// if the history turns out not to be traceable.
     fn trace(&mut self, texts: &Texts<'_>) -> Option<()> {
         for (number, op) in (0..).zip(self.answered.clone()) {
             let text = match (&self.ops[op as usize].call, self.ops[op as usize].reply()) {
@@ -114,9 +115,10 @@ impl<'a> Traceable<'a> {
         Some(())
     }
 
-    /// Splits `text`, which the answer number `number` returned, into a write and appends, and records them in `next` and `first_seen`.
-    /// Returns the last of them, or `ops.len()` for the empty text. Returns `Some(None)` if the operations cannot have built the text or it
-    /// contradicts earlier reads, and `None` if it may have been built in several ways.
+    /// Splits `text`, which the answer number `number` returned, into a write and appends, and records them
+    /// in `next` and `first_seen`. Returns the last of them, or `ops.len()` for the empty text. Returns
+    /// `Some(None)` if the operations cannot have built the text or it contradicts earlier reads, and `None`
+    /// if it may have been built in several ways.
     fn trace_text(&mut self, text: &str, number: u32, texts: &Texts<'_>) -> Option<Option<u32>> {
         let empty_object = self.ops.len() as u32;
         let (mut last, mut rest) = (empty_object, text);
@@ -153,7 +155,8 @@ impl<'a> Traceable<'a> {
         }
         // True if the operation's answer is among the first `answer_count`.
         let is_known = |op: u32| self.answer_number[op as usize] < answer_count;
-        // Each write that a read saw begins an era. An answered write or append that no read saw is an era by itself.
+        // Each write that a read saw begins an era. An answered write or append that no read saw is an era by
+        // itself.
         let mut eras = Vec::new();
         for op in 0..self.ops.len() as u32 {
             let call = &self.ops[op as usize].call;
@@ -168,7 +171,8 @@ impl<'a> Traceable<'a> {
         // The time of the answer. An operation with a later answer than those counts as unanswered.
         let returned_at = |op: u32| if is_known(op) { self.ops[op as usize].returned_at() } else { u64::MAX };
         let called = |op: u32| self.ops[op as usize].called;
-        // Sorted by this sum, each era comes after all eras that must precede it; the top of this file has the proof.
+        // Sorted by this sum, each era comes after all eras that must precede it; the top of this file has
+        // the proof.
         eras.sort_by_cached_key(|era| {
             let first_answer = era.iter().map(|&op| returned_at(op)).min().unwrap_or_default();
             let last_call = era.iter().map(|&op| called(op)).max().unwrap_or_default();
@@ -178,7 +182,8 @@ impl<'a> Traceable<'a> {
         let mut order = self.era(self.ops.len() as u32, answer_count);
         order.extend(eras.into_iter().flatten());
         let mut last_call = 0;
-        // Goes along the order. False for an operation that was answered before an earlier one in the order was called.
+        // Goes along the order. False for an operation that was answered before an earlier one in the order
+        // was called.
         let in_time = |&op: &u32| {
             last_call = last_call.max(called(op));
             returned_at(op) >= last_call
@@ -186,8 +191,8 @@ impl<'a> Traceable<'a> {
         order.iter().all(in_time).then_some(order)
     }
 
-    /// Returns the `op`s of the era that begins with `write`, in order, as far as the first `answer_count` answers show them.
-    /// For the era before any write, `write` is `ops.len()`.
+    /// Returns the `op`s of the era that begins with `write`, in order, as far as the first `answer_count`
+    /// answers show them. For the era before any write, `write` is `ops.len()`.
     fn era(&self, write: u32, answer_count: u32) -> Vec<u32> {
         let mut era = Vec::new();
         let mut next_writer = Some(write);
@@ -254,8 +259,8 @@ struct Written<'a> {
 }
 
 impl<'a> Texts<'a> {
-    /// Collects the texts and marks the ambiguous ones. Returns none if there are other calls than read, write and append,
-    /// or if an empty text is written or appended.
+    /// Collects the texts and marks the ambiguous ones. Returns none if there are other calls than read,
+    /// write and append, or if an empty text is written or appended.
     fn of(ops: &[&'a Operation]) -> Option<Texts<'a>> {
         let mut texts = Vec::new();
         for (op, &operation) in (0..).zip(ops) {
@@ -283,11 +288,12 @@ impl<'a> Texts<'a> {
         Some(Texts(texts))
     }
 
-    /// Finds the write or append whose text is a prefix of `text`, and returns its `op` and the rest of `text`.
-    /// Returns `Some(None)` if there is no such operation, and `None` if several operations could be meant.
+    /// Finds the write or append whose text is a prefix of `text`, and returns its `op` and the rest of
+    /// `text`. Returns `Some(None)` if there is no such operation, and `None` if several operations could be
+    /// meant.
     fn split_first<'t>(&self, text: &'t str) -> Option<Option<(u32, &'t str)>> {
-        // This is the last written text that does not sort after `text`. If `text` begins with another written text, then
-        // this one begins with that text too, and is ambiguous.
+        // This is the last written text that does not sort after `text`. If `text` begins with another
+        // written text, then this one begins with that text too, and is ambiguous.
         let after = self.0.partition_point(|written| written.text <= text);
         let Some(written) = after.checked_sub(1).map(|position| &self.0[position]) else { return Some(None) };
         if written.is_ambiguous {

@@ -1,11 +1,11 @@
-//! The model of a key in a store with versions, the service of MIT's labs since 2025: a put names the version that it
-//! replaces, and each put that is done adds one to it.
+//! The model of a key in a store with versions, the service of MIT's labs since 2025: a put names the version
+//! that it replaces, and each put that is done adds one to it.
 //!
-//! A client that repeats a put may learn `ErrMaybe`: the put was done or not done. So the state is a list of everything
-//! that the key can hold, and each answer strikes out what contradicts it.
+//! A client that repeats a put may learn `ErrMaybe`: the put was done or not done. So the state is a list of
+//! everything that the key can hold, and each answer strikes out what contradicts it.
 //!
-//! If such a put named a version that the key did not have yet, a copy of it can still be on its way. It is done late, when
-//! the key gets that version.
+//! If such a put named a version that the key did not have yet, a copy of it can still be on its way. It is
+//! done late, when the key gets that version.
 
 use super::model::Object;
 use super::operation::{Call, Operation, Reply, Value};
@@ -22,13 +22,14 @@ pub(super) struct Versions(Vec<KeyState>);
 struct KeyState {
     version: u64,
     value: Value,
-    /// The puts that can still be done late: the version that each named, and its value. Sorted, without repetitions.
+    /// The puts that can still be done late: the version that each named, and its value. Sorted, without
+    /// repetitions.
     late: Vec<(u64, Value)>,
 }
 
 impl KeyState {
-    /// Returns the two states that may follow a call with this answer: with the put done, and with nothing done.
-    /// Each is none if impossible.
+    /// Returns the two states that may follow a call with this answer: with the put done, and with nothing
+    /// done. Each is none if impossible.
     fn successors(&self, call: &Call, reply: Option<&Reply>) -> [Option<KeyState>; 2] {
         let (can_be_done, can_be_unchanged) = match (call, reply) {
             (Call::Read, None) => (false, true),
@@ -43,7 +44,8 @@ impl KeyState {
                     Some(Reply::Refused) => (false, !matches),
                     // This answer to a put means that the key does not exist.
                     Some(Reply::Value(None)) => (false, !matches && self.version == 0),
-                    // `Maybe` means that a repeated put was refused: an earlier copy was done, or the version did not match.
+                    // `Maybe` means that a repeated put was refused: an earlier copy was done, or the version
+                    // did not match.
                     Some(Reply::Maybe) => (matches, !matches),
                     None => (matches, true),
                     Some(_) => (false, false),
@@ -53,7 +55,8 @@ impl KeyState {
         };
         let Call::Put(value, version) = call else { return [None, can_be_unchanged.then(|| self.clone())] };
         let mut unchanged = self.clone();
-        // A copy of the put may still be on its way, and is done if the key reaches the version that the put names.
+        // A copy of the put may still be on its way, and is done if the key reaches the version that the put
+        // names.
         if reply == Some(&Reply::Maybe) && self.version < *version {
             unchanged.late.push((*version, value.clone()));
             unchanged.late.sort_unstable();
@@ -62,7 +65,8 @@ impl KeyState {
         [can_be_done.then(|| self.after_put(value)), can_be_unchanged.then_some(unchanged)]
     }
 
-    /// Returns the state after a successful put of `value`: the version is one higher, and late puts that name an older one are dropped.
+    /// Returns the state after a successful put of `value`: the version is one higher, and late puts that
+    /// name an older one are dropped.
     fn after_put(&self, value: &Value) -> KeyState {
         let version = self.version.saturating_add(1);
         let late = self.late.iter().filter(|(named, _)| *named >= version).cloned().collect();
@@ -84,7 +88,8 @@ impl Object for Versions {
         let (call, reply) = (&operation.call, operation.reply());
         let mut states: Vec<KeyState> =
             self.0.iter().flat_map(|state| state.successors(call, reply)).flatten().collect();
-        // Adds every state that a late put leads to. The list grows during the loop, so chains of late puts are followed too.
+        // Adds every state that a late put leads to. The list grows during the loop, so chains of late puts
+        // are followed too.
         let mut index = 0;
         while let Some(state) = states.get(index) {
             let due = state.late.iter().filter(|(named, _)| *named == state.version);

@@ -1,7 +1,7 @@
 //! Checks if a known order, such as that of a replicated log, explains a history.
 //!
-//! It needs no search: each operation is executed once, and one comparison of times shows if it comes too late in the
-//! order.
+//! It needs no search: each operation is executed once, and one comparison of times shows if it comes too
+//! late in the order.
 
 use super::collection::Collection;
 use super::etcd::Store;
@@ -10,7 +10,8 @@ use super::operation::{Operation, Value};
 use super::versions::Versions;
 use alloc::collections::{BTreeMap, BTreeSet};
 
-/// The reason why an order does not explain a history. Each number is the index of an operation in the history.
+/// The reason why an order does not explain a history. Each number is the index of an operation in the
+/// history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flaw {
     /// This operation would have had another answer at its place.
@@ -23,20 +24,22 @@ pub enum Flaw {
     Missing(u32),
 }
 
-/// Checks that executing the operations in `order`, which has indexes into `history`, respects their times and gives their answers.
-/// Only operations without an answer may be missing from `order`.
+/// Checks that executing the operations in `order`, which has indexes into `history`, respects their times
+/// and gives their answers. Only operations without an answer may be missing from `order`.
 /// It knows only the built-in models: with `Model::Own`, the first call in `order` is a flaw.
 ///
 /// # Errors
 /// The first flaw.
 pub fn explains(history: &[Operation], model: Model, order: &[u32]) -> Result<(), Flaw> {
     match model {
-        // A key is missing at first. A user's own model is not available here: a `Cell` rejects all its calls.
+        // A key is missing at first. A user's own model is not available here: a `Cell` rejects all its
+        // calls.
         Model::Register | Model::KeyValue | Model::Own => check_order(&Cell::Holds(None), history, order),
         Model::Versions => check_order(&Versions::new(), history, order),
         // `Lock(false)` is a lock that is free.
         Model::Lock => check_order(&Lock(false), history, order),
-        // The store collects what the answers tell about each revision; `u64::MAX` includes the answers of all times.
+        // The store collects what the answers tell about each revision; `u64::MAX` includes the answers of
+        // all times.
         Model::Etcd => check_order(&Store::new(history.iter(), u64::MAX), history, order),
         _ => check_order(&Collection::new(model), history, order),
     }

@@ -1,4 +1,5 @@
-//! Checks the combiner of a module (§4.3): reduce must give the same output for combined parts of a group as for the group itself.
+//! Checks the combiner of a module (§4.3): reduce must give the same output for combined parts of a group as
+//! for the group itself.
 
 use super::sequential::run_script;
 use crate::protocols::mapreduce::job::Input;
@@ -26,7 +27,8 @@ pub(super) struct Difference {
     pub(super) is_rounding: bool,
 }
 
-/// Explains an output that differs from the sequential run's; none unless combining each input gives exactly these sorted `lines`.
+/// Explains an output that differs from the sequential run's; none unless combining each input gives exactly
+/// these sorted `lines`.
 pub(super) fn explain(job: &Job, lines: &[&str], engine: &Engine) -> Option<Difference> {
     let maps: Vec<_> =
         job.spec().inputs.iter().map(|input| map(job, input, engine)).collect::<Option<_>>()?;
@@ -34,8 +36,8 @@ pub(super) fn explain(job: &Job, lines: &[&str], engine: &Engine) -> Option<Diff
     difference.filter(|_| sorted_lines(&output) == lines)
 }
 
-/// Combines one value of each group apart from the others. Returns a sentence if that changes a result by more than rounding. This finds a
-/// mean of means even if the job's own splits do not.
+/// Combines one value of each group apart from the others. Returns a sentence if that changes a result by
+/// more than rounding. This finds a mean of means even if the job's own splits do not.
 pub fn try_uneven_parts(job: &Job, engine: &Engine) -> Option<String> {
     let (mut maps, mut pairs) = (Vec::new(), 0);
     for input in job.spec().inputs.iter() {
@@ -77,7 +79,8 @@ fn by_input(maps: &[Rc<Packed>]) -> Groups<'_> {
     groups
 }
 
-/// Returns the output that combining each part gives, with the first real difference that this makes, or else the first of rounding.
+/// Returns the output that combining each part gives, with the first real difference that this makes, or else
+/// the first of rounding.
 fn compare(job: &Job, groups: &Groups<'_>, engine: &Engine) -> Option<(String, Option<Difference>)> {
     let program = &job.spec().app;
     let reduce = |groups: &[(&str, Vec<&str>)]| {
@@ -127,7 +130,8 @@ fn is_separator(character: char) -> bool {
     !character.is_ascii_digit() && !matches!(character, '.' | 'e' | '+' | '-')
 }
 
-/// Returns true if two lines differ only in numbers, and by no more than adding `values` in another order can explain.
+/// Returns true if two lines differ only in numbers, and by no more than adding `values` in another order can
+/// explain.
 #[expect(
     clippy::float_arithmetic,
     reason = "these operations are exact in IEEE 754, and no run depends on them"

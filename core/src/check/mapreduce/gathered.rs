@@ -1,5 +1,5 @@
-//! The values that a sequential run has gathered under their keys. The workers group pairs with code of their own, so that a mistake in
-//! either shows as a difference.
+//! The values that a sequential run has gathered under their keys. The workers group pairs with code of their
+//! own, so that a mistake in either shows as a difference.
 
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -1,10 +1,10 @@
 //! Checks MapReduce jobs by the views of the nodes, their messages, and the names of the files that
 //! are written.
 //!
-//! When a task counts as completed, its output exists and never changes again (Task Committed Once). The output of a
-//! finished job, and everything that its tasks have counted, is equal to that of a [`sequential`] run of the same program
-//! (Output Equals Sequential, Counters Equal Sequential). A job fails if and only if its program fails in a sequential
-//! run.
+//! When a task counts as completed, its output exists and never changes again (Task Committed Once). The
+//! output of a finished job, and everything that its tasks have counted, is equal to that of a [`sequential`]
+//! run of the same program (Output Equals Sequential, Counters Equal Sequential). A job fails if and only if
+//! its program fails in a sequential run.
 
 pub mod combiner;
 mod gathered;
@@ -26,8 +26,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::cell::RefCell;
 
-/// The checker for the coordinator and the store of one MapReduce system. Start it at the beginning of a run. It is cheap
-/// to clone at any time.
+/// The checker for the coordinator and the store of one MapReduce system. Start it at the beginning of a run.
+/// It is cheap to clone at any time.
 #[derive(Clone, Debug, Default)]
 pub struct Checker {
     jobs: Tree<JobId, JobView>,
@@ -41,8 +41,8 @@ pub struct Checker {
     equal: Tree<JobId, bool>,
     /// The last job whose combiner changed only the rounding, with an example.
     pub(crate) rounding: Option<(JobId, Rc<str>)>,
-    /// The results of sequential runs, by the hash of the job. This is only a cache: clones share it, so that moving on a
-    /// timeline does not run the same job again.
+    /// The results of sequential runs, by the hash of the job. This is only a cache: clones share it, so that
+    /// moving on a timeline does not run the same job again.
     sequential: Rc<RefCell<Tree<Hash, Expected>>>,
     engine: Engine,
     disks: Disks,
@@ -74,13 +74,14 @@ pub struct CoordinatorStep<'a> {
 }
 
 impl Checker {
-    /// Creates a checker. `engine` runs users' programs for the sequential run, and `disks` says where map output is stored.
+    /// Creates a checker. `engine` runs users' programs for the sequential run, and `disks` says where map
+    /// output is stored.
     pub fn new(engine: Engine, disks: Disks) -> Checker {
         Checker { engine, disks, ..Checker::default() }
     }
 
-    /// Returns whether the output of this job is equal to that of a sequential run; none before the finished job was checked, and if the
-    /// sequential run fails.
+    /// Returns whether the output of this job is equal to that of a sequential run; none before the finished
+    /// job was checked, and if the sequential run fails.
     pub fn output_is_equal(&self, job: JobId) -> Option<bool> {
         self.equal.get(&job).copied()
     }
@@ -90,8 +91,9 @@ impl Checker {
         &self.jobs
     }
 
-    /// Records the coordinator's job after one step, and checks what changed: a takeover forgets no completed task, newly completed tasks
-    /// have their files, and a job that has just finished or failed does the same in a sequential run.
+    /// Records the coordinator's job after one step, and checks what changed: a takeover forgets no completed
+    /// task, newly completed tasks have their files, and a job that has just finished or failed does the same
+    /// in a sequential run.
     pub fn observe_coordinator(
         &mut self,
         coordinator: NodeId,
@@ -100,7 +102,8 @@ impl Checker {
     ) {
         let CoordinatorStep { heard, before, after, store } = step;
         let Some(job) = after.and_then(|after| after.job.as_ref()) else { return };
-        // A deposed coordinator can begin a job of a chain that its successor has finished. It can record nothing, so its table does not count.
+        // A deposed coordinator can begin a job of a chain that its successor has finished. It can record
+        // nothing, so its table does not count.
         let epoch = after.map_or(0, |after| after.epoch);
         if epoch < self.epoch
             && job.job.spec().app.module().is_some()
@@ -110,7 +113,8 @@ impl Checker {
         }
         self.epoch = epoch;
         let before = before.and_then(|before| before.job.as_ref()).filter(|before| before.id == job.id);
-        // If a coordinator crashes before a job's number is on disk, the number is given to another job later.
+        // If a coordinator crashes before a job's number is on disk, the number is given to another job
+        // later.
         let known = self.jobs.get(&job.id).filter(|known| known.submitted_at == job.submitted_at);
         if before.is_none()
             && let Some(known) = known
@@ -123,7 +127,8 @@ impl Checker {
             .or_else(|| self.chained_with_texts(job))
             .unwrap_or_else(|| job.job.clone());
         self.jobs.insert(job.id, JobView { job: with_texts, ..job.clone() });
-        // These counts change when a task is completed or its output is lost. Comparing them is cheaper than comparing all tasks.
+        // These counts change when a task is completed or its output is lost. Comparing them is cheaper than
+        // comparing all tasks.
         let progress_counts = |job: &JobView| (job.maps_completed, job.reduces_completed, job.lost);
         if before.is_none_or(|before| progress_counts(before) != progress_counts(job)) {
             for task in completed_in_step(heard, job) {
@@ -149,8 +154,9 @@ impl Checker {
         Some(chain::with_texts(&view.job, &first.job, &files))
     }
 
-    /// Checks that a step of the store changed no file of a completed task, and runs the checks that waited for the store to be up.
-    /// `touched` has the files that the step wrote; after a restart all files are compared. A view is none while the store is down.
+    /// Checks that a step of the store changed no file of a completed task, and runs the checks that waited
+    /// for the store to be up. `touched` has the files that the step wrote; after a restart all files are
+    /// compared. A view is none while the store is down.
     pub fn observe_store(
         &mut self,
         store: NodeId,
@@ -180,10 +186,11 @@ impl Checker {
         }
     }
 
-    /// Checks that a coordinator that takes over knows of every completed task. `before` and `after` are the job around the takeover.
-    /// Checks nothing if they differ in how much output was lost.
+    /// Checks that a coordinator that takes over knows of every completed task. `before` and `after` are the
+    /// job around the takeover. Checks nothing if they differ in how much output was lost.
     fn check_takeover(coordinator: NodeId, before: &JobView, after: &JobView, verdicts: &mut Verdicts) {
-        // `lost` counts completed maps that had to run again, so a task may rightly have stopped being completed.
+        // `lost` counts completed maps that had to run again, so a task may rightly have stopped being
+        // completed.
         if before.lost != after.lost {
             return;
         }
@@ -209,7 +216,8 @@ impl Checker {
         // Inputs and temporary files are no task's committed output, so they are not checked.
         let Some(task) = name.file.task() else { return };
         let (was, is) = (before.files.get(&name), after.files.get(&name));
-        // A chain deletes the map output of a job that it has finished, and a late attempt may write it again.
+        // A chain deletes the map output of a job that it has finished, and a late attempt may write it
+        // again.
         let is_deleted = self.has_moved_on(name.job, task) && (was.is_none() || is.is_none());
         if was == is || is_deleted || !self.jobs.get(&name.job).is_some_and(|job| is_completed(job, task)) {
             return;
@@ -254,7 +262,8 @@ impl Checker {
         }
     }
 
-    /// Checks that all files of a completed task exist in the store. Map output that stays on the workers' own disks is not checked.
+    /// Checks that all files of a completed task exist in the store. Map output that stays on the workers'
+    /// own disks is not checked.
     fn check_task(&self, node: NodeId, id: JobId, task: TaskId, store: &StoreView, verdicts: &mut Verdicts) {
         let Some(job) = self.jobs.get(&id) else { return };
         // The output on a worker's disk may be lost before the report arrives. Then the map runs again.
@@ -271,8 +280,8 @@ impl Checker {
         }
     }
 
-    /// Checks a failed job: it must fail in a sequential run too. User programs are not checked, because an interpreter
-    /// may also stop them for other reasons, such as their running time.
+    /// Checks a failed job: it must fail in a sequential run too. User programs are not checked, because an
+    /// interpreter may also stop them for other reasons, such as their running time.
     fn check_failure(&self, node: NodeId, id: JobId, verdicts: &mut Verdicts) {
         // The job as it was submitted: a coordinator that has taken over does not have the input texts.
         let Some(job) = self.jobs.get(&id) else { return };
@@ -284,7 +293,8 @@ impl Checker {
         }
     }
 
-    /// Returns what a sequential run of a job gives. It is cached, except within a chain, whose memory would grow with each round.
+    /// Returns what a sequential run of a job gives. It is cached, except within a chain, whose memory would
+    /// grow with each round.
     fn sequential_result(&self, job: &JobView) -> Expected {
         let mut cache = self.sequential.borrow_mut();
         let hash = job.job.hash();
@@ -296,8 +306,8 @@ impl Checker {
         expected
     }
 
-    /// Checks that a finished job's output lines, in all files together, and its counters are those of a sequential run.
-    /// Records the result for `output_is_equal`, unless the sequential run fails.
+    /// Checks that a finished job's output lines, in all files together, and its counters are those of a
+    /// sequential run. Records the result for `output_is_equal`, unless the sequential run fails.
     fn check_output(&mut self, node: NodeId, id: JobId, store: &StoreView, verdicts: &mut Verdicts) {
         let Some(job) = self.jobs.get(&id) else { return };
         let texts: Vec<String> = store.outputs(id).map(|(_, file)| file.text()).collect();
@@ -357,9 +367,10 @@ impl Checker {
     }
 }
 
-/// Returns the completed tasks whose files may need a check after a step. If `heard`, the message that the coordinator handled, is a
-/// worker's report, these are the map and the reduce task with its number: a faulty coordinator may count it for the wrong phase. Otherwise
-/// they are all completed tasks, because a coordinator may save a report first and count it in a later step.
+/// Returns the completed tasks whose files may need a check after a step. If `heard`, the message that the
+/// coordinator handled, is a worker's report, these are the map and the reduce task with its number: a faulty
+/// coordinator may count it for the wrong phase. Otherwise they are all completed tasks, because a
+/// coordinator may save a report first and count it in a later step.
 fn completed_in_step(heard: Option<&Message>, job: &JobView) -> Vec<TaskId> {
     let mut tasks = match heard {
         Some(Message::Report { task: TaskId { number, .. }, .. }) => {

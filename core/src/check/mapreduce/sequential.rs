@@ -1,5 +1,6 @@
-//! A sequential run of a job, without MapReduce's tasks, partitions and files (§4.7). The checker compares a job's output
-//! with it. It shares the program and the division into records with the workers, and nothing else: it groups the pairs in its own way.
+//! A sequential run of a job, without MapReduce's tasks, partitions and files (§4.7). The checker compares a
+//! job's output with it. It shares the program and the division into records with the workers, and nothing
+//! else: it groups the pairs in its own way.
 
 use super::gathered::Gathered;
 use crate::protocols::mapreduce::program::Sink;
@@ -18,8 +19,8 @@ pub struct Sequential {
     pub counters: Counters,
 }
 
-/// Runs a job: collects all values under their keys, and calls reduce once for each key. If the program fails for a
-/// record, the record is skipped or the run fails, as the job says.
+/// Runs a job: collects all values under their keys, and calls reduce once for each key. If the program fails
+/// for a record, the record is skipped or the run fails, as the job says.
 pub fn run(job: &Job, engine: &Engine) -> Result<Sequential, Failure> {
     let mut run = Run { spec: job.spec(), engine, counters: Counters::new(), gathered: Gathered::default() };
     for input in run.spec.inputs.iter() {
@@ -47,8 +48,9 @@ impl Sink for Run<'_> {
 }
 
 impl Run<'_> {
-    /// Runs map on each record of the input file `name`, whose contents are `text`. Gathers the emitted values under their keys, and
-    /// updates the counters. Fails if the program fails, unless the job skips that record.
+    /// Runs map on each record of the input file `name`, whose contents are `text`. Gathers the emitted
+    /// values under their keys, and updates the counters. Fails if the program fails, unless the job skips
+    /// that record.
     fn map(&mut self, name: &str, text: &str) -> Result<(), Failure> {
         // Splits the file into records, in the way that the job specifies.
         let records = self.spec.records.of(name, text);
@@ -88,7 +90,8 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// Returns true if the job asks for a combiner and its program has one. Fails if the user's program fails when it is asked about that.
+    /// Returns true if the job asks for a combiner and its program has one. Fails if the user's program fails
+    /// when it is asked about that.
     fn combines(&self) -> Result<bool, Failure> {
         Ok(self.spec.combine
             && match &self.spec.app {
@@ -125,7 +128,8 @@ impl Run<'_> {
             }
             done => done?,
         }
-        // The lines are sorted as `&str`, as elsewhere: another type would add one more sort function to the binary.
+        // The lines are sorted as `&str`, as elsewhere: another type would add one more sort function to the
+        // binary.
         let mut lines: Vec<&str> = output.lines().collect();
         lines.sort_unstable();
         let lines = lines.into_iter().map(String::from).collect();
@@ -173,8 +177,9 @@ impl Run<'_> {
     }
 }
 
-/// Runs the user's program exactly as tasks do, so that their cached answers are reused. `call` builds the request; its argument says
-/// whether to skip bad records. That is false at first, and true in a second attempt if a record fails and the job allows skipping.
+/// Runs the user's program exactly as tasks do, so that their cached answers are reused. `call` builds the
+/// request; its argument says whether to skip bad records. That is false at first, and true in a second
+/// attempt if a record fails and the job allows skipping.
 pub(super) fn run_script<'a>(
     spec: &Spec,
     engine: &Engine,

@@ -1,5 +1,5 @@
-//! Tests of the checker on jobs with many faults: it reports nothing if every rule is on, and detects each rule that is
-//! off.
+//! Tests of the checker on jobs with many faults: it reports nothing if every rule is on, and detects each
+//! rule that is off.
 
 use super::*;
 use crate::base::rng::KeyedRng;
@@ -146,8 +146,8 @@ fn a_number_that_was_lost_with_its_coordinator_is_given_to_another_job() {
 
 #[test]
 fn every_rule_that_is_switched_off_is_noticed_by_its_consequence() {
-    // These rules are tested elsewhere: one saves only time, one needs servers that keep the shared state, and the others apply only to
-    // jobs as in the paper (tests/engine/paper_jobs.rs).
+    // These rules are tested elsewhere: one saves only time, one needs servers that keep the shared state,
+    // and the others apply only to jobs as in the paper (tests/engine/paper_jobs.rs).
     let shown_elsewhere =
         ["backup-tasks", "kept-before-counted", "reset-dead-workers", "maps-near-input", "early-shuffle"];
     for &rule in Rule::ALL.iter().filter(|rule| !shown_elsewhere.contains(&rule.name())) {

@@ -1,11 +1,13 @@
-//! The logs that leaders have committed, by term. The check of Leader Completeness compares new leaders with them.
+//! The logs that leaders have committed, by term. The check of Leader Completeness compares new leaders with
+//! them.
 
 use crate::base::tree::Tree;
 use crate::protocols::raft::log::{Command, Log, Term};
 use core::ops::Bound;
 
-/// The longest committed log of every term in which more was committed than in all earlier terms. The other terms need no
-/// log of their own: a leader that has the longer log of an earlier term also has the shorter one of a later term.
+/// The longest committed log of every term in which more was committed than in all earlier terms. The other
+/// terms need no log of their own: a leader that has the longer log of an earlier term also has the shorter
+/// one of a later term.
 ///
 /// Most commits are in the latest term, so its log is a field and the others are in a persistent map.
 #[derive(Clone, Debug)]
@@ -21,8 +23,8 @@ impl<C: Command> Committed<C> {
         Committed { term: Term(0), log: Log::new(), earlier: Tree::new() }
     }
 
-    /// Records that the leader of `term` has committed `entries`, its whole log up to its commit index. Stores nothing if at least as much
-    /// was already committed in that term or an earlier one.
+    /// Records that the leader of `term` has committed `entries`, its whole log up to its commit index.
+    /// Stores nothing if at least as much was already committed in that term or an earlier one.
     pub(super) fn by_leader(&mut self, term: Term, entries: Log<C>) {
         if term > self.term {
             if entries.last_index() > self.log.last_index() {
@@ -44,7 +46,8 @@ impl<C: Command> Committed<C> {
         self.earlier.iter().map(|(&term, log)| (term, log)).chain([(self.term, &self.log)])
     }
 
-    /// Returns the longest log committed in any term before `term`, with the term in which it was committed; none if nothing was.
+    /// Returns the longest log committed in any term before `term`, with the term in which it was committed;
+    /// none if nothing was.
     pub(super) fn before(&self, term: Term) -> Option<(Term, &Log<C>)> {
         let found = if term > self.term {
             Some((self.term, &self.log))
@@ -54,16 +57,16 @@ impl<C: Command> Committed<C> {
         found.filter(|(_, log)| log.last_index() > 0)
     }
 
-    /// Records that `entries` were committed in a term before the latest, and drops the logs of later terms that are not longer.
-    /// Does nothing if at least as much was already committed by that term.
+    /// Records that `entries` were committed in a term before the latest, and drops the logs of later terms
+    /// that are not longer. Does nothing if at least as much was already committed by that term.
     fn record_earlier_term(&mut self, term: Term, entries: Log<C>) {
         let last = entries.last_index();
         let up_to = (Bound::Unbounded, Bound::Included(term));
         if self.earlier.range(up_to).next_back().is_some_and(|(_, log)| log.last_index() >= last) {
             return;
         }
-        // Logs of later terms that are not longer than this one are no longer needed. Each is removed only once, so this
-        // costs no more than adding them did.
+        // Logs of later terms that are not longer than this one are no longer needed. Each is removed only
+        // once, so this costs no more than adding them did.
         let shorter: alloc::vec::Vec<Term> = self
             .earlier
             .range((Bound::Excluded(term), Bound::Unbounded))

@@ -1,8 +1,9 @@
-//! Checks of the servers' disks: a restart finds a state that can be there, and committed entries are on the disks of a
-//! majority.
+//! Checks of the servers' disks: a restart finds a state that can be there, and committed entries are on the
+//! disks of a majority.
 //!
-//! A disk does one write after the other. A crash loses the writes that had not begun, and the write in progress is done
-//! completely or not at all. So a restart finds the state of the last completed write or of the one after it.
+//! A disk does one write after the other. A crash loses the writes that had not begun, and the write in
+//! progress is done completely or not at all. So a restart finds the state of the last completed write or of
+//! the one after it.
 
 use super::super::{Property, Server, Verdicts};
 use super::{Durable, is_majority, logs};
@@ -59,7 +60,8 @@ struct Disk {
     saved: Summary,
     /// The states in the writes that are not complete.
     waiting: VecDeque<Summary>,
-    /// True if its server has started its election timer since it booted. Its first message may come before that.
+    /// True if its server has started its election timer since it booted. Its first message may come before
+    /// that.
     started: bool,
 }
 
@@ -85,7 +87,8 @@ impl Written {
         &mut self.disks[server.index()]
     }
 
-    /// Records that a server has begun to write `state` to its disk. The write is pending until `completed` is called for it.
+    /// Records that a server has begun to write `state` to its disk. The write is pending until `completed`
+    /// is called for it.
     pub(super) fn wrote<C>(&mut self, server: NodeId, state: &Durable<'_, C>) {
         let state = Summary::of(state);
         self.disk_mut(server).waiting.push_back(state);
@@ -104,8 +107,9 @@ impl Written {
         !core::mem::replace(&mut self.disk_mut(server).started, true)
     }
 
-    /// Checks a restart: the state `found` on the disk must be that of the last completed write or of the next one, and the server's `view`
-    /// must equal it. Then resets the record of this disk to `found`, without pending writes.
+    /// Checks a restart: the state `found` on the disk must be that of the last completed write or of the
+    /// next one, and the server's `view` must equal it. Then resets the record of this disk to `found`,
+    /// without pending writes.
     pub(super) fn booted<C: Command>(
         &mut self,
         server: NodeId,
@@ -132,8 +136,9 @@ impl Written {
         }
     }
 
-    /// Checks that a majority of `members` has on disk the entries up to the commit index in `after`, the server's view after its step
-    /// (§5.3). Remembers the highest index checked, and skips any that is not higher.
+    /// Checks that a majority of `members` has on disk the entries up to the commit index in `after`, the
+    /// server's view after its step (§5.3). Remembers the highest index checked, and skips any that is not
+    /// higher.
     pub(super) fn committed<C: Command>(
         &mut self,
         server: NodeId,
@@ -151,7 +156,8 @@ impl Written {
         let chain = logs::chain_at(past, &after.log, index);
         // True if this server's disk has the same entries up to `index`.
         let holds = |&server: &NodeId| logs::chain_at(past, disks.of(server).log, index) == chain;
-        // During a change of members, this has the old and the new voters, and `is_majority` needs a majority of each.
+        // During a change of members, this has the old and the new voters, and `is_majority` needs a majority
+        // of each.
         let mut holders = members.all();
         let count = holders.len();
         holders.retain(holds);

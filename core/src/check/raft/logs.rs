@@ -1,9 +1,9 @@
-//! Checks of a server's log: it matches the other logs, its terms are in order, and it loses no entry that is committed
-//! or, on a leader, its own.
+//! Checks of a server's log: it matches the other logs, its terms are in order, and it loses no entry that is
+//! committed or, on a leader, its own.
 //!
-//! In all functions `past` is the longest log that any server has applied. It has the hashes of the entries that a server
-//! has replaced by a snapshot, because a snapshot contains only applied entries. `terms` has, for each term, the one log
-//! that contains all entries of the term.
+//! In all functions `past` is the longest log that any server has applied. It has the hashes of the entries
+//! that a server has replaced by a snapshot, because a snapshot contains only applied entries. `terms` has,
+//! for each term, the one log that contains all entries of the term.
 
 use super::super::{Property, Server, Verdicts};
 use super::terms::Terms;
@@ -14,11 +14,11 @@ use crate::protocols::raft::view::View;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// Checks Log Matching (§5.3) for the new entries of a server's log, and that their terms never fall. Extends the logs in `terms` with
-/// them. `before` is the server's log before the step; none if the server was down.
-/// Only the leader of a term creates entries of that term, in the order of their indexes. So each entry is either on the log in `terms`, or
-/// is the next one to extend it. The hashes of new entries are computed again, so that later the hashes in a node's view can be compared in
-/// place of its entries.
+/// Checks Log Matching (§5.3) for the new entries of a server's log, and that their terms never fall. Extends
+/// the logs in `terms` with them. `before` is the server's log before the step; none if the server was down.
+/// Only the leader of a term creates entries of that term, in the order of their indexes. So each entry is
+/// either on the log in `terms`, or is the next one to extend it. The hashes of new entries are computed
+/// again, so that later the hashes in a node's view can be compared in place of its entries.
 pub(super) fn check<C: Command>(
     terms: &mut Terms<C>,
     past: &Log<C>,
@@ -59,8 +59,9 @@ pub(super) fn check<C: Command>(
     }
 }
 
-/// Returns the links at the end of `after` that have not been checked yet, in order. A link is an entry with its index and hash.
-/// Logs share links by pointer, so a link that is also in `before` or in `terms` has been checked, with all before it.
+/// Returns the links at the end of `after` that have not been checked yet, in order. A link is an entry with
+/// its index and hash. Logs share links by pointer, so a link that is also in `before` or in `terms` has been
+/// checked, with all before it.
 fn unchecked_links<'a, C: Command>(
     terms: &Terms<C>,
     before: Option<&Log<C>>,
@@ -85,8 +86,8 @@ fn unchecked_links<'a, C: Command>(
     new
 }
 
-/// Returns true if the entry in `link` agrees with the recorded log of its term. If the entry lies beyond that log, and
-/// `log` continues that log, the record is extended up to the entry.
+/// Returns true if the entry in `link` agrees with the recorded log of its term. If the entry lies beyond
+/// that log, and `log` continues that log, the record is extended up to the entry.
 fn match_or_extend_term_log<C: Command>(
     terms: &mut Terms<C>,
     past: &Log<C>,
@@ -94,7 +95,8 @@ fn match_or_extend_term_log<C: Command>(
     link: &Link<C>,
 ) -> bool {
     let record = terms.of_mut(link.entry.term);
-    // `record.log` is the longest log seen so far that ends in an entry of this term, or the log that the term's leader was elected with.
+    // `record.log` is the longest log seen so far that ends in an entry of this term, or the log that the
+    // term's leader was elected with.
     if link.index <= record.log.last_index() {
         chain_at(past, &record.log, link.index) == Some(link.chain)
     } else if holds(past, log, &record.log) {
@@ -133,8 +135,8 @@ fn report_mismatch<C: Command>(
     });
 }
 
-/// Checks that a running server loses no entry that must stay: on a leader its whole log (Leader Append-Only, §5.3), on
-/// any server what it knows is committed.
+/// Checks that a running server loses no entry that must stay: on a leader its whole log (Leader Append-Only,
+/// §5.3), on any server what it knows is committed.
 pub(super) fn nothing_lost<C: Command>(
     past: &Log<C>,
     server: NodeId,
@@ -169,8 +171,8 @@ pub(super) fn nothing_lost<C: Command>(
     }
 }
 
-/// Returns the hash of all entries of a log up to an index, if the log is long enough. For entries that a snapshot has
-/// replaced, the hash comes from `past`.
+/// Returns the hash of all entries of a log up to an index, if the log is long enough. For entries that a
+/// snapshot has replaced, the hash comes from `past`.
 pub(super) fn chain_at<C: Command>(past: &Log<C>, log: &Log<C>, index: Index) -> Option<u64> {
     log.chain_at(index).or_else(|| if index < log.base_index() { past.chain_at(index) } else { None })
 }

@@ -2,22 +2,23 @@
 //!
 //! The checker remembers, for all servers and across all their restarts:
 //!
-//! - for every term, its leader and the longest log that the leader had (`terms`). A leader creates one entry at each
-//!   index and only appends, so every entry of that term, in any server's log, must be on that one log. Election Safety
-//!   and Log Matching are comparisons with it;
-//! - what leaders have committed, and in which term (`committed`): each new leader must have everything that was
-//!   committed in *earlier* terms (Leader Completeness);
-//! - the longest log that any server has applied: what every other server has applied must be a beginning of it (State
-//!   Machine Safety);
+//! - for every term, its leader and the longest log that the leader had (`terms`). A leader creates one entry
+//!   at each index and only appends, so every entry of that term, in any server's log, must be on that one
+//!   log. Election Safety and Log Matching are comparisons with it;
+//! - what leaders have committed, and in which term (`committed`): each new leader must have everything that
+//!   was committed in *earlier* terms (Leader Completeness);
+//! - the longest log that any server has applied: what every other server has applied must be a beginning of
+//!   it (State Machine Safety);
 //! - every vote that a server has sent, and the highest term in its messages (`promises`);
 //! - every write to a disk, so that it can tell what a server may find there after a restart (`disks`).
 //!
 //! If it also knows what caused a step, it checks whether the server may do what it did (`turns`).
 //!
-//! A crash may lose a vote or an entry that was never sent, and that is no violation: a vote counts once its message has
-//! left the server.
+//! A crash may lose a vote or an entry that was never sent, and that is no violation: a vote counts once its
+//! message has left the server.
 //!
-//! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
+//! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot
+//! has replaced.
 
 mod committed;
 mod logs;
@@ -55,8 +56,8 @@ pub struct Durable<'a, C> {
     pub log: &'a Log<C>,
 }
 
-/// Returns true if `servers` are a majority of the voting members. During a change of members, they must be a majority of both the old and
-/// the new voters.
+/// Returns true if `servers` are a majority of the voting members. During a change of members, they must be a
+/// majority of both the old and the new voters.
 fn is_majority(members: &Members, servers: &[NodeId]) -> bool {
     let groups = [Some(&members.voters), members.next.as_ref()];
     groups.into_iter().flatten().all(|voters| {
@@ -65,7 +66,8 @@ fn is_majority(members: &Members, servers: &[NodeId]) -> bool {
     })
 }
 
-/// The checker for the servers of one Raft group. Start it at the beginning of a run. It is cheap to clone at any time.
+/// The checker for the servers of one Raft group. Start it at the beginning of a run. It is cheap to clone at
+/// any time.
 #[derive(Clone, Debug)]
 pub struct Checker<C: Command> {
     terms: Terms<C>,
@@ -95,20 +97,23 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Sets whether leaders hold leases. If so, a server that hears from a leader may ignore vote requests (dissertation §6.4.1).
+    /// Sets whether leaders hold leases. If so, a server that hears from a leader may ignore vote requests
+    /// (dissertation §6.4.1).
     pub fn with_leases(self, leases: bool) -> Checker<C> {
         Checker { leases, ..self }
     }
 
-    /// Sets whether leaders write in parallel with their followers, and so send entries that are not on their disks (dissertation §10.2.1).
+    /// Sets whether leaders write in parallel with their followers, and so send entries that are not on their
+    /// disks (dissertation §10.2.1).
     pub fn with_parallel_write(mut self, parallel_write: bool) -> Checker<C> {
         self.promises.parallel_write = parallel_write;
         self
     }
 
-    /// Checks the five safety properties, and that terms and indexes are in order, for one step of one server. Records its leadership and
-    /// what it has appended, committed and applied. `before` and `after` are its views, none while it is down.
-    /// Call it for every step that changes the server's view, crashes and restarts included.
+    /// Checks the five safety properties, and that terms and indexes are in order, for one step of one
+    /// server. Records its leadership and what it has appended, committed and applied. `before` and `after`
+    /// are its views, none while it is down. Call it for every step that changes the server's view, crashes
+    /// and restarts included.
     pub fn observe(
         &mut self,
         server: NodeId,
@@ -129,7 +134,8 @@ impl<C: Command> Checker<C> {
         }
         let is_elected = leads(after) && !led_before;
         if is_elected || log_changed {
-            // A new leader's log is checked first, like a follower's: a leader's log decides only about entries of its own term.
+            // A new leader's log is checked first, like a follower's: a leader's log decides only about
+            // entries of its own term.
             let log_before = before.map(|before| &before.log);
             logs::check(&mut self.terms, &self.applied, server, log_before, after, verdicts);
         }
@@ -145,8 +151,9 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Checks that a server's reaction to one input was allowed, and that what it loaded or committed is on disk. Call it after
-    /// [`Checker::observe`] for every step in which a server handled an input, even if its view did not change.
+    /// Checks that a server's reaction to one input was allowed, and that what it loaded or committed is on
+    /// disk. Call it after [`Checker::observe`] for every step in which a server handled an input, even if
+    /// its view did not change.
     pub fn turned(&mut self, turn: &Turn<'_, C>, disks: &Disks<'_, C>, verdicts: &mut Verdicts) {
         if turn.before.is_none() {
             self.written.booted(turn.server, &disks.of(turn.server), turn.after, verdicts);
@@ -155,8 +162,9 @@ impl<C: Command> Checker<C> {
         let fresh = turn.timer_reset && self.written.starts(turn.server);
         // A `TurnChecker` runs the checks of one turn, that is, of a server's reaction to one input.
         let mut checker = TurnChecker { turn, past: &self.applied, fresh, leases: self.leases, verdicts };
-        // The server has decided by the members that it knew before. It may have learned of others in the same turn.
-        // A log names no members until they first change; `disks.first` has the members that the cluster began with.
+        // The server has decided by the members that it knew before. It may have learned of others in the
+        // same turn. A log names no members until they first change; `disks.first` has the members that the
+        // cluster began with.
         let members = turn.before.unwrap_or(turn.after).log.members().map_or(disks.first, |members| members);
         // Checks the server's role, term, vote, election timer, removed entries and commit.
         checker.check(&self.promises, members);
@@ -166,7 +174,8 @@ impl<C: Command> Checker<C> {
         self.written.committed(turn.server, turn.after, members, disks, &self.applied, verdicts);
     }
 
-    /// Records that a server has begun to write this state to its disk. Call it for each such write, in order.
+    /// Records that a server has begun to write this state to its disk. Call it for each such write, in
+    /// order.
     pub fn wrote(&mut self, server: NodeId, state: &Durable<'_, C>) {
         self.written.wrote(server, state);
     }
@@ -176,8 +185,9 @@ impl<C: Command> Checker<C> {
         self.written.completed(server);
     }
 
-    /// Records the term and the vote in a message, and checks that what it promises is true and is in `durable`, the sender's disk.
-    /// Call it when the message leaves its sender, after the writes that it had to wait for.
+    /// Records the term and the vote in a message, and checks that what it promises is true and is in
+    /// `durable`, the sender's disk. Call it when the message leaves its sender, after the writes that it had
+    /// to wait for.
     pub fn departed(
         &mut self,
         from: NodeId,
@@ -194,8 +204,9 @@ impl<C: Command> Checker<C> {
         &self.applied
     }
 
-    /// Returns a hash of what the checker remembers of leaders and of committed and applied logs. Two checkers with the same hash check
-    /// later calls of [`Checker::observe`] alike, apart from the term after a restart, which is compared with the server's messages.
+    /// Returns a hash of what the checker remembers of leaders and of committed and applied logs. Two
+    /// checkers with the same hash check later calls of [`Checker::observe`] alike, apart from the term after
+    /// a restart, which is compared with the server's messages.
     pub fn memory(&self) -> u64 {
         let mut memory = Fingerprint::default();
         self.terms.all().for_each(|record| memory.absorb(&(record.term, record.leader, &record.log)));
@@ -209,8 +220,9 @@ impl<C: Command> Checker<C> {
         self.terms.of(term).and_then(|record| record.leader)
     }
 
-    /// Checks that terms never fall, even across restarts (§5.1): after a crash a server must remember at least the
-    /// highest term in its messages. Commit and applied indexes are volatile, so they start again after each restart.
+    /// Checks that terms never fall, even across restarts (§5.1): after a crash a server must remember at
+    /// least the highest term in its messages. Commit and applied indexes are volatile, so they start again
+    /// after each restart.
     fn check_nothing_falls(
         &self,
         server: NodeId,
@@ -237,7 +249,8 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Records a new leader, and checks that its term has had no other leader and that its log has all that was committed in earlier terms.
+    /// Records a new leader, and checks that its term has had no other leader and that its log has all that
+    /// was committed in earlier terms.
     fn check_new_leader(&mut self, server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
         let term = after.current_term;
         match self.leader_of(term) {
@@ -260,12 +273,14 @@ impl<C: Command> Checker<C> {
         }
     }
 
-    /// Records what a leader has committed, and checks that the leaders of later terms have it too. A leader may learn that an entry is
-    /// committed when a later leader is already elected. Replies from a majority were in flight by then, so there are few such terms.
+    /// Records what a leader has committed, and checks that the leaders of later terms have it too. A leader
+    /// may learn that an entry is committed when a later leader is already elected. Replies from a majority
+    /// were in flight by then, so there are few such terms.
     fn check_leader_commit(&mut self, server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
         let term = after.current_term;
         let entries = after.log.prefix(after.commit_index);
-        // `later.log` is the longest log of that term's leader. It must begin with `entries`, which `holds` tests.
+        // `later.log` is the longest log of that term's leader. It must begin with `entries`, which `holds`
+        // tests.
         for later in self.terms.led_after(term) {
             if let Some(leader) = later.leader.filter(|_| !logs::holds(&self.applied, &later.log, &entries)) {
                 verdicts.broken(Property::LeaderCompleteness, &[leader, server], || {
@@ -282,9 +297,9 @@ impl<C: Command> Checker<C> {
         self.committed.by_leader(term, entries);
     }
 
-    /// Checks that what a server has applied is a prefix of what others have applied, or continues it; then it becomes the longest applied
-    /// log. An entry that was just applied may already be in a snapshot. Then it is taken from the log that the server had before the step,
-    /// or from its leader's log.
+    /// Checks that what a server has applied is a prefix of what others have applied, or continues it; then
+    /// it becomes the longest applied log. An entry that was just applied may already be in a snapshot. Then
+    /// it is taken from the log that the server had before the step, or from its leader's log.
     fn check_applied(
         &mut self,
         server: NodeId,
@@ -292,7 +307,8 @@ impl<C: Command> Checker<C> {
         after: &View<C>,
         verdicts: &mut Verdicts,
     ) {
-        // `chain_at` is the hash of all entries up to an index, so equal hashes mean that the same entries were applied.
+        // `chain_at` is the hash of all entries up to an index, so equal hashes mean that the same entries
+        // were applied.
         let Some(chain) = after.log.chain_at(after.last_applied) else {
             return; // It applied more than it holds, which `check_view_is_consistent` has reported.
         };
@@ -334,7 +350,8 @@ impl<C: Command> Checker<C> {
     }
 }
 
-/// Returns a copy of `log`, extended up to the index `upto` with entries from `sources`. Stops early at an index that no source has.
+/// Returns a copy of `log`, extended up to the index `upto` with entries from `sources`. Stops early at an
+/// index that no source has.
 fn extended_log<'a, C: Command + 'a>(
     log: &Log<C>,
     upto: Index,
@@ -355,8 +372,8 @@ fn leads<C: Command>(view: &View<C>) -> bool {
     matches!(view.role, Role::Leader { .. })
 }
 
-/// Checks that a view is consistent: applied ≤ committed ≤ last index, the log begins where the snapshot ends, and no entry
-/// is of a later term than the server's.
+/// Checks that a view is consistent: applied ≤ committed ≤ last index, the log begins where the snapshot
+/// ends, and no entry is of a later term than the server's.
 fn check_view_is_consistent<C: Command>(server: NodeId, after: &View<C>, verdicts: &mut Verdicts) {
     let (applied, commit, last) = (after.last_applied, after.commit_index, after.log.last_index());
     if applied > commit || commit > last {
@@ -367,7 +384,8 @@ fn check_view_is_consistent<C: Command>(server: NodeId, after: &View<C>, verdict
             )
         });
     }
-    // The snapshot's last index must be the log's `base_index`: the last index that the log has dropped, or 0 if it dropped none.
+    // The snapshot's last index must be the log's `base_index`: the last index that the log has dropped, or 0
+    // if it dropped none.
     let snapshot = after.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
     if after.log.base_index() > applied || snapshot != after.log.base_index() {
         verdicts.broken(Property::TrueSnapshots, &[server], || {
@@ -412,7 +430,8 @@ fn report_incomplete_leader<C: Command>(
     });
 }
 
-/// Describes the entries of two logs at an index, as two phrases for a violation's message. Commands are left out, as they can be long.
+/// Describes the entries of two logs at an index, as two phrases for a violation's message. Commands are left
+/// out, as they can be long.
 fn describe_entries<C: Command>(one: &Log<C>, other: &Log<C>, index: Index) -> (String, String) {
     // Describes a log's entry at `index` by its term.
     let describe = |log: &Log<C>| match log.entry(index) {

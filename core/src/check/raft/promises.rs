@@ -1,5 +1,5 @@
-//! Checks of the messages that servers send: their votes, their terms, and whether these were on disk before the message
-//! left.
+//! Checks of the messages that servers send: their votes, their terms, and whether these were on disk before
+//! the message left.
 
 use super::super::{Property, Server, Verdicts};
 use super::logs;
@@ -43,7 +43,8 @@ impl Promises {
         is_majority(members, &voters)
     }
 
-    /// Lists each member's first vote in `term` in words, for the message that `candidate` leads without a majority.
+    /// Lists each member's first vote in `term` in words, for the message that `candidate` leads without a
+    /// majority.
     pub(super) fn ballot(&self, candidate: NodeId, term: Term, members: &Members) -> String {
         // Describes one member's vote.
         let vote = |voter: NodeId| match self.votes.get(&(term, voter)) {
@@ -56,8 +57,9 @@ impl Promises {
         outside.into_iter().chain(members.all().into_iter().map(vote)).collect::<Vec<_>>().join(", ")
     }
 
-    /// Records the term and the vote in a message that leaves `from`. Checks that the term, vote or entries that it promises are in
-    /// `durable`, the state on the sender's disk, and that it is no second vote and no false acknowledgement.
+    /// Records the term and the vote in a message that leaves `from`. Checks that the term, vote or entries
+    /// that it promises are in `durable`, the state on the sender's disk, and that it is no second vote and
+    /// no false acknowledgement.
     #[expect(clippy::too_many_arguments, reason = "they are what there is to know of one departure")]
     pub(super) fn departed<C: Command>(
         &mut self,
@@ -89,15 +91,18 @@ impl Promises {
             Message::RequestVote { .. } => self.record_vote(from, from, term, durable, verdicts),
             Message::VoteReply { granted: true, .. } => self.record_vote(from, to, term, durable, verdicts),
             Message::VoteReply { granted: false, .. } => {}
-            // Only the entries of the leader's own term may be missing on its disk. `durable-majority` checks that it does not count them.
+            // Only the entries of the leader's own term may be missing on its disk. `durable-majority` checks
+            // that it does not count them.
             Message::AppendEntries { ref entries, .. }
                 if self.parallel_write && entries.last_term() == term && holds_earlier_terms(entries) => {}
             Message::InstallSnapshot { last_included_term, .. }
                 if self.parallel_write && last_included_term == term => {}
-            // The leader's own copy counts towards a majority as soon as followers answer, so it must be on disk by then.
+            // The leader's own copy counts towards a majority as soon as followers answer, so it must be on
+            // disk by then.
             Message::AppendEntries { ref entries, .. } => {
-                // `entries` is the leader's whole log up to the last entry sent, and the log on disk must begin with it. A disk in a later
-                // term is not compared, because its entries may have been replaced since.
+                // `entries` is the leader's whole log up to the last entry sent, and the log on disk must
+                // begin with it. A disk in a later term is not compared, because its entries may have been
+                // replaced since.
                 if durable.current_term == term && !logs::holds(past, durable.log, entries) {
                     report_not_durable(from, verdicts, || {
                         format!(
@@ -112,7 +117,8 @@ impl Promises {
             }
             // A snapshot replaces only committed entries, and its sender must have it on disk.
             Message::InstallSnapshot { last_included_index: index, last_included_chain: chain, .. } => {
-                // A chain is the hash of all entries up to an index. The message has the chain of the entries in its snapshot.
+                // A chain is the hash of all entries up to an index. The message has the chain of the entries
+                // in its snapshot.
                 let held = logs::chain_at(past, durable.log, index);
                 if durable.current_term == term && held != Some(chain) {
                     report_not_durable(from, verdicts, || {
@@ -142,7 +148,8 @@ impl Promises {
         }
     }
 
-    /// Records a vote whose message leaves the voter. Reports a violation if it is for a second candidate in this term, or is not on disk.
+    /// Records a vote whose message leaves the voter. Reports a violation if it is for a second candidate in
+    /// this term, or is not on disk.
     fn record_vote<C: Command>(
         &mut self,
         voter: NodeId,
@@ -163,7 +170,8 @@ impl Promises {
                 )
             }),
         }
-        // A disk in a later term no longer has this term's vote. A disk in an earlier term is reported by `departed`.
+        // A disk in a later term no longer has this term's vote. A disk in an earlier term is reported by
+        // `departed`.
         if durable.current_term == term && durable.voted_for != Some(candidate) {
             report_not_durable(voter, verdicts, || {
                 format!("it votes for {} in term {term}, but that vote is not on its disk", Server(candidate))
@@ -172,9 +180,9 @@ impl Promises {
     }
 }
 
-/// Checks an acknowledgement. It promises that the follower's log is equal to the leader's up to an index, and that a
-/// crash will not change that (§5.3). If the follower's disk is already in a later term, its entries may have been
-/// replaced since, and nothing can be checked.
+/// Checks an acknowledgement. It promises that the follower's log is equal to the leader's up to an index,
+/// and that a crash will not change that (§5.3). If the follower's disk is already in a later term, its
+/// entries may have been replaced since, and nothing can be checked.
 #[expect(clippy::too_many_arguments, reason = "they are what there is to know of one departure")]
 fn check_acknowledgement<C: Command>(
     follower: NodeId,

@@ -24,8 +24,8 @@ impl<C> Record<C> {
     }
 }
 
-/// The records of all terms that had a leader or an entry. Nearly every step is about the latest term, so its record is a
-/// field and the others are in a persistent map.
+/// The records of all terms that had a leader or an entry. Nearly every step is about the latest term, so its
+/// record is a field and the others are in a persistent map.
 #[derive(Clone, Debug)]
 pub(super) struct Terms<C: 'static> {
     latest: Record<C>,
@@ -38,7 +38,8 @@ impl<C: Command> Terms<C> {
         Terms { latest: Record::new(Term(0)), earlier: Tree::new() }
     }
 
-    /// Returns the record of a term; none if no leader and no entry of that term has been seen. Term 0 always has a record.
+    /// Returns the record of a term; none if no leader and no entry of that term has been seen. Term 0 always
+    /// has a record.
     pub(super) fn of(&self, term: Term) -> Option<&Record<C>> {
         if term == self.latest.term { Some(&self.latest) } else { self.earlier.get(&term) }
     }
@@ -57,13 +58,14 @@ impl<C: Command> Terms<C> {
         latest.into_iter().chain(between.into_iter().flatten()).filter(|record| record.leader.is_some())
     }
 
-    /// Records `server` as the leader of the term in `view`, its state after the election. Its log becomes the term's log if it contains
-    /// all that was recorded for the term.
+    /// Records `server` as the leader of the term in `view`, its state after the election. Its log becomes
+    /// the term's log if it contains all that was recorded for the term.
     pub(super) fn elected(&mut self, past: &Log<C>, server: NodeId, view: &View<C>) {
         let record = self.of_mut(view.current_term);
         record.leader = Some(server);
-        // The recorded log is usually still empty. If a server was already seen with entries of this term, the record must keep them:
-        // replacing it would hide a later conflict with those entries from the check of Log Matching.
+        // The recorded log is usually still empty. If a server was already seen with entries of this term,
+        // the record must keep them: replacing it would hide a later conflict with those entries from the
+        // check of Log Matching.
         if logs::holds(past, &view.log, &record.log) {
             record.log = view.log.clone();
         }

@@ -1,6 +1,6 @@
-//! Checks of one turn, that is, of what a server does in answer to one input: how its role changes (Figure 4), why its
-//! election timer restarts, whether it may give a vote, remove entries or commit, and that old messages change nothing
-//! (§5.1).
+//! Checks of one turn, that is, of what a server does in answer to one input: how its role changes (Figure
+//! 4), why its election timer restarts, whether it may give a vote, remove entries or commit, and that old
+//! messages change nothing (§5.1).
 
 use super::super::{Property, Server, Verdicts};
 use super::promises::Promises;
@@ -51,28 +51,31 @@ pub struct Turn<'a, C: Command> {
     pub granted: bool,
 }
 
-/// The checker of one turn: it holds the turn, what the checks need to know besides, and the verdicts to which they report.
+/// The checker of one turn: it holds the turn, what the checks need to know besides, and the verdicts to
+/// which they report.
 pub(super) struct TurnChecker<'a, 'b, C: Command> {
     pub(super) turn: &'b Turn<'a, C>,
     /// The longest log that any server has applied.
     pub(super) past: &'b Log<C>,
     /// True if the server has started its election timer for the first time since it booted.
     pub(super) fresh: bool,
-    /// True if leaders hold leases, so that a server may ignore a request for its vote. It may also do so once members have
-    /// changed (§6).
+    /// True if leaders hold leases, so that a server may ignore a request for its vote. It may also do so
+    /// once members have changed (§6).
     pub(super) leases: bool,
     pub(super) verdicts: &'b mut Verdicts,
 }
 
 impl<C: Command> TurnChecker<'_, '_, C> {
-    /// Runs all checks of this turn that need no other server's disk, and records their violations in `verdicts`.
+    /// Runs all checks of this turn that need no other server's disk, and records their violations in
+    /// `verdicts`.
     pub(super) fn check(&mut self, promises: &Promises, members: &Members) {
         self.check_role_change(promises, members);
         self.check_adopts_later_term(members);
         self.check_election_timer();
         self.check_granted_vote();
         let Some(before) = self.turn.before else { return };
-        // The other checks are about changes of the view. Comparing addresses first saves comparing a view with itself.
+        // The other checks are about changes of the view. Comparing addresses first saves comparing a view
+        // with itself.
         if !core::ptr::eq(before, self.turn.after) && before != self.turn.after {
             self.check_stale_message(before);
             self.check_truncation(before);
@@ -80,7 +83,8 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         }
     }
 
-    /// Reports a violation by the server of this turn. `why` continues a sentence that begins with the server's name.
+    /// Reports a violation by the server of this turn. `why` continues a sentence that begins with the
+    /// server's name.
     fn broken(&mut self, property: Property, why: impl FnOnce() -> String) {
         let server = self.turn.server;
         self.verdicts.broken(property, &[server], || format!("{} {}.", Server(server), why()));
@@ -100,8 +104,9 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         }
     }
 
-    /// Checks the change of role and term against Figure 4, and that the server does not change its vote within a term.
-    /// A server's term rises to the term in a message, or by one if the server stands for election.
+    /// Checks the change of role and term against Figure 4, and that the server does not change its vote
+    /// within a term. A server's term rises to the term in a message, or by one if the server stands for
+    /// election.
     fn check_role_change(&mut self, promises: &Promises, members: &Members) {
         let Turn { before, after, server, .. } = *self.turn;
         let Some(before) = before else {
@@ -126,13 +131,14 @@ impl<C: Command> TurnChecker<'_, '_, C> {
                 new_term == old_term && promises.elect(server, new_term, members)
             }
             (Role::Leader { .. }, Role::Leader { .. }) => new_term == old_term,
-            // A leader steps down within its term only if no majority answers it, or if it was removed from the cluster.
+            // A leader steps down within its term only if no majority answers it, or if it was removed from
+            // the cluster.
             (Role::Leader { .. }, Role::Follower) if new_term == old_term => {
                 matches!(self.turn.cause, Cause::QuorumTimer) || is_removed(server, after)
             }
             (Role::Leader { .. }, Role::Follower) => has_message_term && new_term > old_term,
-            // The take-over message of a later leader can overtake that leader's heartbeat. The server then steps down and
-            // stands for election in the same turn.
+            // The take-over message of a later leader can overtake that leader's heartbeat. The server then
+            // steps down and stands for election in the same turn.
             (Role::Leader { .. }, Role::Candidate { .. }) => {
                 starts_election
                     && highest_known_term > old_term
@@ -161,14 +167,16 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         }
     }
 
-    /// Checks that the server adopts the later term in a message (§5.1). Pre-vote requests are exempt (dissertation §9.6). So are vote
-    /// requests outside a transfer of leadership, if leaders hold leases, the log has a change of members, or the sender is no member.
+    /// Checks that the server adopts the later term in a message (§5.1). Pre-vote requests are exempt
+    /// (dissertation §9.6). So are vote requests outside a transfer of leadership, if leaders hold leases,
+    /// the log has a change of members, or the sender is no member.
     fn check_adopts_later_term(&mut self, members: &Members) {
         let Cause::Heard(from, message) = self.turn.cause else { return };
         let may_ignore = match message {
             Message::RequestPreVote { .. } => true,
             Message::RequestVote { transfer, .. } => {
-                // A log names members only after a change of members. A removed server may then still ask for votes (§6).
+                // A log names members only after a change of members. A removed server may then still ask for
+                // votes (§6).
                 let may_be_outside = self.turn.after.log.members().is_some() || !members.contains(from);
                 (self.leases || may_be_outside) && !transfer
             }
@@ -182,8 +190,9 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         }
     }
 
-    /// Checks that the election timer restarts on a message from the leader and on giving a vote (§5.2). Otherwise it may start only at
-    /// boot, when it runs out, on standing for election, or on a server that was the leader before the turn.
+    /// Checks that the election timer restarts on a message from the leader and on giving a vote (§5.2).
+    /// Otherwise it may start only at boot, when it runs out, on standing for election, or on a server that
+    /// was the leader before the turn.
     fn check_election_timer(&mut self) {
         if !self.turn.timer_reset {
             if self.hears_leader() || self.turn.granted {
@@ -214,7 +223,8 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         }
     }
 
-    /// Checks a vote: it must be for the voter's own term, and for a log at least as up to date as the voter's (§5.4.1).
+    /// Checks a vote: it must be for the voter's own term, and for a log at least as up to date as the
+    /// voter's (§5.4.1).
     fn check_granted_vote(&mut self) {
         let Cause::Heard(candidate, &Message::RequestVote { term, last_log_index, last_log_term, .. }) =
             self.turn.cause
@@ -237,12 +247,12 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         }
     }
 
-    /// Checks that a message with an old term changes nothing: "If a server receives a request with a stale term number,
-    /// it rejects the request" (§5.1). An old reply has no effect either.
+    /// Checks that a message with an old term changes nothing: "If a server receives a request with a stale
+    /// term number, it rejects the request" (§5.1). An old reply has no effect either.
     fn check_stale_message(&mut self, before: &View<C>) {
         let effective_term = match self.turn.cause {
-            // A pre-vote reply counts for the term in which it was requested, although its sender may still be in an
-            // earlier term. If the sender is in a later term, the reply is not old.
+            // A pre-vote reply counts for the term in which it was requested, although its sender may still
+            // be in an earlier term. If the sender is in a later term, the reply is not old.
             Cause::Heard(_, &Message::PreVoteReply { term, asked_in, .. }) => Some(asked_in.max(term)),
             _ => self.message_term(),
         };
@@ -256,8 +266,8 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         }
     }
 
-    /// Returns true if the only change in this turn is that the server took its own snapshot of the applied entries, which it may do after
-    /// any input. Returns false if it installed the snapshot in the message.
+    /// Returns true if the only change in this turn is that the server took its own snapshot of the applied
+    /// entries, which it may do after any input. Returns false if it installed the snapshot in the message.
     fn only_compacted(&self, before: &View<C>) -> bool {
         let View { log, snapshot, .. } = self.turn.after;
         let is_from_message = match self.turn.cause {
@@ -266,19 +276,22 @@ impl<C: Command> TurnChecker<'_, '_, C> {
             }
             _ => false,
         };
-        // `base_index` is the last index that the snapshot replaces. `chain` is the hash of all entries that the log ever had, replaced
-        // ones included, so an equal hash means that no entry was added or changed.
+        // `base_index` is the last index that the snapshot replaces. `chain` is the hash of all entries that
+        // the log ever had, replaced ones included, so an equal hash means that no entry was added or
+        // changed.
         !is_from_message
             && log.base_index() == before.last_applied
             && log.chain() == before.log.chain()
             && *self.turn.after == View { log: log.clone(), snapshot: snapshot.clone(), ..before.clone() }
     }
 
-    /// Checks a removal of entries: "If an existing entry conflicts with a new one (same index but different terms),
-    /// delete the existing entry and all that follow it" (Figure 2). A follower may remove entries for no other reason.
+    /// Checks a removal of entries: "If an existing entry conflicts with a new one (same index but different
+    /// terms), delete the existing entry and all that follow it" (Figure 2). A follower may remove entries
+    /// for no other reason.
     fn check_truncation(&mut self, before: &View<C>) {
         let after = self.turn.after;
-        // Nothing was removed if the new log begins with the old one. Entries that a snapshot has replaced count as kept.
+        // Nothing was removed if the new log begins with the old one. Entries that a snapshot has replaced
+        // count as kept.
         if after.log == before.log || logs::holds(self.past, &after.log, &before.log) {
             return;
         }
@@ -288,8 +301,8 @@ impl<C: Command> TurnChecker<'_, '_, C> {
                 let sent = entries.term_at(index);
                 sent.is_some() && sent != before.log.term_at(index)
             }
-            // "If existing log entry has same index and term as snapshot's last included entry, retain log entries
-            // following it" (Figure 13); otherwise discard them all.
+            // "If existing log entry has same index and term as snapshot's last included entry, retain log
+            // entries following it" (Figure 13); otherwise discard them all.
             Cause::Heard(_, &Message::InstallSnapshot { last_included_index, last_included_term, .. }) => {
                 before.log.term_at(last_included_index) != Some(last_included_term)
             }
@@ -306,8 +319,8 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         }
     }
 
-    /// Checks that a leader commits by counting copies only of entries of its own term: an older entry on a majority can
-    /// still be replaced, as Figure 8 shows (§5.4.2).
+    /// Checks that a leader commits by counting copies only of entries of its own term: an older entry on a
+    /// majority can still be replaced, as Figure 8 shows (§5.4.2).
     fn check_commits_own_term(&mut self, before: &View<C>) {
         let after = self.turn.after;
         let term = after.log.term_at(after.commit_index);
@@ -321,14 +334,16 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         }
     }
 
-    /// Checks a leader's match index for the follower that sent the message: it starts at 0, never falls, and covers only entries on that
-    /// follower's disk. A disk that is in a later term is not compared, because it may have lost entries since.
+    /// Checks a leader's match index for the follower that sent the message: it starts at 0, never falls, and
+    /// covers only entries on that follower's disk. A disk that is in a later term is not compared, because
+    /// it may have lost entries since.
     pub(super) fn progress(&mut self, disks: &Disks<'_, C>) {
         let after = self.turn.after;
         let (Cause::Heard(follower, _), Role::Leader { progress }) = (self.turn.cause, &after.role) else {
             return;
         };
-        // The leader's match index for this follower; 0 if the role is not leader, or the follower is unknown.
+        // The leader's match index for this follower; 0 if the role is not leader, or the follower is
+        // unknown.
         let match_index_in = |role: &Role| match role {
             Role::Leader { progress } => progress
                 .iter()
@@ -339,8 +354,8 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         let before_in_term = self.turn.before.filter(|before| before.current_term == after.current_term);
         let old_match = before_in_term.map_or(0, |before| match_index_in(&before.role));
         if before_in_term.is_none_or(|before| !leads(before)) {
-            // The leader has just been elected, so it knows nothing about its followers yet (Figure 2, "initialized to
-            // 0").
+            // The leader has just been elected, so it knows nothing about its followers yet (Figure 2,
+            // "initialized to 0").
             if progress.iter().any(|(_, progress)| progress.match_index > 0) {
                 self.broken(Property::TrueProgress, || {
                     "was elected, and counts entries as replicated that no follower acknowledged to it".into()
@@ -375,7 +390,8 @@ impl<C: Command> TurnChecker<'_, '_, C> {
     }
 }
 
-/// Returns true if the latest list of members in the server's log is committed and does not include the server (§6).
+/// Returns true if the latest list of members in the server's log is committed and does not include the
+/// server (§6).
 fn is_removed<C: Command>(server: NodeId, view: &View<C>) -> bool {
     let latest = view.log.members();
     latest == view.log.members_at(view.commit_index)

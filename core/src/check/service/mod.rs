@@ -1,17 +1,19 @@
-//! The checker of the key/value service. It compares the replicas with one plain store that executes each command once.
+//! The checker of the key/value service. It compares the replicas with one plain store that executes each
+//! command once.
 //!
-//! As soon as any server has applied an entry, the checker applies it to its own `Model`: in the order of
-//! the log, and each command only the first time it appears. At every index a replica must hold what the model held there
-//! (Exactly Once), and what every other replica held there, including the table of sessions (Same State). If a client is
-//! told that its command was executed, the model must have executed it. A read must return what the model held at some
-//! moment between the read's call and its answer (Fresh Reads).
+//! As soon as any server has applied an entry, the checker applies it to its own `Model`: in the order of the
+//! log, and each command only the first time it appears. At every index a replica must hold what the model
+//! held there (Exactly Once), and what every other replica held there, including the table of sessions (Same
+//! State). If a client is told that its command was executed, the model must have executed it. A read must
+//! return what the model held at some moment between the read's call and its answer (Fresh Reads).
 //!
-//! Clients can build a lock on a service with versions. Then no two of them may hold it at once (One Lock Holder).
+//! Clients can build a lock on a service with versions. Then no two of them may hold it at once (One Lock
+//! Holder).
 //!
-//! So the order of the log proves that the history is linearizable, without a search. A write takes effect when its
-//! command is first applied: after its call, and before its return, because the answer is known only then. A read takes
-//! effect at a moment when its value was there. Each answer is checked at once, at a cost that does not grow with the
-//! run.
+//! So the order of the log proves that the history is linearizable, without a search. A write takes effect
+//! when its command is first applied: after its call, and before its return, because the answer is known only
+//! then. A read takes effect at a moment when its value was there. Each answer is checked at once, at a cost
+//! that does not grow with the run.
 
 mod model;
 mod reads;
@@ -34,8 +36,8 @@ use model::Model;
 use reads::Reads;
 use rpds::Vector;
 
-/// The checker for the servers and clients of one service. Start it at the beginning of a run. It is cheap to clone at
-/// any time.
+/// The checker for the servers and clients of one service. Start it at the beginning of a run. It is cheap to
+/// clone at any time.
 #[derive(Clone, Debug)]
 pub struct Checker {
     model: Model,
@@ -74,9 +76,10 @@ impl Checker {
         Checker { model, seen, reads: Reads::new(), locks: Tree::new(), wrong_answer_in: 0 }
     }
 
-    /// Brings the model up to `applied`, and checks a server's new state and new snapshot against it and against the other replicas.
-    /// `before` and `after` are the server's views, none while it is down. `applied` is the longest log that any server has applied, this
-    /// step included: [`super::raft::Checker::applied_log`].
+    /// Brings the model up to `applied`, and checks a server's new state and new snapshot against it and
+    /// against the other replicas. `before` and `after` are the server's views, none while it is down.
+    /// `applied` is the longest log that any server has applied, this step included:
+    /// [`super::raft::Checker::applied_log`].
     pub fn observe_server(
         &mut self,
         server: NodeId,
@@ -101,7 +104,8 @@ impl Checker {
         self.check_snapshot(server, before, after, verdicts);
     }
 
-    /// Checks that a replica's state equals that of other replicas at the same index, and that its store equals the model's there.
+    /// Checks that a replica's state equals that of other replicas at the same index, and that its store
+    /// equals the model's there.
     fn check_state(
         &mut self,
         server: NodeId,
@@ -114,8 +118,8 @@ impl Checker {
             return; // No log is applied up to this index, so there is nothing to compare with.
         };
         self.compare_replicas(server, after, seen, verdicts);
-        // A replica that has applied other commands violates State Machine Safety, which another checker reports. Its
-        // store is not checked here.
+        // A replica that has applied other commands violates State Machine Safety, which another checker
+        // reports. Its store is not checked here.
         // A user's own Raft program has a separate log of the entries that it has `delivered` to the service.
         let own_log = after.raft.delivered.as_ref().unwrap_or(&after.raft.log);
         let same_commands = own_log.chain_at(index) == applied.chain_at(index);
@@ -124,8 +128,9 @@ impl Checker {
         }
     }
 
-    /// Checks the locks of a client (a `Clerk` in the code) and any answer that it got in this step. Records a read that it began, and a
-    /// retry under a new number. `before` and `after` are its views, none while it is down.
+    /// Checks the locks of a client (a `Clerk` in the code) and any answer that it got in this step. Records
+    /// a read that it began, and a retry under a new number. `before` and `after` are its views, none while
+    /// it is down.
     pub fn observe_clerk(
         &mut self,
         clerk: NodeId,
@@ -141,7 +146,8 @@ impl Checker {
             Some((before, after)) => (Some(before), after),
             None => (None, after),
         };
-        // If the rule `retry-keeps-number` is off, a retry has a new number. For the model it is still the same command.
+        // If the rule `retry-keeps-number` is off, a retry has a new number. For the model it is still the
+        // same command.
         if let Some(pending) = &after.pending
             && pending.sent_as != pending.number
         {
@@ -169,8 +175,8 @@ impl Checker {
         }
     }
 
-    /// Returns a hash of all that later checks depend on, besides the commands that servers have applied. Two checkers with the same hash
-    /// and the same commands will check alike.
+    /// Returns a hash of all that later checks depend on, besides the commands that servers have applied. Two
+    /// checkers with the same hash and the same commands will check alike.
     pub fn memory(&self) -> u64 {
         let mut memory = Fingerprint::default();
         self.seen
@@ -205,8 +211,8 @@ impl Checker {
         }
     }
 
-    /// Executes the newly applied commands on the model. Records the model's state at each index in `seen`, and new values for pending
-    /// reads.
+    /// Executes the newly applied commands on the model. Records the model's state at each index in `seen`,
+    /// and new values for pending reads.
     fn apply_to_model(&mut self, applied: &Log<Command>) {
         while let Some(link) = applied.link(self.model.applied() + 1) {
             match link.entry.command() {
@@ -222,8 +228,8 @@ impl Checker {
         }
     }
 
-    /// Checks a new snapshot: it must contain what the model held at exactly its index, and the sessions that replicas
-    /// held there.
+    /// Checks a new snapshot: it must contain what the model held at exactly its index, and the sessions that
+    /// replicas held there.
     fn check_snapshot(
         &mut self,
         server: NodeId,
@@ -261,8 +267,8 @@ impl Checker {
         }
     }
 
-    /// Compares a replica's state with that of the first replica that reached the same index. If this is the first one,
-    /// its state is recorded.
+    /// Compares a replica's state with that of the first replica that reached the same index. If this is the
+    /// first one, its state is recorded.
     fn compare_replicas(&mut self, server: NodeId, after: &ServerView, seen: Seen, verdicts: &mut Verdicts) {
         let index = after.last_applied;
         let state = fingerprint(&(&after.store, &after.sessions));
@@ -291,8 +297,9 @@ impl Checker {
         }
     }
 
-    /// Checks the answer that a client got to `pending` in this step. A write's answer must agree with the model's, and a read must return
-    /// a value that the key had during the read. Does nothing if the client's history has no new answer.
+    /// Checks the answer that a client got to `pending` in this step. A write's answer must agree with the
+    /// model's, and a read must return a value that the key had during the read. Does nothing if the client's
+    /// history has no new answer.
     fn check_answer(
         &mut self,
         clerk: NodeId,
@@ -305,7 +312,8 @@ impl Checker {
             return;
         }
         let Some(returned) = after.history.last() else { return };
-        // `Maybe` says that a put was sent again and refused, so an earlier copy may have been done. `attempt` counts the requests sent.
+        // `Maybe` says that a put was sent again and refused, so an earlier copy may have been done.
+        // `attempt` counts the requests sent.
         if returned.reply == Reply::Maybe && pending.attempt <= 1 {
             verdicts.broken(Property::ExactlyOnce, &[clerk], || {
                 format!(
@@ -317,7 +325,8 @@ impl Checker {
             self.check_write(clerk, before.session, pending, &returned.reply, verdicts);
         } else if !self.may_read((clerk, before.session.stream()), pending.op.key(), &returned.reply) {
             self.wrong_answer_in = verdicts.now().step;
-            // After a repeated write the servers may well hold the value that was read, so it would be wrong to say that the key never had it.
+            // After a repeated write the servers may well hold the value that was read, so it would be wrong
+            // to say that the key never had it.
             let follows_repeat =
                 self.model.last_repeat().is_some() && verdicts.of(Property::ExactlyOnce).is_some();
             verdicts.broken(Property::FreshReads, &[clerk], || {
@@ -337,7 +346,8 @@ impl Checker {
         }
     }
 
-    /// Checks the `reply` that a client got to the write `pending`: the model must have executed that write, with a matching reply.
+    /// Checks the `reply` that a client got to the write `pending`: the model must have executed that write,
+    /// with a matching reply.
     fn check_write(
         &mut self,
         clerk: NodeId,
@@ -346,7 +356,8 @@ impl Checker {
         reply: &Reply,
         verdicts: &mut Verdicts,
     ) {
-        // The model keeps only each session's last command. If a later one has replaced this write, its reply cannot be compared.
+        // The model keeps only each session's last command. If a later one has replaced this write, its reply
+        // cannot be compared.
         let executed = self.model.last(session, pending.number);
         if let Some(executed) = executed.filter(|executed| executed.op == pending.op) {
             if !is_allowed_reply(&executed.reply, reply) {
@@ -384,7 +395,8 @@ impl Checker {
         }
     }
 
-    /// Builds the message that a replica's store is wrong at `index`. It names a retry as the probable cause if there was one.
+    /// Builds the message that a replica's store is wrong at `index`. It names a retry as the probable cause
+    /// if there was one.
     fn describe_wrong_store(&self, server: NodeId, index: Index) -> String {
         let cause = match self.model.last_repeat() {
             Some(repeat) if repeat <= index => {
@@ -399,10 +411,12 @@ impl Checker {
     }
 }
 
-/// Returns true if the reply `received`, which a client got, is allowed for a write whose execution gave the reply `executed`.
+/// Returns true if the reply `received`, which a client got, is allowed for a write whose execution gave the
+/// reply `executed`.
 fn is_allowed_reply(executed: &Reply, received: &Reply) -> bool {
-    // “Maybe” promises nothing. A put is refused with `Value(None)` if the key is missing, and with `NotEqual` if it has another
-    // version. A put that is in the log twice can get both refusals, so they count as the same.
+    // “Maybe” promises nothing. A put is refused with `Value(None)` if the key is missing, and with
+    // `NotEqual` if it has another version. A put that is in the log twice can get both refusals, so they
+    // count as the same.
     let refused = |reply: &Reply| matches!(reply, Reply::NotEqual | Reply::Value(None));
     *received == Reply::Maybe || executed == received || refused(executed) && refused(received)
 }

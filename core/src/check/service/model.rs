@@ -1,5 +1,6 @@
-//! The sequential specification of the service: one store that executes each command once. Where keys have versions, it executes
-//! each command as often as it is in the log, because the version makes sure that only one of these has an effect.
+//! The sequential specification of the service: one store that executes each command once. Where keys have
+//! versions, it executes each command as often as it is in the log, because the version makes sure that only
+//! one of these has an effect.
 
 use crate::base::tree::Tree;
 use crate::protocols::kv::session::{Command, Session};
@@ -19,11 +20,11 @@ pub(super) struct Executed {
 pub(super) struct Model {
     service: Service,
     store: Store,
-    /// The last command of each session. A client starts a new number only when it has the answer to the one before (§8),
-    /// so every number up to this one was executed.
+    /// The last command of each session. A client starts a new number only when it has the answer to the one
+    /// before (§8), so every number up to this one was executed.
     executed: Tree<Session, Executed>,
-    /// For each session, the last operation that its client sent again under other numbers, which it must not do, and the
-    /// highest of these numbers.
+    /// For each session, the last operation that its client sent again under other numbers, which it must not
+    /// do, and the highest of these numbers.
     renamed: Tree<Session, (u64, u64)>,
     applied: Index,
     last_repeat: Option<Index>,
@@ -42,7 +43,8 @@ impl Model {
         }
     }
 
-    /// Applies the command of the next log entry, and records its answer. A repeated command is skipped, except where keys have versions.
+    /// Applies the command of the next log entry, and records its answer. A repeated command is skipped,
+    /// except where keys have versions.
     pub(super) fn apply(&mut self, command: &Command) {
         self.applied += 1;
         // A retry under a new number counts as the command with the first number.
@@ -56,7 +58,8 @@ impl Model {
         }
         if self.service == Service::Versions {
             let reply = self.store.apply(&command.op);
-            // A repeat replaces the recorded reply only if it repeats the session's last command, and that was not `Done` yet.
+            // A repeat replaces the recorded reply only if it repeats the session's last command, and that
+            // was not `Done` yet.
             let replaces_record = !is_repeat
                 || self.last(command.session, number).is_some_and(|last| last.reply != Reply::Done);
             if replaces_record {
@@ -79,7 +82,8 @@ impl Model {
         self.renamed.insert(session, (number, sent_as));
     }
 
-    /// Returns each session that retried a command under a new number, with the first and the latest number of that command.
+    /// Returns each session that retried a command under a new number, with the first and the latest number
+    /// of that command.
     pub(super) fn renamed(&self) -> impl Iterator<Item = (&Session, &(u64, u64))> {
         self.renamed.iter()
     }
@@ -88,7 +92,8 @@ impl Model {
         self.executed.get(&session).is_some_and(|executed| number <= executed.number)
     }
 
-    /// Returns the last executed command of a session, with its answer; none if there is none or its number is not `number`.
+    /// Returns the last executed command of a session, with its answer; none if there is none or its number
+    /// is not `number`.
     pub(super) fn last(&self, session: Session, number: u64) -> Option<&Executed> {
         self.executed.get(&session).filter(|executed| executed.number == number)
     }

@@ -12,8 +12,8 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug)]
 pub(super) struct Reads(Tree<Place, Read>);
 
-/// A group and a reader. The few clients are all in group 0. A stream's group is the hash of its key, so that a write finds the reads of
-/// its key among thousands.
+/// A group and a reader. The few clients are all in group 0. A stream's group is the hash of its key, so that
+/// a write finds the reads of its key among thousands.
 type Place = (u64, Caller);
 
 fn place(reader: Caller, key: &Text) -> Place {
@@ -43,13 +43,14 @@ impl Reads {
         Reads(Tree::new())
     }
 
-    /// Records that `reader` begins to read a key, in place of its earlier read. The key's value in `store` is the first value
-    /// that the read may return.
+    /// Records that `reader` begins to read a key, in place of its earlier read. The key's value in `store`
+    /// is the first value that the read may return.
     pub(super) fn called(&mut self, reader: Caller, key: &Text, store: &Store) {
         self.0.insert(place(reader, key), Read { key: key.clone(), held: vec![current_digest(store, key)] });
     }
 
-    /// Adds the key's new value to the values that pending reads of that key may return. `store` is the state after the operation `op`.
+    /// Adds the key's new value to the values that pending reads of that key may return. `store` is the state
+    /// after the operation `op`.
     pub(super) fn applied(&mut self, op: &Op, store: &Store) {
         if op.is_read() {
             return;
@@ -79,8 +80,8 @@ impl Reads {
         }
     }
 
-    /// Returns true if the key had `value` at some moment since the client's last read began, or if no read of this client is known.
-    /// `value` is a text with its version, or none for a missing key.
+    /// Returns true if the key had `value` at some moment since the client's last read began, or if no read
+    /// of this client is known. `value` is a text with its version, or none for a missing key.
     pub(super) fn is_fresh(&self, reader: Caller, key: &Text, value: Option<(&Text, u64)>) -> bool {
         self.0.get(&place(reader, key)).is_none_or(|read| read.held.contains(&digest(value)))
     }

@@ -1,7 +1,7 @@
 //! The action that sets the clock of a node that runs a protocol.
 //!
-//! Neither [`Act`] nor the world's actions can gain a variant. So the action travels as a request with a name that no protocol can declare,
-//! and the world carries it out as an [`Intervention`].
+//! Neither [`Act`] nor the world's actions can gain a variant. So the action travels as a request with a name
+//! that no protocol can declare, and the world carries it out as an [`Intervention`].
 
 use super::Act;
 use super::translate::{Cluster, Translated};
@@ -17,8 +17,8 @@ use alloc::string::{String, ToString as _};
 const CLOCK_OFFSET: &str = "clock offset";
 
 impl Act {
-    /// Returns the action that sets the clock of a protocol's node to true time plus `offset` microseconds, at most an hour either way.
-    /// The clock keeps its rate, and running timers do not move.
+    /// Returns the action that sets the clock of a protocol's node to true time plus `offset` microseconds,
+    /// at most an hour either way. The clock keeps its rate, and running timers do not move.
     pub fn set_clock(node: NodeId, offset: i64) -> Act {
         let (what, value) = clock_request(offset);
         Act::Request { node, what, value }

@@ -1,6 +1,7 @@
 //! The actions that a user can apply to a cluster. Saved runs store them, and the page sends them.
 //!
-//! An [`Act`] names nodes by number and rules by name. It is first validated, and then translated into actions of the simulated world.
+//! An [`Act`] names nodes by number and rules by name. It is first validated, and then translated into
+//! actions of the simulated world.
 
 mod validate;
 mod translate;
@@ -51,9 +52,9 @@ tagged! {
         Lock "lock" { client: NodeId, key: Text }
         /// A client gives a lock back.
         Unlock "unlock" { client: NodeId, key: Text }
-        /// A client executes random operations over `keys` keys, with a pause of `every` between two. Of a thousand operations, `hot`
-        /// use the first key, `writes` are writes, and `locks` take or release a lock instead. Of a thousand writes, `cas` are
-        /// compare-and-sets and `deletes` are deletes.
+        /// A client executes random operations over `keys` keys, with a pause of `every` between two. Of a
+        /// thousand operations, `hot` use the first key, `writes` are writes, and `locks` take or release a
+        /// lock instead. Of a thousand writes, `cas` are compare-and-sets and `deletes` are deletes.
         Load "load" {
             client: NodeId,
             every: Span,
@@ -70,9 +71,11 @@ tagged! {
         }
         /// A client's load ends.
         Quiet "quiet" { client: NodeId }
-        /// The tester hands a server a command to replicate, like `Start` in MIT's labs. Only for a cluster with a tester.
+        /// The tester hands a server a command to replicate, like `Start` in MIT's labs. Only for a cluster
+        /// with a tester.
         Start "start" { node: NodeId, command: Text }
-        /// The tester hands a server a snapshot of all commands up to an index, like `Snapshot` in MIT's labs.
+        /// The tester hands a server a snapshot of all commands up to an index, like `Snapshot` in MIT's
+        /// labs.
         Snapshot "snapshot" { node: NodeId, index: u64 }
         /// A leader is asked to hand leadership to another server.
         Transfer "transfer" { node: NodeId, to: NodeId }
@@ -83,10 +86,12 @@ tagged! {
             #[serde(default, skip_serializing_if = "is_default")]
             single: bool,
         }
-        /// A node gets a request that is specific to its kind. `what` is a name from [`Config::asks`](super::Config::asks).
+        /// A node gets a request that is specific to its kind. `what` is a name from
+        /// [`Config::asks`](super::Config::asks).
         Ask "ask" { node: NodeId, what: String }
-        /// The client of a user's protocol asks a node for `what`. `value` is written as in JavaScript: `"red"`, `{key: 1}`.
-        /// For a built-in node, this is a named action with a value in JSON, such as `load`.
+        /// The client of a user's protocol asks a node for `what`. `value` is written as in JavaScript:
+        /// `"red"`, `{key: 1}`. For a built-in node, this is a named action with a value in JSON, such as
+        /// `load`.
         Request "request" { node: NodeId, what: String, value: String }
         /// All links take on a mode of the network of MIT's tests.
         Network "network" { mode: MitNetwork }
@@ -98,8 +103,8 @@ tagged! {
         Join "join" { node: NodeId, group: u8 }
         /// A controller of a sharded service is asked to give the shards of a group to the other groups.
         Leave "leave" { node: NodeId, group: u8 }
-        /// A client keeps `requests` operations open, over as many keys; with 0 it begins no more. Of a thousand, `writes` are puts of
-        /// `value_bytes` bytes, and the others are gets.
+        /// A client keeps `requests` operations open, over as many keys; with 0 it begins no more. Of a
+        /// thousand, `writes` are puts of `value_bytes` bytes, and the others are gets.
         #[cfg(splitbrain_unstable)]
         Concurrent "concurrent" {
             client: NodeId,

@@ -1,8 +1,8 @@
 //! Actions by name: the extension point of [`Act`], which is released and gains no variant.
 //!
-//! A new action is a row of [`NAMED`]. A saved run has it as [`Act::Ask`], or as [`Act::Request`] with a value in JSON. A story writes
-//! `ask S1 snapshot`, with the value after the name. Unlike a request from [`Kind::asks`], a row may read the state of the cluster, and
-//! refuse with a reason.
+//! A new action is a row of [`NAMED`]. A saved run has it as [`Act::Ask`], or as [`Act::Request`] with a
+//! value in JSON. A story writes `ask S1 snapshot`, with the value after the name. Unlike a request from
+//! [`Kind::asks`], a row may read the state of the cluster, and refuse with a reason.
 
 use super::translate::{Cluster, Translated, call_server};
 use super::{Act, validate};
@@ -61,7 +61,8 @@ impl Config {
 }
 
 impl Act {
-    /// Returns true if this action starts a client's load. The value tells it from a request of that name in a user's protocol.
+    /// Returns true if this action starts a client's load. The value tells it from a request of that name in
+    /// a user's protocol.
     pub(crate) fn is_load(&self) -> bool {
         #[cfg(splitbrain_unstable)]
         if let Act::Concurrent { .. } = self {

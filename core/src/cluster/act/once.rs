@@ -5,7 +5,8 @@ use crate::addons::workshop::scripted::client::{asked_once, name_once};
 use crate::node::NodeId;
 
 impl Act {
-    /// Returns the action that makes the client ask `node` for `what`, and never ask again. `value` is written as in JavaScript.
+    /// Returns the action that makes the client ask `node` for `what`, and never ask again. `value` is
+    /// written as in JavaScript.
     pub fn request_once(node: NodeId, what: &str, value: &str) -> Act {
         Act::Request { node, what: name_once(what), value: value.into() }
     }

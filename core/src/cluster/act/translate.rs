@@ -178,11 +178,13 @@ pub(super) fn call_server(node: NodeId, request: raft::Request<kv::Command>) -> 
     Action::Call(node, member::Request::Server(request))
 }
 
-/// Returns the actions that switch a rule on or off: a new configuration for each node whose rules change. Workers keep their speed.
+/// Returns the actions that switch a rule on or off: a new configuration for each node whose rules change.
+/// Workers keep their speed.
 fn switch_rule(config: &Config, world: &World<Member>, rule: AnyRule, on: bool) -> Vec<Action<Member>> {
     let rules = AllRules::of(world).switched(rule, on);
     let configs = world.ids().zip(config.members(&rules)).map(|(node, member)| {
-        // The speed is in per cent. `config.members` builds each node's configuration anew, without a changed speed.
+        // The speed is in per cent. `config.members` builds each node's configuration anew, without a changed
+        // speed.
         let speed = world.config(node).map_or(100, MemberConfig::speed);
         (node, member.at_speed(speed))
     });

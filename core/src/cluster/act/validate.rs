@@ -53,8 +53,8 @@ pub(super) fn operation(op: &Op, config: &Config) -> Result<(), String> {
     op.value().into_iter().chain(expected).try_for_each(check_value)
 }
 
-/// Fails only if the client certainly neither holds nor wants the lock. A node that is down or is no client is refused later, with a
-/// better reason.
+/// Fails only if the client certainly neither holds nor wants the lock. A node that is down or is no client
+/// is refused later, with a better reason.
 pub(super) fn unlock(
     client: NodeId,
     key: &Text,

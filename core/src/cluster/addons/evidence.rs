@@ -1,5 +1,6 @@
-//! Evidence that helps to find the cause of a failure in a guest, a user's own Raft: what its servers printed, which of them wait for
-//! a lock, and which request a leader repeats without success. Collecting it does not change a run.
+//! Evidence that helps to find the cause of a failure in a guest, a user's own Raft: what its servers
+//! printed, which of them wait for a lock, and which request a leader repeats without success. Collecting it
+//! does not change a run.
 
 use crate::addons::go::goroutines;
 use crate::check::StepTime;
@@ -65,7 +66,8 @@ pub fn guest(world: &World<Member>, node: NodeId) -> Option<&dyn Guest> {
     }
 }
 
-/// Describes a server of a guest that has held a lock for long while others of its goroutines wait, if there is one.
+/// Describes a server of a guest that has held a lock for long while others of its goroutines wait, if there
+/// is one.
 pub fn deadlock(world: &World<Member>, roster: Roster) -> Option<String> {
     roster.servers().find_map(|node| {
         let held = guest(world, node)?.held_locks(world.clock(node))?;
@@ -79,7 +81,8 @@ fn blocked(world: &World<Member>, node: NodeId) -> Option<String> {
 }
 
 impl Evidence {
-    /// Records what a guest printed and sent in the world's last step. If the guest halted, the reason is recorded as a printed text.
+    /// Records what a guest printed and sent in the world's last step. If the guest halted, the reason is
+    /// recorded as a printed text.
     pub(in crate::cluster) fn observe(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let Some(node) = step.node() else { return };
@@ -126,12 +129,13 @@ impl Evidence {
         }
     }
 
-    /// Counts how often in a row a leader has sent the same request to a follower, and how often the follower has refused it. `call` is a
-    /// message between guests; other sorts of message are ignored.
+    /// Counts how often in a row a leader has sent the same request to a follower, and how often the follower
+    /// has refused it. `call` is a message between guests; other sorts of message are ignored.
     fn count_request(&mut self, from: NodeId, to: NodeId, call: &Rc<Call>) {
         match call.sort {
             Sort::Heartbeat | Sort::Entries | Sort::Snapshot => {
-                // A request `repeats` another if it has the same method, terms and log indexes, even with more entries.
+                // A request `repeats` another if it has the same method, terms and log indexes, even with
+                // more entries.
                 let same = self.requests.get(&(from, to)).filter(|last| call.repeats(&last.call));
                 let (sent, refused) = same.map_or((1, 0), |last| (last.sent + 1, last.refused));
                 self.requests.insert((from, to), Repeated { call: call.clone(), sent, refused });
@@ -146,13 +150,14 @@ impl Evidence {
         }
     }
 
-    /// Returns true if the leader repeats a request that was refused far more often than a slow network could explain.
+    /// Returns true if the leader repeats a request that was refused far more often than a slow network could
+    /// explain.
     pub fn is_livelocked(&self, world: &World<Member>) -> bool {
         self.requests.iter().any(|(&(from, _), last)| last.refused >= LIVELOCK && leader(world) == Some(from))
     }
 
-    /// Returns `why`, a sentence about a lack of progress. If a server's goroutines wait for a lock, or a follower is behind,
-    /// a sentence about that server is appended.
+    /// Returns `why`, a sentence about a lack of progress. If a server's goroutines wait for a lock, or a
+    /// follower is behind, a sentence about that server is appended.
     pub fn explain(&self, why: &str, world: &World<Member>, roster: Roster) -> String {
         let stuck = deadlock(world, roster).or_else(|| {
             roster.servers().find_map(|node| Some(format!("{} {}", roster.name(node), blocked(world, node)?)))
@@ -163,8 +168,9 @@ impl Evidence {
         }
     }
 
-    /// Describes the reachable follower that is furthest behind, with the leader's last request to it. A follower that keeps refusing a
-    /// request is preferred. Returns none if there is no leader or no such follower.
+    /// Describes the reachable follower that is furthest behind, with the leader's last request to it. A
+    /// follower that keeps refusing a request is preferred. Returns none if there is no leader or no such
+    /// follower.
     fn describe_lagging_follower(&self, world: &World<Member>, roster: Roster) -> Option<String> {
         let leader = leader(world)?;
         let leader_last_index = server(world, leader)?.raft.log.last_index();
@@ -186,8 +192,8 @@ impl Evidence {
         Some(format!("{name} is behind: it has delivered up to index {applied}. Its leader {leader} {what}"))
     }
 
-    /// Returns the lines of a debugging report: what the servers printed last, ordered by step, and then the stacks of the goroutines of
-    /// each server that waits for a lock.
+    /// Returns the lines of a debugging report: what the servers printed last, ordered by step, and then the
+    /// stacks of the goroutines of each server that waits for a lock.
     pub fn trace(&self, world: &World<Member>, roster: Roster) -> Vec<String> {
         // The lines are few, and a sort function for this type would add 2 KB to the page's first load.
         let mut all: Vec<(NodeId, &Printed)> = Vec::new();

@@ -1,4 +1,5 @@
-//! A cluster whose nodes run a user's protocol: its configuration, its requests, and what its properties see of each step.
+//! A cluster whose nodes run a user's protocol: its configuration, its requests, and what its properties see
+//! of each step.
 
 use crate::addons::workshop::checker::ProtocolChecker;
 use crate::addons::workshop::scripted::client::{self, MAX_REQUESTS};
@@ -70,8 +71,9 @@ pub(in crate::cluster) fn within(mut quality: Quality, assumed: &Assumptions) ->
     quality
 }
 
-/// Returns the action that makes the client ask `node` for `what`. `value` is JavaScript, as a person has typed it. Fails if the node runs
-/// no protocol, the request is unknown, the value cannot be read, or the client has made too many requests.
+/// Returns the action that makes the client ask `node` for `what`. `value` is JavaScript, as a person has
+/// typed it. Fails if the node runs no protocol, the request is unknown, the value cannot be read, or the
+/// client has made too many requests.
 pub(in crate::cluster) fn request(
     world: &World<Member>,
     node: NodeId,
@@ -103,10 +105,12 @@ pub(in crate::cluster) fn request(
 /// Returns every kind of message that the nodes of a world can send: ours, and then those of its protocol.
 pub fn kinds(world: &World<Member>) -> Vec<&'static Kind> {
     let mut kinds = member::Message::kinds();
-    // All nodes of a protocol run the same program, and node 0 is one of them. Each message handler defines one kind.
+    // All nodes of a protocol run the same program, and node 0 is one of them. Each message handler defines
+    // one kind.
     if let Some(member::MemberConfig::Scripted(node::Config { program, .. })) = world.config(NodeId(0)) {
         kinds.extend(program.handlers(Event::Message).map(|(handler, _)| program.kind(handler)));
-        // The client's requests and the answers to them have two fixed kinds, whatever the program calls a request.
+        // The client's requests and the answers to them have two fixed kinds, whatever the program calls a
+        // request.
         kinds.extend([&message::REQUEST, &message::ANSWER]);
     }
     kinds
@@ -125,7 +129,8 @@ pub fn failure(step: &Step<Member>) -> Option<&ProtocolError> {
     outputs(step).find_map(|output| if let Output::Failed(error) = output { Some(&**error) } else { None })
 }
 
-/// Returns the line, in the program's code, of the handler that a step has called; none if it has called none.
+/// Returns the line, in the program's code, of the handler that a step has called; none if it has called
+/// none.
 pub fn handler_line(program: &Program, step: &Step<Member>) -> Option<u32> {
     let (event, name) = match &step.cause {
         // The handler for a start has no name. The client runs none of the program's handlers.
@@ -149,7 +154,8 @@ pub(crate) fn notes(step: &Step<Member>) -> impl Iterator<Item = &str> {
     outputs(step).filter_map(|output| if let Output::Note(text) = output { Some(&**text) } else { None })
 }
 
-/// Records the last step in `claims`, and checks the properties that are due. `latency` is the longest time that a message usually takes.
+/// Records the last step in `claims`, and checks the properties that are due. `latency` is the longest time
+/// that a message usually takes.
 pub(in crate::cluster) fn check(
     claims: &mut ProtocolChecker,
     world: &World<Member>,
@@ -157,7 +163,8 @@ pub(in crate::cluster) fn check(
     verdicts: &mut Verdicts,
 ) {
     let step = world.last_step();
-    // True if the program sent a message to another node. The client's traffic and the network's copies do not count.
+    // True if the program sent a message to another node. The client's traffic and the network's copies do
+    // not count.
     let is_between_nodes = |deed: &&WorldEvent<Member>| {
         matches!(deed, WorldEvent::Departed { from, to, body: member::Message::Scripted(Message::Own { .. }), fate, .. }
             if from != to && !matches!(fate, Fate::Copy(_)))
@@ -171,7 +178,8 @@ pub(in crate::cluster) fn check(
     // An action can change a node that is down, by emptying its disk.
     let is_start = matches!(step.cause, Cause::Start { .. });
     if let Some(node) = step.node().filter(|_| is_act || is_start || step.change.is_some()) {
-        // The properties see a running node's state. For a node that is down they see its disk, or the initial state if the disk is empty.
+        // The properties see a running node's state. For a node that is down they see its disk, or the
+        // initial state if the disk is empty.
         match (world.view(node), world.durable(node).and_then(|files| files.get(&File::Scripted(())))) {
             (Some(View::Scripted(view)), _) => claims.saw_node(node, &view.state),
             (Some(View::Caller(view)), _) => claims.saw_client(view, step.at),
@@ -187,8 +195,9 @@ pub(in crate::cluster) fn check(
         claims.saw_clocks(world.now(), |node| world.clock(node));
     }
     claims.check_invariants(verdicts);
-    // The properties that must hold eventually are checked only without faults. A lasting fault restarts the wait for them.
-    // They are due when the client plans no more requests, and a fixed time has passed since the last fault or request.
+    // The properties that must hold eventually are checked only without faults. A lasting fault restarts the
+    // wait for them. They are due when the client plans no more requests, and a fixed time has passed since
+    // the last fault or request.
     if claims.is_due(step.at) {
         match is_fault_free(world, latency, claims.program().assumptions()) {
             true => claims.check_liveness(verdicts),
@@ -197,7 +206,8 @@ pub(in crate::cluster) fn check(
     }
 }
 
-/// Returns when the last delayed message arrives, or the timer that the last step has postponed runs out; the present if there is neither.
+/// Returns when the last delayed message arrives, or the timer that the last step has postponed runs out; the
+/// present if there is neither.
 fn end_of_delays(world: &World<Member>, latency: Span) -> Time {
     let is_late = |at: &Time| *at > world.now() + latency;
     let end =
@@ -209,8 +219,9 @@ fn end_of_delays(world: &World<Member>, latency: Span) -> Time {
     postponed.map_or(end, |(_, armed)| end.max(armed.due))
 }
 
-/// Returns true if no fault lasts: every node and disk works, and every link delivers its messages within `latency`. Where nodes do
-/// not restart, a crash is over as soon as it has happened, so nodes that are down do not count.
+/// Returns true if no fault lasts: every node and disk works, and every link delivers its messages within
+/// `latency`. Where nodes do not restart, a crash is over as soon as it has happened, so nodes that are down
+/// do not count.
 fn is_fault_free(world: &World<Member>, latency: Span, assumed: &Assumptions) -> bool {
     let counts = |node: &NodeId| assumed.allows_restarts() || world.status(*node) != Status::Down;
     let nodes = || world.ids().filter(counts);

@@ -1,4 +1,5 @@
-//! Sentences that describe actions on the cluster. They name no actor, because a user, a story or a test may have done the action.
+//! Sentences that describe actions on the cluster. They name no actor, because a user, a story or a test may
+//! have done the action.
 
 use crate::base::time::Span;
 use crate::cluster::member::phrases::{Names, Sentence, Topic, lower, upper};
@@ -10,8 +11,9 @@ use crate::sim::{Action, Fault, Found, Gate, Step};
 use alloc::format;
 use alloc::string::String;
 
-/// Describes the action that caused this step: a fault, a new setting, or a request to a node. `roster` tells each node's kind, and `names`
-/// its name. A request that the node's kind does not describe gives an empty sentence.
+/// Describes the action that caused this step: a fault, a new setting, or a request to a node. `roster` tells
+/// each node's kind, and `names` its name. A request that the node's kind does not describe gives an empty
+/// sentence.
 pub(super) fn sentence(
     action: &Action<Member>,
     step: &Step<Member>,
@@ -19,7 +21,8 @@ pub(super) fn sentence(
     names: Names<'_>,
 ) -> Sentence {
     let text = match action {
-        // `found` is what the action met: the state that it asked for (`Already`), or the message that it was done to.
+        // `found` is what the action met: the state that it asked for (`Already`), or the message that it was
+        // done to.
         Action::Fault(fault) if step.found == Some(Found::Already) => describe_no_change(fault, names),
         Action::Fault(Fault::Flight { fate, .. })
             if let Some(Found::Message { from, to, body }) = &step.found =>
@@ -34,7 +37,8 @@ pub(super) fn sentence(
                 Fault::Wipe { node } if roster.kind(*node) == Some(Kind::Worker) => {
                     ": its map output is lost"
                 }
-                // A scripted node runs a user's JavaScript protocol, so the remark about Raft does not apply to it.
+                // A scripted node runs a user's JavaScript protocol, so the remark about Raft does not apply
+                // to it.
                 Fault::Crash { node } if roster.kind(*node) == Some(Kind::Scripted) => {
                     ": its memory and its timers are gone"
                 }
@@ -114,8 +118,8 @@ fn describe_configuration(name: &str, config: &MemberConfig) -> String {
     upper(&text)
 }
 
-/// Returns the words to put after a node's name: `, the leader of term 3,` if the node that the step changed was a leader before it, and
-/// otherwise an empty text.
+/// Returns the words to put after a node's name: `, the leader of term 3,` if the node that the step changed
+/// was a leader before it, and otherwise an empty text.
 fn leader_title(step: &Step<Member>) -> String {
     step.term_led_before().map_or_else(String::new, |term| format!(", the leader of term {term},"))
 }

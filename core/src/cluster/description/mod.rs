@@ -1,7 +1,8 @@
 //! Describes a step in one sentence, with what it changed, why, and which rule was involved.
 //!
-//! The protocols do not narrate themselves. A sentence is made of what the step holds: its cause, what the node did, and how the node
-//! looked before and after. Each kind of node describes what it did with an input ([`Part::tell`](super::member::part::Part::tell)).
+//! The protocols do not narrate themselves. A sentence is made of what the step holds: its cause, what the
+//! node did, and how the node looked before and after. Each kind of node describes what it did with an input
+//! ([`Part::tell`](super::member::part::Part::tell)).
 
 mod action;
 
@@ -33,8 +34,8 @@ pub struct Description {
     pub notes: Vec<String>,
 }
 
-/// Puts a step into words for the user: one sentence, with the fields that changed and the node's reasons. `roster` has the nodes' names
-/// and kinds.
+/// Puts a step into words for the user: one sentence, with the fields that changed and the node's reasons.
+/// `roster` has the nodes' names and kinds.
 pub fn describe_step(step: &Step<Member>, roster: Roster) -> Description {
     let name_of = |node| roster.name_in_sentence(node);
     let names = Names(&name_of);
@@ -57,7 +58,8 @@ pub(crate) fn as_sentence(text: &str, roster: Roster) -> String {
     if is_used() && roster.all(Kind::Scripted).any(begins_with) { text.into() } else { upper(text) }
 }
 
-/// Returns the topic of a step. It is quicker than [`describe_step`], because it spells out no names, changes or notes.
+/// Returns the topic of a step. It is quicker than [`describe_step`], because it spells out no names, changes
+/// or notes.
 pub(super) fn topic(step: &Step<Member>, roster: Roster) -> Topic {
     let topic = sentence(step, roster, Names(&|_| String::new())).topic;
     debug_assert_eq!(topic, describe_step(step, roster).topic, "a topic does not depend on names");
@@ -109,7 +111,8 @@ fn describe_start(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence 
 /// Describes a write that became durable, and the messages that had waited for it.
 fn describe_durable_write(step: &Step<Member>, roster: Roster, names: Names<'_>, node: NodeId) -> Sentence {
     let name = names.of(node);
-    // A message departs only after its sender's earlier writes are durable. `one` names it: `an acknowledgement`.
+    // A message departs only after its sender's earlier writes are durable. `one` names it:
+    // `an acknowledgement`.
     let sent = step.deeds.iter().filter_map(|deed| match deed {
         WorldEvent::Departed { to, body, .. } => Some((*to, one(body))),
         _ => None,

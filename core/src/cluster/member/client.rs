@@ -1,8 +1,8 @@
 //! A client of the key/value service.
 //!
-//! This file configures the client (`Clerk` in the code), and describes its steps and messages in words. A `Turn` is one step of the
-//! client; its views `before` and `after` are none if the step changed nothing. A `Sentence` has a text, a topic by which the page filters
-//! steps, and perhaps a section of the Raft paper.
+//! This file configures the client (`Clerk` in the code), and describes its steps and messages in words. A
+//! `Turn` is one step of the client; its views `before` and `after` are none if the step changed nothing. A
+//! `Sentence` has a text, a topic by which the page filters steps, and perhaps a section of the Raft paper.
 
 use super::part::{Called, Part, Setup, describe_routine};
 use super::phrases::{Names, Phrase, Sentence, Topic, one};
@@ -55,7 +55,8 @@ pub fn short(text: &str) -> String {
 }
 
 impl Phrase for Message {
-    /// Returns the message as a noun phrase for use inside a sentence. The phrase for a request ends with a comma.
+    /// Returns the message as a noun phrase for use inside a sentence. The phrase for a request ends with a
+    /// comma.
     fn phrase(&self) -> String {
         match self {
             Message::Raft(message) => one(message),
@@ -143,7 +144,8 @@ impl Part for Clerk {
         }
     }
 
-    /// Lists what a step changed in the client, as `old → new`: the leader that it knows, its locks, and the operation that it waits for.
+    /// Lists what a step changed in the client, as `old → new`: the leader that it knows, its locks, and the
+    /// operation that it waits for.
     fn changes(before: &ClerkView, after: &ClerkView, names: Names<'_>) -> Vec<String> {
         let (before, after) = ClerkView::of_changed_session(before, after);
         let mut changes = Vec::new();
@@ -177,7 +179,8 @@ impl Part for Clerk {
     }
 }
 
-/// Describes a step of a client that runs a user's own `Clerk`. `cause` continues a sentence that begins with the client's name.
+/// Describes a step of a client that runs a user's own `Clerk`. `cause` continues a sentence that begins with
+/// the client's name.
 fn describe_guest(turn: &Turn<'_, Clerk>, names: Names<'_>, cause: &str) -> Sentence {
     let name = names.of(turn.node);
     let returned = turn.both().filter(|(before, after)| after.history.count() > before.history.count());
@@ -189,7 +192,8 @@ fn describe_guest(turn: &Turn<'_, Clerk>, names: Names<'_>, cause: &str) -> Sent
     Sentence::new(Topic::Client, "§8", text)
 }
 
-/// Explains why a put with a version did nothing, or may have done nothing. The text has the name that MIT's labs give to the error.
+/// Explains why a put with a version did nothing, or may have done nothing. The text has the name that MIT's
+/// labs give to the error.
 fn explain_refusal(answer: &Reply) -> String {
     match answer {
         Reply::NotEqual => "did nothing: the key has a different version (ErrVersion)".into(),
@@ -208,7 +212,8 @@ fn acquired_lock<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
 
 /// Describes a client's progress with a lock, for example `waits until it is free`.
 pub fn locked(lock: &Lock) -> &'static str {
-    // `wanted` is true until the client is asked to give the lock back. `known` is what it last learned about the holder.
+    // `wanted` is true until the client is asked to give the lock back. `known` is what it last learned about
+    // the holder.
     match (lock.wanted, lock.known) {
         (true, LockState::Own(_)) => "has it",
         (true, LockState::Taken) => "waits until it is free",
@@ -244,7 +249,8 @@ fn describe_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sen
     let before = turn.before.and_then(|view| view.pending.as_ref());
     let is_new = |pending: &Pending| before.is_none_or(|before| before.number != pending.number);
     match (timer, waiting_for) {
-        // `Retry` ends a request's timeout, or a pause. The client is `pausing` after it has asked every server without success.
+        // `Retry` ends a request's timeout, or a pause. The client is `pausing` after it has asked every
+        // server without success.
         (Timer::Retry, Some(pending)) if !pending.pausing => {
             let (to, attempt) = (names.of(pending.to), pending.attempt);
             let paused = before.is_some_and(|pending| pending.pausing);
@@ -257,7 +263,8 @@ fn describe_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sen
             "§8",
             format!("{name} has tried every server without success, and backs off."),
         ),
-        // `Load` begins the client's next random operation. `Lock` makes it read again whether another client still has a lock.
+        // `Load` begins the client's next random operation. `Lock` makes it read again whether another client
+        // still has a lock.
         (Timer::Load | Timer::Lock, Some(pending)) if is_new(pending) => {
             let text = format!("{name} asks {} to “{}”.", names.of(pending.to), op(&pending.op));
             Sentence::plain(Topic::Client, text)
@@ -270,7 +277,8 @@ fn describe_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sen
     }
 }
 
-/// Describes what the client did with a server's reply to its request `number`. `server` and `client` are their names.
+/// Describes what the client did with a server's reply to its request `number`. `server` and `client` are
+/// their names.
 fn describe_reply(
     turn: &Turn<'_, Clerk>,
     names: Names<'_>,
@@ -279,7 +287,8 @@ fn describe_reply(
     number: u64,
     outcome: &Outcome,
 ) -> Sentence {
-    // The operation that this reply is for, and whether the client still waits for it; none if the reply is out of date.
+    // The operation that this reply is for, and whether the client still waits for it; none if the reply is
+    // out of date.
     let answered = match (turn.before.and_then(|view| view.pending.as_ref()), turn.after) {
         (Some(pending), Some(after)) if pending.sent_as == number => {
             let waits = after.pending.as_ref().is_some_and(|after| after.number == pending.number);

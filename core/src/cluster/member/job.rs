@@ -62,7 +62,8 @@ pub(super) fn describe_retry(name: &str) -> Sentence {
     Sentence::quiet(format!("{name} got no reply, so it retries."))
 }
 
-/// Describes what the node named `to` did with a file request of the node named `from`. The two are the same if a worker uses its own disk.
+/// Describes what the node named `to` did with a file request of the node named `from`. The two are the same
+/// if a worker uses its own disk.
 pub(super) fn describe_file_request(from: &str, to: &str, request: &FileRequest) -> Sentence {
     match request {
         FileRequest::Rename { moves } => {

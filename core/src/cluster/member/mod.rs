@@ -1,8 +1,9 @@
-//! The nodes of the playground: Raft servers and their clients, the nodes of MapReduce and of two-phase commit, and those that users write.
+//! The nodes of the playground: Raft servers and their clients, the nodes of MapReduce and of two-phase
+//! commit, and those that users write.
 //!
-//! A world has one type of node, [`Member`], which is generated from the list of kinds below. To add a kind, write a file with its
-//! node, implement [`part::Part`] for it, and add a line at the end of that list, under `#[cfg(splitbrain_unstable)]`. A new protocol
-//! also needs such a line in the second list.
+//! A world has one type of node, [`Member`], which is generated from the list of kinds below. To add a kind,
+//! write a file with its node, implement [`part::Part`] for it, and add a line at the end of that list, under
+//! `#[cfg(splitbrain_unstable)]`. A new protocol also needs such a line in the second list.
 
 pub mod part;
 pub mod turn;

@@ -14,7 +14,8 @@ use alloc::vec::Vec;
 use core::fmt::{self, Debug};
 use serde::Serialize;
 
-/// A kind of node in a cluster: the number of such nodes, their configuration, and the sentences that describe their steps.
+/// A kind of node in a cluster: the number of such nodes, their configuration, and the sentences that
+/// describe their steps.
 pub trait Part: Node {
     /// The names of such nodes.
     const CALLED: Called;
@@ -22,7 +23,8 @@ pub trait Part: Node {
     /// The state of the checker in [`Part::judge`]; `()` if this kind has none.
     type Judge: Clone + Debug + Default;
 
-    /// Returns false if this build of the program never creates such a node, so that the optimiser may leave the node's code out.
+    /// Returns false if this build of the program never creates such a node, so that the optimiser may leave
+    /// the node's code out.
     fn can_exist() -> bool {
         true
     }
@@ -48,7 +50,8 @@ pub trait Part: Node {
         "its state".into()
     }
 
-    /// Describes in one sentence what the node did with its input. `turn` is one step of the node; `names` gives the names of nodes.
+    /// Describes in one sentence what the node did with its input. `turn` is one step of the node; `names`
+    /// gives the names of nodes.
     fn tell(turn: &Turn<'_, Self>, names: Names<'_>) -> Sentence;
 
     /// Lists the fields of the node's state that changed, with the paper's names for them.
@@ -56,19 +59,20 @@ pub trait Part: Node {
         Vec::new()
     }
 
-    /// Returns the requests that a user can make to such a node by name, such as `begin`. Empty for clients and coordinators, because their
-    /// requests are variants of `Act`.
+    /// Returns the requests that a user can make to such a node by name, such as `begin`. Empty for clients
+    /// and coordinators, because their requests are variants of `Act`.
     fn asks() -> Vec<Ask<Self::Request>> {
         Vec::new()
     }
 
-    /// Returns the state for the page's generic drawing; none if the page has a special drawing for this kind.
+    /// Returns the state for the page's generic drawing; none if the page has a special drawing for this
+    /// kind.
     fn show(_view: &Self::View, _names: Names<'_>) -> Option<Shown> {
         None
     }
 
-    /// Checks the state of `node` after a step, and reports violated properties to the verdicts. `seen` is the checker's own memory, which
-    /// all nodes of this kind share.
+    /// Checks the state of `node` after a step, and reports violated properties to the verdicts. `seen` is
+    /// the checker's own memory, which all nodes of this kind share.
     fn judge(_seen: &mut Self::Judge, _node: NodeId, _after: &Self::View, _verdicts: &mut Verdicts) {}
 }
 
@@ -111,7 +115,8 @@ pub enum Called {
     Letter(char),
     /// By a name for each: `the coordinator`, `the standby`.
     Names(&'static [&'static str]),
-    /// By a letter, the number of a group of this size, and a small letter for the place in that group: `G1a`, `G1b`.
+    /// By a letter, the number of a group of this size, and a small letter for the place in that group:
+    /// `G1a`, `G1b`.
     Groups(char, u16),
 }
 

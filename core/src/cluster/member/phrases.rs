@@ -5,8 +5,9 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use serde::Serialize;
 
-/// Declares an enum whose variants can be named in scenarios. A row has the variant, its name, and a few words about it.
-/// The method `$about` returns these words, and the documentation of a variant has them after `$doc`.
+/// Declares an enum whose variants can be named in scenarios. A row has the variant, its name, and a few
+/// words about it. The method `$about` returns these words, and the documentation of a variant has them after
+/// `$doc`.
 macro_rules! named {
     ($(#[$meta:meta])* pub enum $list:ident: $doc:literal, $vis:vis fn $about:ident;
      $($(#[cfg($gate:meta)])? $item:ident $name:literal $words:literal;)+) => {
@@ -116,8 +117,8 @@ pub fn one(message: &impl Message) -> String {
     }
 }
 
-/// Returns the text with its first letter in upper case. Only ASCII letters change: the Unicode tables would add 12 KB to the page's
-/// first load, and our sentences do not need them.
+/// Returns the text with its first letter in upper case. Only ASCII letters change: the Unicode tables would
+/// add 12 KB to the page's first load, and our sentences do not need them.
 pub fn upper(text: &str) -> String {
     let mut text = text.to_string();
     if let Some(first) = text.get_mut(..1) {

@@ -1,4 +1,5 @@
-//! The configuration and the sentences of MapReduce's newer mechanisms: long polling, pings, locality and the early shuffle.
+//! The configuration and the sentences of MapReduce's newer mechanisms: long polling, pings, locality and the
+//! early shuffle.
 
 use super::coordinator::{self, Coordinator};
 use super::phrases::{Names, Sentence, Topic};
@@ -61,7 +62,8 @@ pub(super) fn describe_worker(turn: &Turn<'_, Worker>, name: &str) -> Option<Sen
     }
 }
 
-/// Describes a step in which the coordinator `name` pings its workers, or finds that some have failed; none for any other step.
+/// Describes a step in which the coordinator `name` pings its workers, or finds that some have failed; none
+/// for any other step.
 pub(super) fn describe_coordinator(
     turn: &Turn<'_, Coordinator>,
     names: Names<'_>,
@@ -97,7 +99,8 @@ fn describe_failure(turn: &Turn<'_, Coordinator>, names: Names<'_>, name: &str) 
     Some(Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text))
 }
 
-/// Says where the input is of the map that the coordinator has assigned in this step (§3.4); none if splits have no replicas.
+/// Says where the input is of the map that the coordinator has assigned in this step (§3.4); none if splits
+/// have no replicas.
 pub(super) fn place_of_input(turn: &Turn<'_, Coordinator>) -> Option<&'static str> {
     let places = [
         (Note::MapLocal, "on that worker"),

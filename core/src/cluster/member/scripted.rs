@@ -1,7 +1,8 @@
-//! The nodes and the client of a user's protocol as parts of a cluster: their configuration, their sentences and their drawing.
+//! The nodes and the client of a user's protocol as parts of a cluster: their configuration, their sentences
+//! and their drawing.
 //!
-//! `Scripted` is a node that runs the user's JavaScript, and `Program` is that code after loading. `is_used` is false in a build that never
-//! loads a protocol; the optimiser then leaves out the code that it guards.
+//! `Scripted` is a node that runs the user's JavaScript, and `Program` is that code after loading. `is_used`
+//! is false in a build that never loads a protocol; the optimiser then leaves out the code that it guards.
 
 use super::part::{Called, Part, Setup, Shown};
 use super::phrases::{Names, Phrase, Sentence, Topic};
@@ -29,7 +30,8 @@ impl Phrase for Message {
     /// Returns the message as a noun phrase, without its value.
     fn phrase(&self) -> String {
         match self {
-            // `Own` is a message that the user's program sends between its nodes. The other two are from and to the client.
+            // `Own` is a message that the user's program sends between its nodes. The other two are from and
+            // to the client.
             Message::Own { kind, .. } => format!("“{}”", kind.name),
             Message::Request { name, .. } => format!("the request “{}”", name.0),
             Message::Answer { .. } => "an answer".into(),
@@ -49,11 +51,13 @@ impl Message {
         if value.is_nothing() { name.into() } else { format!("{name} {}", value.short(bytes)) }
     }
 
-    /// Returns the message's name with the first short number or text in it, for its mark on the page: `accept 5`.
+    /// Returns the message's name with the first short number or text in it, for its mark on the page:
+    /// `accept 5`.
     pub fn label(&self) -> String {
         let (name, value) = self.name_and_value();
         let text = value.text();
-        // The text of an object is like `{ballot: 5, value: "red"}`. Its first value lies between the first `: ` and the next `,` or `}`.
+        // The text of an object is like `{ballot: 5, value: "red"}`. Its first value lies between the first
+        // `: ` and the next `,` or `}`.
         let from_first_value = text
             .strip_prefix('{')
             .and_then(|fields| fields.split_once(": "))
@@ -73,7 +77,8 @@ impl Message {
     }
 }
 
-/// Returns the cluster's protocol as a loaded program. Panics if there is none or it fails to load, so check the configuration first.
+/// Returns the cluster's protocol as a loaded program. Panics if there is none or it fails to load, so check
+/// the configuration first.
 fn program(config: &Config) -> Program {
     config.loaded().ok().flatten().expect("a protocol is loaded before its nodes are configured")
 }
@@ -104,7 +109,8 @@ impl Part for Scripted {
         "what it keeps under disk(…)".into()
     }
 
-    /// Describes a node's step: its input, the first two fields that it changed, and the messages that it sent.
+    /// Describes a node's step: its input, the first two fields that it changed, and the messages that it
+    /// sent.
     fn tell(turn: &Turn<'_, Scripted>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let cause = match &turn.input {
@@ -119,7 +125,8 @@ impl Part for Scripted {
         let did: Vec<String> =
             describe_set(&changed).into_iter().chain(describe_sent(&turn.sent, names)).collect();
         let answers = turn.sent.iter().any(|(_, message)| matches!(message, Message::Answer { .. }));
-        // The page filters steps by topic. Any change of state counts as `Replication`, and `Quiet` is routine.
+        // The page filters steps by topic. Any change of state counts as `Replication`, and `Quiet` is
+        // routine.
         let topic = match (answers, changed.is_empty()) {
             (true, _) => Topic::Client,
             (false, false) => Topic::Replication,
@@ -139,11 +146,12 @@ impl Part for Scripted {
         changed_fields(before, after).map(describe).collect()
     }
 
-    /// Returns the node's state for the page. The label comes from the program's own `show` function if it has one, or else from the first
-    /// two fields with short values.
+    /// Returns the node's state for the page. The label comes from the program's own `show` function if it
+    /// has one, or else from the first two fields with short values.
     fn show(node::View { program, id, state }: &node::View, _: Names<'_>) -> Option<Shown> {
         // The name and the value of each field of the node.
-        // `outline` has what the program declares, and `state.0` has the values in the order of the declared fields.
+        // `outline` has what the program declares, and `state.0` has the values in the order of the declared
+        // fields.
         let fields = || program.outline().fields.iter().map(|field| &field.name).zip(&*state.0);
         let (role, number) = match program.outline().shows {
             true => program.show(*id, state).unwrap_or_else(|mistake| (mistake.to_string(), 0)),
@@ -172,8 +180,8 @@ fn changed_fields<'a>(
     fields.filter(|(_, (was, is))| was != is).map(|(field, (was, is))| (&*field.name, was, is))
 }
 
-/// Describes the first two changed fields as a clause: `set a to 1, b to 2 and 3 more`; none if no field changed. Each item of `changed` is
-/// a field's name, its old value and its new one.
+/// Describes the first two changed fields as a clause: `set a to 1, b to 2 and 3 more`; none if no field
+/// changed. Each item of `changed` is a field's name, its old value and its new one.
 fn describe_set(changed: &[(&str, &Data, &Data)]) -> Option<String> {
     let first_two = changed
         .iter()
@@ -184,7 +192,8 @@ fn describe_set(changed: &[(&str, &Data, &Data)]) -> Option<String> {
     (!parts.is_empty()).then(|| format!("set {}", join_with_and(&parts)))
 }
 
-/// Describes the first three kinds of message that a step has sent, one clause for each: `sent “accept” to N1 and N2`.
+/// Describes the first three kinds of message that a step has sent, one clause for each:
+/// `sent “accept” to N1 and N2`.
 fn describe_sent(messages: &[(NodeId, Message)], names: Names<'_>) -> Vec<String> {
     let mut kinds: Vec<(String, Vec<NodeId>)> = Vec::new();
     for (to, message) in messages {
@@ -231,7 +240,8 @@ impl Part for Client {
 
     /// Describes the client's step: the request that it sent or repeated, or the answer that it got.
     fn tell(turn: &Turn<'_, Client>, names: Names<'_>) -> Sentence {
-        // The record of the request with this number; none if the step did not change the client, as when it ignores an answer.
+        // The record of the request with this number; none if the step did not change the client, as when it
+        // ignores an answer.
         let answered = |number| turn.after?.asked.get(number);
         let text = match (&turn.input, turn.sent.first()) {
             (Input::Timer(client::Timer::Retry), Some((to, request))) => {
@@ -254,13 +264,15 @@ impl Part for Client {
             (Input::Message { from, .. }, None) => {
                 return Sentence::quiet(format!("The client ignored an answer from {}.", names.of(*from)));
             }
-            // The client has a timer that runs out every second, so that properties are also checked in a silent cluster.
+            // The client has a timer that runs out every second, so that properties are also checked in a
+            // silent cluster.
             _ => return Sentence::quiet("A second has passed.".into()),
         };
         Sentence::plain(Topic::Client, text)
     }
 
-    /// Returns the client's state for the page: how many requests are answered, and the latest requests with their answers.
+    /// Returns the client's state for the page: how many requests are answered, and the latest requests with
+    /// their answers.
     fn show(view: &client::View, names: Names<'_>) -> Option<Shown> {
         let fields = view.asked.iter().rev().take(REQUESTS_SHOWN).map(|(number, asked)| {
             let answer = match &asked.answer {

@@ -1,4 +1,5 @@
-//! The shared file system of MapReduce in a cluster: its configuration, and the descriptions of its steps and disk writes.
+//! The shared file system of MapReduce in a cluster: its configuration, and the descriptions of its steps and
+//! disk writes.
 
 use super::job;
 use super::part::{Called, Part, Setup, describe_routine};

@@ -26,7 +26,8 @@ impl<'a, N: Node> Turn<'a, N> {
         self.before.zip(self.after)
     }
 
-    /// Returns true if the node left this note in the step. A note is a reason for a decision, such as for ignoring a message.
+    /// Returns true if the node left this note in the step. A note is a reason for a decision, such as for
+    /// ignoring a message.
     pub fn noted(&self, note: N::Note) -> bool {
         self.notes.contains(&note)
     }

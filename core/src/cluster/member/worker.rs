@@ -30,7 +30,8 @@ impl Part for Worker {
         config.rules.names_off().collect()
     }
 
-    /// Describes a disk write: a chunk of a file, or the worker's incarnation number, which grows with each restart.
+    /// Describes a disk write: a chunk of a file, or the worker's incarnation number, which grows with each
+    /// restart.
     fn written(write: &FileOp<WorkerFile, WorkerContent>, _: Names<'_>) -> String {
         match write {
             FileOp::Put(WorkerFile::Chunk(chunk), WorkerContent::Bytes(bytes)) => {
@@ -47,7 +48,8 @@ impl Part for Worker {
         }
     }
 
-    /// Describes in one sentence what the worker did with its input. The timer `Work` runs out when it has finished computing a task.
+    /// Describes in one sentence what the worker did with its input. The timer `Work` runs out when it has
+    /// finished computing a task.
     fn tell(turn: &Turn<'_, Worker>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         if let Some(sentence) = scheduling::describe_worker(turn, &name) {

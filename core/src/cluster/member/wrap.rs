@@ -1,10 +1,10 @@
 //! The macros that combine all kinds of node into [`Member`], because a world has only one type of node.
 //!
-//! `kinds!` generates an enum for each associated type of a node (timer, file, view and so on), with a variant for each kind, and the
-//! conversions in both directions.
+//! `kinds!` generates an enum for each associated type of a node (timer, file, view and so on), with a
+//! variant for each kind, and the conversions in both directions.
 //!
-//! `Part::can_exist` is false in a build that never creates a kind of node. The functions here test it so that the optimiser can leave out
-//! that kind's code.
+//! `Part::can_exist` is false in a build that never creates a kind of node. The functions here test it so
+//! that the optimiser can leave out that kind's code.
 
 use super::part::Part;
 use super::phrases::{Names, Sentence};
@@ -36,7 +36,8 @@ pub(super) fn boot<P: Wrapped>(config: &P::Config, durable: &Files<Member>) -> P
 pub(super) fn files<P: Wrapped>(durable: &Files<Member>) -> Files<P> {
     let mut own = Files::<P>::new();
     for (file, content) in durable.iter() {
-        // Each file is passed as a `Put`, because `operation` is the conversion that unwraps a name and a content.
+        // Each file is passed as a `Put`, because `operation` is the conversion that unwraps a name and a
+        // content.
         if let Some(FileOp::Put(file, content)) = P::operation(&FileOp::Put(file.clone(), content.clone())) {
             own.insert(file, content);
         }
@@ -44,7 +45,8 @@ pub(super) fn files<P: Wrapped>(durable: &Files<Member>) -> Files<P> {
     own
 }
 
-/// Passes an input to a node of the kind `P`, and wraps its effects for the world. An input for another kind only leaves a note.
+/// Passes an input to a node of the kind `P`, and wraps its effects for the world. An input for another kind
+/// only leaves a note.
 pub(super) fn handle<P: Wrapped>(
     part: &mut P,
     at: Time,
@@ -130,7 +132,8 @@ macro_rules! kinds {
         #[allow(missing_docs, clippy::large_enum_variant, reason = "one variant for each kind of node")]
         #[cfg_attr(any($($($gate,)?)+), non_exhaustive)]
         pub enum MemberConfig {
-            // A fingerprint has the index of `GuestClient`, so the rows under the switch are left out here, and follow it.
+            // A fingerprint has the index of `GuestClient`, so the rows under the switch are left out here,
+            // and follow it.
             $($(#[cfg(all($gate, false))])? $kind(<$node as Node>::Config),)+
             /// A client that runs the `Clerk` of a user's own service.
             GuestClient(kv::clerk::Config, #[serde(skip)] kv::Guests),
@@ -241,7 +244,8 @@ macro_rules! kinds {
         }
 
         impl node::Content for Content {
-            /// Returns the length if the content is plain bytes; none for a value that is written whole or not at all.
+            /// Returns the length if the content is plain bytes; none for a value that is written whole or
+            /// not at all.
             fn bytes(&self) -> Option<u64> {
                 match self { $($(#[cfg($gate)])? Content::$kind(content) => content.bytes(),)+ }
             }
@@ -296,7 +300,8 @@ macro_rules! kinds {
                 })+ }
             }
 
-            /// Describes in one sentence what a node of this kind did in this step; none if the step gave it no input.
+            /// Describes in one sentence what a node of this kind did in this step; none if the step gave it
+            /// no input.
             pub fn describe(self, step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
                 match self { $($(#[cfg($gate)])? Kind::$kind => wrap::tell::<$node>(step, node, names),)+ }
             }
@@ -318,7 +323,8 @@ macro_rules! kinds {
                 P::seen(self)
             }
 
-            /// Returns the state for the page's generic drawing; none if the page has a special drawing for this kind.
+            /// Returns the state for the page's generic drawing; none if the page has a special drawing for
+            /// this kind.
             pub fn show(&self, names: Names<'_>) -> Option<Shown> {
                 match self { $($(#[cfg($gate)])? View::$kind(view) => <$node>::can_exist().then(|| <$node>::show(view, names))?,)+ }
             }
@@ -369,7 +375,8 @@ macro_rules! protocols {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
         #[cfg_attr(any($($($gate,)?)+), non_exhaustive)]
         pub enum Note {
-            // A fingerprint has the index of `Stray`, so the rows under the switch are left out here, and follow it.
+            // A fingerprint has the index of `Stray`, so the rows under the switch are left out here, and
+            // follow it.
             $($(#[doc = $doc])* $(#[cfg(all($gate, false))])? $protocol($note),)+
             /// The input was meant for another kind of node.
             Stray(Misdirected),
@@ -430,7 +437,8 @@ macro_rules! protocols {
     };
 }
 
-/// Converts the content of an enum's variant into the enum, and back. For another variant, the way back fails with `$error`.
+/// Converts the content of an enum's variant into the enum, and back. For another variant, the way back fails
+/// with `$error`.
 macro_rules! conversions {
     ($enum:ident::$variant:ident($content:ty), $error:tt: $error_type:ty) => {
         impl From<$content> for $enum {

@@ -8,13 +8,14 @@ use crate::protocols::kv;
 use crate::protocols::raft::{self, Role};
 use crate::sim::{Cause, Step, World};
 
-/// Records who leads and who hears the leader after the last step, and checks a server that has just become a candidate.
-/// `verdicts` gets the violations; while faults last it is none, and candidates are not checked.
+/// Records who leads and who hears the leader after the last step, and checks a server that has just become a
+/// candidate. `verdicts` gets the violations; while faults last it is none, and candidates are not checked.
 pub(crate) fn follow(stays: &mut PreVoteStability, world: &World<Member>, verdicts: Option<&mut Verdicts>) {
     let (step, now) = (world.last_step(), world.now());
     let Some(change) = &step.change else { return record_leader_contact(stays, world) };
     let (before, after) = (raft_view(change.before.as_deref()), raft_view(change.after.as_deref()));
-    // `stays.left` records that a server no longer hears the recorded leader or, if it is that leader, no longer leads.
+    // `stays.left` records that a server no longer hears the recorded leader or, if it is that leader, no
+    // longer leads.
     let (Some(before), Some(after)) = (before, after) else {
         // The server has crashed.
         if before.is_some() {
@@ -27,8 +28,8 @@ pub(crate) fn follow(stays: &mut PreVoteStability, world: &World<Member>, verdic
         (_, Role::Leader { .. }) => stays.elected(change.node, after.current_term),
         // The leader has stepped down.
         (Role::Leader { .. }, _) => stays.left(now, change.node),
-        // The server has begun an election. `stands` reports a violation if a majority has heard the leader for long enough. An
-        // election that the leader has ordered is allowed.
+        // The server has begun an election. `stands` reports a violation if a majority has heard the leader
+        // for long enough. An election that the leader has ordered is allowed.
         (_, Role::Candidate { .. }) if before.current_term < after.current_term => {
             if !is_timeout_now(step)
                 && let Some(verdicts) = verdicts
@@ -45,7 +46,8 @@ pub(crate) fn follow(stays: &mut PreVoteStability, world: &World<Member>, verdic
     record_leader_contact(stays, world);
 }
 
-/// Records in `stays` that a follower has heard from the leader of its term, if the last step delivered such a message.
+/// Records in `stays` that a follower has heard from the leader of its term, if the last step delivered such
+/// a message.
 fn record_leader_contact(stays: &mut PreVoteStability, world: &World<Member>) {
     if let Cause::Arrival { to, body: Message::Kv(kv::Message::Raft(body)), .. } = &world.last_step().cause
         && let raft::Message::AppendEntries { term, .. } | raft::Message::InstallSnapshot { term, .. } = body
@@ -61,7 +63,8 @@ fn raft_view(view: Option<&View>) -> Option<&raft::View<kv::Command>> {
     if let Some(View::Server(view)) = view { Some(&view.raft) } else { None }
 }
 
-/// Returns true if the step's cause is the arrival of `TimeoutNow`, by which a leader tells a server to stand for election.
+/// Returns true if the step's cause is the arrival of `TimeoutNow`, by which a leader tells a server to stand
+/// for election.
 pub(crate) fn is_timeout_now(step: &Step<Member>) -> bool {
     matches!(step.raft_arrival(), Some((_, raft::Message::TimeoutNow { .. })))
 }

@@ -1,4 +1,5 @@
-//! Checks that a leader's hand-over ends. A hand-over without a time limit succeeds as soon as the faults stop, so this is checked under faults.
+//! Checks that a leader's hand-over ends. A hand-over without a time limit succeeds as soon as the faults
+//! stop, so this is checked under faults.
 
 use crate::check::{Property, Verdicts};
 use crate::cluster::member::{Request, Timer};
@@ -10,7 +11,8 @@ use crate::sim::{Action, Cause, Fault, World};
 use alloc::collections::BTreeMap;
 use alloc::format;
 
-/// Follows the hand-overs of a run, also under faults. It counts heartbeats instead of time, because a leader can be paused.
+/// Follows the hand-overs of a run, also under faults. It counts heartbeats instead of time, because a leader
+/// can be paused.
 #[derive(Clone, Debug)]
 pub(crate) struct HandOvers {
     /// The heartbeats in three of the longest election timeouts. A hand-over is given up after one.
@@ -21,16 +23,19 @@ pub(crate) struct HandOvers {
 }
 
 impl HandOvers {
-    /// Creates the checker, which allows a hand-over as many heartbeats as fit into three of the longest election timeouts.
+    /// Creates the checker, which allows a hand-over as many heartbeats as fit into three of the longest
+    /// election timeouts.
     pub(crate) fn new(config: &Config) -> HandOvers {
         let most_heartbeats = 3 * config.election_timeout.1.0.div_ceil(config.heartbeat.0);
         HandOvers { most_heartbeats, heartbeats: BTreeMap::new(), roster: config.roster() }
     }
 
-    /// Counts a leader's heartbeats during its hand-over, and reports a hand-over that takes too many. Call it after every step.
+    /// Counts a leader's heartbeats during its hand-over, and reports a hand-over that takes too many. Call
+    /// it after every step.
     pub(crate) fn see(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
         match &world.last_step().cause {
-            // A step with a note means that the request was refused. That must not restart the count of an earlier hand-over.
+            // A step with a note means that the request was refused. That must not restart the count of an
+            // earlier hand-over.
             Cause::Action(Action::Call(node, Request::Server(raft::Request::Transfer { .. })))
                 if world.last_step().notes().next().is_none() =>
             {

@@ -1,7 +1,8 @@
 //! Checks liveness in a run whose configuration asks for it ([`Config::judged`]): in a story, or in a search.
 //!
-//! Nothing can be promised while faults last. So the time limits run only in a recovery phase: a majority is up and connected, and nothing
-//! is late. Each new fault ends the phase, and the limits restart with the next one. The checkers and the limits are those of the sweeps.
+//! Nothing can be promised while faults last. So the time limits run only in a recovery phase: a majority is
+//! up and connected, and nothing is late. Each new fault ends the phase, and the limits restart with the next
+//! one. The checkers and the limits are those of the sweeps.
 
 mod recovery;
 mod contact;
@@ -44,7 +45,8 @@ pub fn named(name: &str) -> Result<Property, String> {
     })
 }
 
-/// Returns the time limits for electing a leader, and for an answer to a client or for a follower to catch up.
+/// Returns the time limits for electing a leader, and for an answer to a client or for a follower to catch
+/// up.
 pub(crate) fn limits(config: &Config) -> (Span, Span) {
     let leader = Span(config.election_timeout.1.0 * 10);
     (leader, leader + leader + Span::secs(1))
@@ -123,7 +125,8 @@ impl Progress {
 }
 
 impl Recovery {
-    /// Passes on what the last step changed at a server. A new leader gets new time limits, because it may know less to be committed.
+    /// Passes on what the last step changed at a server. A new leader gets new time limits, because it may
+    /// know less to be committed.
     fn observe(&mut self, config: &Config, bounds: Bounds, world: &World<Member>) {
         let Some((_, before, after)) = world.last_step().raft_change() else { return };
         if matches!(after.role, Role::Leader { .. }) && !matches!(before.role, Role::Leader { .. }) {
@@ -132,8 +135,9 @@ impl Recovery {
         self.record_servers(config, world);
     }
 
-    /// Passes on the state of every member that is up. Only the leader's commit index is a goal: a leader that has committed nothing in its
-    /// term cannot tell the others what one follower has learnt from an earlier leader (§5.4.2).
+    /// Passes on the state of every member that is up. Only the leader's commit index is a goal: a leader
+    /// that has committed nothing in its term cannot tell the others what one follower has learnt from an
+    /// earlier leader (§5.4.2).
     fn record_servers(&mut self, config: &Config, world: &World<Member>) {
         let quorum = Quorum::of(world, config.roster());
         let is_member = |node: NodeId| quorum.members().contains(node);

@@ -1,4 +1,5 @@
-//! Finds out whether faults have stopped. A sweep knows that from its plan; in any other run it must be read off the world.
+//! Finds out whether faults have stopped. A sweep knows that from its plan; in any other run it must be read
+//! off the world.
 
 use crate::base::time::Time;
 use crate::cluster::quorum::{Quorum, durable};
@@ -7,8 +8,9 @@ use crate::node::NodeId;
 use crate::sim::{Gate, Quality, Status, World};
 use alloc::vec::Vec;
 
-/// Returns true if nothing is late: every server, disk, clock and link is as quick as at the beginning, no link loses or reorders messages,
-/// and no message takes longer than usual. Servers may be down, and links may be cut.
+/// Returns true if nothing is late: every server, disk, clock and link is as quick as at the beginning, no
+/// link loses or reorders messages, and no message takes longer than usual. Servers may be down, and links
+/// may be cut.
 pub(super) fn is_timely(config: &Config, world: &World<Member>) -> bool {
     let servers = config.roster().servers();
     let is_reliable = |from, to| {
@@ -31,8 +33,9 @@ pub(super) fn is_timely(config: &Config, world: &World<Member>) -> bool {
             .all(|flight| world.latency_of(flight).is_none_or(|latency| latency <= config.latency.1))
 }
 
-/// Returns the servers of which progress is expected: those that are up, if they are a majority and all hear each other. Returns none otherwise.
-/// Where the members can change, all servers must be up, because those that are may disagree about who is a majority.
+/// Returns the servers of which progress is expected: those that are up, if they are a majority and all hear
+/// each other. Returns none otherwise. Where the members can change, all servers must be up, because those
+/// that are may disagree about who is a majority.
 pub(super) fn present(config: &Config, world: &World<Member>) -> Option<Vec<NodeId>> {
     let roster = config.roster();
     let quorum = Quorum::of(world, roster);
@@ -45,11 +48,13 @@ pub(super) fn present(config: &Config, world: &World<Member>) -> Option<Vec<Node
     (are_connected && are_enough).then_some(up)
 }
 
-/// Returns the time when the after-effects of faults are over: a timer that was postponed runs out no later than one that
-/// is set now, and disks have completed the writes that they got while they were slow or stalled.
+/// Returns the time when the after-effects of faults are over: a timer that was postponed runs out no later
+/// than one that is set now, and disks have completed the writes that they got while they were slow or
+/// stalled.
 pub(crate) fn after_effects_end(config: &Config, world: &World<Member>) -> Time {
     let longest = config.election_timeout.1;
-    // Returns when the after-effects at this server are over; none if it has no timer and no write with a known end.
+    // Returns when the after-effects at this server are over; none if it has no timer and no write with a
+    // known end.
     let ends_at = |server: NodeId| {
         let timers = world.timers(server).map(|(_, armed)| Time(armed.due.0.saturating_sub(longest.0)));
         let writes = world.disk(server).and_then(|disk| disk.pending.back()).and_then(|write| write.done_at);

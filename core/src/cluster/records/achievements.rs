@@ -1,8 +1,9 @@
 //! Achievements: instructive events that a user can cause in free play, such as a split vote.
 //!
-//! Each is recognised from the changes of a single step, and is reported once in a run. It counts only if the user acted on the cluster
-//! shortly before. The timeline keeps this state with its checkpoints, so it is right after a seek and on every branch. None is reported
-//! after a rule was off or a property was violated, because the papers promise nothing about such a run.
+//! Each is recognised from the changes of a single step, and is reported once in a run. It counts only if the
+//! user acted on the cluster shortly before. The timeline keeps this state with its checkpoints, so it is
+//! right after a seek and on every branch. None is reported after a rule was off or a property was violated,
+//! because the papers promise nothing about such a run.
 
 use crate::base::time::{Span, Time};
 use crate::cluster::member::coordinator::Coordinator;
@@ -22,7 +23,8 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// An achievement counts only within this time after an action. It is long because a job that lost a worker may take half a minute more.
+/// An achievement counts only within this time after an action. It is long because a job that lost a worker
+/// may take half a minute more.
 const MAX_DELAY_AFTER_ACT: Span = Span::secs(60);
 
 /// An achievement: what the page says about it, and how it is recognised.
@@ -40,7 +42,8 @@ pub struct Achievement {
     recognise: fn(&Scene<'_>) -> Option<String>,
 }
 
-/// Declares the achievements: for each its name, section, sentence and hint, and the function that recognises it.
+/// Declares the achievements: for each its name, section, sentence and hint, and the function that recognises
+/// it.
 macro_rules! achievements {
     ($($(#[cfg($gate:meta)])? $name:literal $section:literal $sentence:literal $hint:literal $recognise:ident;)+) => {
         /// All achievements.
@@ -132,8 +135,8 @@ impl Achievements {
         ACHIEVEMENTS.iter().zip(self.occurrences.iter().map(Option::as_deref))
     }
 
-    /// Records each achievement that first happened in the world's last step, and appends a mark for it. The step's other marks are
-    /// `marks[first_mark..]`.
+    /// Records each achievement that first happened in the world's last step, and appends a mark for it. The
+    /// step's other marks are `marks[first_mark..]`.
     pub fn observe(
         &mut self,
         world: &World<Member>,
@@ -176,7 +179,8 @@ impl Achievements {
 }
 
 impl History {
-    /// Updates what later achievements depend on (leaders, times without a majority, crashed workers) from the world's last step and its marks.
+    /// Updates what later achievements depend on (leaders, times without a majority, crashed workers) from
+    /// the world's last step and its marks.
     fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark]) {
         let step = world.last_step();
         for mark in marks {
@@ -197,7 +201,8 @@ impl History {
             }
         }
         if let Some(change) = &step.change
-            // A node that is down has no view, so this worker has just crashed. `attempt` is its run of a task.
+            // A node that is down has no view, so this worker has just crashed. `attempt` is its run of a
+            // task.
             && let Some((Some(before), None)) = views::<Worker>(change)
             && let Some(attempt) = &before.attempt
         {
@@ -253,7 +258,8 @@ fn nobody_led(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Recognises an election timeout in a term whose votes are split. Votes are read from the disks, to include crashed servers.
+/// Recognises an election timeout in a term whose votes are split. Votes are read from the disks, to include
+/// crashed servers.
 fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     let Cause::Alarm { timer: Timer::Server(raft::Timer::Election), .. } = scene.step.cause else {
         return None;
@@ -340,7 +346,8 @@ fn result_was_late(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Recognises a backup attempt that completes its task. It misses those of replicated coordinators, which count a report in a later step.
+/// Recognises a backup attempt that completes its task. It misses those of replicated coordinators, which
+/// count a report in a later step.
 fn backup_won(scene: &Scene<'_>) -> Option<String> {
     let mapreduce::Message::Report { task, attempt, ending: AttemptOutcome::Completed(_), .. } =
         heard(scene.step)?
@@ -348,7 +355,8 @@ fn backup_won(scene: &Scene<'_>) -> Option<String> {
         return None;
     };
     let (before, after) = scene.job()?;
-    // `run` is the first attempt at the task, and `backup` a second attempt at the same time (MapReduce §3.6).
+    // `run` is the first attempt at the task, and `backup` a second attempt at the same time (MapReduce
+    // §3.6).
     let TaskState::InProgress { run, backup: Some(backup) } = before.task(*task)?.state else { return None };
     let is_done = after.task(*task)?.is_completed();
     (is_done && backup.attempt == *attempt).then(|| {

@@ -1,6 +1,7 @@
 //! The attempts at the tasks of the latest MapReduce job, each with its worker, its times and its result.
 //!
-//! Only steps and views are read. A worker's view shows when an attempt begins and ends; the coordinator's shows whether it counted.
+//! Only steps and views are read. A worker's view shows when an attempt begins and ends; the coordinator's
+//! shows whether it counted.
 //!
 //! A section such as §3.3 refers to the MapReduce paper.
 
@@ -129,7 +130,8 @@ impl Attempts {
         }
     }
 
-    /// Records that a worker ended an attempt in this phase, began one, or both. A view is none while the worker is down.
+    /// Records that a worker ended an attempt in this phase, began one, or both. A view is none while the
+    /// worker is down.
     fn observe_worker(
         &mut self,
         at: Time,
@@ -138,7 +140,8 @@ impl Attempts {
         before: Option<&WorkerView>,
         after: Option<&WorkerView>,
     ) {
-        // The attempt that the worker is running: its job, task and number, and whether it is a backup. None if it is idle or down.
+        // The attempt that the worker is running: its job, task and number, and whether it is a backup. None
+        // if it is idle or down.
         let running = |view: Option<&WorkerView>| {
             let (run, _) = view?.attempt_in(phase)?;
             Some((run.job, run.task, run.attempt, run.backup))
@@ -150,7 +153,8 @@ impl Attempts {
         if let Some((job, task, number, _)) = old_attempt
             && job == self.job
         {
-            // `Reporting` means that the worker had finished the task and was sending its report to the coordinator.
+            // `Reporting` means that the worker had finished the task and was sending its report to the
+            // coordinator.
             let reported = matches!(
                 before.and_then(|view| view.attempt_in(phase)),
                 Some((_, mapreduce::Activity::Reporting))
@@ -275,8 +279,8 @@ impl Attempts {
         });
     }
 
-    /// Records the timeout of each crashed attempt for which the coordinator has stopped waiting, unless another attempt has completed
-    /// the task.
+    /// Records the timeout of each crashed attempt for which the coordinator has stopped waiting, unless
+    /// another attempt has completed the task.
     fn mark_overdue_crashes(&mut self, at: Time, job: &JobView) {
         for (&number, ()) in self.unnoticed.clone().iter() {
             if let Some(attempt) = self.all.get(&number)
@@ -309,8 +313,8 @@ impl Attempts {
         }
     }
 
-    /// Applies `change` to each open attempt, and closes those that have both a result and an end time. The result can come first,
-    /// because a coordinator accepts a report before the worker learns that.
+    /// Applies `change` to each open attempt, and closes those that have both a result and an end time. The
+    /// result can come first, because a coordinator accepts a report before the worker learns that.
     fn update_open(&mut self, mut change: impl FnMut(&mut Attempt)) {
         let mut closed = Vec::new();
         for (&number, ()) in self.open.iter() {

@@ -1,7 +1,8 @@
 //! Compares two runs of one cluster, and names the first thing that differs.
 //!
-//! The runs are replayed side by side. Steps are compared without the numbers of steps and messages, which only count what happened
-//! before. The result names the first action that one run lacks, and then its first consequence.
+//! The runs are replayed side by side. Steps are compared without the numbers of steps and messages, which
+//! only count what happened before. The result names the first action that one run lacks, and then its first
+//! consequence.
 //!
 //! `here` and `ours` are the first run; `there` and `theirs` are the second.
 
@@ -32,7 +33,8 @@ pub struct Difference {
 pub struct Side {
     /// The first action that the other run does not have.
     pub act: Option<Event>,
-    /// The first step that differs and is not an action. If the actions made no difference, neither run has one.
+    /// The first step that differs and is not an action. If the actions made no difference, neither run has
+    /// one.
     pub step: Option<Event>,
 }
 
@@ -47,10 +49,11 @@ pub struct Event {
     pub text: String,
 }
 
-/// Returns the first difference between two runs that began with the same configuration; none if they are equal. Fails if a saved run cannot
-/// be opened, or `theirs` cannot be opened as a branch of `ours`.
+/// Returns the first difference between two runs that began with the same configuration; none if they are
+/// equal. Fails if a saved run cannot be opened, or `theirs` cannot be opened as a branch of `ours`.
 ///
-/// Routine steps are skipped: with another seed, heartbeats arrive at other times long before another server wins an election.
+/// Routine steps are skipped: with another seed, heartbeats arrive at other times long before another server
+/// wins an election.
 pub fn difference(ours: SavedRun<Watch>, theirs: SavedRun<Watch>) -> Result<Option<Difference>, String> {
     let limit = ours.saved.at.max(theirs.saved.at) + EXTRA_TIME;
     let saved = Target { at: ours.saved.at, step: Some(ours.saved.step) };
@@ -58,12 +61,14 @@ pub fn difference(ours: SavedRun<Watch>, theirs: SavedRun<Watch>) -> Result<Opti
     // The closure tells `seek` never to stop early.
     here.seek(saved, &mut || true);
     let mut there = here.clone();
-    // `branch` goes back to the moment at which the saved runs begin to differ. The first run is then taken to the same moment.
+    // `branch` goes back to the moment at which the saved runs begin to differ. The first run is then taken
+    // to the same moment.
     there.branch(theirs)?;
     here.seek(Target { at: there.now().at, step: Some(there.now().step) }, &mut || true);
 
     let (mut here, mut there) = (Walk::new(here, limit), Walk::new(there, limit));
-    // Advances both runs while their steps are equal. An action that only one run has is skipped, and remembered in its `Walk`.
+    // Advances both runs while their steps are equal. An action that only one run has is skipped, and
+    // remembered in its `Walk`.
     let steps = loop {
         if here.next.as_deref().map(without_numbers) == there.next.as_deref().map(without_numbers) {
             if here.next.is_none() {
@@ -87,8 +92,9 @@ pub fn difference(ours: SavedRun<Watch>, theirs: SavedRun<Watch>) -> Result<Opti
     Ok(Some(Difference { here, there }))
 }
 
-/// Advances both runs to the first pair of steps that are not routine and have different sentences, and returns that pair. If a run has no
-/// such step, its result is the step at which it stood when this function was called.
+/// Advances both runs to the first pair of steps that are not routine and have different sentences, and
+/// returns that pair. If a run has no such step, its result is the step at which it stood when this function
+/// was called.
 fn first_notable_difference(here: &mut Walk, there: &mut Walk) -> [Option<Event>; 2] {
     let fallback = [here.event(), there.event()];
     loop {
@@ -138,7 +144,8 @@ impl Walk {
         self.next.as_ref().map_or(self.limit, |step| step.at)
     }
 
-    /// If the step `next` is an action at or before `now`, skips it and returns true. The first action that is skipped is stored in `act`.
+    /// If the step `next` is an action at or before `now`, skips it and returns true. The first action that
+    /// is skipped is stored in `act`.
     fn skip_act(&mut self, now: Time) -> bool {
         let is_act = self.at() <= now && self.next.as_deref().is_some_and(is_act);
         if is_act {
@@ -148,7 +155,8 @@ impl Walk {
         is_act
     }
 
-    /// Advances past actions and routine steps, and returns the first other step; none if the limit is reached first.
+    /// Advances past actions and routine steps, and returns the first other step; none if the limit is
+    /// reached first.
     fn next_notable(&mut self) -> Option<Event> {
         while let Some(step) = &self.next {
             let Description { text, topic, .. } = describe_step(step, self.run.subject().roster());
@@ -175,7 +183,8 @@ fn is_act(step: &Step<Member>) -> bool {
     matches!(step.cause, Cause::Action(_))
 }
 
-/// Returns a copy of the step in which all numbers of steps and messages are 0, so that steps of two runs can be compared.
+/// Returns a copy of the step in which all numbers of steps and messages are 0, so that steps of two runs can
+/// be compared.
 fn without_numbers(step: &Step<Member>) -> Step<Member> {
     let mut step = step.clone();
     step.number = 0;

@@ -1,7 +1,8 @@
 //! The latest events, by importance. The headline describes one of them.
 //!
-//! They are remembered as the run goes on, at a constant cost for each step. So a headline never has to search old steps, and it is
-//! right after a seek, a step back and a new branch too, because the timeline keeps the news with its checkpoints.
+//! They are remembered as the run goes on, at a constant cost for each step. So a headline never has to
+//! search old steps, and it is right after a seek, a step back and a new branch too, because the timeline
+//! keeps the news with its checkpoints.
 
 use crate::base::time::{Span, Time};
 use crate::check::{Property, Violation};
@@ -22,15 +23,15 @@ use crate::sim::{Action, Cause, Fate, Fault, Gate, Status, Step, World, WorldEve
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// For this long an event is not replaced by one that matters less. It is a second at the page's usual speed, which is a twentieth of
-/// real time.
+/// For this long an event is not replaced by one that matters less. It is a second at the page's usual speed,
+/// which is a twentieth of real time.
 pub(crate) const MIN_EVENT_TIME: Span = Span::millis(50);
 
 /// An event is shown for at most this long.
 const MAX_EVENT_TIME: Span = Span::millis(250);
 
-/// For this long a step of the rank `Other` is shown, if there is no event. It is two seconds at the usual speed: enough to read a
-/// sentence.
+/// For this long a step of the rank `Other` is shown, if there is no event. It is two seconds at the usual
+/// speed: enough to read a sentence.
 const MAX_OTHER_TIME: Span = Span::millis(100);
 
 /// The importance of an event, highest first.
@@ -40,9 +41,11 @@ pub(crate) enum Rank {
     Broken,
     /// A server was elected.
     Leader,
-    /// Something was done to the cluster, or came of that: an election, a split vote, a committed operation, the end of a job.
+    /// Something was done to the cluster, or came of that: an election, a split vote, a committed operation,
+    /// the end of a job.
     Notable,
-    /// An event that must not cut another one short: an answer after its commit, or what happens again and again under a load.
+    /// An event that must not cut another one short: an answer after its commit, or what happens again and
+    /// again under a load.
     Minor,
     /// Anything else that is not routine. It is shown only while there is none of the events above.
     Other,
@@ -98,14 +101,16 @@ pub struct News {
 }
 
 impl News {
-    /// Ranks the world's last step, and stores it as the latest of its rank unless it is routine. Also records since when the cluster
-    /// cannot commit. `marks` are the step's marks on the timeline. `answered` is true if an operation that a user asked for was committed
-    /// in this step, or got a reply other than `Done`.
+    /// Ranks the world's last step, and stores it as the latest of its rank unless it is routine. Also
+    /// records since when the cluster cannot commit. `marks` are the step's marks on the timeline. `answered`
+    /// is true if an operation that a user asked for was committed in this step, or got a reply other than
+    /// `Done`.
     pub fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark], answered: bool) {
         self.observe_with(world, roster, marks, answered, &[], &Operations::default());
     }
 
-    /// Like [`News::observe`], for a step that has these highlights. `is_notable` is true for an answer or a breach of an assumption.
+    /// Like [`News::observe`], for a step that has these highlights. `is_notable` is true for an answer or a
+    /// breach of an assumption.
     pub(in crate::cluster) fn observe_with(
         &mut self,
         world: &World<Member>,
@@ -160,7 +165,8 @@ impl News {
             let decisive = decisive.filter(|&(own, _)| own == rank).map(|(_, decisive)| decisive);
             self.latest[rank as usize] = Some(Report { step: step.clone(), rank, decisive });
         }
-        // The end of a step outdates the events within it, and the loss of a job matters more than its coordinator's restart.
+        // The end of a step outdates the events within it, and the loss of a job matters more than its
+        // coordinator's restart.
         if marks.iter().any(|mark| matches!(mark.kind, MarkKind::Job(stage) if stage.is_between_steps()))
             || acted
                 && step.change.as_ref().is_some_and(|change| {
@@ -183,7 +189,8 @@ impl News {
         }
     }
 
-    /// Updates `rivals` from the marks and violations of a step. The checker reports only the first two leaders.
+    /// Updates `rivals` from the marks and violations of a step. The checker reports only the first two
+    /// leaders.
     pub(in crate::cluster) fn count_rivals(&mut self, marks: &[Mark], violations: &[Rc<Violation>]) {
         let Some(&Mark { kind: MarkKind::Role(Lane::Leader, term), node: Some(node), .. }) = marks.first()
         else {
@@ -196,8 +203,8 @@ impl News {
         }
     }
 
-    /// Returns true if this step is a timer that an action has just made run out early. The headline tells such a step even if it changed
-    /// nothing.
+    /// Returns true if this step is a timer that an action has just made run out early. The headline tells
+    /// such a step even if it changed nothing.
     fn is_forced_timer(&self, step: &Step<Member>) -> bool {
         let Cause::Alarm { node, .. } = step.cause else { return false };
         let notable = self.latest[Rank::Notable as usize].as_ref().map(|notable| &notable.step);
@@ -218,18 +225,19 @@ impl News {
         split.is_some_and(|term| core::mem::replace(&mut self.last_split_term, term) < term)
     }
 
-    /// Returns true if a step should be shown although it is no event: it is not routine, and the last such step was shown long enough.
-    /// `topic` is called last, because it takes longer than the step itself.
+    /// Returns true if a step should be shown although it is no event: it is not routine, and the last such
+    /// step was shown long enough. `topic` is called last, because it takes longer than the step itself.
     fn is_worth_showing(&self, step: &Step<Member>, roster: Roster) -> bool {
         let shown_long_enough = |shown: &Report| step.at.since(shown.step.at) >= MAX_OTHER_TIME;
-        // A step is routine if it changed no node's state, or is about heartbeats and the like (`Quiet`) or a disk write.
+        // A step is routine if it changed no node's state, or is about heartbeats and the like (`Quiet`) or a
+        // disk write.
         step.change.is_some()
             && self.latest[Rank::Other as usize].as_ref().is_none_or(shown_long_enough)
             && !matches!(topic(step, roster), Topic::Quiet | Topic::Disk)
     }
 
-    /// Returns the event for the headline: the most important one within `MIN_EVENT_TIME` before `now`, or else the latest one within
-    /// `MAX_EVENT_TIME`. Returns none if all events are older.
+    /// Returns the event for the headline: the most important one within `MIN_EVENT_TIME` before `now`, or
+    /// else the latest one within `MAX_EVENT_TIME`. Returns none if all events are older.
     pub fn event(&self, now: Time) -> Option<&Step<Member>> {
         self.report(now).map(|report| &*report.step)
     }
@@ -249,7 +257,8 @@ impl News {
             .or_else(|| within(MAX_EVENT_TIME).max_by_key(|event| event.step.number))
     }
 
-    /// Returns the last step of the rank `Other`, for a headline without an event; none if it is `MAX_OTHER_TIME` old or older.
+    /// Returns the last step of the rank `Other`, for a headline without an event; none if it is
+    /// `MAX_OTHER_TIME` old or older.
     pub fn other(&self, now: Time) -> Option<&Step<Member>> {
         let [.., other] = &self.latest;
         other.as_ref().map(|other| &*other.step).filter(|step| now.since(step.at) < MAX_OTHER_TIME)
@@ -261,7 +270,8 @@ impl News {
     }
 }
 
-/// Returns the rank of a highlight; none if it only repeats an earlier one. `acted` is true if an action caused its step.
+/// Returns the rank of a highlight; none if it only repeats an earlier one. `acted` is true if an action
+/// caused its step.
 fn rank_highlight(highlight: &Highlighted, acted: bool, operations: &Operations) -> Option<(Rank, Decisive)> {
     let &Highlighted { what, node, request } = highlight;
     let Some((request, event)) = request else {
@@ -314,7 +324,8 @@ fn read_blocked(world: &World<Member>, roster: Roster, operations: &Operations) 
     Some((if is_asked { Rank::Notable } else { Rank::Minor }, decisive))
 }
 
-/// Returns true if a client gets the answer to an operation that an action asked for. After a duplicate, that stays the headline.
+/// Returns true if a client gets the answer to an operation that an action asked for. After a duplicate, that
+/// stays the headline.
 fn ends_plain_request(step: &Step<Member>, operations: &Operations) -> bool {
     step.deeds.iter().any(|deed| {
         let WorldEvent::Handed {

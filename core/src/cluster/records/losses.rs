@@ -1,8 +1,8 @@
-//! The entries that logs have lost: those that a leader has replaced with its own, and those that were not on the disk when the
-//! server crashed.
+//! The entries that logs have lost: those that a leader has replaced with its own, and those that were not on
+//! the disk when the server crashed.
 //!
-//! Only the last loss of each server is kept, as the log before it. Logs are shared, so that costs no copy. The timeline keeps the losses
-//! with its checkpoints, so they are right after a seek and on every branch.
+//! Only the last loss of each server is kept, as the log before it. Logs are shared, so that costs no copy.
+//! The timeline keeps the losses with its checkpoints, so they are right after a seek and on every branch.
 
 use crate::check::StepTime;
 use crate::cluster::member::{Member, View};
@@ -56,7 +56,8 @@ impl Losses {
     }
 }
 
-/// Returns true if `log` has lost nothing of the log `earlier`: it still has the last entry of `earlier`, or a snapshot in its place.
+/// Returns true if `log` has lost nothing of the log `earlier`: it still has the last entry of `earlier`, or
+/// a snapshot in its place.
 fn has_all_entries_of(log: &Log<Command>, earlier: &Log<Command>) -> bool {
     earlier.last_index() <= log.base_index() || log.extends(earlier)
 }

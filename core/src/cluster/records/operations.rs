@@ -1,11 +1,12 @@
-//! Follows each operation of a client through the cluster: its requests, log entries, commit, execution and answers.
+//! Follows each operation of a client through the cluster: its requests, log entries, commit, execution and
+//! answers.
 //!
-//! All of this is read from steps and views, as the checkers do: a message that leaves, an entry that is new in a log, an index that has
-//! risen. Only the latest operations are kept, so the cost of a step is bounded. Of a concurrent load only the first stream is followed,
-//! as a sample; the statistics count every answer.
+//! All of this is read from steps and views, as the checkers do: a message that leaves, an entry that is new
+//! in a log, an index that has risen. Only the latest operations are kept, so the cost of a step is bounded.
+//! Of a concurrent load only the first stream is followed, as a sample; the statistics count every answer.
 //!
-//! One case is left out: an entry that a follower takes in, applies and puts into a snapshot within one step is in its log
-//! neither before nor after, so that server's part in it is not seen.
+//! One case is left out: an entry that a follower takes in, applies and puts into a snapshot within one step
+//! is in its log neither before nor after, so that server's part in it is not seen.
 
 use super::periods::Periods;
 use super::service::events::{PathEvent, PathEventKind, RequestId};
@@ -37,8 +38,8 @@ const MAX_LIST_LENGTH: usize = 64;
 
 /// The operations called last, in the order of their calls.
 ///
-/// A list of pointers: a message is nearly always about one of the last few, so a search from the end finds it at once, and
-/// a copy of the list costs little.
+/// A list of pointers: a message is nearly always about one of the last few, so a search from the end finds
+/// it at once, and a copy of the list costs little.
 #[derive(Clone, Debug)]
 pub struct Operations {
     kept: usize,
@@ -54,7 +55,8 @@ pub struct Operations {
     pub(in crate::cluster) last_answered_call: StepTime,
 }
 
-/// Returns true if the operations of this session are followed one by one: it is a client's own, or the first stream of a concurrent load.
+/// Returns true if the operations of this session are followed one by one: it is a client's own, or the first
+/// stream of a concurrent load.
 #[doc(hidden)]
 pub const fn is_followed(session: Session) -> bool {
     session.stream() <= 1
@@ -163,8 +165,8 @@ impl Operations {
         self.recent.iter().filter(|traced| !traced.is_sharded).map(|traced| &traced.operation)
     }
 
-    /// Returns the operations with their paths, the latest first. Unlike [`Operations::latest`], this has those of a sharded service, and
-    /// some earlier ones that an action asked for.
+    /// Returns the operations with their paths, the latest first. Unlike [`Operations::latest`], this has
+    /// those of a sharded service, and some earlier ones that an action asked for.
     pub fn traced(&self) -> impl Iterator<Item = &Traced> {
         self.earlier_asked.iter().chain(&self.recent).rev().map(|traced| &**traced)
     }
@@ -188,8 +190,9 @@ impl Operations {
         &self.periods
     }
 
-    /// Updates the operations from the world's last step. Returns true if the step has news about an operation that an action asked for: the
-    /// operation was committed, or its client got a reply other than `Done`.
+    /// Updates the operations from the world's last step. Returns true if the step has news about an
+    /// operation that an action asked for: the operation was committed, or its client got a reply other than
+    /// `Done`.
     pub fn observe(&mut self, world: &World<Member>) -> bool {
         let step = world.last_step();
         let mut news = false;
@@ -231,7 +234,8 @@ impl Operations {
         news
     }
 
-    /// Adds an event to the path of the operation with this request. Returns false if the event is no part of that path.
+    /// Adds an event to the path of the operation with this request. Returns false if the event is no part of
+    /// that path.
     pub(in crate::cluster) fn extend_path(&mut self, (session, number): RequestId, event: PathEvent) -> bool {
         let Some(Traced { operation, path, .. }) = self.find_traced(session, number) else { return false };
         let is_part = match event.kind {
@@ -263,8 +267,9 @@ impl Operations {
         }
     }
 
-    /// Records that a client began or finished an operation. `asked` is true if an action asked for the operation that begins. Returns true if
-    /// an operation that an action asked for has finished with a reply other than `Done`.
+    /// Records that a client began or finished an operation. `asked` is true if an action asked for the
+    /// operation that begins. Returns true if an operation that an action asked for has finished with a reply
+    /// other than `Done`.
     fn record_client_output(
         &mut self,
         now: StepTime,
@@ -325,7 +330,8 @@ impl Operations {
                     push_capped(&mut operation.answers, Answer { server: from, done, moment: now });
                 }
             }
-            // A user's own `Clerk` has its own messages. Each of its calls is for the operation that it waits for.
+            // A user's own `Clerk` has its own messages. Each of its calls is for the operation that it waits
+            // for.
             kv::Message::Raft(raft::Message::Guest(call)) if call.sort == Sort::Call => {
                 if let Some(traced) =
                     self.recent.iter_mut().rev().find(|one| one.operation.session.client == from)
@@ -340,7 +346,8 @@ impl Operations {
         }
     }
 
-    /// Records the entries that a server appended, committed and applied. Returns true if one that an action asked for was committed.
+    /// Records the entries that a server appended, committed and applied. Returns true if one that an action
+    /// asked for was committed.
     fn record_server_step(
         &mut self,
         now: StepTime,
@@ -390,8 +397,9 @@ impl Operations {
         self.find_traced(session, number).map(|traced| &mut traced.operation)
     }
 
-    /// Returns the session's latest operation with this number, or else the one with the next lower number; none if there is neither. With
-    /// the rule `retry-keeps-number` off, a client retries under new numbers, and those belong to the operation before them.
+    /// Returns the session's latest operation with this number, or else the one with the next lower number;
+    /// none if there is neither. With the rule `retry-keeps-number` off, a client retries under new numbers,
+    /// and those belong to the operation before them.
     fn find_traced(&mut self, session: Session, number: u64) -> Option<&mut Traced> {
         if !is_followed(session) {
             return None;
@@ -415,8 +423,9 @@ impl Operations {
 }
 
 impl Operation {
-    /// Converts the operation for the linearizability checker; none if the store refused it as too long. The times are twice the step's
-    /// number, plus 1 for a call, so that an answer comes before the next call in the same step.
+    /// Converts the operation for the linearizability checker; none if the store refused it as too long. The
+    /// times are twice the step's number, plus 1 for a call, so that an answer comes before the next call in
+    /// the same step.
     pub fn seen(&self) -> Option<linearizable::Operation> {
         seen_in_run(self.session, &self.op, self.called, self.returned.as_ref())
     }
@@ -430,15 +439,17 @@ pub fn seen_in_run(
     called: StepTime,
     returned: Option<&(Reply, StepTime)>,
 ) -> Option<linearizable::Operation> {
-    // A restarted client never finishes its earlier operation, so it counts as another process. The low 16 bits of the process are
-    // the client's id, the next 24 count its restarts, and the higher ones are the stream.
+    // A restarted client never finishes its earlier operation, so it counts as another process. The low 16
+    // bits of the process are the client's id, the next 24 count its restarts, and the higher ones are the
+    // stream.
     let restarts = session.incarnation.saturating_sub(1);
     let process = u64::from(session.client.0) | restarts << 16 | u64::from(session.stream()) << 40;
     seen(process, op, called.step * 2 + 1, returned.map(|(reply, moment)| (reply, moment.step * 2)))
 }
 
-/// Converts a client's operation for the linearizability checker. `called` and the number in `returned` are the times of the call and
-/// the reply. Returns none for an operation that the store refused as too long, because it had no effect.
+/// Converts a client's operation for the linearizability checker. `called` and the number in `returned` are
+/// the times of the call and the reply. Returns none for an operation that the store refused as too long,
+/// because it had no effect.
 pub fn seen(
     process: u64,
     op: &Op,
@@ -468,10 +479,11 @@ pub fn seen(
     Some(linearizable::Operation { process, key: Some(op.key().clone()), call, called, returned })
 }
 
-/// Returns true if an action, not the client's load, asked for the operation that the client began in this change. The sign is that the load
-/// has not advanced.
+/// Returns true if an action, not the client's load, asked for the operation that the client began in this
+/// change. The sign is that the load has not advanced.
 pub(in crate::cluster) fn was_asked(change: &Change<Member>) -> bool {
-    // The position of the client's load, which changes whenever the load begins an operation; none without a load.
+    // The position of the client's load, which changes whenever the load begins an operation; none without a
+    // load.
     let load_position = |view: Option<&View>| match view {
         Some(View::Client(view)) => view.load.map(|load| (load.key, load.begun)),
         _ => None,
@@ -480,8 +492,8 @@ pub(in crate::cluster) fn was_asked(change: &Change<Member>) -> bool {
     load_position(before) == load_position(after)
 }
 
-/// Returns the log entries after index `from`, up to and including `upto`. `before` and `after` are the log around a step: an entry
-/// that a snapshot replaced in that step is taken from the earlier log.
+/// Returns the log entries after index `from`, up to and including `upto`. `before` and `after` are the log
+/// around a step: an entry that a snapshot replaced in that step is taken from the earlier log.
 fn entries_between<'a>(
     before: &'a Log<Command>,
     after: &'a Log<Command>,
@@ -491,7 +503,8 @@ fn entries_between<'a>(
     (from + 1..=upto).filter_map(|index| after.link(index).or_else(|| before.link(index)))
 }
 
-/// Appends an event to a path. A full path loses one from its middle, because its beginning and its end say most.
+/// Appends an event to a path. A full path loses one from its middle, because its beginning and its end say
+/// most.
 fn push_event(path: &mut Vec<PathEvent>, event: PathEvent) {
     if path.len() == MAX_LIST_LENGTH {
         path.remove(MAX_LIST_LENGTH / 2);
@@ -670,7 +683,8 @@ mod tests {
         run(&mut timeline, 5_000_000);
         let seen: Vec<linearizable::Operation> = all(&timeline).iter().filter_map(Operation::seen).collect();
         assert_eq!(seen.len(), 10);
-        // One client's operations follow one another, though the next begins as soon as the last has returned.
+        // One client's operations follow one another, though the next begins as soon as the last has
+        // returned.
         assert!(seen.windows(2).all(|two| two[0].returned_at() < two[1].called));
         let judge = linearizable::check(&seen, linearizable::Model::KeyValue, 10_000);
         assert_eq!(judge.is_linearizable(), Some(true));

@@ -1,5 +1,5 @@
-//! Statistics of the service over time: the number of answers to clients and their waiting times, in periods of equal length. The
-//! number of periods is limited, so a step costs the same however long the run is.
+//! Statistics of the service over time: the number of answers to clients and their waiting times, in periods
+//! of equal length. The number of periods is limited, so a step costs the same however long the run is.
 
 use super::histogram::Histogram;
 use crate::base::time::{Span, Time};
@@ -20,7 +20,8 @@ pub struct Periods {
     periods: Vec<(Period, Arc<Histogram>)>,
 }
 
-/// The answers that clients received in a range of time. The percentiles are within 2 %, and zero if there was no answer.
+/// The answers that clients received in a range of time. The percentiles are within 2 %, and zero if there
+/// was no answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Summary {
@@ -76,8 +77,8 @@ impl Periods {
         self.periods.iter().map(move |(_, latencies)| latencies.percentile(percent.min(100).into()))
     }
 
-    /// Sums up the periods that begin at `from` or later and before `to`; if there is none, the period around `from`. The last period
-    /// ends at `now`, the present time of the run.
+    /// Sums up the periods that begin at `from` or later and before `to`; if there is none, the period around
+    /// `from`. The last period ends at `now`, the present time of the run.
     pub fn between(&self, from: Time, to: Time, now: Time) -> Summary {
         let (from, to) = (from.min(now), to.min(now));
         let mut first = from.0.div_ceil(self.length);

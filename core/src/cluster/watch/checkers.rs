@@ -38,7 +38,8 @@ pub(super) struct Checkers {
     pub(super) kinds: KindCheckers,
     /// The checker of a user's protocol, if the cluster runs one. It is then the only checker.
     pub(super) claims: Option<ProtocolChecker>,
-    /// The monitor of that protocol's assumptions, if it states any. It is shared, so that a build without protocols need not copy one.
+    /// The monitor of that protocol's assumptions, if it states any. It is shared, so that a build without
+    /// protocols need not copy one.
     pub(super) monitor: Option<Rc<Monitor>>,
     pub(super) sharding: Option<Box<Sharding>>,
     pub(super) progress: Option<Box<Progress>>,
@@ -74,7 +75,8 @@ impl Checkers {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
         verdicts.begin_step(StepTime { step: step.number, at: step.at });
-        // A user's protocol has only its own properties checked. `is_used` lets the optimiser drop this from a build without an interpreter.
+        // A user's protocol has only its own properties checked. `is_used` lets the optimiser drop this from
+        // a build without an interpreter.
         if let Some(claims) = self.claims.as_mut().filter(|_| scripted::is_used()) {
             // `latency.1` is the longest time that a message usually takes.
             protocol::check(claims, world, config.latency.1, verdicts);
@@ -124,8 +126,8 @@ impl Checkers {
                 self.service.observe_server(change.node, before, after, applied, verdicts);
             }
         } else if let Some((before, after)) = views::<kv::Clerk>(change) {
-            // The commands of a user's own service cannot be read, so this checker has no model of its store. MIT's tester and the page's
-            // panel History check the clients' answers instead.
+            // The commands of a user's own service cannot be read, so this checker has no model of its store.
+            // MIT's tester and the page's panel History check the clients' answers instead.
             if !config.seating.service {
                 self.service.observe_clerk(change.node, before, after, verdicts);
             }
@@ -159,8 +161,9 @@ impl Checkers {
         }
     }
 
-    /// Tells Raft's checker how a server handled its input in the last step: what it wrote, whether it granted a vote, and whether it reset
-    /// its election timer. These can break a rule even if the server's view did not change.
+    /// Tells Raft's checker how a server handled its input in the last step: what it wrote, whether it
+    /// granted a vote, and whether it reset its election timer. These can break a rule even if the server's
+    /// view did not change.
     fn check_raft_input(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let Some((server, cause)) = node_and_raft_cause(step) else { return };
@@ -202,7 +205,8 @@ impl Checkers {
             Some(change) => change.views().0.and_then(View::of::<kv::Server>).map(|view| &view.raft),
             None => Some(&view.raft),
         };
-        // `turned` checks that this reaction to the input was allowed, and that what the server loaded or committed is on disk.
+        // `turned` checks that this reaction to the input was allowed, and that what the server loaded or
+        // committed is on disk.
         let turn = Turn { server, cause, before, after: &view.raft, timer_reset, granted };
         let disks = Disks { first: &self.first_members, on: &|server| durable(world, server) };
         self.raft.turned(&turn, &disks, &mut self.verdicts);

@@ -1,8 +1,10 @@
-//! Highlights: the events of a service or a job that the page slows down for, and the breaches of a protocol's assumptions.
+//! Highlights: the events of a service or a job that the page slows down for, and the breaches of a
+//! protocol's assumptions.
 //!
-//! This is the extension point of [`MarkKind`], which is released and gains no variant. A highlight's mark has the kind
-//! [`MarkKind::Feat`] with the highlight's sentence, and [`Mark::highlight`] tells it from an achievement. Released programs take every
-//! such mark for an achievement, so a run has these marks only after [`Watch::with_highlights`](super::Watch::with_highlights).
+//! This is the extension point of [`MarkKind`], which is released and gains no variant. A highlight's mark
+//! has the kind [`MarkKind::Feat`] with the highlight's sentence, and [`Mark::highlight`] tells it from an
+//! achievement. Released programs take every such mark for an achievement, so a run has these marks only
+//! after [`Watch::with_highlights`](super::Watch::with_highlights).
 
 use super::marks::{Mark, MarkKind};
 use crate::addons::workshop::breaches::{Breach, Breaches};
@@ -45,7 +47,8 @@ highlights! {
     WorkerFailed "The coordinator marked a worker as failed.";
 }
 
-/// The sentences of the marks of [`Highlight::Breach`]. A mark's sentence is static, so it names only the assumption.
+/// The sentences of the marks of [`Highlight::Breach`]. A mark's sentence is static, so it names only the
+/// assumption.
 const BREACHES: [(AssumptionId, &str); 12] = [
     (AssumptionId::Links, "outside the assumptions: a message overtook another"),
     (AssumptionId::Loss, "outside the assumptions: a message was lost"),
@@ -72,8 +75,8 @@ impl Mark {
     }
 }
 
-/// Returns the marks of the breaches in a step: the first of each assumption, and all that an action makes. A lossy link would fill the
-/// timeline with the others.
+/// Returns the marks of the breaches in a step: the first of each assumption, and all that an action makes. A
+/// lossy link would fill the timeline with the others.
 pub(super) fn breach_marks(step: &Step<Member>, breaches: &Breaches) -> impl Iterator<Item = Mark> {
     let is_first = |breach: &Breach| breaches.of(breach.id) == Some(breach);
     let is_action = matches!(step.cause, Cause::Action(_));
@@ -101,7 +104,8 @@ impl Highlighted {
     }
 }
 
-/// Returns the highlights of a step, which has these events and in which a server may have got a new snapshot.
+/// Returns the highlights of a step, which has these events and in which a server may have got a new
+/// snapshot.
 pub(super) fn find(
     step: &Step<Member>,
     events: &[(RequestId, PathEvent)],

@@ -33,7 +33,8 @@ pub struct Mark {
 /// The event that a mark stands for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum MarkKind {
-    /// A server has another role or another term. A node of a user's protocol is down, or a follower in term 0 while it is up.
+    /// A server has another role or another term. A node of a user's protocol is down, or a follower in term
+    /// 0 while it is up.
     Role(Lane, Term),
     /// A leader committed up to this index.
     Commit(u64),
@@ -43,8 +44,8 @@ pub enum MarkKind {
     Violation(&'static str),
     /// A job changed its stage.
     Job(mapreduce::Stage),
-    /// The visitor caused something instructive, such as a split vote. Holds a sentence about it. In a run that asks for
-    /// [highlights](super::Watch::with_highlights), they have this kind too.
+    /// The visitor caused something instructive, such as a split vote. Holds a sentence about it. In a run
+    /// that asks for [highlights](super::Watch::with_highlights), they have this kind too.
     Feat(&'static str),
 }
 
@@ -112,7 +113,8 @@ fn job_stage(view: Option<&mapreduce::CoordinatorView>) -> Option<(mapreduce::Jo
     view?.job.as_ref().map(|job| (job.id, job.stage))
 }
 
-/// Returns a server's role, as the timeline shows it, and its term. A server without a view is down, with term 0.
+/// Returns a server's role, as the timeline shows it, and its term. A server without a view is down, with
+/// term 0.
 pub(super) fn lane_and_term(view: Option<&kv::ServerView>) -> (Lane, Term) {
     let Some(view) = view else { return (Lane::Down, Term(0)) };
     let lane = match view.raft.role {

@@ -1,4 +1,5 @@
-//! [`Watch`] observes every step of a cluster: it runs the checkers, and keeps the records that the page shows.
+//! [`Watch`] observes every step of a cluster: it runs the checkers, and keeps the records that the page
+//! shows.
 
 mod checkers;
 #[cfg_attr(not(splitbrain_unstable), path = "setup_nop.rs")]
@@ -58,8 +59,8 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Returns the same checkers for a search, which shows no step. They give the same verdicts and evidence, but make no marks, and no
-    /// longer follow operations, losses, attempts, news and achievements.
+    /// Returns the same checkers for a search, which shows no step. They give the same verdicts and evidence,
+    /// but make no marks, and no longer follow operations, losses, attempts, news and achievements.
     #[must_use]
     pub fn only_checks(self) -> Watch {
         Watch { records: self.records.stopped(), ..self }
@@ -73,7 +74,8 @@ impl Watch {
         self
     }
 
-    /// Returns the same checkers, which from now on check the properties of progress that `config` asks for. It must be this run's otherwise.
+    /// Returns the same checkers, which from now on check the properties of progress that `config` asks for.
+    /// It must be this run's otherwise.
     pub(crate) fn with_liveness_checks(mut self, config: &Config) -> Watch {
         self.checkers.progress = Progress::of(config).map(Box::new);
         Watch { config: config.clone(), ..self }
@@ -97,11 +99,13 @@ impl Watch {
 
     /// Returns the checker of the properties of a user's protocol; none if the cluster runs no such protocol.
     pub fn claims(&self) -> Option<&ProtocolChecker> {
-        // `is_used` is true whenever there are properties. It lets the optimiser drop this code from a build without an interpreter.
+        // `is_used` is true whenever there are properties. It lets the optimiser drop this code from a build
+        // without an interpreter.
         self.checkers.claims.as_ref().filter(|_| scripted::is_used())
     }
 
-    /// Returns the breaches of the assumptions that the cluster's protocol states. There are none in any other cluster.
+    /// Returns the breaches of the assumptions that the cluster's protocol states. There are none in any
+    /// other cluster.
     pub fn breaches(&self) -> &Breaches {
         static NONE: Breaches = Breaches::new();
         self.checkers.monitor.as_ref().map_or(&NONE, |monitor| &monitor.breaches)
@@ -122,7 +126,8 @@ impl Watch {
         &self.records.replicas
     }
 
-    /// Returns the clients' operations with their linearization points; none if the cluster's history is not checked.
+    /// Returns the clients' operations with their linearization points; none if the cluster's history is not
+    /// checked.
     pub fn linearization(&self) -> Option<&Linearization> {
         self.records.linearization.as_ref()
     }
@@ -161,10 +166,12 @@ impl Watch {
         self.checkers.roster
     }
 
-    /// Returns true if this property is checked in this run. A guest (a user's own Raft) is checked for other properties than our Raft.
+    /// Returns true if this property is checked in this run. A guest (a user's own Raft) is checked for other
+    /// properties than our Raft.
     pub fn checks(&self, property: Property) -> bool {
-        // A user's protocol is checked only for its properties, and a guest only for the properties in `CHECKED`. `KeepsRunning` says that a
-        // guest does not end by itself, so our Raft is checked for all but that one.
+        // A user's protocol is checked only for its properties, and a guest only for the properties in
+        // `CHECKED`. `KeepsRunning` says that a guest does not end by itself, so our Raft is checked for all
+        // but that one.
         match self.config.program {
             _ if self.checkers.claims.is_some() || property == Property::Claim => {
                 self.checkers.claims.is_some() && property == Property::Claim
@@ -178,19 +185,21 @@ impl Watch {
         }
     }
 
-    /// Returns a job as its coordinator last knew it, also after that has crashed; with `None`, the job with the highest number. Unlike a
-    /// coordinator that has taken over, it has the texts of the inputs.
+    /// Returns a job as its coordinator last knew it, also after that has crashed; with `None`, the job with
+    /// the highest number. Unlike a coordinator that has taken over, it has the texts of the inputs.
     pub fn known_job(&self, job: Option<JobId>) -> Option<&mapreduce::JobView> {
         let jobs = self.checkers.jobs.jobs();
         job.map_or_else(|| jobs.last().map(|(_, job)| job), |job| jobs.get(&job))
     }
 
-    /// Returns whether the output of this job equals that of a sequential run; none until the job is done and its output was compared.
+    /// Returns whether the output of this job equals that of a sequential run; none until the job is done and
+    /// its output was compared.
     pub fn output_is_equal(&self, job: JobId) -> Option<bool> {
         self.checkers.jobs.output_is_equal(job)
     }
 
-    /// Returns an example of how a combiner has changed only the rounding of a result, in the job `since` or a later one.
+    /// Returns an example of how a combiner has changed only the rounding of a result, in the job `since` or
+    /// a later one.
     pub fn rounding(&self, since: JobId) -> Option<&str> {
         self.checkers.jobs.rounding.as_ref().filter(|(job, _)| *job >= since).map(|(_, text)| &**text)
     }
@@ -201,8 +210,8 @@ impl Watch {
     }
 }
 
-/// Returns false if a message reports a failure that another machine may not repeat: a program reached a limit that depends on the
-/// machine, or there was no interpreter.
+/// Returns false if a message reports a failure that another machine may not repeat: a program reached a
+/// limit that depends on the machine, or there was no interpreter.
 fn is_reproducible(message: &mapreduce::Message) -> bool {
     match message {
         mapreduce::Message::Report { ending: mapreduce::AttemptOutcome::Failed(failure), .. } => {
@@ -218,7 +227,8 @@ impl Subject for Watch {
     type Act = Act;
     type Mark = Mark;
 
-    /// In a chain, a checkpoint would keep its round's intermediate files in memory, unless the first map has only just begun.
+    /// In a chain, a checkpoint would keep its round's intermediate files in memory, unless the first map has
+    /// only just begun.
     fn is_cheap_to_keep(&self) -> bool {
         let chained =
             self.known_job(None).filter(|job| mapreduce::chain::first_job(&job.job.spec().app).is_some());
@@ -228,7 +238,8 @@ impl Subject for Watch {
         })
     }
 
-    /// Creates the cluster at time zero, with checkers that have seen no step yet. Fails if the configuration is invalid.
+    /// Creates the cluster at time zero, with checkers that have seen no step yet. Fails if the configuration
+    /// is invalid.
     fn open(config: &Config) -> Result<(Watch, World<Member>), String> {
         config.check()?;
         config.check_others()?;
@@ -249,7 +260,8 @@ impl Subject for Watch {
         self.checkers.roster.name(node)
     }
 
-    /// Checks the step that the world has just taken. Unless only verdicts are wanted, also records it for the page and appends its marks.
+    /// Checks the step that the world has just taken. Unless only verdicts are wanted, also records it for
+    /// the page and appends its marks.
     fn observe(&mut self, world: &World<Member>, marks: &mut Vec<Mark>) {
         let earlier = self.verdicts().violations().len();
         self.checkers.observe(&self.config, world);
@@ -268,12 +280,14 @@ impl Subject for Watch {
         self.records.observe(&self.config, &self.checkers, world, violations, marks);
     }
 
-    /// Returns true if the steps so far would be the same on every machine, so that a replay can be compared with them.
+    /// Returns true if the steps so far would be the same on every machine, so that a replay can be compared
+    /// with them.
     fn is_portable(&self) -> bool {
         self.portable
     }
 
-    /// Converts an action of a user or a saved run into the world's actions; the error says why the action is not possible.
+    /// Converts an action of a user or a saved run into the world's actions; the error says why the action is
+    /// not possible.
     fn translate(&self, act: &Act, world: &World<Member>) -> Result<Vec<Action<Member>>, String> {
         act.translate(&self.config, world)
     }

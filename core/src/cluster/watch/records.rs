@@ -22,7 +22,8 @@ use crate::sim::{Cause, Step, World, WorldEvent};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// The shortest time between two marks of commits under a concurrent load, which can have thousands in a second.
+/// The shortest time between two marks of commits under a concurrent load, which can have thousands in a
+/// second.
 const MIN_MARK_GAP: Span = Span::millis(20);
 
 #[derive(Clone, Debug, Default)]
@@ -54,7 +55,8 @@ impl Records {
         Records { is_stopped: true, operations: Operations::default(), linearization: None, ..self }
     }
 
-    /// Records the world's last step, which has caused `violations`, and appends its marks. `checkers` have seen the step.
+    /// Records the world's last step, which has caused `violations`, and appends its marks. `checkers` have
+    /// seen the step.
     pub(super) fn observe(
         &mut self,
         config: &Config,
@@ -141,7 +143,8 @@ impl Records {
     }
 }
 
-/// Returns true if a step is certain to have nothing for the records of the service and no highlight. Most steps are such.
+/// Returns true if a step is certain to have nothing for the records of the service and no highlight. Most
+/// steps are such.
 fn is_raft_only(step: &Step<Member>) -> bool {
     let is_of_raft = |body: &Message| matches!(body, Message::Kv(kv::Message::Raft(_)));
     let has_plain_cause = match &step.cause {

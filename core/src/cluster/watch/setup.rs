@@ -1,4 +1,5 @@
-//! Applies the newer settings to a new world and its checkers: costs, a stable fingerprint, parallel writes and given logs.
+//! Applies the newer settings to a new world and its checkers: costs, a stable fingerprint, parallel writes
+//! and given logs.
 
 use super::checkers::Checkers;
 use super::marks::{Mark, MarkKind, lane_and_term};
@@ -10,7 +11,8 @@ use crate::sim::World;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Returns the world and the checkers with which a run of `config` begins. Fails if its given logs are not possible.
+/// Returns the world and the checkers with which a run of `config` begins. Fails if its given logs are not
+/// possible.
 pub(super) fn apply(
     config: &Config,
     world: World<Member>,
@@ -20,7 +22,8 @@ pub(super) fn apply(
     initial::restore(config, &mut world)?;
 
     checkers.raft = checkers.raft.with_parallel_write(config.parallel_write);
-    // The checker accepts the disks and the leaders that the run starts with, and checks their logs against each other.
+    // The checker accepts the disks and the leaders that the run starts with, and checks their logs against
+    // each other.
     for server in checkers.roster.servers().take(config.logs.len()) {
         checkers.raft.wrote(server, &durable(&world, server));
         checkers.raft.completed(server);

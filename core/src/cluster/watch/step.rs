@@ -17,14 +17,16 @@ pub fn views<P: Wrapped>(change: &Change<Member>) -> Option<Views<'_, P>> {
 }
 
 impl Step<Member> {
-    /// Returns the node of the kind `P` that this step changed, with its views before and after; none if it was down at either time.
+    /// Returns the node of the kind `P` that this step changed, with its views before and after; none if it
+    /// was down at either time.
     pub(crate) fn change_of<P: Wrapped>(&self) -> Option<(NodeId, &P::View, &P::View)> {
         let change = self.change.as_ref()?;
         let (before, after) = change.views();
         Some((change.node, before?.of::<P>()?, after?.of::<P>()?))
     }
 
-    /// Returns the server that this step changed, with its views of Raft before and after; none if it was down at either time.
+    /// Returns the server that this step changed, with its views of Raft before and after; none if it was
+    /// down at either time.
     pub(crate) fn raft_change(&self) -> Option<(NodeId, &RaftView<kv::Command>, &RaftView<kv::Command>)> {
         self.change_of::<kv::Server>().map(|(node, before, after)| (node, &before.raft, &after.raft))
     }
@@ -34,7 +36,8 @@ impl Step<Member> {
         self.notes().any(|given| *given == Note::Kv(note))
     }
 
-    /// Returns the term that the server which this step changed led before the step; none if it was no leader.
+    /// Returns the term that the server which this step changed led before the step; none if it was no
+    /// leader.
     pub(crate) fn term_led_before(&self) -> Option<Term> {
         let raft = &self.change.as_ref()?.before.as_deref()?.of::<kv::Server>()?.raft;
         matches!(raft.role, RaftRole::Leader { .. }).then_some(raft.current_term)
@@ -59,8 +62,8 @@ pub(crate) fn heard(step: &Step<Member>) -> Option<&mapreduce::Message> {
     }
 }
 
-/// Returns the files of MapReduce's shared file system that a step writes, removes or renames. A rename gives both names, and a name can
-/// occur more than once.
+/// Returns the files of MapReduce's shared file system that a step writes, removes or renames. A rename gives
+/// both names, and a name can occur more than once.
 pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName> {
     let batches = step.effects.iter().filter_map(|effect| match effect {
         Effect::Write(batch) => Some(batch),
@@ -74,7 +77,8 @@ pub fn touched(step: &Step<Member>) -> impl Iterator<Item = mapreduce::FileName>
     names.flatten().filter_map(|name| if let File::Store(chunk) = name { Some(chunk.file) } else { None })
 }
 
-/// Returns true if the step is an intervention from outside, such as a crash, a repair or a new setting. A request to a node is none.
+/// Returns true if the step is an intervention from outside, such as a crash, a repair or a new setting. A
+/// request to a node is none.
 pub(crate) fn is_fault(step: &Step<Member>) -> bool {
     matches!(&step.cause, Cause::Action(action) if !matches!(action, Action::Call(..)))
         || step.intervention().is_some()

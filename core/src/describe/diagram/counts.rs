@@ -1,5 +1,5 @@
-//! The number of events at each node over time, for stretches with too many events to show one by one. There is a limit on the number
-//! of periods, so the memory does not grow with the run.
+//! The number of events at each node over time, for stretches with too many events to show one by one. There
+//! is a limit on the number of periods, so the memory does not grow with the run.
 
 use crate::base::time::{Span, Time};
 use crate::node::NodeId;
@@ -27,7 +27,8 @@ impl Counts {
         Counts { length: Span(FIRST_LENGTH), nodes, counts: Vec::new() }
     }
 
-    /// Counts one event of a node in the period that contains `at`. Merges periods first if that time would need too many.
+    /// Counts one event of a node in the period that contains `at`. Merges periods first if that time would
+    /// need too many.
     pub(super) fn add(&mut self, at: Time, node: NodeId) {
         while at.0 / self.length.0 >= MAX_PERIODS as u64 {
             self.length.0 *= 2;

@@ -58,7 +58,8 @@ pub struct Event {
     pub cause: Option<u64>,
     /// The kind of event.
     pub what: EventKind,
-    /// The node; none if the event concerns several nodes. A message that did not arrive belongs to its sender.
+    /// The node; none if the event concerns several nodes. A message that did not arrive belongs to its
+    /// sender.
     pub node: Option<NodeId>,
     /// The message that it is about.
     pub message: Option<MessagePath>,
@@ -71,7 +72,8 @@ pub struct MessagePath {
     pub other: NodeId,
     /// The time at which the message was sent.
     pub sent: Time,
-    /// The time at which it arrives, or would arrive if it were not lost; none if its link was cut or holds it.
+    /// The time at which it arrives, or would arrive if it were not lost; none if its link was cut or holds
+    /// it.
     pub due: Option<Time>,
     /// The index of its kind in [`Diagram::own_kinds`](super::Diagram::own_kinds).
     pub kind: u8,
@@ -88,8 +90,8 @@ pub(super) struct Observer {
 }
 
 impl Observer {
-    /// Creates an observer that begins at the world's present moment. It records the messages in flight, so that their later events have
-    /// the time of sending.
+    /// Creates an observer that begins at the world's present moment. It records the messages in flight, so
+    /// that their later events have the time of sending.
     pub(super) fn new(world: &World<Member>) -> Observer {
         let mut observer =
             Observer { kinds: crate::cluster::protocol::kinds(world), flying: BTreeMap::new() };
@@ -100,8 +102,8 @@ impl Observer {
         observer
     }
 
-    /// Appends the events of the world's last step to `events`: one for the step, and one for each message that was lost in it. Keeps
-    /// `flying` up to date.
+    /// Appends the events of the world's last step to `events`: one for the step, and one for each message
+    /// that was lost in it. Keeps `flying` up to date.
     pub(super) fn observe(&mut self, world: &World<Member>, events: &mut Vec<Event>) {
         let step = world.last_step();
         let crashed = step.change.as_ref().is_some_and(|change| change.after.is_none());
@@ -139,13 +141,15 @@ impl Observer {
             let WorldEvent::Departed { flight, from, to, body, fate } = deed else { continue };
             let due = match fate {
                 Fate::Arrives(at) | Fate::Copy(at) => Some(*at),
-                // A lost message stays in the world's list of flights, with the time at which it would have arrived.
+                // A lost message stays in the world's list of flights, with the time at which it would have
+                // arrived.
                 Fate::Lost => {
                     world.flights().find(|known| known.id == *flight).and_then(|known| known.arrives_at)
                 }
                 Fate::Cut | Fate::Held => None,
             };
-            // The event of this message's loss. It is recorded now, or kept in case a user drops the message later.
+            // The event of this message's loss. It is recorded now, or kept in case a user drops the message
+            // later.
             let lost = Event {
                 cause: Some(step.number),
                 what: EventKind::Lose,
@@ -180,7 +184,8 @@ impl Observer {
         }
     }
 
-    /// Returns the path of a message to or from the node `other`. `due` is its time of arrival; none if its link is cut or holds it.
+    /// Returns the path of a message to or from the node `other`. `due` is its time of arrival; none if its
+    /// link is cut or holds it.
     fn message_path(&self, other: NodeId, body: &Message, sent: Time, due: Option<Time>) -> MessagePath {
         let kind = body.kind();
         let index = self.kinds.iter().position(|known| known.class == kind.class && *known == kind);

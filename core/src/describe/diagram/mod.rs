@@ -1,8 +1,8 @@
 //! The space-time diagram of a run: what happened at each node over time, and the messages between the nodes.
 //!
-//! A diagram goes through the same steps as the run that it shows, and keeps an [`Event`] for each of the latest ones. Older events are
-//! found again by a replay from a checkpoint. A stretch with too many events has only their number at each node over time. So the memory
-//! has a limit, however long the run is.
+//! A diagram goes through the same steps as the run that it shows, and keeps an [`Event`] for each of the
+//! latest ones. Older events are found again by a replay from a checkpoint. A stretch with too many events
+//! has only their number at each node over time. So the memory has a limit, however long the run is.
 
 mod event;
 mod counts;
@@ -88,12 +88,14 @@ impl Diagram {
         &self.run
     }
 
-    /// Switches the diagram to a changed version of its run. `changed` is the new run at its beginning, made from a saved run. The events stay
-    /// if the runs differ only after the last moment that the diagram covers. Otherwise the diagram begins again.
+    /// Switches the diagram to a changed version of its run. `changed` is the new run at its beginning, made
+    /// from a saved run. The events stay if the runs differ only after the last moment that the diagram
+    /// covers. Otherwise the diagram begins again.
     pub fn follow(&mut self, changed: Timeline<Watch>) {
         let mut script = changed.saved_run();
-        // `changed` stands at its beginning, so its saved position is put back. `continue_as` refuses a saved run that ends
-        // before the diagram's last moment; if it accepts, the diagram's run takes over the saved run's future actions.
+        // `changed` stands at its beginning, so its saved position is put back. `continue_as` refuses a saved
+        // run that ends before the diagram's last moment; if it accepts, the diagram's run takes over the
+        // saved run's future actions.
         if let Some(saved) = changed.saved() {
             script.saved = SavedPosition { at: saved.at, step: saved.step };
         }
@@ -102,10 +104,12 @@ impl Diagram {
         }
     }
 
-    /// Extends the diagram towards a moment, by at most about `max_steps` steps. Returns true if it has reached that moment.
+    /// Extends the diagram towards a moment, by at most about `max_steps` steps. Returns true if it has
+    /// reached that moment.
     pub fn go_on(&mut self, to: Target, max_steps: u64) -> bool {
         let Diagram { run, observer, latest, since, counts, outages, trace, chains } = self;
-        // Records one step: adds its events, counts and outages, and drops the oldest events if there are too many.
+        // Records one step: adds its events, counts and outages, and drops the oldest events if there are too
+        // many.
         let mut record_step = |world: &World<Member>| {
             let first = latest.len();
             observer.observe(world, latest);
@@ -138,7 +142,8 @@ impl Diagram {
                     trace.observe(world);
                 }
             };
-            // `step_observed` calls `seen` after each step, and returns false if no step is left up to the time `to.at`.
+            // `step_observed` calls `seen` after each step, and returns false if no step is left up to the
+            // time `to.at`.
             if has_arrived || !run.step_observed(to.at, &mut seen) {
                 return true;
             }
@@ -151,18 +156,20 @@ impl Diagram {
         false
     }
 
-    /// Returns what led to the violation of a protocol's property; none if the property has held as far as the diagram goes.
+    /// Returns what led to the violation of a protocol's property; none if the property has held as far as
+    /// the diagram goes.
     pub fn causal_chain(&self, property: &str) -> Option<&CausalChain> {
         self.chains.iter().find(|(name, _)| *name == property).map(|(_, chain)| chain)
     }
 
-    /// Returns the events between two times, with all messages that were on their way then. If there are more than `MAX_EVENTS` events, returns
-    /// the counts of the whole run instead.
+    /// Returns the events between two times, with all messages that were on their way then. If there are more
+    /// than `MAX_EVENTS` events, returns the counts of the whole run instead.
     pub fn between(&self, from: Time, to: Time) -> Stretch {
         if self.counts.between(from, to) > MAX_EVENTS as u64 {
             return Stretch::Counts(self.counts.clone());
         }
-        // True if the event is in the stretch, or is later but about a message that was sent before the stretch ended.
+        // True if the event is in the stretch, or is later but about a message that was sent before the
+        // stretch ended.
         let is_wanted = |event: &Event| {
             event.at >= from && (event.at <= to || event.message.is_some_and(|path| path.sent <= to))
         };
@@ -176,7 +183,8 @@ impl Diagram {
         Stretch::Events(events)
     }
 
-    /// Replays the run between two times to find events that `latest` no longer has. Returns those for which `is_wanted` is true.
+    /// Replays the run between two times to find events that `latest` no longer has. Returns those for which
+    /// `is_wanted` is true.
     fn replay(&self, from: Time, to: Time, is_wanted: impl Fn(&Event) -> bool) -> Vec<Event> {
         let mut observer: Option<Observer> = None;
         let (mut new, mut events) = (Vec::new(), Vec::new());
@@ -196,8 +204,8 @@ impl Diagram {
         &self.outages
     }
 
-    /// Describes a step. With `to`, describes instead the message that the step sent to that node and that did not arrive. Returns none if
-    /// the run has no such step, or the step sent nothing to `to`.
+    /// Describes a step. With `to`, describes instead the message that the step sent to that node and that
+    /// did not arrive. Returns none if the run has no such step, or the step sent nothing to `to`.
     pub fn describe(&self, step: u64, to: Option<NodeId>) -> Option<Description> {
         let step = self.run.step_at(step)?;
         let roster = self.run.subject().roster();
@@ -224,13 +232,14 @@ impl Diagram {
         })
     }
 
-    /// Returns all kinds of message of the built-in protocols, without those of a protocol that a user has written.
+    /// Returns all kinds of message of the built-in protocols, without those of a protocol that a user has
+    /// written.
     pub fn kinds() -> Vec<&'static crate::node::Kind> {
         Message::kinds()
     }
 
-    /// Returns the kinds of message of the built-in protocols, and then those of the user's protocol if the run has one. [`MessagePath::kind`] is
-    /// an index into this list.
+    /// Returns the kinds of message of the built-in protocols, and then those of the user's protocol if the
+    /// run has one. [`MessagePath::kind`] is an index into this list.
     pub fn own_kinds(&self) -> Vec<&'static crate::node::Kind> {
         crate::cluster::protocol::kinds(self.run.world())
     }

@@ -11,8 +11,8 @@ fn act(run: &mut Timeline<Watch>, act: impl Into<Act>) {
     assert_eq!(run.act(act), Ok(()));
 }
 
-/// Creates a run of two seconds in which a server crashes and starts again, links are cut and messages are lost. It ends while a message is
-/// on its way.
+/// Creates a run of two seconds in which a server crashes and starts again, links are cut and messages are
+/// lost. It ends while a message is on its way.
 fn lively() -> Timeline<Watch> {
     let config = Config { seed: 7, loss: 100, duplication: 50, ..Config::default() };
     let mut run = Timeline::open(config).expect("the config is sound");

@@ -1,5 +1,5 @@
-//! The messages between clients and servers of the key/value service. The messages between the servers' Rafts travel
-//! inside them.
+//! The messages between clients and servers of the key/value service. The messages between the servers' Rafts
+//! travel inside them.
 
 use super::session::{Command, Session};
 use super::store::{Op, Reply};
@@ -38,7 +38,8 @@ pub enum Message {
 pub enum Outcome {
     /// The operation took effect and gave this reply.
     Done(Reply),
-    /// This server cannot answer, because it does not lead or no longer leads. The operation may still take effect.
+    /// This server cannot answer, because it does not lead or no longer leads. The operation may still take
+    /// effect.
     NotLeader {
         /// The server that this server believes to be the leader.
         leader: Option<NodeId>,

@@ -1,8 +1,9 @@
-//! The key/value store without any replication. Every replica has one as part of its state machine. It is also the
-//! sequential specification against which a checker compares the whole service.
+//! The key/value store without any replication. Every replica has one as part of its state machine. It is
+//! also the sequential specification against which a checker compares the whole service.
 //!
-//! There are two services, and a store belongs to one of them. In the older one a write needs only a key and a value. In the
-//! course since 2025 each key has a version, and a put names the version that it replaces ([`Op::PutAt`]).
+//! There are two services, and a store belongs to one of them. In the older one a write needs only a key and
+//! a value. In the course since 2025 each key has a version, and a put names the version that it replaces
+//! ([`Op::PutAt`]).
 
 use super::text::Text;
 use crate::base::summed::Summed;
@@ -23,7 +24,8 @@ pub enum Service {
     /// A table of the clients' sessions: each command takes effect exactly once (§8).
     #[default]
     Sessions,
-    /// A version of each key: a put takes effect only if it names the key's present version, as in the course since 2025.
+    /// A version of each key: a put takes effect only if it names the key's present version, as in the course
+    /// since 2025.
     Versions,
 }
 
@@ -86,13 +88,13 @@ pub enum Op {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Reply {
-    /// The reply to a get: the value, or none if the key does not exist. To a put that names a version, none is the reply if
-    /// there is no key to replace (`ErrNoKey`).
+    /// The reply to a get: the value, or none if the key does not exist. To a put that names a version, none
+    /// is the reply if there is no key to replace (`ErrNoKey`).
     Value(Option<Text>),
     /// The reply to a write or delete that was executed.
     Done,
-    /// The reply to a compare-and-set whose expected value was wrong, or to a put whose version was wrong (`ErrVersion`).
-    /// Nothing was changed.
+    /// The reply to a compare-and-set whose expected value was wrong, or to a put whose version was wrong
+    /// (`ErrVersion`). Nothing was changed.
     NotEqual,
     /// The key or the new value is longer than allowed. Nothing was changed.
     TooLong,
@@ -135,9 +137,9 @@ impl Op {
 
 /// An ordered map from keys to values.
 ///
-/// Cloning, comparing and fingerprinting take constant time. A put takes logarithmic time in the number of keys. An
-/// append also copies the value that it extends: filling a value of 1 MB by appends of 10 bytes copies 50 GB on each
-/// replica. So long values should be written with one put.
+/// Cloning, comparing and fingerprinting take constant time. A put takes logarithmic time in the number of
+/// keys. An append also copies the value that it extends: filling a value of 1 MB by appends of 10 bytes
+/// copies 50 GB on each replica. So long values should be written with one put.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct Store(Summed<Text, StoredValue>);
@@ -177,7 +179,8 @@ impl Store {
                 self.0.remove(key);
                 Reply::Done
             }
-            // The version is wrong. A key with version 0 does not exist (`ErrNoKey`); otherwise the reply is `ErrVersion`.
+            // The version is wrong. A key with version 0 does not exist (`ErrNoKey`); otherwise the reply is
+            // `ErrVersion`.
             Op::PutAt { key, version, .. } if self.version(key) != *version => match self.version(key) {
                 0 => Reply::Value(None),
                 _ => Reply::NotEqual,
@@ -209,7 +212,8 @@ impl Store {
     /// Sets a key to `value`, or for an append to `old_value` followed by `value`. Replies `TooLong` and
     /// changes nothing if the result exceeds the limit.
     fn write(&mut self, key: &Text, old_value: Option<Text>, value: &Text) -> Reply {
-        // The length is checked before the value is copied, so that a refusal does not cost more than a success.
+        // The length is checked before the value is copied, so that a refusal does not cost more than a
+        // success.
         if old_value.as_ref().map_or(0, Text::len).saturating_add(value.len()) > MAX_VALUE_BYTES {
             return Reply::TooLong;
         }

@@ -7,17 +7,18 @@ use core::cmp::Ordering;
 use core::fmt;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// An immutable text that is cheap to clone. A fingerprint uses only its length and its stored hash, so a long value is
-/// not read again at each step.
+/// An immutable text that is cheap to clone. A fingerprint uses only its length and its stored hash, so a
+/// long value is not read again at each step.
 ///
-/// The hash is a polynomial in the bytes, modulo 2^64, with an odd base. It depends only on the contents, and not on
-/// how the text was built. A change of any single byte changes it. The hash of two joined texts can be computed from
-/// their hashes and lengths.
+/// The hash is a polynomial in the bytes, modulo 2^64, with an odd base. It depends only on the contents, and
+/// not on how the text was built. A change of any single byte changes it. The hash of two joined texts can be
+/// computed from their hashes and lengths.
 #[derive(Clone)]
 pub struct Text(Rc<Contents>);
 
 struct Contents {
-    /// The first eight bytes, filled up with zeros, as a big-endian number. Most keys are short, so a store orders them by this alone.
+    /// The first eight bytes, filled up with zeros, as a big-endian number. Most keys are short, so a store
+    /// orders them by this alone.
     head: u64,
     hash: u64,
     text: Box<str>,
@@ -54,8 +55,8 @@ impl Text {
         self.0.hash
     }
 
-    /// Returns this text followed by another one. Both are copied, so this takes time in proportion to the length of
-    /// the result. The hash is not computed from the bytes again.
+    /// Returns this text followed by another one. Both are copied, so this takes time in proportion to the
+    /// length of the result. The hash is not computed from the bytes again.
     #[must_use]
     pub fn followed_by(&self, tail: &Text) -> Text {
         let mut text = String::with_capacity(self.0.text.len() + tail.0.text.len());
@@ -80,8 +81,9 @@ const fn power_of_base(mut n: u64) -> u64 {
     power
 }
 
-/// Returns the hash of these bytes. Each byte counts as its value plus one, so that NUL bytes change the hash too. The
-/// loop takes eight bytes at a time, because the processor can then compute their products in parallel.
+/// Returns the hash of these bytes. Each byte counts as its value plus one, so that NUL bytes change the hash
+/// too. The loop takes eight bytes at a time, because the processor can then compute their products in
+/// parallel.
 fn hash_bytes(bytes: &[u8]) -> u64 {
     const POWERS: [u64; 9] = {
         let mut powers = [1; 9];
@@ -166,7 +168,8 @@ impl fmt::Display for Text {
 }
 
 impl Serialize for Text {
-    /// Writes the text for a text format, and only its length and hash for a binary one, which is used for fingerprints.
+    /// Writes the text for a text format, and only its length and hash for a binary one, which is used for
+    /// fingerprints.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if serializer.is_human_readable() {
             serializer.serialize_str(self.as_str())

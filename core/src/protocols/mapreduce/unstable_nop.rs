@@ -1,5 +1,5 @@
-//! The empty twin of `unstable`, for a build without the switch for newer settings. Such a build has no reduce
-//! slot and no chains.
+//! The empty twin of `unstable`, for a build without the switch for newer settings. Such a build has no
+//! reduce slot and no chains.
 
 use super::config::{Config, Timer};
 use super::job::JobId;

@@ -22,7 +22,8 @@ pub const GROUP_SIZE: u16 = 3;
 /// The key of the configuration that users follow, in the store of configurations.
 pub const CURRENT: &str = "current";
 
-/// The key of the configuration that controllers move the shards to. A change is *open* while its number is above the current one.
+/// The key of the configuration that controllers move the shards to. A change is *open* while its number is
+/// above the current one.
 pub const NEXT: &str = "next";
 
 /// Returns the shard of a key: its 32-bit FNV-1a hash, modulo the number of shards.
@@ -69,14 +70,16 @@ impl Configuration {
         (!self.owners.contains(&group)).then(|| self.balanced(&members))
     }
 
-    /// Returns the next configuration, in which `group` has no shard; none if it has none now, or is the only member.
+    /// Returns the next configuration, in which `group` has no shard; none if it has none now, or is the only
+    /// member.
     pub fn without(&self, group: Group) -> Option<Configuration> {
         let mut members = self.members();
         members.retain(|&member| member != group);
         (self.owners.contains(&group) && !members.is_empty()).then(|| self.balanced(&members))
     }
 
-    /// Returns the next configuration, in which the numbers of shards of `members` differ by at most one. As few shards as possible move.
+    /// Returns the next configuration, in which the numbers of shards of `members` differ by at most one. As
+    /// few shards as possible move.
     fn balanced(&self, members: &[Group]) -> Configuration {
         let mut owners = self.owners;
         loop {
@@ -95,7 +98,8 @@ impl Configuration {
         }
     }
 
-    /// Encodes the configuration for the store of configurations: its number, then the group of each shard, as in `2: 1 1 2 …`.
+    /// Encodes the configuration for the store of configurations: its number, then the group of each shard,
+    /// as in `2: 1 1 2 …`.
     pub fn text(&self) -> Text {
         let owners: Vec<String> = self.owners.iter().map(|owner| format!("{owner}")).collect();
         format!("{}: {}", self.number, owners.join(" ")).into()

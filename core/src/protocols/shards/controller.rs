@@ -1,9 +1,9 @@
 //! A controller: it lets groups join and leave, by moving shards from one configuration to the next.
 //!
-//! It always begins by reading the current and the next configuration. If a change is open, it finishes that change, even if another
-//! controller began it.
-//! Only then does it turn to its own *wishes*, the joins and leaves that it was asked for. So it need not know whether its own put of the
-//! next configuration was the one that won.
+//! It always begins by reading the current and the next configuration. If a change is open, it finishes that
+//! change, even if another controller began it.
+//! Only then does it turn to its own *wishes*, the joins and leaves that it was asked for. So it need not
+//! know whether its own put of the next configuration was the one that won.
 
 use super::configuration::{CURRENT, Configuration, Group, NEXT, Shard};
 use super::courier::{Config, Courier, Heard, Owner, Timer, stored};
@@ -123,7 +123,8 @@ impl Controller {
         }
     }
 
-    /// Returns the configuration that the first wish makes of `current`, after dropping the wishes that change nothing.
+    /// Returns the configuration that the first wish makes of `current`, after dropping the wishes that
+    /// change nothing.
     fn wished(
         &mut self,
         current: &Configuration,
@@ -174,7 +175,8 @@ impl Controller {
         self.ask_store(at, Task::Save(change, saving), op, out);
     }
 
-    /// Goes on after the put of a new configuration. `is_saved` is false if the put was refused, or may have been.
+    /// Goes on after the put of a new configuration. `is_saved` is false if the put was refused, or may have
+    /// been.
     fn handle_saved(
         &mut self,
         at: Time,
@@ -200,7 +202,8 @@ impl Controller {
         }
     }
 
-    /// Begins to move the change's first shard from `first` on. If none is left, makes the new configuration the current one.
+    /// Begins to move the change's first shard from `first` on. If none is left, makes the new configuration
+    /// the current one.
     fn move_shards(&mut self, at: Time, change: Change, first: Shard, out: &mut impl Outbox<Controller>) {
         let shard = change.from.moves_to(&change.to).find(|&shard| shard >= first);
         match shard {
@@ -221,7 +224,8 @@ impl Controller {
         self.courier.ask_group(group, order, out);
     }
 
-    /// Goes on with a move after a group's answer. Without an answer it repeats the order, for as long as it takes.
+    /// Goes on with a move after a group's answer. Without an answer it repeats the order, for as long as it
+    /// takes.
     fn handle_outcome(&mut self, at: Time, outcome: Option<Outcome>, out: &mut impl Outbox<Controller>) {
         let Task::Move(change, shard, stage) = self.task else { return };
         let (second, third) = match self.has(Rule::InstallBeforeDelete) {

@@ -1,6 +1,8 @@
-//! The courier: the part of a user or a controller that sends requests, and repeats them until they are answered.
+//! The courier: the part of a user or a controller that sends requests, and repeats them until they are
+//! answered.
 //!
-//! It reaches the store of configurations through a client of the key/value service (`Clerk`), and looks for the leader of a group itself.
+//! It reaches the store of configurations through a client of the key/value service (`Clerk`), and looks for
+//! the leader of a group itself.
 
 use super::configuration::{Configuration, GROUP_SIZE, Group, SHARDS};
 use super::message::{Answer, Command, Message, Order, Outcome, Talk};
@@ -55,8 +57,8 @@ pub(super) trait Owner:
 pub(super) enum Heard {
     /// The store of configurations has replied.
     Store(Reply),
-    /// A call has ended. The outcome is none if no replica could help. `is_unsure` is true if another request of the call may have
-    /// been executed.
+    /// A call has ended. The outcome is none if no replica could help. `is_unsure` is true if another request
+    /// of the call may have been executed.
     Group { outcome: Option<Outcome>, is_unsure: bool },
 }
 
@@ -69,7 +71,8 @@ pub(super) struct Courier {
     /// The number of the last request to a group.
     requests: u64,
     call: Option<Call>,
-    /// For each group, the position of the replica that is asked next. No more groups than shards can be members.
+    /// For each group, the position of the replica that is asked next. No more groups than shards can be
+    /// members.
     positions: [u16; SHARDS as usize + 1],
 }
 
@@ -111,7 +114,8 @@ impl Courier {
         self.send_request(out);
     }
 
-    /// Handles an input of the owner, and returns the answer that it has brought, if any. Calls and the owner's own timers are ignored.
+    /// Handles an input of the owner, and returns the answer that it has brought, if any. Calls and the
+    /// owner's own timers are ignored.
     pub(super) fn handle<N: Owner>(
         &mut self,
         at: Time,
@@ -140,7 +144,8 @@ impl Courier {
         }
     }
 
-    /// Gives the client of the store one input, passes on its effects, and returns the store's reply if an operation has returned.
+    /// Gives the client of the store one input, passes on its effects, and returns the store's reply if an
+    /// operation has returned.
     fn step_clerk<N: Owner>(
         &mut self,
         at: Time,
@@ -166,7 +171,8 @@ impl Courier {
         heard
     }
 
-    /// Handles a replica's answer. A result counts for any request of the call, but a redirection only for the latest.
+    /// Handles a replica's answer. A result counts for any request of the call, but a redirection only for
+    /// the latest.
     fn handle_answer<N: Owner>(&mut self, answer: &Answer, out: &mut impl Outbox<N>) -> Option<Heard> {
         let call =
             self.call.as_ref().filter(|call| answer.session == self.session && answer.request >= call.first);
@@ -184,7 +190,8 @@ impl Courier {
         None
     }
 
-    /// Turns to `leader`, or else to the group's next replica; pauses after a round of requests. `may_be_executed` is about the last request.
+    /// Turns to `leader`, or else to the group's next replica; pauses after a round of requests.
+    /// `may_be_executed` is about the last request.
     fn ask_another_replica<N: Owner>(
         &mut self,
         leader: Option<NodeId>,

@@ -44,7 +44,8 @@ pub enum Order {
 pub struct Command {
     /// The sender, in one of its lives.
     pub session: Session,
-    /// The number of the request in that session. A retry has a new number, because groups remember no senders.
+    /// The number of the request in that session. A retry has a new number, because groups remember no
+    /// senders.
     pub request: u64,
     /// The order.
     pub order: Order,
@@ -52,7 +53,8 @@ pub struct Command {
 
 impl raft::Command for Command {
     fn size(&self) -> u64 {
-        // The session, the request's number, the kind of order, and a version or the number of a configuration.
+        // The session, the request's number, the kind of order, and a version or the number of a
+        // configuration.
         const HEADER: u64 = 10 + 8 + 1 + 8;
         HEADER
             + match &self.order {
@@ -95,7 +97,8 @@ pub struct Answer {
     pub outcome: Outcome,
 }
 
-/// A message to or from a replica. The contents are shared, so that the messages of other protocols need no more room.
+/// A message to or from a replica. The contents are shared, so that the messages of other protocols need no
+/// more room.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {
     /// A message between two replicas of a group.
@@ -112,7 +115,8 @@ const INSTALL: &Kind = &Kind::request(17, "install order", "I");
 const DELETE: &Kind = &Kind::request(18, "delete order", "D");
 
 impl node::Message for Message {
-    /// Returns the message's kind. Gets, puts and answers have the same kinds as in the plain key/value service.
+    /// Returns the message's kind. Gets, puts and answers have the same kinds as in the plain key/value
+    /// service.
     fn kind(&self) -> &'static Kind {
         match self {
             Message::Raft(message) => message.kind(),
@@ -134,7 +138,8 @@ impl node::Message for Message {
         [FREEZE, INSTALL, DELETE].into()
     }
 
-    /// Returns false for a put. A group would execute one copy and refuse the other, and the user might hear only the refusal.
+    /// Returns false for a put. A group would execute one copy and refuse the other, and the user might hear
+    /// only the refusal.
     fn can_be_copied(&self) -> bool {
         !matches!(self, Message::Request(command) if matches!(command.order, Order::Do(Op::PutAt { .. })))
     }

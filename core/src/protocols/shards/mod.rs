@@ -1,15 +1,18 @@
 //! A sharded key/value service, as in lab 5 of MIT's 6.5840 since 2025.
 //!
-//! The keys are divided into twelve *shards*. A *group* is three Raft servers, its [`replica`]s, and holds some of the shards
-//! ([`store`]). A [`configuration`] says which group serves which shard. It is kept in the *store of configurations*, an ordinary
-//! [key/value service](super::kv) with versions. A [`user`] is a client: it reads the configuration, asks the group of its key, and
-//! reads the configuration again if that group answers `WrongGroup`.
+//! The keys are divided into twelve *shards*. A *group* is three Raft servers, its [`replica`]s, and holds
+//! some of the shards ([`store`]). A [`configuration`] says which group serves which shard. It is kept in the
+//! *store of configurations*, an ordinary [key/value service](super::kv) with versions. A [`user`] is a
+//! client: it reads the configuration, asks the group of its key, and reads the configuration again if that
+//! group answers `WrongGroup`.
 //!
-//! A [`controller`] lets a group join or leave. It saves the next configuration, moves the shards one by one (freeze, install, delete),
-//! and then makes that configuration the current one. Controllers keep nothing on their disks and take no lock. Any controller finishes
-//! a change that it finds open, and the number of the configuration makes a late or repeated order harmless.
+//! A [`controller`] lets a group join or leave. It saves the next configuration, moves the shards one by one
+//! (freeze, install, delete), and then makes that configuration the current one. Controllers keep nothing on
+//! their disks and take no lock. Any controller finishes a change that it finds open, and the number of the
+//! configuration makes a late or repeated order harmless.
 //!
-//! Users and controllers send their requests through a `courier`. Left out: groups of other sizes, and changes of a group's members.
+//! Users and controllers send their requests through a `courier`. Left out: groups of other sizes, and
+//! changes of a group's members.
 
 pub mod configuration;
 pub mod store;
@@ -31,8 +34,8 @@ pub use user::User;
 
 use crate::protocols::raft;
 
-/// False in a build without the feature `shards`, which cannot run this service. Code that tests it first is left out of the page's first
-/// WebAssembly module.
+/// False in a build without the feature `shards`, which cannot run this service. Code that tests it first is
+/// left out of the page's first WebAssembly module.
 pub const IS_BUILT: bool = cfg!(feature = "shards");
 
 crate::base::rules::rules! {

@@ -1,4 +1,5 @@
-//! A replica: one of the three Raft servers of a group. It puts each order into the group's log, and answers when it has executed it.
+//! A replica: one of the three Raft servers of a group. It puts each order into the group's log, and answers
+//! when it has executed it.
 
 use super::configuration::Group;
 use super::message::{Answer, Command, Message, Outcome};
@@ -17,7 +18,8 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 use serde::Serialize;
 
-/// A replica of a group. Only its Raft saves files. After a crash it builds its shards again from Raft's snapshot and log.
+/// A replica of a group. Only its Raft saves files. After a crash it builds its shards again from Raft's
+/// snapshot and log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replica {
     config: Rc<Config>,
@@ -95,7 +97,8 @@ impl Node for Replica {
         Raft::<Command>::waits_for_writes(timer)
     }
 
-    /// Passes the input on to Raft; a request becomes a proposal. Then takes a snapshot if one is due, and releases hopeless waiters.
+    /// Passes the input on to Raft; a request becomes a proposal. Then takes a snapshot if one is due, and
+    /// releases hopeless waiters.
     fn handle(&mut self, at: Time, input: Input<Replica>, out: &mut impl Outbox<Replica>) {
         let input = match input {
             Input::Start => Input::Start,
@@ -155,7 +158,8 @@ impl Replica {
         }
     }
 
-    /// Acts on an output of Raft. `proposer` has the session and the number of the request that was just proposed, if any.
+    /// Acts on an output of Raft. `proposer` has the session and the number of the request that was just
+    /// proposed, if any.
     fn handle_output(
         &mut self,
         output: raft::Output<Command>,
@@ -202,7 +206,8 @@ impl Replica {
     }
 }
 
-/// Sends the outcome of a request to its sender, with a note if the group has refused the order or had executed it before.
+/// Sends the outcome of a request to its sender, with a note if the group has refused the order or had
+/// executed it before.
 fn answer(session: Session, request: u64, outcome: Outcome, out: &mut impl Outbox<Replica>) {
     match outcome {
         Outcome::WrongGroup => out.note(Note::ShardNotServed),

@@ -9,7 +9,8 @@ use crate::protocols::kv::text::Text;
 use alloc::vec::Vec;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// The keys of one shard, each with its value and version. Cloning, comparing and fingerprinting take constant time.
+/// The keys of one shard, each with its value and version. Cloning, comparing and fingerprinting take
+/// constant time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Keys(Summed<Text, (Text, u64)>);
 
@@ -19,12 +20,14 @@ impl Keys {
         self.0.len()
     }
 
-    /// Returns the encoded size in bytes: each key and value with four bytes for its length, and eight for each version.
+    /// Returns the encoded size in bytes: each key and value with four bytes for its length, and eight for
+    /// each version.
     pub fn size(&self) -> u64 {
         self.0.iter().map(|(key, (value, _))| 16 + key.len() + value.len()).sum()
     }
 
-    /// Executes a get, or a put that names a version. A missing key has version 0. Every other kind of write is refused.
+    /// Executes a get, or a put that names a version. A missing key has version 0. Every other kind of write
+    /// is refused.
     fn execute(&mut self, op: &Op) -> Reply {
         match (op, self.0.get(op.key()).cloned()) {
             (Op::Get { .. }, Some((value, version))) => Reply::Versioned(value, version),
@@ -88,7 +91,8 @@ pub enum State {
 pub struct Slot {
     /// What the group does with the shard.
     pub state: State,
-    /// The number of the latest configuration for which the group has frozen or installed the shard. It outlasts the keys.
+    /// The number of the latest configuration for which the group has frozen or installed the shard. It
+    /// outlasts the keys.
     pub number: u64,
     /// The keys.
     pub keys: Keys,
@@ -99,7 +103,8 @@ pub struct Slot {
 pub struct Shards(pub [Slot; SHARDS as usize]);
 
 impl Shards {
-    /// Returns the shards of a group before its first command: those of the first configuration, without keys.
+    /// Returns the shards of a group before its first command: those of the first configuration, without
+    /// keys.
     pub fn first(group: Group) -> Shards {
         let state = |owner| if owner == group { State::Served } else { State::Absent };
         Shards(Configuration::FIRST.owners.map(|owner| Slot { state: state(owner), ..Slot::default() }))
@@ -138,7 +143,8 @@ impl Slot {
             {
                 Outcome::Outdated
             }
-            // After the delete, a repeated freeze returns no keys. That is harmless: the new group installs only once.
+            // After the delete, a repeated freeze returns no keys. That is harmless: the new group installs
+            // only once.
             Order::Freeze { number, .. } => {
                 if self.state == State::Served {
                     self.state = State::Frozen;

@@ -1,7 +1,8 @@
-//! A user: a client of the sharded service. It executes one get or put at a time, in the group that serves the key's shard.
+//! A user: a client of the sharded service. It executes one get or put at a time, in the group that serves
+//! the key's shard.
 //!
-//! It takes the same requests and gives the same outputs as a client of the [key/value service](crate::protocols::kv::clerk), but has no
-//! locks.
+//! It takes the same requests and gives the same outputs as a client of the [key/value
+//! service](crate::protocols::kv::clerk), but has no locks.
 
 use super::configuration::{CURRENT, Configuration, shard_of};
 use super::courier::{Config, Courier, Heard, Owner, Timer, stored};
@@ -20,7 +21,8 @@ use alloc::collections::VecDeque;
 use alloc::format;
 use alloc::rc::Rc;
 
-/// A client of the sharded service. A crash loses its operations and its load, and it begins again with the first configuration.
+/// A client of the sharded service. A crash loses its operations and its load, and it begins again with the
+/// first configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct User {
     courier: Box<Courier>,
@@ -144,7 +146,8 @@ impl User {
         }
     }
 
-    /// Ends the pending operation with its group's reply. A refused put becomes `Maybe` if an earlier request may have been executed.
+    /// Ends the pending operation with its group's reply. A refused put becomes `Maybe` if an earlier request
+    /// may have been executed.
     fn finish(&mut self, at: Time, reply: Reply, out: &mut impl Outbox<User>) {
         let Some(Pending { op, since, attempts, is_unsure }) = self.pending.take() else { return };
         let reply = if is_unsure && !op.is_read() && reply != Reply::Done { Reply::Maybe } else { reply };
@@ -156,7 +159,8 @@ impl User {
         }
     }
 
-    /// Queues the load's next operation if the user is idle: a put on the key that it has just read, or else a get of a random key.
+    /// Queues the load's next operation if the user is idle: a put on the key that it has just read, or else
+    /// a get of a random key.
     fn generate_operation(&mut self) {
         let (session, next) = (self.courier.session, self.number());
         let Some(load) = self.load.as_mut().filter(|_| self.pending.is_none()) else { return };

@@ -45,7 +45,8 @@ pub enum Task {
     ReadNext(Configuration, u64),
     /// It saves the new configuration of a change.
     Save(Change, Saving),
-    /// It reads the version of a key again, to overwrite it. It does so only without the rule `configuration-put-at-version`.
+    /// It reads the version of a key again, to overwrite it. It does so only without the rule
+    /// `configuration-put-at-version`.
     Reread(Change, Saving),
     /// It moves a shard.
     Move(Change, Shard, Stage),

@@ -1,9 +1,11 @@
-//! Two-phase commit: a manager and its participants end each transaction in the same way, all committed or all aborted.
+//! Two-phase commit: a manager and its participants end each transaction in the same way, all committed or
+//! all aborted.
 //!
-//! The protocol is that of Bernstein, Hadzilacos and Goodman, *Concurrency Control and Recovery in Database Systems*, chapter 7.
-//! First the [`Manager`] asks every [`Participant`] for its vote. Then it tells them the decision: commit if all voted yes, abort
-//! otherwise. A participant saves its vote before it sends it, and the manager does the same with its decision, so both survive a
-//! crash. A participant that voted yes may not decide alone, so it waits while the manager is down: two-phase commit *blocks*.
+//! The protocol is that of Bernstein, Hadzilacos and Goodman, *Concurrency Control and Recovery in Database
+//! Systems*, chapter 7. First the [`Manager`] asks every [`Participant`] for its vote. Then it tells them the
+//! decision: commit if all voted yes, abort otherwise. A participant saves its vote before it sends it, and
+//! the manager does the same with its decision, so both survive a crash. A participant that voted yes may not
+//! decide alone, so it waits while the manager is down: two-phase commit *blocks*.
 //!
 //! Left out: what the transactions do, and participants that ask each other for the decision (§7.4).
 
@@ -81,7 +83,8 @@ impl Message {
 
 impl node::Message for Message {
     node::kinds! {
-        // The arguments are the kind's class for random draws, its name, and the letter on its mark on the page.
+        // The arguments are the kind's class for random draws, its name, and the letter on its mark on the
+        // page.
         Message::Prepare(_) => request(0, "request for a vote", "P");
         Message::Vote(_, true) => reply(1, "yes vote", "+");
         Message::Vote(_, false) => reply(1, "no vote", "–");
@@ -123,7 +126,8 @@ impl node::Content for Records {}
 pub struct Manager {
     config: Config,
     pub(crate) ledger: Ledger,
-    /// The participants that have answered, for each open transaction: with a yes before the decision, with a receipt after it.
+    /// The participants that have answered, for each open transaction: with a yes before the decision, with a
+    /// receipt after it.
     pub(crate) answered: BTreeMap<Transaction, BTreeSet<NodeId>>,
     /// The last transaction whose missing votes count as no at the next timeout.
     overdue: Transaction,
@@ -160,11 +164,12 @@ impl Manager {
         self.send_to_unanswered(Message::Decision(transaction, commit), out);
     }
 
-    /// Handles a participant's message. A no vote aborts the transaction, the last yes vote commits it, and the last receipt removes it
-    /// from the ledger. An inquiry is answered if there is a decision.
+    /// Handles a participant's message. A no vote aborts the transaction, the last yes vote commits it, and
+    /// the last receipt removes it from the ledger. An inquiry is answered if there is a decision.
     fn receive(&mut self, from: NodeId, message: Message, out: &mut impl Outbox<Manager>) {
         let transaction = message.transaction();
-        // `None`: the transaction is not open. `Some(None)`: votes are being collected. `Some(Some(commit))`: it is decided.
+        // `None`: the transaction is not open. `Some(None)`: votes are being collected. `Some(Some(commit))`:
+        // it is decided.
         let decision = self.ledger.open.get(&transaction).copied();
         match (message, decision) {
             (Message::Vote(_, false), Some(None)) => self.decide(transaction, false, out),
@@ -187,8 +192,8 @@ impl Manager {
         }
     }
 
-    /// Aborts transactions with overdue votes, and sends decisions again to participants that have not acknowledged them. Sets the timer
-    /// again while a transaction is open.
+    /// Aborts transactions with overdue votes, and sends decisions again to participants that have not
+    /// acknowledged them. Sets the timer again while a transaction is open.
     fn retry(&mut self, out: &mut impl Outbox<Manager>) {
         for (transaction, decision) in self.ledger.open.clone() {
             match decision {
@@ -216,13 +221,15 @@ impl Node for Manager {
     type View = Manager;
     type Note = Note;
 
-    /// Boots from the saved ledger. A crash loses the votes, so every transaction without a decision is overdue.
+    /// Boots from the saved ledger. A crash loses the votes, so every transaction without a decision is
+    /// overdue.
     fn boot(config: &Config, durable: &Files<Manager>) -> Manager {
         let ledger = durable.get(&File).cloned().unwrap_or_default();
         Manager { config: config.clone(), overdue: ledger.begun, ledger, answered: BTreeMap::new() }
     }
 
-    /// Handles one input. A user's request (`Call`) begins a transaction: the manager saves it and asks all participants for their votes.
+    /// Handles one input. A user's request (`Call`) begins a transaction: the manager saves it and asks all
+    /// participants for their votes.
     fn handle(&mut self, _: Time, input: Input<Manager>, out: &mut impl Outbox<Manager>) {
         match input {
             Input::Start | Input::Timer(Retry) => self.retry(out),
@@ -262,10 +269,12 @@ impl Participant {
         }
     }
 
-    /// Handles a message of the manager: votes on a new transaction, or saves a decision and acknowledges it. Ignores other messages.
+    /// Handles a message of the manager: votes on a new transaction, or saves a decision and acknowledges it.
+    /// Ignores other messages.
     fn receive(&mut self, message: Message, out: &mut impl Outbox<Participant>) {
         let (manager, transaction) = (self.config.manager, message.transaction());
-        // True if the transaction is older than all that are remembered, so it has ended and its record was dropped.
+        // True if the transaction is older than all that are remembered, so it has ended and its record was
+        // dropped.
         let forgotten =
             self.records.len() >= REMEMBERED && self.records.keys().all(|&known| known > transaction);
         match (message, self.records.get(&transaction)) {
@@ -303,8 +312,8 @@ impl Node for Participant {
         Participant { config: config.clone(), records, refuses: false }
     }
 
-    /// Handles one input. At a start or a timeout, the participant asks for the decision on each prepared transaction. A user's request
-    /// (`Call`) makes it vote no next time.
+    /// Handles one input. At a start or a timeout, the participant asks for the decision on each prepared
+    /// transaction. A user's request (`Call`) makes it vote no next time.
     fn handle(&mut self, _: Time, input: Input<Participant>, out: &mut impl Outbox<Participant>) {
         match input {
             Input::Start | Input::Timer(Retry) => {

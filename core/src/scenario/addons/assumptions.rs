@@ -1,6 +1,7 @@
 //! Facts about the assumptions of a protocol: `the assumption links is broken`, `all assumptions hold`.
 //!
-//! [`ProtocolFact`] is released and gains no variant. So such a fact travels as one about a field of a node that no cluster can have.
+//! [`ProtocolFact`] is released and gains no variant. So such a fact travels as one about a field of a node
+//! that no cluster can have.
 
 use crate::addons::workshop::breaches::Breaches;
 use crate::addons::workshop::scripted::{AssumptionId, Program};

@@ -1,4 +1,5 @@
-//! Facts about a user's protocol: the fields of its nodes, its properties, and the answers that its client has received.
+//! Facts about a user's protocol: the fields of its nodes, its properties, and the answers that its client
+//! has received.
 
 use super::assumptions::{self, Broken};
 use crate::addons::workshop::checker::ProtocolChecker;
@@ -22,7 +23,8 @@ const REQUESTS_LISTED: usize = 8;
 /// A statement about a cluster whose nodes run a protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ProtocolFact {
-    /// A field of a node, or a part of that field, has a value. A node that is down is seen as it would start again.
+    /// A field of a node, or a part of that field, has a value. A node that is down is seen as it would start
+    /// again.
     Field {
         /// The node.
         node: NodeName,
@@ -60,7 +62,8 @@ pub enum Expected {
 }
 
 impl Expected {
-    /// Returns true if `value` is as expected. A value that is not a number is never at least or at most a limit.
+    /// Returns true if `value` is as expected. A value that is not a number is never at least or at most a
+    /// limit.
     fn accepts(&self, value: &Data) -> bool {
         // Compares the value with `limit`; none if the value is not a number.
         // Both sides are doubled, so that a fraction can be compared as an integer.
@@ -74,8 +77,8 @@ impl Expected {
 }
 
 impl ProtocolFact {
-    /// Returns the subject and the predicate of a sentence that tells the user what a goal needs: `r2` must `be answered`. `name` gives the
-    /// text for a node.
+    /// Returns the subject and the predicate of a sentence that tells the user what a goal needs: `r2` must
+    /// `be answered`. `name` gives the text for a node.
     pub(in crate::scenario) fn demand(&self, name: &dyn Fn(&NodeName) -> String) -> (String, String) {
         // Names the request with this number, or the client if there is no number.
         let request = |number: &Option<u16>| {
@@ -105,7 +108,8 @@ impl ProtocolFact {
 }
 
 impl Scene<'_> {
-    /// Returns true if a fact about the protocol holds. Fails if the cluster runs no protocol, or the fact names an unknown node or field.
+    /// Returns true if a fact about the protocol holds. Fails if the cluster runs no protocol, or the fact
+    /// names an unknown node or field.
     pub(in crate::scenario) fn is_of_protocol(&self, fact: &ProtocolFact) -> Result<bool, String> {
         let claims = self.watch.claims().ok_or("the nodes of this cluster run no protocol")?;
         let (client, verdicts) = (claims.client(), self.watch.verdicts());
@@ -123,7 +127,8 @@ impl Scene<'_> {
                     None => verdicts.named(claim).is_none(),
                 }
             }
-            // `answers` and `requests` are counts. Requests are numbered from 1, so `requests` is also the latest one's number.
+            // `answers` and `requests` are counts. Requests are numbered from 1, so `requests` is also the
+            // latest one's number.
             ProtocolFact::Waits(None) => client.answers < client.requests,
             ProtocolFact::Waits(Some(number)) => {
                 client.asked.get(number).is_some_and(|asked| asked.answer.is_none())
@@ -138,8 +143,8 @@ impl Scene<'_> {
         })
     }
 
-    /// Describes the run for the error about a fact `instead_of` that does not hold: the values that the fact names, the nodes that
-    /// are down, the latest requests, the violations and the broken assumptions.
+    /// Describes the run for the error about a fact `instead_of` that does not hold: the values that the fact
+    /// names, the nodes that are down, the latest requests, the violations and the broken assumptions.
     pub(in crate::scenario) fn describe_protocol(
         &self,
         claims: &ProtocolChecker,
@@ -167,7 +172,8 @@ impl Scene<'_> {
         format!("At {}: {}.", self.world.now(), parts.join("; "))
     }
 
-    /// Adds to `parts` a clause with the actual state of each field, property or message that a fact names, for an error message.
+    /// Adds to `parts` a clause with the actual state of each field, property or message that a fact names,
+    /// for an error message.
     fn describe_named_state(&self, claims: &ProtocolChecker, fact: &Fact, parts: &mut Vec<String>) {
         match fact {
             Fact::Not(fact) => self.describe_named_state(claims, fact, parts),
@@ -199,8 +205,8 @@ impl Scene<'_> {
         }
     }
 
-    /// Returns the value of a field of the node named `word`, or the part of it to which the keys in `path` lead. Fails if the node or the
-    /// field is unknown, or the node is the client.
+    /// Returns the value of a field of the node named `word`, or the part of it to which the keys in `path`
+    /// lead. Fails if the node or the field is unknown, or the node is the client.
     fn field_value(
         &self,
         claims: &ProtocolChecker,

@@ -1,7 +1,8 @@
-//! Writes a counterexample as a regression test: a story that fails while the protocol has the bug, and passes after the fix.
+//! Writes a counterexample as a regression test: a story that fails while the protocol has the bug, and
+//! passes after the fix.
 //!
-//! The fixed protocol takes other steps. So the story waits only for lengths of time, never for a fact, and it merely tries the actions
-//! on messages and timers.
+//! The fixed protocol takes other steps. So the story waits only for lengths of time, never for a fact, and
+//! it merely tries the actions on messages and timers.
 
 use crate::addons::workshop::checker::NO_NODE_FAILS;
 use crate::base::time::Span;
@@ -14,11 +15,13 @@ use crate::sim::timeline::{SavedPosition, SavedRun};
 use alloc::format;
 use alloc::string::{String, ToString as _};
 
-/// How long a test runs on after the moment at which an invariant was violated, since a wrong fix may only put the violation off.
+/// How long a test runs on after the moment at which an invariant was violated, since a wrong fix may only
+/// put the violation off.
 const GRACE: Span = Span::secs(5);
 
-/// Writes a run that violates the property `broken` as a story with `protocol given`, which fails if that property is violated, is
-/// missing, or a node fails. The narration `said` becomes a comment, because it is not true of the fixed protocol.
+/// Writes a run that violates the property `broken` as a story with `protocol given`, which fails if that
+/// property is violated, is missing, or a node fails. The narration `said` becomes a comment, because it is
+/// not true of the fixed protocol.
 ///
 /// # Errors
 /// If the nodes run no protocol, or the story would not violate the property.
@@ -62,7 +65,8 @@ pub fn write_regression_test(
     Ok(format!("{text}\n{}", writer.text))
 }
 
-/// Writes and runs the lines that advance the run to `position`. They take the same time whatever the protocol does.
+/// Writes and runs the lines that advance the run to `position`. They take the same time whatever the
+/// protocol does.
 fn write_wait(writer: &mut Writer<'_>, position: SavedPosition) -> Result<(), String> {
     let has_more_steps = writer.look_ahead(position).has_more_steps;
     writer.write_time(position.at.since(writer.run().now().at), has_more_steps)?;
@@ -73,7 +77,8 @@ fn write_wait(writer: &mut Writer<'_>, position: SavedPosition) -> Result<(), St
     }
 }
 
-/// Returns true if a fix may take away what the action needs. A request is never skipped: without it, the story would test nothing.
+/// Returns true if a fix may take away what the action needs. A request is never skipped: without it, the
+/// story would test nothing.
 fn may_become_impossible(act: &Act, watch: &Watch) -> bool {
     match act {
         Act::Fault(Fault::Flight { .. } | Fault::Fire { .. } | Fault::Postpone { .. }) => true,

@@ -1,4 +1,5 @@
-//! The program of a story whose nodes run a protocol: which lines of the story it comes from, and how it is written into a story.
+//! The program of a story whose nodes run a protocol: which lines of the story it comes from, and how it is
+//! written into a story.
 
 use crate::addons::workshop::scripted::{Protocol, ProtocolError};
 use crate::cluster::examples::{self, EXAMPLES, Example};
@@ -21,7 +22,8 @@ pub struct Source {
     pub(in crate::scenario) line: u32,
     /// For each line of the program, the line of the story that it comes from.
     pub(in crate::scenario) origins: Vec<u32>,
-    /// True if a line `nodes` gives the number of nodes. Otherwise `cluster(…)` may replace it, once the program may run.
+    /// True if a line `nodes` gives the number of nodes. Otherwise `cluster(…)` may replace it, once the
+    /// program may run.
     pub(in crate::scenario) has_nodes_line: bool,
 }
 
@@ -31,13 +33,15 @@ impl Source {
 
     /// Reads the protocol of a story; none if the story has none.
     ///
-    /// `given` is a protocol from outside the story. A head without a program, or with `protocol given`, takes it and may change it. If
-    /// the head has a program, `given` takes the place of that program and of its changes. A line `nodes` always counts.
+    /// `given` is a protocol from outside the story. A head without a program, or with `protocol given`,
+    /// takes it and may change it. If the head has a program, `given` takes the place of that program and of
+    /// its changes. A line `nodes` always counts.
     pub fn read(text: &str, given: Option<&Protocol>) -> Result<Option<Source>, ScenarioError> {
         crate::scenario::parse::source(text, given)
     }
 
-    /// Returns true if the program is an unchanged example. Any other program needs the reader's consent before it runs.
+    /// Returns true if the program is an unchanged example. Any other program needs the reader's consent
+    /// before it runs.
     pub fn is_ours(&self) -> bool {
         examples::with_code(&self.protocol.script.code).is_some()
     }
@@ -52,7 +56,8 @@ impl Source {
     }
 }
 
-/// Returns the lines of a head that describe this protocol. A program that is near to an example is written as a change.
+/// Returns the lines of a head that describe this protocol. A program that is near to an example is written
+/// as a change.
 pub(in crate::scenario) fn head(Protocol { nodes, script, quiet }: &Protocol) -> Vec<String> {
     let code = &*script.code;
     // Writes the program as a change to this example; none if no short change gives it.
@@ -70,8 +75,8 @@ pub(in crate::scenario) fn head(Protocol { nodes, script, quiet }: &Protocol) ->
     [program, format!("nodes {nodes}")].into_iter().chain(planned).collect()
 }
 
-/// Returns the short change that turns `old` into `new`: whole lines that occur once in `old`, and what replaces them. Returns none if
-/// there is no such change within `MAX_CHANGE_BYTES` bytes.
+/// Returns the short change that turns `old` into `new`: whole lines that occur once in `old`, and what
+/// replaces them. Returns none if there is no such change within `MAX_CHANGE_BYTES` bytes.
 fn short_change<'a>(old: &'a str, new: &'a str) -> Option<(&'a str, &'a str)> {
     let line_start = |offset: usize| {
         old.as_bytes()[..offset].iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1)
@@ -102,8 +107,8 @@ pub(in crate::scenario) fn occurrences<'a>(code: &'a str, part: &'a str) -> impl
     code.char_indices().map(|(offset, _)| offset).filter(move |&offset| code[offset..].starts_with(part))
 }
 
-/// Writes a text for a `change` line: between single quotes if that saves backslashes, or else as in JSON. None if JSON cannot encode the
-/// text.
+/// Writes a text for a `change` line: between single quotes if that saves backslashes, or else as in JSON.
+/// None if JSON cannot encode the text.
 fn quoted(text: &str) -> Option<String> {
     match text.contains('"') && !text.contains(|letter: char| letter == '\'' || letter.is_control()) {
         true => Some(format!("'{text}'")),

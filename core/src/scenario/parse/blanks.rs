@@ -1,6 +1,8 @@
-//! Makes the blanks between the words of a line plain spaces, so that the parsers need to know no other blank.
+//! Makes the blanks between the words of a line plain spaces, so that the parsers need to know no other
+//! blank.
 //!
-//! Editors and web pages put tabs and no-break spaces between words. In an author's prose and values they are kept.
+//! Editors and web pages put tabs and no-break spaces between words. In an author's prose and values they are
+//! kept.
 
 use super::tokens::split;
 use crate::scenario::quotes::Nesting;
@@ -38,7 +40,8 @@ const VERBATIM: [&str; 27] = [
     "text-quoted",
 ];
 
-/// Returns a line in which each blank that is syntax is one space. `has_protocol` is true if values are JavaScript.
+/// Returns a line in which each blank that is syntax is one space. `has_protocol` is true if values are
+/// JavaScript.
 pub(super) fn plain_line(line: &str, has_protocol: bool) -> String {
     match split(line).0 {
         word if VERBATIM.contains(&word) => line.into(),
@@ -55,7 +58,8 @@ pub(super) fn plain_facts(facts: &str, has_protocol: bool) -> String {
     plain(facts, 0, &["and"], has_protocol)
 }
 
-/// Replaces the blanks outside of values. The first fact begins after `skipped` words, and each of `separators` ends a fact.
+/// Replaces the blanks outside of values. The first fact begins after `skipped` words, and each of
+/// `separators` ends a fact.
 fn plain(line: &str, mut skipped: usize, separators: &[&str], has_protocol: bool) -> String {
     let (mut result, mut rest, mut blank) = (String::new(), line.trim(), "");
     let (mut fact, mut nesting) = (Vec::new(), Nesting::default());

@@ -29,8 +29,8 @@ pub(in crate::scenario) fn directive<'a>(line: &'a str, program: Loaded<'_>) -> 
     })
 }
 
-/// Parses the action after `try`. It may name a kind of message that the protocol lacks. Any other mistake is an error, because a
-/// misspelt action would be skipped in every run.
+/// Parses the action after `try`. It may name a kind of message that the protocol lacks. Any other mistake is
+/// an error, because a misspelt action would be skipped in every run.
 fn attempt<'a>(line: &'a str, program: &Program) -> Read<Directive<'a>> {
     let (verb, rest) = split(line);
     let parsed = statement(verb, rest, Some(program))

@@ -1,6 +1,7 @@
 //! Parses facts, such as `S1 leads`.
 //!
-//! A parameter `program` is the user's protocol that the nodes run, if any. `Read` is a result whose error is a message for the author.
+//! A parameter `program` is the user's protocol that the nodes run, if any. `Read` is a result whose error is
+//! a message for the author.
 
 use super::tokens::{addressed, nodes, number, word};
 use super::{Loaded, Read, protocol};
@@ -229,7 +230,8 @@ pub(super) fn node_with_suffix(text: &str, suffix: &str, fact: fn(NodeName) -> F
     text.strip_suffix(suffix).map(|node| word(node).map(fact))
 }
 
-/// Parses a fact about the label that a node shows, such as `P1 is prepared`; none for a text of another syntax.
+/// Parses a fact about the label that a node shows, such as `P1 is prepared`; none for a text of another
+/// syntax.
 pub(super) fn shown(text: &str) -> Option<Read<Fact>> {
     let (node, label) = text.split_once(" is ").filter(|(node, _)| !node.contains(' '))?;
     Some(word(node).map(|node| Fact::Shows(node, label.into())))
@@ -243,7 +245,8 @@ pub(super) fn unknown<'a>(text: &str, what: &str, examples: impl Iterator<Item =
     ))
 }
 
-/// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns none for a text of another syntax.
+/// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns
+/// none for a text of another syntax.
 pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
     let syntaxes =
         [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
@@ -254,8 +257,8 @@ pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
     Some(addressed(&rest, Which::First, program).map(|flights| Fact::Flight { flights, held }))
 }
 
-/// Replaces a leading plural by the name of the kind of message: `heartbeats to S1` becomes `heartbeat to S1`. `entries` stays. Returns
-/// none if the text does not begin with such a plural.
+/// Replaces a leading plural by the name of the kind of message: `heartbeats to S1` becomes
+/// `heartbeat to S1`. `entries` stays. Returns none if the text does not begin with such a plural.
 fn singular(text: &str, program: Loaded<'_>) -> Option<String> {
     kinds_of(program).into_iter().find_map(|kind| {
         let rest = text.strip_prefix(kind)?;
@@ -285,8 +288,8 @@ fn note_fact(node: &str, reason: &str) -> Read<Fact> {
     Ok(Fact::Noted { node: word(node)?, note, times })
 }
 
-/// Returns the checked properties that a scenario can name. `Property::Claim` is left out: it stands for all properties of a user's protocol,
-/// which a scenario names by their own words.
+/// Returns the checked properties that a scenario can name. `Property::Claim` is left out: it stands for all
+/// properties of a user's protocol, which a scenario names by their own words.
 pub(in crate::scenario) fn properties() -> impl Iterator<Item = Property> {
     Property::ALL.iter().copied().filter(|&property| property != Property::Claim)
 }

@@ -11,17 +11,19 @@ use alloc::vec::Vec;
 
 const DEFAULT_TIME_LIMIT: Span = Span::secs(60);
 
-/// Creates a goal from its first line: `line` is that line's number, and `task` is its text for the user. Later lines fill in the rest.
+/// Creates a goal from its first line: `line` is that line's number, and `task` is its text for the user.
+/// Later lines fill in the rest.
 pub(super) fn begin(line: u32, task: &str) -> Goal {
     Goal { line, task: task.into(), within: DEFAULT_TIME_LIMIT, ..Goal::default() }
 }
 
-/// Parses a line between `goal` and `solution` into the goal. `word` is the line's first word and `rest` the others; `program` is the
-/// user's protocol that the nodes run, if any.
+/// Parses a line between `goal` and `solution` into the goal. `word` is the line's first word and `rest` the
+/// others; `program` is the user's protocol that the nodes run, if any.
 pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>) -> Read<()> {
     match word {
         "reach" => {
-            // An ending such as `for 5 s` says how long the facts must stay true. Without it, one moment is enough.
+            // An ending such as `for 5 s` says how long the facts must stay true. Without it, one moment is
+            // enough.
             let lasting = rest.rsplit_once(" for ").and_then(|(facts, time)| Some((facts, span(time).ok()?)));
             let (facts, lasting) = lasting.unwrap_or((rest, Span(0)));
             // Parses one fact that the goal needs, and keeps its text.

@@ -46,21 +46,22 @@ const DEFAULT_TIME_LIMIT: Span = Span::secs(10);
 /// A parsed value, or an error message for the scenario's author.
 type Read<T> = Result<T, String>;
 
-/// The protocol that the nodes of a story run, if they run one. It has the names of messages, fields and properties.
+/// The protocol that the nodes of a story run, if they run one. It has the names of messages, fields and
+/// properties.
 type Loaded<'a> = Option<&'a Program>;
 
 pub(super) fn default_config() -> Config {
     Config { workers: 0, clients: 1, ..Config::default() }
 }
 
-/// Finds the protocol of a scenario without running it; none if there is none. `given` is a protocol from outside, which replaces the one
-/// that the text names.
+/// Finds the protocol of a scenario without running it; none if there is none. `given` is a protocol from
+/// outside, which replaces the one that the text names.
 pub(super) fn source(text: &str, given: Option<&Protocol>) -> Result<Option<Source>, ScenarioError> {
     program::source(&program::lines(text)?, given)
 }
 
-/// Parses a whole scenario, and loads its protocol with `runtime`. `given` is a protocol from outside, which replaces the one that the text
-/// names.
+/// Parses a whole scenario, and loads its protocol with `runtime`. `given` is a protocol from outside, which
+/// replaces the one that the text names.
 pub(super) fn scenario(
     text: &str,
     runtime: &Runtime,
@@ -83,7 +84,8 @@ pub(super) fn scenario(
         let failed = |why| ScenarioError { line: number, why };
         let line = &blanks::plain_line(line, program.is_some());
         let (word, rest) = split(line);
-        // Lines of the head are allowed only before the first beat. `program::source` has read those about the protocol already.
+        // Lines of the head are allowed only before the first beat. `program::source` has read those about
+        // the protocol already.
         if program::is_protocol_setting(word)
             || head::apply_setting(word, rest, &mut scenario).map_err(failed)?
         {
@@ -114,8 +116,8 @@ enum Part {
     Solution,
 }
 
-/// Parses a line after the head into the scenario, and returns the part to which the next line belongs. `number` is the line's number, and
-/// `part` is the part that it is in.
+/// Parses a line after the head into the scenario, and returns the part to which the next line belongs.
+/// `number` is the line's number, and `part` is the part that it is in.
 fn parse_body_line(
     part: Part,
     number: u32,
@@ -194,7 +196,8 @@ fn attach_answer(lines: &mut [Line], rest: &str, program: Loaded<'_>) -> Read<()
     Ok(())
 }
 
-/// Attaches the text of a `because` line to the last answer. Fails if the last line is no answer, or that answer has a reason already.
+/// Attaches the text of a `because` line to the last answer. Fails if the last line is no answer, or that
+/// answer has a reason already.
 fn attach_reason(lines: &mut [Line], why: &str) -> Read<()> {
     let answer = match lines.last_mut() {
         Some(Line { beat: Beat::Question(question), .. }) => question.choices.last_mut(),
@@ -212,7 +215,8 @@ fn attach_reason(lines: &mut [Line], why: &str) -> Read<()> {
     }
 }
 
-/// Checks that each question is answered, and that the goal has all its parts. `part` is the part in which the text ended.
+/// Checks that each question is answered, and that the goal has all its parts. `part` is the part in which
+/// the text ended.
 fn check_complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
     let mut open_question_line = None;
     for Line { number, beat } in &scenario.lines {
@@ -343,7 +347,8 @@ fn until(rest: &str, program: Loaded<'_>) -> Result<Beat, LineError> {
     Ok(Beat::Until(fact::fact(fact, program)?, time_limit))
 }
 
-/// Splits a text at its last `separator`; none if it has none. With a protocol, a separator inside quotes or brackets does not count.
+/// Splits a text at its last `separator`; none if it has none. With a protocol, a separator inside quotes or
+/// brackets does not count.
 fn split_at_last<'a>(text: &'a str, separator: &str, program: Loaded<'_>) -> Option<(&'a str, &'a str)> {
     if program.is_some() { split_last(text, separator) } else { text.rsplit_once(separator) }
 }

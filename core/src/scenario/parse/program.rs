@@ -1,5 +1,5 @@
-//! Parses the lines of the head that say which protocol the nodes run. They are read before all others, because the other lines use the
-//! protocol's own names. Nothing here runs the program.
+//! Parses the lines of the head that say which protocol the nodes run. They are read before all others,
+//! because the other lines use the protocol's own names. Nothing here runs the program.
 
 use super::syntax::{LineError, Syntax, parse_by_first_word};
 use super::tokens::{number, split, switch};
@@ -97,8 +97,8 @@ pub(in crate::scenario) const PROGRAM: &[Syntax<Setting>] = &[
     ),
 ];
 
-/// Splits a story into its lines, without empty lines and comments. A program or a text of several lines becomes the `block` of its line. Fails
-/// if a block lacks its opening or closing mark.
+/// Splits a story into its lines, without empty lines and comments. A program or a text of several lines
+/// becomes the `block` of its line. Fails if a block lacks its opening or closing mark.
 pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
     let mut end = 0;
     let mut numbered_lines = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| {
@@ -144,8 +144,9 @@ pub(super) fn is_protocol_setting(word: &str) -> bool {
     PROGRAM.iter().any(|syntax| syntax.word() == word)
 }
 
-/// Returns the protocol that a story names, with its `change` lines applied; none if there is no protocol. `given` is a protocol from
-/// outside. It replaces a program that the story has or takes from the examples, and the `change` lines are then ignored.
+/// Returns the protocol that a story names, with its `change` lines applied; none if there is no protocol.
+/// `given` is a protocol from outside. It replaces a program that the story has or takes from the examples,
+/// and the `change` lines are then ignored.
 pub(super) fn source(
     lines: &[StoryLine<'_>],
     given: Option<&Protocol>,
@@ -232,8 +233,8 @@ pub(super) fn quoted_line(text: &str) -> Option<String> {
     quoted(text).and_then(|(inside, rest)| rest.is_empty().then_some(inside))
 }
 
-/// Parses a text in single quotes or a JSON string at the beginning of `text`, and returns it with what follows it; none if there is
-/// neither.
+/// Parses a text in single quotes or a JSON string at the beginning of `text`, and returns it with what
+/// follows it; none if there is neither.
 pub(super) fn quoted(text: &str) -> Option<(String, &str)> {
     let text = text.trim_start();
     if let Some(rest) = text.strip_prefix('\'') {
@@ -261,7 +262,8 @@ fn apply_change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<
     };
     let line_breaks = |text: &str| text.matches('\n').count();
     let first_changed_line = line_breaks(&code[..offset]);
-    // `origins` has the story's line for each line of the code. The lines of the new text all come from `line`.
+    // `origins` has the story's line for each line of the code. The lines of the new text all come from
+    // `line`.
     source.origins.splice(
         first_changed_line..=first_changed_line + line_breaks(from),
         core::iter::repeat_n(line, line_breaks(to) + 1),

@@ -1,6 +1,8 @@
-//! Parses the facts of a story whose nodes run a protocol. They use the protocol's own names for fields and properties.
+//! Parses the facts of a story whose nodes run a protocol. They use the protocol's own names for fields and
+//! properties.
 //!
-//! The `about_` functions return none for a text of another syntax, and an error for an invalid text of their own syntax.
+//! The `about_` functions return none for a text of another syntax, and an error for an invalid text of their
+//! own syntax.
 
 use super::Read;
 use super::fact::{FactForm, flight, node_with_suffix, shown, syntax, unknown};
@@ -121,7 +123,8 @@ fn about_claim(text: &str, program: &Program) -> Option<Read<Fact>> {
 
 fn about_request(text: &str, program: &Program) -> Option<Read<Fact>> {
     let (who, predicate) = text.split_once(' ')?;
-    // `r2` is the client's second request. `client` has no number: it means the latest request, or any request for `waits`.
+    // `r2` is the client's second request. `client` has no number: it means the latest request, or any
+    // request for `waits`.
     let request = if who == "client" { None } else { Some(who.strip_prefix('r')?.parse().ok()?) };
     let fact = match predicate {
         "waits" => Ok(ProtocolFact::Waits(request)),
@@ -160,7 +163,8 @@ fn about_field(text: &str, program: &Program) -> Option<Read<Fact>> {
 
 /// Parses `proposer.promises.N2` or `promises.N2` into the full name of a field and the path in that field.
 fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
-    // A field's full name is its object and its key, as in `acceptor.promised`. The path may also use brackets: `accepts[0]`.
+    // A field's full name is its object and its key, as in `acceptor.promised`. The path may also use
+    // brackets: `accepts[0]`.
     let keys: Vec<&str> = text.split(['.', '[', ']', '"']).filter(|key| !key.is_empty()).collect();
     let all = || program.outline().fields.iter().map(|field| field.name.as_str());
     // Finds the fields whose names, without their first `skipped` parts, begin the text. Each comes with the

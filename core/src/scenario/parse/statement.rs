@@ -1,7 +1,8 @@
-//! Parses statements: the lines that action on a cluster, such as `crash S1`. In all functions, `rest` is the line after its first word.
+//! Parses statements: the lines that action on a cluster, such as `crash S1`. In all functions, `rest` is the
+//! line after its first word.
 //!
-//! A parameter `program` is the user's protocol that the nodes run, if any; it has the names of its messages. `LineError::Syntax` is the error
-//! for a line that does not look like the examples.
+//! A parameter `program` is the user's protocol that the nodes run, if any; it has the names of its messages.
+//! `LineError::Syntax` is the error for a line that does not look like the examples.
 
 use super::job::submit;
 use super::syntax::{LineError, Reader, Syntax, parse_by_first_word};
@@ -26,7 +27,8 @@ use serde::de::value::MapDeserializer;
 
 type StatementResult = Result<Statement, LineError>;
 
-/// The syntax of statements. Faults without arguments, or with only a node, are not listed: they are parsed by their names in [`Fault`].
+/// The syntax of statements. Faults without arguments, or with only a node, are not listed: they are parsed
+/// by their names in [`Fault`].
 pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     Syntax::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest, _| {
         fault(rest, |more| Ok(Fault::Slow { node: PLACEHOLDER, by: span_after("by ", more)? }))
@@ -265,7 +267,8 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     Syntax::new("speed W1 25", "a worker works this quickly, in per cent", |rest, _| {
         node_statement(rest, |more| Ok(NodeStatement::Speed(number(more)?)))
     }),
-    // With a user's protocol this is a request that may have a value. Otherwise `Please` names a built-in node's request.
+    // With a user's protocol this is a request that may have a value. Otherwise `Please` names a built-in
+    // node's request.
     Syntax::new(
         "ask manager begin",
         "a node is asked for something by name; `ask S1 snapshot` makes a server take a snapshot",
@@ -305,7 +308,8 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     }),
 ];
 
-/// Parses a statement from its first word `verb` and the rest of its line; none if no statement begins with this verb.
+/// Parses a statement from its first word `verb` and the rest of its line; none if no statement begins with
+/// this verb.
 pub(super) fn statement(verb: &str, rest: &str, program: Loaded<'_>) -> Option<Read<Statement>> {
     parse_by_first_word(STATEMENTS, verb, |read| read(rest, program)).or_else(|| {
         match (fault_with_only_a_node(verb), fault_without_arguments(verb)) {
@@ -399,7 +403,8 @@ fn client_operation(rest: &str, read: impl FnOnce(&str) -> Result<Op, LineError>
     node_statement(rest, |more| read(more).map(NodeStatement::Ask))
 }
 
-/// Parses a request to a protocol, which may have a value: `propose "red"`. `name` gives the name under which it is sent.
+/// Parses a request to a protocol, which may have a value: `propose "red"`. `name` gives the name under which
+/// it is sent.
 fn request(text: &str, name: fn(&str) -> String) -> Result<NodeStatement, LineError> {
     match split(text) {
         ("", _) => Err(LineError::Why("a request is written like this: `ask N1 propose \"red\"`".into())),
@@ -441,7 +446,8 @@ fn member(rest: &str, added: bool) -> StatementResult {
     Ok(Statement::Member { by: word(by)?, who: word(who)?, added })
 }
 
-/// Parses a group and the controller that is asked to let it join or leave: `2 by K1`. `statement` makes the statement from the group.
+/// Parses a group and the controller that is asked to let it join or leave: `2 by K1`. `statement` makes the
+/// statement from the group.
 fn group_statement(rest: &str, statement: fn(u8) -> NodeStatement) -> StatementResult {
     let (group, by) = rest.rsplit_once(" by ").ok_or(LineError::Syntax)?;
     Ok(Statement::Node(vec![word(by)?], statement(number(group)?)))

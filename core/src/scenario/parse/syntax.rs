@@ -43,9 +43,9 @@ impl From<String> for LineError {
     }
 }
 
-/// Parses a line with the first of `syntaxes` whose example begins with `word`; none if there is no such form.
-/// `run_parser` gets that form's parser, and calls it with the rest of the line. The error [`LineError::Syntax`]
-/// becomes a message that lists all examples for that word.
+/// Parses a line with the first of `syntaxes` whose example begins with `word`; none if there is no such
+/// form. `run_parser` gets that form's parser, and calls it with the rest of the line. The error
+/// [`LineError::Syntax`] becomes a message that lists all examples for that word.
 pub(super) fn parse_by_first_word<F: Copy, T>(
     syntaxes: &[Syntax<F>],
     word: &str,

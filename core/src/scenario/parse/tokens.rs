@@ -51,8 +51,8 @@ pub(super) fn flights(text: &str, program: Loaded<'_>) -> Read<Flights> {
     addressed(rest, which, program)
 }
 
-/// Parses a kind of message with an optional sender and receiver: `vote from S3 to S1`. `which` says which of the matching messages are
-/// selected: the first, the last or all.
+/// Parses a kind of message with an optional sender and receiver: `vote from S3 to S1`. `which` says which of
+/// the matching messages are selected: the first, the last or all.
 pub(super) fn addressed(text: &str, which: Which, program: Loaded<'_>) -> Read<Flights> {
     let (rest, to) = match text.rsplit_once(" to ") {
         Some((rest, to)) => (rest, Some(word(to)?)),

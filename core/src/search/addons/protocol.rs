@@ -1,5 +1,5 @@
-//! Runs a user's protocol under random faults. A trial of a few short runs checks that it has no error, and that no function keeps state
-//! outside the declared fields, because such runs would not replay.
+//! Runs a user's protocol under random faults. A trial of a few short runs checks that it has no error, and
+//! that no function keeps state outside the declared fields, because such runs would not replay.
 
 use crate::addons::workshop::scripted::{AssumptionId, ProtocolError};
 use crate::base::time::Span;
@@ -22,13 +22,15 @@ const TRIAL_RUNS: u64 = 3;
 /// A trial run lasts at most this long, because it is repeated at each pause in typing.
 const TRIAL_LASTS: Span = Span::secs(4);
 
-/// The trial without faults goes on until liveness is checked, if it has had fewer steps than this and its plan is short.
+/// The trial without faults goes on until liveness is checked, if it has had fewer steps than this and its
+/// plan is short.
 const FEW_STEPS: u64 = 1_000;
 
 /// Faults go on for at most this long after the last planned request.
 const AFTER_THE_PLAN: Span = Span::secs(3);
 
-/// Draws, from `seed`, for how long faults are injected into `run`: they end while planned requests are made, or somewhat later.
+/// Draws, from `seed`, for how long faults are injected into `run`: they end while planned requests are made,
+/// or somewhat later.
 pub(in crate::search) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
     let plan = run.subject.claims().map_or(&[][..], |claims| &claims.program().outline().plan);
     // In microseconds from now; 0 if no request is planned or the last one is past.
@@ -39,13 +41,15 @@ pub(in crate::search) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
     Rng::new(seed, 1).within(Span(longest.0 / 3), longest)
 }
 
-/// Runs a protocol from its beginning under the faults of a seed, and then without faults until all planned requests are made and
-/// the `eventually` properties are checked. A violation or the limit on steps ends the run sooner.
+/// Runs a protocol from its beginning under the faults of a seed, and then without faults until all planned
+/// requests are made and the `eventually` properties are checked. A violation or the limit on steps ends the
+/// run sooner.
 pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
     ProtocolSearch::new(config, None)?.run(seed)
 }
 
-/// A random search of a protocol from its beginning, under its assumptions or under all but one. The caller chooses the seeds.
+/// A random search of a protocol from its beginning, under its assumptions or under all but one. The caller
+/// chooses the seeds.
 #[derive(Clone, Debug)]
 pub struct ProtocolSearch {
     config: Config,
@@ -123,15 +127,16 @@ impl Totals {
     }
 }
 
-/// Loads the protocol of a cluster and tries it in a few short runs. Returns the first error of a handler or a property in them;
-/// none if there is no error, or if the cluster has no protocol.
+/// Loads the protocol of a cluster and tries it in a few short runs. Returns the first error of a handler or
+/// a property in them; none if there is no error, or if the cluster has no protocol.
 ///
 /// # Errors
 /// If the protocol cannot run at all: it does not load, or it keeps state where the engine cannot see it.
 pub fn trial(config: &Config) -> Result<Option<ProtocolError>, ProtocolError> {
     let Some(program) = config.loaded()? else { return Ok(None) };
     let start = Attack::<Watch>::open(config).map_err(|why| ProtocolError::new(None, why))?;
-    // `remembers_nothing` records each call of the protocol in these runs, repeats it afterwards, and fails if an answer differs.
+    // `remembers_nothing` records each call of the protocol in these runs, repeats it afterwards, and fails
+    // if an answer differs.
     program.remembers_nothing(|| {
         (0..=TRIAL_RUNS).find_map(|seed| {
             let mut run = start.clone();
@@ -140,22 +145,26 @@ pub fn trial(config: &Config) -> Result<Option<ProtocolError>, ProtocolError> {
             if is_fault_free && run.world.steps() < FEW_STEPS && lasts(&run, seed) <= TRIAL_LASTS {
                 run.recover(config.latency);
             }
-            // Returns the error that a property has made, such as an exception. Only the run without faults counts for that.
+            // Returns the error that a property has made, such as an exception. Only the run without faults
+            // counts for that.
             let property_error = || run.subject.claims().filter(|_| is_fault_free)?.error();
-            // A handler's error crashes its node and ends the run, so `failure` looks for it in the last step.
+            // A handler's error crashes its node and ends the run, so `failure` looks for it in the last
+            // step.
             failure(run.world.last_step()).cloned().or_else(property_error)
         })
     })
 }
 
-/// Replays a run that a search has found, to check that its protocol hides no state there. Otherwise the finding could not be repeated.
+/// Replays a run that a search has found, to check that its protocol hides no state there. Otherwise the
+/// finding could not be repeated.
 ///
 /// # Errors
 /// If it does. The error names the handler.
 pub fn confirm(saved_run: &SavedRun<Watch>) -> Result<(), ProtocolError> {
     let Some(program) = saved_run.config.loaded()? else { return Ok(()) };
     let mut run = Timeline::from_saved_run(saved_run.clone()).map_err(|why| ProtocolError::new(None, why))?;
-    // Replays to the saved run's end. `remembers_nothing` repeats each call of the protocol, and fails if an answer differs.
+    // Replays to the saved run's end. `remembers_nothing` repeats each call of the protocol, and fails if an
+    // answer differs.
     let end = Target { at: saved_run.saved.at, step: Some(saved_run.saved.step) };
     program.remembers_nothing(|| run.seek(end, &mut || true)).map(drop)
 }

@@ -5,7 +5,8 @@ use crate::addons::workshop::scripted::Protocol;
 use crate::cluster::Config;
 use crate::scenario::{Scenario, ScenarioError};
 
-/// Checks with the [`trial`] that the protocol of a story hides no state from the engine. Built-in protocols are not tried.
+/// Checks with the [`trial`] that the protocol of a story hides no state from the engine. Built-in protocols
+/// are not tried.
 ///
 /// # Errors
 /// If the protocol keeps state where the engine cannot see it. The error has the line of the story.
@@ -13,6 +14,7 @@ pub fn trial_of_story(story: &Scenario) -> Result<(), ScenarioError> {
     let Some(source) = story.source.as_ref().filter(|source| !source.is_ours()) else { return Ok(()) };
     // The trial needs the protocol's planned requests, even if the story turns them off with `quiet`.
     let protocol = Some(Protocol { quiet: false, ..source.protocol.clone() });
-    // An error in a handler is dropped here: only a protocol that cannot run is an error. `blame` finds its line in the story.
+    // An error in a handler is dropped here: only a protocol that cannot run is an error. `blame` finds its
+    // line in the story.
     trial(&Config { protocol, ..story.config.clone() }).map(drop).map_err(|error| source.blame(&error))
 }

@@ -42,7 +42,8 @@ pub(super) enum Tactic {
     Offset,
 }
 
-/// Returns the tactics, each with the kind of its faults and its weight. Their order decides which run a seed gives.
+/// Returns the tactics, each with the kind of its faults and its weight. Their order decides which run a seed
+/// gives.
 fn tactics(stated: &Assumptions) -> impl Iterator<Item = (Tactic, FaultKind, u32)> {
     let has_ordered_links = !stated.allows_reordering();
     let all = [
@@ -112,7 +113,8 @@ pub(super) struct Adversary {
 }
 
 impl Adversary {
-    /// Draws an adversary. It uses about half of the allowed tactics, and at least one. `patience` sets the scale for how long faults last.
+    /// Draws an adversary. It uses about half of the allowed tactics, and at least one. `patience` sets the
+    /// scale for how long faults last.
     pub(super) fn new(
         seed: u64,
         model: FaultModel,
@@ -160,8 +162,8 @@ impl Adversary {
         self.tactics.iter().any(|&((used, _), _)| used == tactic)
     }
 
-    /// Draws the faults of one tactic; none if no fault is left or the tactic cannot be applied now. `actor` is the node of the step just
-    /// taken, which is the most likely target.
+    /// Draws the faults of one tactic; none if no fault is left or the tactic cannot be applied now. `actor`
+    /// is the node of the step just taken, which is the most likely target.
     pub(super) fn draw<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Option<Injection> {
         let rng = &mut self.rng;
         let (tactic, kind) = rng.weighted(&self.tactics).filter(|_| self.faults_left > 0)?;
@@ -212,7 +214,8 @@ impl Adversary {
                 Some(flight) => on_flight(flight, FlightAction::Deliver),
                 None => self.delay_any(world),
             },
-            // Only one fault of link quality runs at a time. A second one would take the faulty quality for the usual one.
+            // Only one fault of link quality runs at a time. A second one would take the faulty quality for
+            // the usual one.
             Tactic::Loss | Tactic::Jitter | Tactic::SlowLinks | Tactic::LossBurst
                 if self.repairs.iter().any(|(_, one)| matches!(one, Fault::Quality { .. })) =>
             {
@@ -306,7 +309,8 @@ fn find_flight<N: Node>(world: &World<N>, id: FlightId) -> Option<&Flight<N>> {
     world.flights().find(|flight| flight.id == id)
 }
 
-/// Picks a message in flight as the target of a fault: one that the last step has sent, or else any; none if there is no message.
+/// Picks a message in flight as the target of a fault: one that the last step has sent, or else any; none if
+/// there is no message.
 fn pick_flight<N: Node>(world: &World<N>, rng: &mut Rng) -> Option<FlightId> {
     let sent = world.last_step().deeds.iter().filter_map(|event| match event {
         WorldEvent::Departed { flight, .. } => Some(*flight),
@@ -325,7 +329,8 @@ fn pick_queued_flight<N: Node>(world: &World<N>, rng: &mut Rng) -> Option<Flight
     rng.pick(&queued.collect::<Vec<_>>())
 }
 
-/// Returns the fault that gives all links this range of latency or this loss, in thousandths. `None` leaves a setting as it is.
+/// Returns the fault that gives all links this range of latency or this loss, in thousandths. `None` leaves a
+/// setting as it is.
 pub(super) fn quality_fault(latency: Option<(Span, Span)>, loss: Option<u32>) -> Fault {
     Fault::Quality { from: None, to: None, latency, loss, duplication: None, reordering: None }
 }

@@ -1,4 +1,5 @@
-//! Draws the offsets and the drift of clocks. Half of the draws are at the assumed bound, because a margin that is too small fails there first.
+//! Draws the offsets and the drift of clocks. Half of the draws are at the assumed bound, because a margin
+//! that is too small fails there first.
 
 use super::adversary::{Adversary, Injection};
 use crate::base::time::Span;
@@ -14,11 +15,13 @@ const UNBOUNDED_DRIFTS: [u32; 5] = [10_000, 100_000, 250_000, 500_000, 1_000_000
 /// The world runs no clock at less than half speed.
 const MIN_DRIFT: i32 = -500_000;
 
-/// Clocks round to microseconds at each change of their rate, so drift stops this many short of the bound on offset.
+/// Clocks round to microseconds at each change of their rate, so drift stops this many short of the bound on
+/// offset.
 const ROUNDING: i64 = 10;
 
 impl Adversary {
-    /// Draws by how many microseconds a clock is set ahead of true time. None is set back, because no clock shows a time before zero.
+    /// Draws by how many microseconds a clock is set ahead of true time. None is set back, because no clock
+    /// shows a time before zero.
     pub(super) fn offset(&mut self) -> i64 {
         let offset = match (self.model.in_force.max_offset(), self.model.stated.max_offset()) {
             (Some(bound), _) if self.rng.happens(500) => bound,
@@ -31,7 +34,8 @@ impl Adversary {
         (offset.min(Intervention::MAX_OFFSET).0 / 1_000 * 1_000).cast_signed()
     }
 
-    /// Makes a node's clock run fast or slow: for good, or until it is as far from another clock as is allowed.
+    /// Makes a node's clock run fast or slow: for good, or until it is as far from another clock as is
+    /// allowed.
     pub(super) fn drift<N: Node>(&mut self, world: &World<N>, node: NodeId) -> Option<Injection> {
         let error = match self.model.in_force.max_drift_ppm() {
             Some(bound) if self.rng.happens(500) => bound,

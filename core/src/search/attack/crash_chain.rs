@@ -1,6 +1,8 @@
-//! Spends the whole budget of crashes on one chain: a node crashes right after a send, and the receiver of that message is next.
+//! Spends the whole budget of crashes on one chain: a node crashes right after a send, and the receiver of
+//! that message is next.
 //!
-//! This is the run in the proof that consensus needs f + 1 rounds. Independent random crashes hardly ever form it.
+//! This is the run in the proof that consensus needs f + 1 rounds. Independent random crashes hardly ever
+//! form it.
 
 use crate::node::{Node, NodeId};
 use crate::search::fault_model::{FaultKind, FaultModel};
@@ -29,8 +31,8 @@ pub(super) struct CrashChain {
 }
 
 impl CrashChain {
-    /// Draws the chain of a run, if it has one. A protocol without assumptions gets no chain, because loss and partitions then
-    /// have the same effect.
+    /// Draws the chain of a run, if it has one. A protocol without assumptions gets no chain, because loss
+    /// and partitions then have the same effect.
     pub(super) fn draw(
         seed: u64,
         model: &FaultModel,
@@ -57,7 +59,8 @@ impl CrashChain {
         Some(CrashChain { rng, crashes_left, victim, awaited: None, sends_left, cuts_sends, is_prompt })
     }
 
-    /// Returns the node that crashes in the world's last step, if one does, and the messages of that step that it does not send.
+    /// Returns the node that crashes in the world's last step, if one does, and the messages of that step
+    /// that it does not send.
     pub(super) fn next<N: Node>(
         &mut self,
         world: &World<N>,

@@ -1,10 +1,13 @@
-//! An adversary for any kind of node. It knows no protocol, so it injects faults right after a node has changed its state or saved it.
+//! An adversary for any kind of node. It knows no protocol, so it injects faults right after a node has
+//! changed its state or saved it.
 //!
-//! Each seed uses only some kinds of fault, at its own rate (Groce et al., "Swarm Testing", 2012): a run with all kinds at once seldom gets
-//! far enough to show a bug. Every fault is recorded, so a counterexample can be replayed and shrunk.
+//! Each seed uses only some kinds of fault, at its own rate (Groce et al., "Swarm Testing", 2012): a run with
+//! all kinds at once seldom gets far enough to show a bug. Every fault is recorded, so a counterexample can
+//! be replayed and shrunk.
 //!
-//! The adversary draws only faults that the [`FaultModel`] allows, but the cluster's monitor has the last word. A fault that breaks an
-//! assumption at once is taken back, and a run that breaks one later is discarded there.
+//! The adversary draws only faults that the [`FaultModel`] allows, but the cluster's monitor has the last
+//! word. A fault that breaks an assumption at once is taken back, and a run that breaks one later is
+//! discarded there.
 
 mod adversary;
 mod clocks;
@@ -24,7 +27,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use crash_chain::CrashChain;
 
-/// A run is given up after this many steps, so that a protocol that floods its network cannot hold up a search.
+/// A run is given up after this many steps, so that a protocol that floods its network cannot hold up a
+/// search.
 const MAX_STEPS: u64 = 100_000;
 
 /// A run that an adversary continues.
@@ -49,7 +53,8 @@ impl<S: Searchable> Attack<S> {
         Ok(Attack::from(config.clone(), subject.for_search(), world, Vec::new()))
     }
 
-    /// Prepares an attack on a run that is under way. `subject` holds its checkers, and `acts` is what was done to it so far.
+    /// Prepares an attack on a run that is under way. `subject` holds its checkers, and `acts` is what was
+    /// done to it so far.
     pub fn from(
         config: S::Config,
         subject: S,
@@ -72,20 +77,23 @@ impl<S: Searchable> Attack<S> {
         self.injected
     }
 
-    /// Returns the breach at which the run was discarded. An assumption that was already broken when the attack began does not count.
+    /// Returns the breach at which the run was discarded. An assumption that was already broken when the
+    /// attack began does not count.
     pub fn discarded(&self) -> Option<&Breach> {
         let is_new =
             |breach: &&Breach| breach.moment.step > self.steps_before && self.model.in_force.has(breach.id);
         self.subject.assumption_breaches()?.first().find(is_new)
     }
 
-    /// Returns the first violation since the attack began, unless the run was discarded. The run ends with it.
+    /// Returns the first violation since the attack began, unless the run was discarded. The run ends with
+    /// it.
     pub fn broken(&self) -> Option<&Violation> {
         let violation = self.subject.verdicts().violations().get(self.violations_before)?;
         self.discarded().is_none().then_some(violation)
     }
 
-    /// Returns true if the run was given up, because it has taken 100,000 steps. What would have followed is not checked.
+    /// Returns true if the run was given up, because it has taken 100,000 steps. What would have followed is
+    /// not checked.
     pub fn is_given_up(&self) -> bool {
         self.world.steps() >= self.steps_before + MAX_STEPS
     }
@@ -95,8 +103,9 @@ impl<S: Searchable> Attack<S> {
         SavedRun::of(self.config.clone(), self.acts.clone(), &self.subject, &self.world)
     }
 
-    /// Runs for the time `lasts` with random requests, and random faults of the categories `categories`; `seed` determines both. Stops early
-    /// at a violation or at the limit on steps. Faults may still last when it returns: `recover` ends them.
+    /// Runs for the time `lasts` with random requests, and random faults of the categories `categories`;
+    /// `seed` determines both. Stops early at a violation or at the limit on steps. Faults may still last
+    /// when it returns: `recover` ends them.
     pub fn inject(&mut self, seed: u64, lasts: Span, categories: &[FaultCategory]) {
         let (end, patience) = (self.world.now() + lasts, S::patience(&self.config));
         let targets = self.world.ids().filter(|&node| self.subject.may_fail(node)).collect();
@@ -106,7 +115,8 @@ impl<S: Searchable> Attack<S> {
             adversary.max_down = 0;
         }
         self.skew_clocks(&mut adversary);
-        // Of 1,000 steps that change or save a node's state, this many are followed by a fault; of other steps a tenth as many.
+        // Of 1,000 steps that change or save a node's state, this many are followed by a fault; of other
+        // steps a tenth as many.
         let faults_per_mille = adversary.rng.pick(&[15, 40, 100, 250]).unwrap_or(0);
         // Faults also come at random times, as requests do. These are the longest pauses between two of them.
         let fault_gap = Span(patience.0 * u64::from(adversary.rng.between(1, 12)) / 4);
@@ -120,7 +130,8 @@ impl<S: Searchable> Attack<S> {
                     self.continue_chain(chain, &mut adversary);
                 }
                 let step = self.world.last_step();
-                // `change` is set if the node's visible state changed, and `Durable` means that one of its writes was completed.
+                // `change` is set if the node's visible state changed, and `Durable` means that one of its
+                // writes was completed.
                 let changes_state = step.change.is_some() || matches!(step.cause, Cause::Durable { .. });
                 let per_mille = if changes_state { faults_per_mille } else { faults_per_mille / 10 };
                 if adversary.rng.happens(per_mille) {
@@ -143,7 +154,8 @@ impl<S: Searchable> Attack<S> {
         }
     }
 
-    /// Ends all faults, and runs until nothing is left to check, for at most an hour. `latency` is how long messages usually take.
+    /// Ends all faults, and runs until nothing is left to check, for at most an hour. `latency` is how long
+    /// messages usually take.
     pub fn recover(&mut self, latency: (Span, Span)) {
         let bound = self.model.stated.max_delay().unwrap_or(latency.1);
         for repair in repairs(&self.world, (latency.0.min(bound), latency.1.min(bound))) {
@@ -251,7 +263,8 @@ impl<S: Searchable> Attack<S> {
         true
     }
 
-    /// Ends a fault. A repair is never taken back, because liveness is checked only when all faults have ended.
+    /// Ends a fault. A repair is never taken back, because liveness is checked only when all faults have
+    /// ended.
     fn repair(&mut self, repair: Fault) {
         let (is_restart, acts) = (matches!(repair, Fault::Restart { .. }), self.acts.len());
         if !is_restart || self.model.in_force.allows_restarts() {
@@ -281,8 +294,8 @@ impl<S: Searchable> Attack<S> {
     }
 }
 
-/// Returns the repairs, such as restarts and healed links, that make a world healthy again. A repair has the type `Fault` too. `latency` is
-/// how long messages usually take.
+/// Returns the repairs, such as restarts and healed links, that make a world healthy again. A repair has the
+/// type `Fault` too. `latency` is how long messages usually take.
 fn repairs<N: Node>(world: &World<N>, latency: (Span, Span)) -> Vec<Fault> {
     let links = || world.ids().flat_map(|from| world.ids().map(move |to| (from, to)));
     // True if a link loses messages or has an unusual latency.

@@ -12,8 +12,9 @@ use crate::swarm::rng::Rng;
 use alloc::string::ToString as _;
 use alloc::vec::Vec;
 
-/// Draws a random action. Returns none if the caller should let the adversary (`Play::inject`) choose a fault instead: at random, or
-/// because the drawn action has no target. `actor` is the node of the last event, and `number` makes a written value unique.
+/// Draws a random action. Returns none if the caller should let the adversary (`Play::inject`) choose a fault
+/// instead: at random, or because the drawn action has no target. `actor` is the node of the last event, and
+/// `number` makes a written value unique.
 pub(super) fn draw(play: &Play, rng: &mut Rng, actor: Option<NodeId>, number: u32) -> Option<Act> {
     let (config, world) = (&play.plan.config, &play.world);
     let roster = config.roster();
@@ -37,7 +38,8 @@ pub(super) fn draw(play: &Play, rng: &mut Rng, actor: Option<NodeId>, number: u3
         }
         6 => {
             let (client, every) = (client(rng)?, Span(config.longest_latency().0 * 4));
-            // The shares are in thousandths: 70% of the operations write, and of those 30% are compare-and-sets and 10% deletes.
+            // The shares are in thousandths: 70% of the operations write, and of those 30% are
+            // compare-and-sets and 10% deletes.
             Act::Load { client, every, keys: 2, writes: 700, hot: 0, cas: 300, deletes: 100, locks: 0 }
         }
         7..=10 => {
@@ -71,7 +73,8 @@ pub(super) fn draw(play: &Play, rng: &mut Rng, actor: Option<NodeId>, number: u3
     })
 }
 
-/// Draws a client's action for the service with versions: a get, a put of `number`, a lock, an unlock, or a load with pauses of `every`.
+/// Draws a client's action for the service with versions: a get, a put of `number`, a lock, an unlock, or a
+/// load with pauses of `every`.
 fn draw_versioned_request(client: NodeId, every: Span, rng: &mut Rng, number: u32) -> Act {
     let key = Text::from("x");
     match rng.below(8) {
@@ -85,12 +88,14 @@ fn draw_versioned_request(client: NodeId, every: Span, rng: &mut Rng, number: u3
     }
 }
 
-/// Draws a request to a leader to change the members, by one server or to a random set; none if there is no leader or the set is empty.
+/// Draws a request to a leader to change the members, by one server or to a random set; none if there is no
+/// leader or the set is empty.
 fn draw_member_change(play: &Play, rng: &mut Rng) -> Option<Act> {
     let (world, roster) = (&play.world, play.plan.config.roster());
     let (_, node) = rng.pick(&leaders(world).collect::<Vec<_>>())?;
     let one = rng.pick(&roster.servers().collect::<Vec<_>>())?;
-    // A single change adds or removes the server `one`. Any other change goes to a random set, by joint consensus.
+    // A single change adds or removes the server `one`. Any other change goes to a random set, by joint
+    // consensus.
     let single = rng.happens(700);
     let mut voters = members_of(world, roster, node);
     if !single {
@@ -103,8 +108,8 @@ fn draw_member_change(play: &Play, rng: &mut Rng) -> Option<Act> {
     (!voters.is_empty()).then_some(Act::Members { node, voters, single })
 }
 
-/// Draws a fault for a message in flight; none if no message is in flight. Each kind of message is equally likely. `election` is the
-/// election timeout, which sets the length of a delay.
+/// Draws a fault for a message in flight; none if no message is in flight. Each kind of message is equally
+/// likely. `election` is the election timeout, which sets the length of a delay.
 fn draw_message_fault(world: &World<Member>, rng: &mut Rng, election: Span) -> Option<Act> {
     let mut kinds: Vec<&'static str> = world.flights().map(|flight| flight.body.kind().name).collect();
     kinds.sort_unstable();

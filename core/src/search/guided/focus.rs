@@ -1,10 +1,12 @@
 //! The focus of a search: the part of the servers' state that a rule which is off is about.
 //!
-//! The usual situation knows roles, logs and partitions. It cannot tell a server that asks for pre-votes from a quiet follower, or an entry in
-//! memory from one on disk. So the search drops the very runs that lead to a bug there. A focus adds such details to the situation, and
-//! makes the actions that change them more frequent. It knows no order of actions: the search still has to find that.
+//! The usual situation knows roles, logs and partitions. It cannot tell a server that asks for pre-votes from
+//! a quiet follower, or an entry in memory from one on disk. So the search drops the very runs that lead to a
+//! bug there. A focus adds such details to the situation, and makes the actions that change them more
+//! frequent. It knows no order of actions: the search still has to find that.
 //!
-//! A few bugs need busy clients at the right moments, which whole random runs give sooner than single actions. Each of these has a profile.
+//! A few bugs need busy clients at the right moments, which whole random runs give sooner than single
+//! actions. Each of these has a profile.
 
 use crate::base::rules::Promise;
 use crate::check::Property;
@@ -24,7 +26,8 @@ use crate::swarm::rng::Rng;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// The properties that are checked with [`Focus::Progress`]. `leader-stays` is not among them: without pre-votes no Raft keeps it.
+/// The properties that are checked with [`Focus::Progress`]. `leader-stays` is not among them: without
+/// pre-votes no Raft keeps it.
 pub(super) const PROGRESS: [Property; 3] =
     [Property::LeaderInTime, Property::FollowersInTime, Property::HandOverInTime];
 
@@ -83,7 +86,8 @@ impl Focus {
     }
 }
 
-/// Returns the profile of the random runs in which the lack of this rule shows soonest; none if the usual ones will do.
+/// Returns the profile of the random runs in which the lack of this rule shows soonest; none if the usual
+/// ones will do.
 pub(super) fn profile_for(rule: AnyRule) -> Option<&'static Profile> {
     match rule {
         AnyRule::Raft(Rule::ReadNeedsOwnRound) => Some(&profile::LATE_CONFIRMATIONS),
@@ -94,8 +98,9 @@ pub(super) fn profile_for(rule: AnyRule) -> Option<&'static Profile> {
     }
 }
 
-/// Draws an action that changes what one of these focuses looks at. Returns none, so that a usual action is drawn, in six of ten cases, or
-/// if the action has no target. Without a focus it draws no random number, so such a search goes the way that it always went.
+/// Draws an action that changes what one of these focuses looks at. Returns none, so that a usual action is
+/// drawn, in six of ten cases, or if the action has no target. Without a focus it draws no random number, so
+/// such a search goes the way that it always went.
 pub(super) fn draw(focus: &[Focus], play: &Play, rng: &mut Rng) -> Option<Act> {
     if focus.is_empty() || !rng.happens(400) {
         return None;

@@ -1,11 +1,13 @@
 //! Guided search: looks for a counterexample by extending runs one action at a time.
 //!
-//! Random runs seldom reach a situation that takes many steps in a row, such as the one in Figure 8 of the Raft paper. This search
-//! remembers how far it has come (Ecoffet et al., "First return, then explore", 2021): for every `situation` that it has met, it keeps the
-//! run with the fewest actions, and it continues those that it has tried the least.
+//! Random runs seldom reach a situation that takes many steps in a row, such as the one in Figure 8 of the
+//! Raft paper. This search remembers how far it has come (Ecoffet et al., "First return, then explore",
+//! 2021): for every `situation` that it has met, it keeps the run with the fewest actions, and it continues
+//! those that it has tried the least.
 //!
-//! Some bugs hide in details that a situation leaves out. If the rule against one of them is off, the search has a `focus` on those
-//! details. The situations of a user's protocol are not known, so there the search tries one random run after another.
+//! Some bugs hide in details that a situation leaves out. If the rule against one of them is off, the search
+//! has a `focus` on those details. The situations of a user's protocol are not known, so there the search
+//! tries one random run after another.
 
 mod actions;
 mod focus;
@@ -29,8 +31,8 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 use focus::Focus;
 
-/// After so many runs of its own the search tries a random run, which takes about as long as all of them. A few bugs need many
-/// operations and faults at once, and show there first.
+/// After so many runs of its own the search tries a random run, which takes about as long as all of them. A
+/// few bugs need many operations and faults at once, and show there first.
 const BETWEEN_RANDOM_RUNS: u32 = 300;
 
 /// The same for the random runs that aim at a rule which is off.
@@ -39,7 +41,8 @@ const BETWEEN_AIMED_RUNS: u32 = 10;
 /// No run gets more actions than this.
 const MAX_ACTS: usize = 20;
 
-/// With so many situations it starts over: another beginning finds more than another thousand situations, and each takes memory.
+/// With so many situations it starts over: another beginning finds more than another thousand situations, and
+/// each takes memory.
 const MAX_SITUATIONS: usize = 3_000;
 
 /// The state of the search between two runs.
@@ -57,7 +60,8 @@ pub struct GuidedSearch {
     /// How many properties were broken then.
     violations_before: usize,
     kept: Vec<Kept>,
-    /// The indexes in `kept` of the runs that break a promise. A violation that matters outside the servers often follows from one.
+    /// The indexes in `kept` of the runs that break a promise. A violation that matters outside the servers
+    /// often follows from one.
     suspects: Vec<usize>,
     /// The index in `kept` of the run for each situation, by the situation's hash.
     run_of_situation: BTreeMap<u64, usize>,
@@ -110,7 +114,8 @@ impl GuidedSearch {
         self.tried
     }
 
-    /// Returns how many of the tried runs were abandoned because they had too many steps. This happens only with a user's protocol.
+    /// Returns how many of the tried runs were abandoned because they had too many steps. This happens only
+    /// with a user's protocol.
     pub fn given_up(&self) -> u32 {
         self.totals.given_up
     }
@@ -125,19 +130,21 @@ impl GuidedSearch {
         self.run_of_situation.len()
     }
 
-    /// Returns the best violation so far; none if no run has broken a property. A violation that matters outside the servers is better than
-    /// one of an internal promise. Otherwise the one with fewer actions is better.
+    /// Returns the best violation so far; none if no run has broken a property. A violation that matters
+    /// outside the servers is better than one of an internal promise. Otherwise the one with fewer actions is
+    /// better.
     pub fn found(&self) -> Option<&Violation> {
         self.found.as_ref().map(|(violation, _)| &**violation)
     }
 
-    /// Returns the run of the best violation, as a saved run that ends with the step that breaks the property; none if nothing was found.
+    /// Returns the run of the best violation, as a saved run that ends with the step that breaks the
+    /// property; none if nothing was found.
     pub fn saved_run(&self) -> Option<SavedRun<Watch>> {
         self.found.as_ref().map(|(_, saved)| saved.clone())
     }
 
-    /// Tries one more run: a kept run with one more action or, now and then, a random run. Returns false when the search is over, because a
-    /// property that matters outside the servers is broken.
+    /// Tries one more run: a kept run with one more action or, now and then, a random run. Returns false when
+    /// the search is over, because a property that matters outside the servers is broken.
     pub fn advance(&mut self) -> bool {
         if self.is_over {
             return false;
@@ -155,7 +162,8 @@ impl GuidedSearch {
         !self.is_over
     }
 
-    /// Extends a copy of a kept run by one random action. Then lets it run for a random time, and records any violation.
+    /// Extends a copy of a kept run by one random action. Then lets it run for a random time, and records any
+    /// violation.
     fn try_act(&mut self) {
         if self.kept.len() >= MAX_SITUATIONS {
             // The search starts over with only the first run, which is the starting moment.
@@ -170,7 +178,8 @@ impl GuidedSearch {
         if play.acts.len() - self.acts_before >= MAX_ACTS {
             return;
         }
-        // If `draw` gives no action, `inject` lets the fault injector choose a fault, preferably at the node of the last event.
+        // If `draw` gives no action, `inject` lets the fault injector choose a fault, preferably at the node
+        // of the last event.
         let aimed = focus::draw(&self.focus, &play, &mut self.rng);
         match aimed.or_else(|| actions::draw(&play, &mut self.rng, actor, self.tried)) {
             Some(act) => play.act(act, None, &mut NoObserver),
@@ -182,7 +191,8 @@ impl GuidedSearch {
         let violations_so_far = play.watch.verdicts().violations().len();
         let mut actor = None;
         while play.turn(&mut NoObserver) != Turn::Over {
-            // `worst` picks among the new violations the first that matters outside the servers, or else the earliest.
+            // `worst` picks among the new violations the first that matters outside the servers, or else the
+            // earliest.
             if let Some(broken) = worst(&play, violations_so_far).cloned() {
                 self.record_violation(broken, play.saved_run());
                 if self.is_over {
@@ -197,8 +207,8 @@ impl GuidedSearch {
         self.keep_if_better(Kept { play, actor, tried: 0 });
     }
 
-    /// Keeps a run if its situation is new, or if it reaches a known situation with fewer actions. The number of violations counts as a
-    /// part of the situation.
+    /// Keeps a run if its situation is new, or if it reaches a known situation with fewer actions. The number
+    /// of violations counts as a part of the situation.
     fn keep_if_better(&mut self, kept: Kept) {
         let violations = kept.play.watch.verdicts().violations().len();
         let situation =
@@ -216,7 +226,8 @@ impl GuidedSearch {
         }
     }
 
-    /// Runs the cluster from the search's starting moment under random faults, for 40 election timeouts, and records a violation if any.
+    /// Runs the cluster from the search's starting moment under random faults, for 40 election timeouts, and
+    /// records a violation if any.
     fn try_random_run(&mut self) {
         let options = self.options();
         // The seed's low 24 bits number the random run.
@@ -237,7 +248,8 @@ impl GuidedSearch {
         }
     }
 
-    /// Returns the options of a random run: every category of fault is allowed, and all clients send operations.
+    /// Returns the options of a random run: every category of fault is allowed, and all clients send
+    /// operations.
     fn options(&self) -> Options {
         // Slow clusters need more time for the same events.
         Options {
@@ -247,10 +259,12 @@ impl GuidedSearch {
         }
     }
 
-    /// Runs a user's protocol under random faults, and records a violation if any. Only every third run then goes on without faults to
-    /// check the `eventually` properties, because that phase takes most of a run's steps.
+    /// Runs a user's protocol under random faults, and records a violation if any. Only every third run then
+    /// goes on without faults to check the `eventually` properties, because that phase takes most of a run's
+    /// steps.
     fn try_protocol(&mut self) {
-        // 29 bits of the search's seed and 24 bits for the number of the run fit into the 53 bits of a JavaScript number.
+        // 29 bits of the search's seed and 24 bits for the number of the run fit into the 53 bits of a
+        // JavaScript number.
         let seed = (self.seed % (1 << 29)) << 24 | u64::from(self.tried);
         let options = Options {
             // A random length that depends on when the protocol's last planned request is due.
@@ -265,8 +279,8 @@ impl GuidedSearch {
         }
     }
 
-    /// Stores a run that breaks a property in `found`, if it has fewer actions than the best so far. A violation that matters outside the
-    /// servers is always stored, and ends the search.
+    /// Stores a run that breaks a property in `found`, if it has fewer actions than the best so far. A
+    /// violation that matters outside the servers is always stored, and ends the search.
     fn record_violation(&mut self, broken: Rc<Violation>, saved: SavedRun<Watch>) {
         self.is_over = matters(broken.property);
         let best = self.found.as_ref().map_or(usize::MAX, |(_, best)| best.acts.len());
@@ -275,7 +289,8 @@ impl GuidedSearch {
         }
     }
 
-    /// Picks the index of a kept run to extend, preferring runs that were tried less. Half of the picks are among runs with a violation.
+    /// Picks the index of a kept run to extend, preferring runs that were tried less. Half of the picks are
+    /// among runs with a violation.
     fn choose_run(&mut self) -> usize {
         // `happens(500)` is true half of the time. Of four random candidates, the least tried one wins.
         let is_suspect = !self.suspects.is_empty() && self.rng.happens(500);
@@ -286,7 +301,8 @@ impl GuidedSearch {
         candidates.min_by_key(|&index| self.kept[index].tried).unwrap_or(0)
     }
 
-    /// Draws the longest time to run after an action, and whether to stop earlier at an interesting event, such as an election.
+    /// Draws the longest time to run after an action, and whether to stop earlier at an interesting event,
+    /// such as an election.
     fn draw_run_time(&mut self, config: &Config) -> (Span, bool) {
         // The longest time of a message plus a write, and the longest election timeout.
         let (message, election) =

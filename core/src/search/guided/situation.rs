@@ -1,4 +1,5 @@
-//! The situation of a cluster: how its servers differ from each other, such as who leads, who is behind and whose entries conflict.
+//! The situation of a cluster: how its servers differ from each other, such as who leads, who is behind and
+//! whose entries conflict.
 
 use super::focus::Focus;
 use crate::base::fingerprint::Fingerprint;
@@ -9,15 +10,17 @@ use crate::protocols::raft::log::Term;
 use crate::sim::{Gate, World};
 use alloc::vec::Vec;
 
-/// Returns a hash of how the servers' Raft states differ. It ignores the order of the servers, and uses only the ranks of terms. The search
-/// treats moments with the same hash as alike, and keeps only one run for them. Each `focus` adds details of its own.
+/// Returns a hash of how the servers' Raft states differ. It ignores the order of the servers, and uses only
+/// the ranks of terms. The search treats moments with the same hash as alike, and keeps only one run for
+/// them. Each `focus` adds details of its own.
 pub(super) fn situation(world: &World<Member>, config: &Config, focus: &[Focus]) -> u64 {
     let rafts: Vec<_> =
         config.roster().servers().map(|node| Some((node, &server(world, node)?.raft))).collect();
     // Returns the Raft states of the servers that are not down.
     let running = || rafts.iter().flatten().map(|(_, raft)| raft);
     let lowest_commit = running().map(|raft| raft.commit_index).min().unwrap_or(0);
-    // Returns the indexes after a log's snapshot, which ends at `base`, that are not yet committed on all running servers.
+    // Returns the indexes after a log's snapshot, which ends at `base`, that are not yet committed on all
+    // running servers.
     let uncommitted = |base| lowest_commit.max(base) + 1..;
     let mut options: Vec<Term> = running()
         .flat_map(|raft| {
@@ -42,7 +45,8 @@ pub(super) fn situation(world: &World<Member>, config: &Config, focus: &[Focus])
             // An open gate means that the link from `other` is neither cut nor holding messages.
             let reachable_peers = others.filter(|&other| world.gate(other, *server) == Gate::Open).count();
             let hears_majority = 2 * reachable_peers + 1 >= usize::from(config.servers);
-            // The lead is capped at 2, and only three uncommitted entries count below, so that the number of situations stays small.
+            // The lead is capped at 2, and only three uncommitted entries count below, so that the number of
+            // situations stays small.
             let commit_lead = (raft.commit_index - lowest_commit).min(2);
             let has_newer_snapshot = raft.log.base_index() > lowest_commit;
             hash.word(role);

@@ -1,9 +1,10 @@
 //! What checkers remember of the past.
 //!
-//! Some properties are about more than one moment: a second leader of a term breaks one even if the first has long stepped
-//! down. So two orders of events can lead to the same nodes and messages, and only after one of them the next event breaks a
-//! property. A search that visits those nodes and messages once would miss it. Therefore the memory of the checkers is part of
-//! a state: states that differ only in it are visited separately, and no violation is missed.
+//! Some properties are about more than one moment: a second leader of a term breaks one even if the first has
+//! long stepped down. So two orders of events can lead to the same nodes and messages, and only after one of
+//! them the next event breaks a property. A search that visits those nodes and messages once would miss it.
+//! Therefore the memory of the checkers is part of a state: states that differ only in it are visited
+//! separately, and no violation is missed.
 
 use super::table::Table;
 use super::turns::Turns;
@@ -14,17 +15,21 @@ use alloc::vec::Vec;
 
 /// The checkers of a search. A clone must be cheap.
 pub trait Checker<N: Node>: Clone {
-    /// Updates the checkers with one node's change. Returns the first violation that the change causes; none if it breaks nothing.
+    /// Updates the checkers with one node's change. Returns the first violation that the change causes; none
+    /// if it breaks nothing.
     fn observe(&mut self, change: &Change<N>) -> Option<Violation>;
-    /// Returns the violation, if any, that a node causes by ending its own process for the reason `_why`. By default there is none.
+    /// Returns the violation, if any, that a node causes by ending its own process for the reason `_why`. By
+    /// default there is none.
     fn halted(&self, _node: NodeId, _why: &str) -> Option<Violation> {
         None
     }
-    /// Returns true if the last change broke an assumption. The search then ignores that event, and any violation that it causes.
+    /// Returns true if the last change broke an assumption. The search then ignores that event, and any
+    /// violation that it causes.
     fn is_outside_assumptions(&self) -> bool {
         false
     }
-    /// Returns a hash of all that the checkers remember. The search treats checkers with equal hashes as the same.
+    /// Returns a hash of all that the checkers remember. The search treats checkers with equal hashes as the
+    /// same.
     fn memory(&self) -> u64;
 }
 
@@ -64,8 +69,9 @@ impl<J> Pasts<J> {
         Pasts { pasts: [first].into(), number_of_hash, transitions: Table::new() }
     }
 
-    /// Shows the turn numbered `turn` to the checkers' state numbered `past`. Returns the number of their new state, or the violation.
-    /// A turn is one node's handling of one event. `node` is that node's index, and `node_state` the number of its state before the turn.
+    /// Shows the turn numbered `turn` to the checkers' state numbered `past`. Returns the number of their new
+    /// state, or the violation. A turn is one node's handling of one event. `node` is that node's index, and
+    /// `node_state` the number of its state before the turn.
     #[inline]
     pub(super) fn after<N: Node>(
         &mut self,
@@ -83,7 +89,8 @@ impl<J> Pasts<J> {
             Some(after) => Ok(after),
             None => {
                 let mut check = self.pasts[past as usize].clone();
-                // `change` has the node's views before and after the turn. A halt reason is there if the node ended its own process.
+                // `change` has the node's views before and after the turn. A halt reason is there if the node
+                // ended its own process.
                 let change = turns.change(node, node_state, turns.get(turn));
                 let halted = turns.halt_reason(turn).and_then(|why| check.halted(change.node, why));
                 let violation = halted.or_else(|| check.observe(&change));

@@ -55,7 +55,8 @@ pub struct Limits {
 }
 
 impl Default for Limits {
-    /// Returns limits that allow no losses and no crashes, so that only the order of messages and timeouts is searched.
+    /// Returns limits that allow no losses and no crashes, so that only the order of messages and timeouts is
+    /// searched.
     fn default() -> Limits {
         Limits { depth: 8, states: 4_000_000, alarms: None, losses: Some(0), crashes: Some(0) }
     }
@@ -66,8 +67,8 @@ impl Default for Limits {
 pub(super) struct Spent(pub(super) u32);
 
 impl Spent {
-    /// Returns these counts with one added to the counter in byte number `byte`; none if that counter has reached its limit `max`. If
-    /// `max` is none, there is no limit, and nothing is counted.
+    /// Returns these counts with one added to the counter in byte number `byte`; none if that counter has
+    /// reached its limit `max`. If `max` is none, there is no limit, and nothing is counted.
     fn increment(self, byte: u32, max: Option<u8>) -> Option<Spent> {
         let count = self.0 >> (8 * byte) & 0xff;
         match max {

@@ -1,15 +1,16 @@
 //! Bounded model checking: explores every order of events from a given state, up to a depth.
 //!
-//! Any message in flight can arrive or be lost, any running timer can run out, and any node can crash. The search tries all of these,
-//! breadth first, and checks each event, so the first counterexample is a shortest one. Equal states are visited once. Time, step numbers
-//! and random draws are no part of a state, because the search takes every order that they could lead to.
+//! Any message in flight can arrive or be lost, any running timer can run out, and any node can crash. The
+//! search tries all of these, breadth first, and checks each event, so the first counterexample is a shortest
+//! one. Equal states are visited once. Time, step numbers and random draws are no part of a state, because
+//! the search takes every order that they could lead to.
 //!
-//! A state is a few numbers: one for each node, one for each message in flight and one for the memory of the checkers
-//! (`checker_state`). Nodes are functions, so what a node does with an event is computed once (`turns`). All else is looking up
-//! and adding, which takes less than a microsecond for each event.
+//! A state is a few numbers: one for each node, one for each message in flight and one for the memory of the
+//! checkers (`checker_state`). Nodes are functions, so what a node does with an event is computed once
+//! (`turns`). All else is looking up and adding, which takes less than a microsecond for each event.
 //!
-//! Two states are taken for equal if their 64-bit hashes are equal. Among ten million states, that is wrong with a
-//! probability of about one in four hundred thousand.
+//! Two states are taken for equal if their 64-bit hashes are equal. Among ten million states, that is wrong
+//! with a probability of about one in four hundred thousand.
 
 mod event;
 mod checker_state;
@@ -73,8 +74,9 @@ pub enum Part {
     MayCrash,
 }
 
-/// A state is a list of 32-bit words: a header of this length, the number of each node's state, and the sorted numbers of the messages.
-/// If links are ordered, the messages are sorted by their link instead, and those of one link stay in the order of sending.
+/// A state is a list of 32-bit words: a header of this length, the number of each node's state, and the
+/// sorted numbers of the messages. If links are ordered, the messages are sorted by their link instead, and
+/// those of one link stay in the order of sending.
 const HEAD: usize = 5;
 
 /// The indexes of the words in the header.
@@ -114,8 +116,8 @@ pub struct Progress {
 }
 
 impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
-    /// Begins a search from the world's present moment, at which all writes must be durable. `check` holds the checkers, and `part` says
-    /// what can happen to each node.
+    /// Begins a search from the world's present moment, at which all writes must be durable. `check` holds
+    /// the checkers, and `part` says what can happen to each node.
     pub fn new(
         world: &World<N>,
         limits: Limits,
@@ -188,7 +190,8 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         self.is_over()
     }
 
-    /// Returns true if a violation was found, no state is left to explore, or the limit on states or on depth is reached.
+    /// Returns true if a violation was found, no state is left to explore, or the limit on states or on depth
+    /// is reached.
     fn is_over(&self) -> bool {
         self.found.is_some() || self.full || self.layer.is_empty() || self.depth == self.limits.depth
     }
@@ -200,11 +203,13 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         Progress { states: self.origins.len() as u32, depth: self.depth, done, complete }
     }
 
-    /// Returns the violation that was found, with the events that lead to it; none if no violation was found so far.
+    /// Returns the violation that was found, with the events that lead to it; none if no violation was found
+    /// so far.
     pub fn found(&self) -> Option<(&Violation, Vec<Event<N>>)> {
         let violation = self.found.as_ref()?;
         let mut events = Vec::new();
-        // `visit` adds the violating event as the last origin. The way is followed back from there to state 0.
+        // `visit` adds the violating event as the last origin. The way is followed back from there to
+        // state 0.
         let mut state = self.origins.len() - 1;
         while state > 0 {
             let (before, code) = self.origins[state];
@@ -248,7 +253,8 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
             let code = Code::delivery(message);
             let turn = Some((node, self.turns.turn_number(node_states[node], code)));
             self.visit(&state, Successor { code, taken, turn, spent });
-            // `loss`, like `alarm` and `crash` below, counts one more such event, and gives none if the limit allows no more.
+            // `loss`, like `alarm` and `crash` below, counts one more such event, and gives none if the limit
+            // allows no more.
             if let Some(spent) = spent.loss(&self.limits) {
                 self.visit(&state, Successor { code: Code::loss(message), taken, turn: None, spent });
             }
@@ -277,14 +283,15 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         self.state = state;
     }
 
-    /// Visits the state after the event `code`, a timer, crash or restart of `node`. `spent` counts the limited events, this one included.
+    /// Visits the state after the event `code`, a timer, crash or restart of `node`. `spent` counts the
+    /// limited events, this one included.
     fn visit_node_event(&mut self, state: &[u32], node: usize, code: Code, spent: Spent) {
         let turn = Some((node, self.turns.turn_number(state[HEAD + node], code)));
         self.visit(state, Successor { code, taken: None, turn, spent });
     }
 
-    /// Computes the state that `successor` makes of `state` (laid out as `HEAD` says), and queues it for the next depth if it is new. If
-    /// the event breaks a property, stores the violation in `found` instead.
+    /// Computes the state that `successor` makes of `state` (laid out as `HEAD` says), and queues it for the
+    /// next depth if it is new. If the event breaks a property, stores the violation in `found` instead.
     fn visit(&mut self, state: &[u32], successor: Successor) {
         if self.found.is_some() || self.full {
             return;
@@ -298,7 +305,8 @@ impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
         let mut sent: &[u32] = &[];
         if let Some((node, number)) = turn {
             let (node_state, turn) = (state[HEAD + node], self.turns.get(number));
-            // The checkers need to see a turn only if the node's view changed or the node halted. `after` gives their next state.
+            // The checkers need to see a turn only if the node's view changed or the node halted. `after`
+            // gives their next state.
             if turn.is_visible {
                 match self.pasts.after(past, number, (node, node_state), &self.turns) {
                     Ok(OUTSIDE) => return,
@@ -372,7 +380,8 @@ const PAST: u32 = 1;
 const SPENT: u32 = 2;
 const NODES: u32 = 3;
 
-/// Returns a hash that depends on the position of each message. The positions count down, so that they differ from the other parts.
+/// Returns a hash that depends on the position of each message. The positions count down, so that they differ
+/// from the other parts.
 fn hash_order(messages: &[u32]) -> u64 {
     (0..=u32::MAX)
         .rev()
@@ -380,8 +389,8 @@ fn hash_order(messages: &[u32]) -> u64 {
         .fold(0, |hash, (position, &message)| hash.wrapping_add(hash_part(position, message)))
 }
 
-/// Returns the hash of one part of a state. The hash of a state is the sum over its parts, so an event changes it by a few
-/// additions, and the order of the messages does not matter.
+/// Returns the hash of one part of a state. The hash of a state is the sum over its parts, so an event
+/// changes it by a few additions, and the order of the messages does not matter.
 #[inline]
 fn hash_part(part: u32, number: u32) -> u64 {
     // The mixing function of SplitMix64.

@@ -14,7 +14,8 @@ use crate::sim::{Change, Status};
 use alloc::format;
 use alloc::string::String;
 
-/// Returns the limits without the losses that a protocol excludes. Fails if the search could not keep one of its assumptions.
+/// Returns the limits without the losses that a protocol excludes. Fails if the search could not keep one of
+/// its assumptions.
 pub(super) fn limits_within_assumptions(watch: &Watch, limits: Limits) -> Result<Limits, String> {
     let Some(checker) = watch.claims() else { return Ok(limits) };
     let assumed = checker.program().assumptions();

@@ -1,4 +1,5 @@
-//! Replays a sequence of events in a real run, as actions. The functions here fail if the run refuses one of them.
+//! Replays a sequence of events in a real run, as actions. The functions here fail if the run refuses one of
+//! them.
 
 use super::event::Event;
 use crate::base::time::{Span, Time};
@@ -16,9 +17,11 @@ const NEVER: Span = Span::secs(3_600);
 /// The pause between two events, so that a person who watches the run can tell them apart.
 const PAUSE: Span = Span::millis(20);
 
-/// Freezes the run, so that messages stay in flight and timers do not run out. Then waits until all writes are durable.
+/// Freezes the run, so that messages stay in flight and timers do not run out. Then waits until all writes
+/// are durable.
 pub(super) fn freeze(run: &mut Timeline<Watch>) -> Result<(), String> {
-    // On all links, new messages take an hour and are never lost or copied. Messages that are already under way are held below.
+    // On all links, new messages take an hour and are never lost or copied. Messages that are already under
+    // way are held below.
     run.act(perfect_links((NEVER, NEVER)))?;
     let world = run.world();
     let flying = world.flights_in_order().filter(|flight| flight.arrives_at.is_some());
@@ -34,7 +37,8 @@ pub(super) fn freeze(run: &mut Timeline<Watch>) -> Result<(), String> {
     finish_writes(run)
 }
 
-/// Makes these events happen in a run that `freeze` has frozen, one after the other. Fails if an event is not possible there.
+/// Makes these events happen in a run that `freeze` has frozen, one after the other. Fails if an event is not
+/// possible there.
 pub(super) fn replay(run: &mut Timeline<Watch>, events: &[Event<Member>]) -> Result<(), String> {
     for event in events {
         let pause = run.now().at + PAUSE;

@@ -39,21 +39,24 @@ pub struct Counterexample {
 }
 
 impl Search {
-    /// Begins a search at the run's present moment. Fails if the cluster uses pre-votes, leases or a user's own Raft, if no node takes
-    /// part, or if crashes are allowed and a disk lies about its writes.
+    /// Begins a search at the run's present moment. Fails if the cluster uses pre-votes, leases or a user's
+    /// own Raft, if no node takes part, or if crashes are allowed and a disk lies about its writes.
     ///
     /// Servers, clients, the nodes of two-phase commit and those of a user's protocol take part.
-    /// A protocol's assumptions are kept; if they are about time, this fails. Nothing happens to paused nodes and to those of MapReduce.
+    /// A protocol's assumptions are kept; if they are about time, this fails. Nothing happens to paused nodes
+    /// and to those of MapReduce.
     pub fn open(mut run: Timeline<Watch>, limits: Limits) -> Result<Search, String> {
         check_config(run.config())?;
         let limits = limits_within_assumptions(run.subject(), limits)?;
-        // Holds all messages and lets pending writes finish, so that nothing happens unless the search chooses it.
+        // Holds all messages and lets pending writes finish, so that nothing happens unless the search
+        // chooses it.
         freeze(&mut run)?;
         let (world, roster) = (run.world(), run.subject().roster());
         // Says what can happen to a node in the search.
         let part = |node: NodeId| match roster.kind(node) {
             _ if world.status(node) == Status::Paused => Part::Still,
-            // `Manager` and `Participant` are the nodes of two-phase commit, and `Scripted` those of a user's protocol.
+            // `Manager` and `Participant` are the nodes of two-phase commit, and `Scripted` those of a user's
+            // protocol.
             Some(Kind::Server | Kind::Manager | Kind::Participant | Kind::Scripted) => Part::MayCrash,
             Some(Kind::Client | Kind::Caller) => Part::Runs,
             _ => Part::Still,
@@ -90,8 +93,8 @@ impl Search {
         self.explorer.bytes()
     }
 
-    /// Returns the violation that was found, with a run that leads to it; none if nothing was found so far. Fails if a replay of the events
-    /// does not break the property.
+    /// Returns the violation that was found, with a run that leads to it; none if nothing was found so far.
+    /// Fails if a replay of the events does not break the property.
     pub fn found(&self) -> Result<Option<Counterexample>, String> {
         let Some((violation, events)) = self.explorer.found() else { return Ok(None) };
         let mut run = self.run.clone();
@@ -103,7 +106,8 @@ impl Search {
     }
 }
 
-/// Returns an error for a configuration that the search cannot check, such as one in which servers depend on their clocks.
+/// Returns an error for a configuration that the search cannot check, such as one in which servers depend on
+/// their clocks.
 fn check_config(config: &Config) -> Result<(), String> {
     if config.pre_vote || config.reads == Reads::Lease {
         return Err("with pre-votes or leases, servers depend on their clocks, and model checking has no clocks: set up a cluster without them"
@@ -125,7 +129,8 @@ enum Checkers {
 }
 
 impl Checkers {
-    /// Copies the checkers that the search needs from the run: the properties if it runs a user's protocol, else our safety checkers.
+    /// Copies the checkers that the search needs from the run: the properties if it runs a user's protocol,
+    /// else our safety checkers.
     fn from_run(run: &Timeline<Watch>) -> Checkers {
         match run.subject().claims() {
             Some(checker) => Checkers::Protocol(Box::new(Invariants::new(checker, run))),
@@ -158,8 +163,8 @@ impl Checker<Member> for Checkers {
     }
 }
 
-/// The checkers that need only the views of one node before and after an event: Raft's five properties (Figure 3) and what goes
-/// with them, those of the key/value service, and those of two-phase commit.
+/// The checkers that need only the views of one node before and after an event: Raft's five properties
+/// (Figure 3) and what goes with them, those of the key/value service, and those of two-phase commit.
 #[derive(Clone)]
 struct Safety {
     raft: raft::Checker<kv::Command>,
@@ -175,14 +180,16 @@ impl Safety {
     /// Copies the run's safety checkers, and notes which properties are already broken.
     fn from_run(run: &Timeline<Watch>) -> Safety {
         let (raft, service, checks) = run.subject().checkers();
-        // The service's checker applies only if the key/value service executes the commands, and not a tester.
+        // The service's checker applies only if the key/value service executes the commands, and not a
+        // tester.
         let service = Some(service).filter(|_| run.config().host == Host::Service);
         let violations = run.subject().verdicts().violations().iter();
         let broken = violations.map(|violation| violation.property).collect();
         Safety { raft: raft.clone(), service: service.cloned(), checks: checks.clone(), broken }
     }
 
-    /// Shows a node's change to the checkers, and returns a violation of a property that was not broken before the search.
+    /// Shows a node's change to the checkers, and returns a violation of a property that was not broken
+    /// before the search.
     fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
         let mut verdicts = Verdicts::new();
         self.checks.observe(change, &mut verdicts);
@@ -200,7 +207,8 @@ impl Safety {
         found.map(|found| (**found).clone())
     }
 
-    /// Returns a hash of everything that the checkers remember, so that the search can tell their states apart.
+    /// Returns a hash of everything that the checkers remember, so that the search can tell their states
+    /// apart.
     fn memory(&self) -> u64 {
         let mut memory = Fingerprint::default();
         memory.word(self.raft.memory());

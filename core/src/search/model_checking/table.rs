@@ -21,7 +21,8 @@ impl<V: Copy + Default> Table<V> {
         Table { keys: vec![EMPTY; 64], values: vec![V::default(); 64], len: 0 }
     }
 
-    /// Returns the value under a key; none if it has none. In this and all other methods, the key must not be 0.
+    /// Returns the value under a key; none if it has none. In this and all other methods, the key must not
+    /// be 0.
     #[inline]
     pub(super) fn get(&self, key: u64) -> Option<V> {
         let slot = self.find_slot(key);
@@ -84,7 +85,8 @@ impl<V: Copy + Default> Table<V> {
     }
 }
 
-/// Values that have numbers, so that a search can pass a number around in place of a value. Equal values have one number.
+/// Values that have numbers, so that a search can pass a number around in place of a value. Equal values have
+/// one number.
 #[derive(Clone, Debug)]
 pub(super) struct Numbered<T> {
     values: Vec<T>,
@@ -104,7 +106,8 @@ impl<T: PartialEq> Numbered<T> {
         &self.values[number as usize]
     }
 
-    /// Interns `value`, whose hash is `hash`: returns the number of an equal stored value, or stores it under the next number.
+    /// Interns `value`, whose hash is `hash`: returns the number of an equal stored value, or stores it under
+    /// the next number.
     pub(super) fn intern(&mut self, hash: u64, value: T) -> u32 {
         // The key 0 marks an empty slot.
         let hash = hash.max(1);

@@ -16,7 +16,8 @@ fn three() -> Config {
     Config { servers: 3, clients: 0, workers: 0, ..Config::default() }
 }
 
-/// Three servers at the very beginning. Nothing happens by itself: messages take a minute, writes take no time, and no time passes.
+/// Three servers at the very beginning. Nothing happens by itself: messages take a minute, writes take no
+/// time, and no time passes.
 fn still(three: Config) -> World<Member> {
     let (minute, no_time) = (Span::secs(60), Span::ZERO);
     let config = Config { latency: (minute, minute), disk_latency: (no_time, no_time), ..three };

@@ -1,7 +1,7 @@
 //! The turns of single nodes: what one node does with one event.
 //!
-//! A node is a function, so a turn is computed once, whatever the other nodes do meanwhile. In millions of states of a
-//! cluster there are only some thousand different turns.
+//! A node is a function, so a turn is computed once, whatever the other nodes do meanwhile. In millions of
+//! states of a cluster there are only some thousand different turns.
 //!
 //! The search stores each node state and each message once, and refers to it by a number.
 //! A parameter `node_state` is the number of a node state, and `message` that of a message.
@@ -52,7 +52,8 @@ pub(super) struct Turn {
     pub(super) node_state: u32,
     /// The start and the end of its messages in `Turns::sent`.
     sent: (u32, u32),
-    /// True if the node's view changed or the node ended its own process, so that the checkers must see this turn.
+    /// True if the node's view changed or the node ended its own process, so that the checkers must see this
+    /// turn.
     pub(super) is_visible: bool,
 }
 
@@ -141,7 +142,8 @@ impl<N: Node> Turns<N> {
         self.intern_node_state(NodeState { node: node.and_then(|id| world.node(id)).cloned(), timers, files })
     }
 
-    /// Returns the number of a message, and stores the message if it is new; none if its link is cut or its addressee does not exist.
+    /// Returns the number of a message, and stores the message if it is new; none if its link is cut or its
+    /// addressee does not exist.
     pub(super) fn intern_message(&mut self, from: NodeId, to: NodeId, body: N::Message) -> Option<u32> {
         let nodes = self.configs.len();
         if to.index() >= nodes || self.cut[from.index() * nodes + to.index()] {
@@ -173,7 +175,8 @@ impl<N: Node> Turns<N> {
         self.node_states.get(node_state).timers.len()
     }
 
-    /// Returns the event that a timer of `node` runs out. `index` is the timer's index among those that run in the state `node_state`.
+    /// Returns the event that a timer of `node` runs out. `index` is the timer's index among those that run
+    /// in the state `node_state`.
     pub(super) fn alarm(&mut self, node: usize, node_state: u32, index: usize) -> Code {
         let timer = self.node_states.get(node_state).timers[index];
         let number = self.timers.iter().position(|&known| known == timer).unwrap_or_else(|| {
@@ -183,13 +186,15 @@ impl<N: Node> Turns<N> {
         Code::alarm(node, number as u32)
     }
 
-    /// Returns the numbers of the messages that a node sent in a turn: in the order of sending if links are ordered, else ascending.
+    /// Returns the numbers of the messages that a node sent in a turn: in the order of sending if links are
+    /// ordered, else ascending.
     #[inline]
     pub(super) fn sent(&self, turn: Turn) -> &[u32] {
         &self.sent[turn.sent.0 as usize..turn.sent.1 as usize]
     }
 
-    /// Returns the number of the turn in which a node in the state `node_state` handles the event `code`. Computes the turn on first use.
+    /// Returns the number of the turn in which a node in the state `node_state` handles the event `code`.
+    /// Computes the turn on first use.
     #[inline]
     pub(super) fn turn_number(&mut self, node_state: u32, code: Code) -> u32 {
         let key = u64::from(node_state) << 32 | u64::from(code.0);
@@ -215,7 +220,8 @@ impl<N: Node> Turns<N> {
         self.halts.get(&number).map(|why| &**why)
     }
 
-    /// Returns the node's views before and after a turn that began in the state `node_state`, for the checkers.
+    /// Returns the node's views before and after a turn that began in the state `node_state`, for the
+    /// checkers.
     pub(super) fn change(&self, node: usize, node_state: u32, turn: Turn) -> Change<N> {
         let view =
             |node_state| self.node_states.get(node_state).node.as_ref().map(|node| Rc::new(node.view()));
@@ -251,10 +257,12 @@ impl<N: Node> Turns<N> {
         self.node_states.intern(node_state.hash(), node_state)
     }
 
-    /// Computes a turn: lets a node in the state numbered `before` handle the event `code`, and stores its new state and its messages.
+    /// Computes a turn: lets a node in the state numbered `before` handle the event `code`, and stores its
+    /// new state and its messages.
     ///
-    /// Its writes are durable at once. That still covers a crash between a write and the messages that wait for it, which is like a crash
-    /// and the loss of those messages. A crash between two writes of one turn is left out, and so is one after a message has left early.
+    /// Its writes are durable at once. That still covers a crash between a write and the messages that wait
+    /// for it, which is like a crash and the loss of those messages. A crash between two writes of one turn
+    /// is left out, and so is one after a message has left early.
     fn compute_turn(&mut self, before: u32, code: Code) -> Turn {
         let mut node_state = self.node_states.get(before).clone();
         let mut effects: Vec<Effect<N>> = Vec::new();

@@ -1,4 +1,5 @@
-//! One candidate of the shrinker: a cluster with its actions, and the attempt to violate the property with it.
+//! One candidate of the shrinker: a cluster with its actions, and the attempt to violate the property with
+//! it.
 
 use crate::base::time::Time;
 use crate::node::{Message as _, NodeId};
@@ -10,7 +11,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::mem::discriminant;
 
-/// A cluster and the actions that are done to it. Unlike a saved run it uses no step numbers, so it stays valid when actions are left out.
+/// A cluster and the actions that are done to it. Unlike a saved run it uses no step numbers, so it stays
+/// valid when actions are left out.
 #[derive(Clone, Debug)]
 pub(super) struct Case<S: Searchable> {
     pub(super) config: S::Config,
@@ -32,7 +34,8 @@ pub(super) struct Planned<A> {
     /// How many of the steps at the same time come before the action; `u32::MAX` for all of them.
     pub(super) steps_before: u32,
     pub(super) act: A,
-    /// The message in flight that the action targets. The id alone is not enough, because ids change when earlier actions are left out.
+    /// The message in flight that the action targets. The id alone is not enough, because ids change when
+    /// earlier actions are left out.
     pub(super) flight: Option<FlightTarget>,
 }
 
@@ -86,8 +89,9 @@ impl<S: Searchable> Live<S> {
         true
     }
 
-    /// Takes one step that is due before the action `next` (none if no action is left) and not after the time `deadline`, and returns true.
-    /// If there is no such step, moves time to the earlier of both and returns false.
+    /// Takes one step that is due before the action `next` (none if no action is left) and not after the time
+    /// `deadline`, and returns true. If there is no such step, moves time to the earlier of both and returns
+    /// false.
     fn step_before(&mut self, next: Option<&Planned<S::Act>>, deadline: Time) -> bool {
         let until = next.map_or(deadline, |next| next.at.min(deadline));
         // Of the steps at the action's own time, only the first `steps_before` may be taken.
@@ -138,8 +142,9 @@ impl<S: Searchable> Live<S> {
         both.is_none_or(|(ours, theirs)| ours.first().all(|breach| theirs.of(breach.id).is_some()))
     }
 
-    /// Returns true if the last steps of two runs are alike: at the same kind of node, and set off by the same kind of event, which is
-    /// a message, a timer, a completed write, a start or an action. Two runs that end so break a property at the same cause.
+    /// Returns true if the last steps of two runs are alike: at the same kind of node, and set off by the
+    /// same kind of event, which is a message, a timer, a completed write, a start or an action. Two runs
+    /// that end so break a property at the same cause.
     fn ends_like(&self, other: &Live<S>) -> bool {
         let (ours, theirs) = (self.world.last_step(), other.world.last_step());
         discriminant(&ours.cause) == discriminant(&theirs.cause)
@@ -149,20 +154,23 @@ impl<S: Searchable> Live<S> {
             }
     }
 
-    /// Returns how many steps, not counting actions, the run has taken at exactly `time`; 0 unless that is the time of the latest one.
+    /// Returns how many steps, not counting actions, the run has taken at exactly `time`; 0 unless that is
+    /// the time of the latest one.
     fn steps_taken_at(&self, time: Time) -> u32 {
         if self.latest_step_at == time { self.steps_at_latest } else { 0 }
     }
 
-    /// Returns the sender, receiver and kind of the message in flight that `act` targets; none if it targets no such message.
+    /// Returns the sender, receiver and kind of the message in flight that `act` targets; none if it targets
+    /// no such message.
     fn target_of(&self, act: &S::Act) -> Option<FlightTarget> {
         let &mut Fault::Flight { flight, .. } = S::fault(&mut act.clone())? else { return None };
         let found = self.world.flights().find(|one| one.id == flight)?;
         Some(FlightTarget { from: found.from, to: found.to, kind: found.body.kind().name })
     }
 
-    /// Finds a message in flight that matches `target`: the one with the id `number`, or else the oldest; none if no message matches.
-    /// `fate` is what will be done to it: for a release, only held messages match.
+    /// Finds a message in flight that matches `target`: the one with the id `number`, or else the oldest;
+    /// none if no message matches. `fate` is what will be done to it: for a release, only held messages
+    /// match.
     fn find_flight(&self, target: FlightTarget, number: FlightId, fate: FlightAction) -> Option<FlightId> {
         let fits = |one: &&Flight<S::Node>| {
             (one.from, one.to, one.body.kind().name) == (target.from, target.to, target.kind)
@@ -173,8 +181,8 @@ impl<S: Searchable> Live<S> {
 }
 
 impl<S: Searchable> Case<S> {
-    /// Converts a saved run into a case. Replays it once, to learn where each action falls among the steps and which message it targets.
-    /// Fails if the configuration is not valid.
+    /// Converts a saved run into a case. Replays it once, to learn where each action falls among the steps
+    /// and which message it targets. Fails if the configuration is not valid.
     pub(super) fn read(saved: &SavedRun<S>) -> Result<Case<S>, String> {
         let mut live = Live::<S>::open(&saved.config)?;
         let mut acts = Vec::new();
@@ -189,10 +197,12 @@ impl<S: Searchable> Case<S> {
         Ok(Case { config: saved.config.clone(), acts, end: saved.saved.at })
     }
 
-    /// Does all actions, and returns the run saved at `end`, with the number of actions that were not possible.
+    /// Does all actions, and returns the run saved at `end`, with the number of actions that were not
+    /// possible.
     pub(super) fn play(&self) -> Result<(SavedRun<S>, u32), String> {
         let mut live = Live::<S>::open(&self.config)?;
-        // A run that was rewound has actions after the moment at which it was saved. They stay in the saved run.
+        // A run that was rewound has actions after the moment at which it was saved. They stay in the saved
+        // run.
         let (before, after) = self.acts.split_at(self.acts.partition_point(|planned| planned.at <= self.end));
         // Runs through these actions, and returns the records of those that were possible.
         let perform_all = |live: &mut Live<S>, acts: &[Planned<S::Act>]| -> Vec<_> {
@@ -211,10 +221,12 @@ impl<S: Searchable> Case<S> {
         Ok((saved, left_out))
     }
 
-    /// Runs this case until `property` breaks, and returns that run; none if it still holds somewhat after `end`.
+    /// Runs this case until `property` breaks, and returns that run; none if it still holds somewhat after
+    /// `end`.
     ///
-    /// `best` is the best run so far, if there is one. The result is then also none if this run takes far more steps, breaks a further
-    /// assumption, or ends with another kind of step. The beginning that both runs share is copied from `best` instead of being run again.
+    /// `best` is the best run so far, if there is one. The result is then also none if this run takes far
+    /// more steps, breaks a further assumption, or ends with another kind of step. The beginning that both
+    /// runs share is copied from `best` instead of being run again.
     pub(super) fn attempt(&self, property: &str, best: Option<&Broken<S>>) -> Option<Broken<S>> {
         let slack = S::patience(&self.config);
         let deadline = self.end + slack + slack;

@@ -1,4 +1,5 @@
-//! The edits that shrink a run of any cluster. Each is applied at an index, and leaves the run as it is where it has nothing to do.
+//! The edits that shrink a run of any cluster. Each is applied at an index, and leaves the run as it is where
+//! it has nothing to do.
 
 use super::case::{Broken, Case};
 use crate::base::time::{Span, Time};
@@ -7,7 +8,8 @@ use crate::search::searchable::Searchable;
 /// One way to make a run smaller.
 #[derive(Clone, Debug)]
 pub(super) struct Edit<S: Searchable> {
-    /// Returns a run with this edit made at a place, such as the index of the action to remove; none if there are no more places.
+    /// Returns a run with this edit made at a place, such as the index of the action to remove; none if there
+    /// are no more places.
     pub(super) apply: fn(&Broken<S>, usize) -> Option<Case<S>>,
     /// The number of seeds that it is tried with besides the usual ones.
     pub(super) more_seeds: u64,
@@ -33,7 +35,8 @@ impl<S: Searchable> Edit<S> {
     }
 }
 
-/// Leaves out the part with the index `index` of `PARTS` equal parts of the actions; none past the end, or if parts have under two actions.
+/// Leaves out the part with the index `index` of `PARTS` equal parts of the actions; none past the end, or if
+/// parts have under two actions.
 fn remove_part<S: Searchable, const PARTS: usize>(best: &Broken<S>, index: usize) -> Option<Case<S>> {
     let count = best.case.acts.len();
     let size = count / PARTS;
@@ -45,8 +48,8 @@ fn remove_act<S: Searchable>(best: &Broken<S>, index: usize) -> Option<Case<S>> 
     (index < best.case.acts.len()).then(|| without_acts(&best.case, index, 1))
 }
 
-/// Halves the pause before the action with the index `index`, if it is longer than 20 ms. All later actions move with that action. Returns
-/// none if there is no such action.
+/// Halves the pause before the action with the index `index`, if it is longer than 20 ms. All later actions
+/// move with that action. Returns none if there is no such action.
 pub(super) fn halve_pause<S: Searchable>(best: &Broken<S>, index: usize) -> Option<Case<S>> {
     let mut case = best.case.clone();
     let at = case.acts.get(index)?.at;

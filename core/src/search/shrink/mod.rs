@@ -1,8 +1,9 @@
 //! Shrinks a counterexample: to fewer actions, a smaller cluster, plainer settings and less time.
 //!
-//! Every candidate is the best run so far with one thing left out or made plainer. It replaces that run if it violates the same property at
-//! the same cause. Actions are left out in halves first, then in smaller parts, then one by one (Zeller and Hildebrandt, "Simplifying and
-//! Isolating Failure-Inducing Input", 2002). A change also shifts random draws, so a candidate that fails is tried with other seeds.
+//! Every candidate is the best run so far with one thing left out or made plainer. It replaces that run if it
+//! violates the same property at the same cause. Actions are left out in halves first, then in smaller parts,
+//! then one by one (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002). A
+//! change also shifts random draws, so a candidate that fails is tried with other seeds.
 
 mod case;
 mod edits;
@@ -29,8 +30,9 @@ const SEEDS: &[u64] = &[0, 3, 12, 40];
 /// The same for a protocol in JavaScript, whose steps take about ten times as long.
 const FEWER_SEEDS: &[u64] = &[0, 2, 6];
 
-/// Repeats a saved run's actions, at the same times, in the cluster `config`, and returns the new saved run. An action on a message is done
-/// to the message of the same kind on the same link. The number tells how many actions are left out, because they are not possible there.
+/// Repeats a saved run's actions, at the same times, in the cluster `config`, and returns the new saved run.
+/// An action on a message is done to the message of the same kind on the same link. The number tells how many
+/// actions are left out, because they are not possible there.
 ///
 /// # Errors
 /// If one of the two configurations is not valid.
@@ -82,7 +84,8 @@ impl<S: Searchable> Shrink<S> {
         })
     }
 
-    /// Runs the next candidate, and makes it the best run if it still breaks the property. Returns false if no candidate is left.
+    /// Runs the next candidate, and makes it the best run if it still breaks the property. Returns false if
+    /// no candidate is left.
     pub fn advance(&mut self) -> bool {
         let Some(candidate) = self.next_candidate() else { return false };
         self.tried += 1;
@@ -97,7 +100,8 @@ impl<S: Searchable> Shrink<S> {
         true
     }
 
-    /// Moves on through places, edits and rounds to the next candidate that differs from the best run; none after the last round.
+    /// Moves on through places, edits and rounds to the next candidate that differs from the best run; none
+    /// after the last round.
     fn next_candidate(&mut self) -> Option<Case<S>> {
         loop {
             let Some(edit) = self.edits.get(self.edit) else {
@@ -172,7 +176,8 @@ impl Shrink {
         Ok(Shrink { edits: cluster::edits(&saved.config, name), seeds, ..Shrink::of(saved, name)? })
     }
 
-    /// Returns where the smallest run so far goes outside its protocol's assumptions. Shrinking never breaks a further one.
+    /// Returns where the smallest run so far goes outside its protocol's assumptions. Shrinking never breaks
+    /// a further one.
     pub fn breaches(&self) -> &Breaches {
         self.best.subject().breaches()
     }
@@ -185,7 +190,8 @@ impl Shrink {
         story::story(&self.saved_run(), self.name, self.best.subject())
     }
 
-    /// Writes the smallest run so far as the text of a scenario file: a test that fails if the property holds.
+    /// Writes the smallest run so far as the text of a scenario file: a test that fails if the property
+    /// holds.
     ///
     /// # Errors
     /// If the language of scenarios cannot express the run.
@@ -201,7 +207,8 @@ impl Shrink {
         write_named_test(&self.saved_run(), &title, &self.story()?, self.name)
     }
 
-    /// Writes the smallest run so far as a story with `protocol given`, which fails while the bug is there and passes after the fix.
+    /// Writes the smallest run so far as a story with `protocol given`, which fails while the bug is there
+    /// and passes after the fix.
     ///
     /// # Errors
     /// If the nodes run no protocol, or the language of scenarios cannot express the run.

@@ -6,14 +6,14 @@ use crate::node::NodeId;
 use alloc::vec::Vec;
 use core::any::Any;
 
-/// Replaces each node id in `act` by the id that `new_id` returns, which is none for a removed node. Returns false if the action makes no
-/// sense without that node, and must be dropped.
+/// Replaces each node id in `act` by the id that `new_id` returns, which is none for a removed node. Returns
+/// false if the action makes no sense without that node, and must be dropped.
 pub(super) fn renumber(act: &mut Act, new_id: &dyn Fn(NodeId) -> Option<NodeId>) -> bool {
     act.fields().into_iter().all(|field| renumber_field(field, new_id))
 }
 
-/// Renumbers a field that holds a node, an optional node or groups of nodes. Returns false if its node is gone or if fewer than two groups
-/// remain. Other fields are left alone.
+/// Renumbers a field that holds a node, an optional node or groups of nodes. Returns false if its node is
+/// gone or if fewer than two groups remain. Other fields are left alone.
 fn renumber_field(field: &mut dyn Any, new_id: &dyn Fn(NodeId) -> Option<NodeId>) -> bool {
     if let Some(node) = field.downcast_mut::<NodeId>() {
         new_id(*node).map(|new| *node = new).is_some()

@@ -1,5 +1,5 @@
-//! Describes a counterexample: what was done, who was elected, what was committed and lost, and which property was violated.
-//! For a user's protocol it tells the causal chain instead.
+//! Describes a counterexample: what was done, who was elected, what was committed and lost, and which
+//! property was violated. For a user's protocol it tells the causal chain instead.
 
 use crate::cluster::member::phrases::upper;
 use crate::cluster::{Member, Watch};
@@ -13,8 +13,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Replays a saved run, and describes its important steps in sentences. Of the last step's violations, only the one called `name` is
-/// described. `end` has the checkers at the end of the saved run.
+/// Replays a saved run, and describes its important steps in sentences. Of the last step's violations, only
+/// the one called `name` is described. `end` has the checkers at the end of the saved run.
 pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Result<Vec<Narration>, String> {
     let mut run = Timeline::<Watch>::from_saved_run(saved_run.clone())?;
     if let Some((mut trace, violation)) = Trace::of(run.subject()).zip(end.verdicts().named(name)) {
@@ -25,7 +25,8 @@ pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Res
         return Ok(lines.map(|line| Narration { step: line.step, text: line.text }).collect());
     }
     let mut sentences: Vec<Narration> = Vec::new();
-    // Only the first commit of each term is described: it shows that the leader works, and busy clients cause many more.
+    // Only the first commit of each term is described: it shows that the leader works, and busy clients cause
+    // many more.
     let mut last_commit_term = 0;
     let mut previous_step = 0;
     while run.now().step < saved_run.saved.step && run.step(saved_run.saved.at) {
@@ -50,8 +51,8 @@ pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Res
     Ok(sentences)
 }
 
-/// Returns true if a step belongs in the story: an action, an election, a term's first commit, or a removal of log entries.
-/// `last_commit_term` is the last term whose first commit was seen; this function updates it.
+/// Returns true if a step belongs in the story: an action, an election, a term's first commit, or a removal
+/// of log entries. `last_commit_term` is the last term whose first commit was seen; this function updates it.
 fn matters_to_raft(step: &Step<Member>, last_commit_term: &mut u64) -> bool {
     if let Cause::Action(_) = step.cause {
         return true;
@@ -64,8 +65,8 @@ fn matters_to_raft(step: &Step<Member>, last_commit_term: &mut u64) -> bool {
     if first_commit {
         *last_commit_term = after.current_term.0;
     }
-    // Entries were removed if the new log does not begin with the old one. That cannot be told if a snapshot has replaced all of the old
-    // log and more.
+    // Entries were removed if the new log does not begin with the old one. That cannot be told if a snapshot
+    // has replaced all of the old log and more.
     let removed = after.log.base_index() <= before.log.last_index() && !after.log.extends(&before.log);
     elected || first_commit || removed
 }

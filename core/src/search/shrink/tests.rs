@@ -23,7 +23,8 @@ const SEEDS: &[(&str, u64)] = &[
     ("members-in-snapshot", 2),
 ];
 
-/// Makes the first run without this rule small that breaks something, from a seed on. Returns the test in words and the number of actions.
+/// Makes the first run without this rule small that breaks something, from a seed on. Returns the test in
+/// words and the number of actions.
 fn small(rule: &str, seed: u64) -> (Property, String, usize) {
     let test = MutationTest::of(AnyRule::named(rule).unwrap());
     let breaks = |seed| {

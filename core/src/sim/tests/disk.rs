@@ -21,8 +21,8 @@ fn bytes(len: usize) -> Data {
     Data::Bytes((0..len).map(|n| n as u8).collect())
 }
 
-/// Returns all file contents that a crash in the middle of this batch can leave, over many seeds. Before the batch the
-/// disk holds file 1 with the value 1.
+/// Returns all file contents that a crash in the middle of this batch can leave, over many seeds. Before the
+/// batch the disk holds file 1 with the value 1.
 fn left_behind(batch: &[Op]) -> BTreeSet<Vec<(u8, String)>> {
     let mut left = BTreeSet::new();
     for seed in 0..200 {

@@ -1,7 +1,7 @@
 //! Tests that the fingerprint covers everything that a step contains.
 //!
-//! [`Vary`] gives all values that differ from a value in a single field. It is written with patterns that name every
-//! field and every variant, so a new one does not compile until it is added here too.
+//! [`Vary`] gives all values that differ from a value in a single field. It is written with patterns that
+//! name every field and every variant, so a new one does not compile until it is added here too.
 
 use super::puppet::{Data, Seen, Word};
 use super::*;
@@ -318,7 +318,8 @@ fn a_worlds_fingerprint_depends_on_every_step_and_on_their_order() {
     }
 }
 
-/// The numbers are fixed. If a compiler or a target gave other numbers, it could not replay runs from elsewhere.
+/// The numbers are fixed. If a compiler or a target gave other numbers, it could not replay runs from
+/// elsewhere.
 #[test]
 fn fingerprints_are_the_same_everywhere_and_for_ever() {
     let mut all = crate::base::fingerprint::Fingerprint::default();

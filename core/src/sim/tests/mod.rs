@@ -77,7 +77,8 @@ fn heard(world: &World<Puppet>, node: NodeId) -> Vec<String> {
     world.view(node).map_or_else(Vec::new, |seen| seen.heard.iter().map(|(_, what)| what.clone()).collect())
 }
 
-/// Returns the inputs that a node has handled since it booted, each with the time on its clock in milliseconds.
+/// Returns the inputs that a node has handled since it booted, each with the time on its clock in
+/// milliseconds.
 fn heard_at(world: &World<Puppet>, node: NodeId) -> Vec<(u64, String)> {
     world.view(node).map_or_else(Vec::new, |seen| {
         seen.heard.iter().map(|(at, what)| (at.0 / 1_000, what.clone())).collect()

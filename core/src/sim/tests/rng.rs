@@ -20,8 +20,8 @@ fn rough(seed: u64) -> Settings {
 /// The latency of a message and of its copy; none if they do not arrive.
 type Outcome = (Option<u64>, Option<u64>);
 
-/// Sends fifty rounds of messages of every kind between all pairs of three nodes. Returns the outcomes for each pair and
-/// kind. `extra` runs at the start of each round.
+/// Sends fifty rounds of messages of every kind between all pairs of three nodes. Returns the outcomes for
+/// each pair and kind. `extra` runs at the start of each round.
 fn fates(
     seed: u64,
     mut extra: impl FnMut(&mut World<Puppet>, u32),

@@ -1,4 +1,5 @@
-//! Tests of the interface between a node and its world: which effects wait for which, and what a step records.
+//! Tests of the interface between a node and its world: which effects wait for which, and what a step
+//! records.
 
 use super::*;
 use crate::sim::tests::puppet::Word;

@@ -4,7 +4,8 @@ use super::puppet::Word;
 use super::*;
 use crate::sim::FlightAction;
 
-/// Creates a busy world: every node sends messages to the next one, writes and sets timers all the time, over bad links.
+/// Creates a busy world: every node sends messages to the next one, writes and sets timers all the time, over
+/// bad links.
 fn busy(seed: u64) -> World<Puppet> {
     let rough = Quality {
         loss: Ratio::per_mille(100),

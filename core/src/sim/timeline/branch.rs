@@ -43,7 +43,8 @@ impl RunPosition {
 }
 
 impl<S: Subject> Timeline<S> {
-    /// Starts a new branch at `now` and makes it the current one. It inherits the actions, checkpoints and marks up to that moment.
+    /// Starts a new branch at `now` and makes it the current one. It inherits the actions, checkpoints and
+    /// marks up to that moment.
     pub(super) fn fork(&mut self, now: RunPosition) {
         let parent = &self.branches[self.current];
         let branch = self.branches.len() as u32;
@@ -62,7 +63,8 @@ impl<S: Subject> Timeline<S> {
         self.current = branch as usize;
     }
 
-    /// Makes `branch` the current branch and goes to time zero; the caller can seek from there. Fails if there is no such branch.
+    /// Makes `branch` the current branch and goes to time zero; the caller can seek from there. Fails if
+    /// there is no such branch.
     pub fn switch(&mut self, branch: u32) -> Result<(), String> {
         let known = self.branches.len();
         let index = branch as usize;
@@ -77,8 +79,9 @@ impl<S: Subject> Timeline<S> {
         Ok(())
     }
 
-    /// Adds `saved` to this run as a new current branch, and goes to the moment at which it begins to differ from the old one:
-    /// the caller can seek from there. Fails if the saved run has another configuration than this run.
+    /// Adds `saved` to this run as a new current branch, and goes to the moment at which it begins to differ
+    /// from the old one: the caller can seek from there. Fails if the saved run has another configuration
+    /// than this run.
     pub fn branch(&mut self, saved: SavedRun<S>) -> Result<(), String>
     where
         S::Config: PartialEq,
@@ -89,7 +92,8 @@ impl<S: Subject> Timeline<S> {
         }
         let acts = &self.branches[self.current].acts;
         let same = acts.iter().zip(&saved.acts).take_while(|(ours, theirs)| ours == theirs).count();
-        // The fork is at the earliest of these: the first differing action of either run, this branch's end, and the saved run's end.
+        // The fork is at the earliest of these: the first differing action of either run, this branch's end,
+        // and the saved run's end.
         let end = SavedPosition { at: self.end().at, step: self.end().step };
         let next = [acts.get(same), saved.acts.get(same)].into_iter().flatten();
         let positions =
@@ -103,8 +107,8 @@ impl<S: Subject> Timeline<S> {
         Ok(())
     }
 
-    /// Replaces the actions that are still to come by those of `saved`, and returns true. Returns false, and changes nothing, if the saved
-    /// run differs from this run up to this moment, or ends before it.
+    /// Replaces the actions that are still to come by those of `saved`, and returns true. Returns false, and
+    /// changes nothing, if the saved run differs from this run up to this moment, or ends before it.
     pub fn continue_as(&mut self, saved: &SavedRun<S>) -> bool
     where
         S::Config: PartialEq,

@@ -1,11 +1,13 @@
-//! Checkpoints: full copies of a run at some steps. A seek starts from the nearest one and replays the steps after it.
+//! Checkpoints: full copies of a run at some steps. A seek starts from the nearest one and replays the steps
+//! after it.
 //!
-//! There are two sets: a limited number of checkpoints spread evenly over the whole branch, and the last few close
-//! together, so that stepping back is fast however long the run is.
+//! There are two sets: a limited number of checkpoints spread evenly over the whole branch, and the last few
+//! close together, so that stepping back is fast however long the run is.
 
 use alloc::vec::Vec;
 
-/// The limit for the even set. When it is reached, every other checkpoint is dropped and the distance doubles.
+/// The limit for the even set. When it is reached, every other checkpoint is dropped and the distance
+/// doubles.
 const MAX_EVEN: usize = 128;
 
 /// The distance of the even set's checkpoints at the beginning, in steps.
@@ -13,8 +15,8 @@ const FIRST_SPACING: u64 = 4096;
 
 const MAX_RECENT: usize = 4;
 
-/// The distance of recent checkpoints among new steps. After each checkpoint the run copies all that it shares with it, so close ones slow
-/// every step down. The first step back replays up to this many steps.
+/// The distance of recent checkpoints among new steps. After each checkpoint the run copies all that it
+/// shares with it, so close ones slow every step down. The first step back replays up to this many steps.
 pub(super) const NEW_SPACING: u64 = 4096;
 
 /// Their distance among steps that are replayed. A user who has gone back is likely to go back again.
@@ -34,8 +36,8 @@ impl<L: Clone> Checkpoints<L> {
         Checkpoints { first, even: Vec::new(), spacing: FIRST_SPACING, recent: Vec::new() }
     }
 
-    /// Adds the checkpoint that `make` builds for `step` to the even set, if it is far enough from the last one.
-    /// When the set is full, drops every other checkpoint and doubles the distance.
+    /// Adds the checkpoint that `make` builds for `step` to the even set, if it is far enough from the last
+    /// one. When the set is full, drops every other checkpoint and doubles the distance.
     pub(super) fn keep(&mut self, step: u64, make: impl FnOnce() -> Option<L>) {
         if step < self.even.last().map_or(0, |&(last, _)| last) + self.spacing {
             return;
@@ -52,8 +54,9 @@ impl<L: Clone> Checkpoints<L> {
         }
     }
 
-    /// Adds the checkpoint that `make` builds for `step` to the recent ones, unless the last one is less than `spacing` before it.
-    /// Drops the oldest if the set is full. If the run has gone back in time, first drops those from `step` on.
+    /// Adds the checkpoint that `make` builds for `step` to the recent ones, unless the last one is less than
+    /// `spacing` before it. Drops the oldest if the set is full. If the run has gone back in time, first
+    /// drops those from `step` on.
     pub(super) fn remember(&mut self, step: u64, spacing: u64, make: impl FnOnce() -> L) {
         let last = self.recent.last().map_or(0, |&(last, _)| last);
         if step >= last && step < last + spacing {
@@ -75,15 +78,17 @@ impl<L: Clone> Checkpoints<L> {
         later(even, recent).unwrap_or(&self.first)
     }
 
-    /// Returns the latest checkpoint for which `wanted` is true. `wanted` must be true for all earlier ones as well.
+    /// Returns the latest checkpoint for which `wanted` is true. `wanted` must be true for all earlier ones
+    /// as well.
     pub(super) fn last(&self, wanted: impl Fn(&L) -> bool) -> &L {
         let even = self.even[..self.even.partition_point(|(_, live)| wanted(live))].last();
         let recent = self.recent.iter().rev().find(|(_, live)| wanted(live));
         later(even, recent).unwrap_or(&self.first)
     }
 
-    /// Returns the checkpoint of the even set that was made at exactly this step; none if there is no such checkpoint. A replay
-    /// compares its fingerprint with that one's, to notice that it differs from the first run.
+    /// Returns the checkpoint of the even set that was made at exactly this step; none if there is no such
+    /// checkpoint. A replay compares its fingerprint with that one's, to notice that it differs from the
+    /// first run.
     pub(super) fn at(&self, step: u64) -> Option<&L> {
         // This is asked after every step, and most steps are new ones.
         self.even.last().filter(|&&(last, _)| step <= last)?;
@@ -100,7 +105,8 @@ impl<L: Clone> Checkpoints<L> {
     }
 }
 
-/// Returns the checkpoint with the higher step number, or `first` if the numbers are equal; none if both are missing.
+/// Returns the checkpoint with the higher step number, or `first` if the numbers are equal; none if both are
+/// missing.
 fn later<'a, L>(first: Option<&'a (u64, L)>, second: Option<&'a (u64, L)>) -> Option<&'a L> {
     second.into_iter().chain(first).max_by_key(|(step, _)| step).map(|(_, live)| live)
 }

@@ -18,8 +18,8 @@ pub(super) struct Live<S: Subject> {
 }
 
 impl<S: Subject> Live<S> {
-    /// Does the next action if it is due, or takes the next step of the world, up to `limit`. Returns false if there is
-    /// neither.
+    /// Does the next action if it is due, or takes the next step of the world, up to `limit`. Returns false
+    /// if there is neither.
     /// The checkers add notable events to `marks`, and `observer` is called with the world after each step.
     pub(super) fn advance(
         &mut self,
@@ -44,8 +44,9 @@ impl<S: Subject> Live<S> {
         };
         self.done += 1;
         self.world.wait_until(recorded.at);
-        // A new action was checked by `Timeline::act`. It is translated again here, so that it takes the same way as in a replay.
-        // An action that is not possible does nothing. A saved run from elsewhere may contain such actions.
+        // A new action was checked by `Timeline::act`. It is translated again here, so that it takes the same
+        // way as in a replay. An action that is not possible does nothing. A saved run from elsewhere may
+        // contain such actions.
         for action in self.subject.translate(&recorded.act, &self.world).unwrap_or_default() {
             if self.world.act(action).is_ok() {
                 observer(&self.world);
@@ -55,8 +56,8 @@ impl<S: Subject> Live<S> {
         true
     }
 
-    /// Predicts the world's step count after the next `advance`: one more for an ordinary step, or one more for each action of a due
-    /// action. A seek uses it to stop before it would pass its target step.
+    /// Predicts the world's step count after the next `advance`: one more for an ordinary step, or one more
+    /// for each action of a due action. A seek uses it to stop before it would pass its target step.
     pub(super) fn next_step_end(&self, acts: &[Recorded<S::Act>]) -> u64 {
         let steps = self.world.steps();
         let act = acts.get(self.done).filter(|next| next.after <= steps);

@@ -1,9 +1,9 @@
 //! A run that can be replayed: it can go back in time, and continue differently from there.
 //!
-//! A run is defined by its configuration, its seed and its list of actions; everything else follows from running it. A
-//! timeline keeps checkpoints of the world and its checkers. To go to another moment it replays from the nearest
-//! checkpoint, and checks that the replay gives the same steps again. An action in the past starts a new branch; the old
-//! branch is kept.
+//! A run is defined by its configuration, its seed and its list of actions; everything else follows from
+//! running it. A timeline keeps checkpoints of the world and its checkers. To go to another moment it replays
+//! from the nearest checkpoint, and checks that the replay gives the same steps again. An action in the past
+//! starts a new branch; the old branch is kept.
 
 mod checkpoint;
 mod branch;
@@ -31,8 +31,8 @@ use saved_run::{AT_ONCE, MAX_AT_ONCE};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// The length of the trace in steps. A seek over more steps than that does not record them: to free a recorded step long
-/// after it has left the processor's cache takes more time than the step itself.
+/// The length of the trace in steps. A seek over more steps than that does not record them: to free a
+/// recorded step long after it has left the processor's cache takes more time than the step itself.
 const MAX_TRACE_STEPS: usize = 512;
 
 /// The number of steps between two calls of `keep_going`.
@@ -51,7 +51,8 @@ pub trait Subject: Clone {
 
     /// Creates the cluster at time zero, and checkers that have seen no step yet.
     fn open(config: &Self::Config) -> Result<(Self, World<Self::Node>), String>;
-    /// Runs the checkers on the step that `world` has just taken, and appends to `marks` if the step is notable.
+    /// Runs the checkers on the step that `world` has just taken, and appends to `marks` if the step is
+    /// notable.
     fn observe(&mut self, world: &World<Self::Node>, marks: &mut Vec<Self::Mark>);
     /// Translates a recorded action into the world's [`Action`]s, or returns why it is not possible.
     fn translate(
@@ -63,12 +64,13 @@ pub trait Subject: Clone {
     fn name(&self, node: NodeId) -> String {
         alloc::format!("node {}", node.0)
     }
-    /// Returns true if the steps so far are the same on every platform. Otherwise the run is saved without a fingerprint,
-    /// the hash of all steps with which a replay is checked.
+    /// Returns true if the steps so far are the same on every platform. Otherwise the run is saved without a
+    /// fingerprint, the hash of all steps with which a replay is checked.
     fn is_portable(&self) -> bool {
         true
     }
-    /// Returns false if a checkpoint of this moment would hold much data that the run soon deletes. It is then made later.
+    /// Returns false if a checkpoint of this moment would hold much data that the run soon deletes. It is
+    /// then made later.
     fn is_cheap_to_keep(&self) -> bool {
         true
     }
@@ -81,10 +83,11 @@ pub struct Timeline<S: Subject> {
     branches: Vec<BranchData<S>>,
     current: usize,
     live: Live<S>,
-    /// The last steps. It is empty after a long seek, and filled by a replay when a caller asks for the steps.
-    trace: OnceCell<VecDeque<Rc<Step<S::Node>>>>,
-    /// Fingerprints of the steps that were in the trace when the run went back in time. The replay must give the same
+    /// The last steps. It is empty after a long seek, and filled by a replay when a caller asks for the
     /// steps.
+    trace: OnceCell<VecDeque<Rc<Step<S::Node>>>>,
+    /// Fingerprints of the steps that were in the trace when the run went back in time. The replay must give
+    /// the same steps.
     expected: VecDeque<(u64, u64)>,
     mismatch: Option<Mismatch>,
     saved: Option<SavePoint>,
@@ -150,8 +153,8 @@ impl<S: Subject> Timeline<S> {
         Self::with_acts(config, Vec::new(), None, prepare)
     }
 
-    /// Creates a run from a saved run. It stands at its beginning: seek to [`Timeline::saved`] for the moment at which it
-    /// was saved.
+    /// Creates a run from a saved run. It stands at its beginning: seek to [`Timeline::saved`] for the moment
+    /// at which it was saved.
     pub fn from_saved_run(saved_run: SavedRun<S>) -> Result<Self, String> {
         Self::from_saved_run_with(saved_run, |subject| subject)
     }
@@ -166,7 +169,8 @@ impl<S: Subject> Timeline<S> {
         Self::with_acts(saved_run.config, saved_run.acts, Some(saved), prepare)
     }
 
-    /// Creates a run at time zero that will do `acts`. `saved` is the position at which it was saved, if it was.
+    /// Creates a run at time zero that will do `acts`. `saved` is the position at which it was saved, if it
+    /// was.
     fn with_acts(
         config: S::Config,
         acts: Vec<Recorded<S::Act>>,
@@ -218,7 +222,8 @@ impl<S: Subject> Timeline<S> {
         &self.branches[self.current].acts[..self.live.done]
     }
 
-    /// Returns the latest action of this branch that began before the step with this number, which was taken at time `at`.
+    /// Returns the latest action of this branch that began before the step with this number, which was taken
+    /// at time `at`.
     pub fn action_before(&self, step: u64, at: Time) -> Option<&S::Act> {
         let acts = &self.branches[self.current].acts;
         let begun = acts.partition_point(|recorded| recorded.after < step && recorded.at <= at);
@@ -247,8 +252,9 @@ impl<S: Subject> Timeline<S> {
         self.branches[self.current].marks.iter().map(|(_, mark)| mark)
     }
 
-    /// Looks ahead: returns the marks of the steps that will follow up to `limit`, if nobody actions before, and the time up to
-    /// which they are known. The steps are taken on a copy for as long as `keep_going` returns true.
+    /// Looks ahead: returns the marks of the steps that will follow up to `limit`, if nobody actions before,
+    /// and the time up to which they are known. The steps are taken on a copy for as long as `keep_going`
+    /// returns true.
     pub fn look_ahead(&self, limit: Time, keep_going: &mut dyn FnMut() -> bool) -> (Time, Vec<S::Mark>) {
         let mut live = self.live.clone();
         let mut marks = Vec::new();
@@ -266,7 +272,8 @@ impl<S: Subject> Timeline<S> {
         self.saved
     }
 
-    /// Returns the first step at which a replay differed from the recorded run; none if all replays have agreed.
+    /// Returns the first step at which a replay differed from the recorded run; none if all replays have
+    /// agreed.
     pub fn mismatch(&self) -> Option<Mismatch> {
         self.mismatch
     }
@@ -284,13 +291,15 @@ impl<S: Subject> Timeline<S> {
         trace.iter().map(|step| &**step)
     }
 
-    /// Does the next action or takes the next step up to `limit`. Returns false if there is none; the time is then `limit`.
+    /// Does the next action or takes the next step up to `limit`. Returns false if there is none; the time is
+    /// then `limit`.
     pub fn step(&mut self, limit: Time) -> bool {
         self.step_observed(limit, &mut |_| {})
     }
 
-    /// Like [`Timeline::step`], but calls `observer` with the world after each step, since an action can be several steps.
-    /// Both also check a replay against the recorded run, and record the trace, marks and checkpoints.
+    /// Like [`Timeline::step`], but calls `observer` with the world after each step, since an action can be
+    /// several steps. Both also check a replay against the recorded run, and record the trace, marks and
+    /// checkpoints.
     pub fn step_observed(&mut self, limit: Time, observer: StepObserver<'_, S>) -> bool {
         let (before, done) = (self.live.world.steps(), self.live.done);
         let mut new_marks = Vec::new();
@@ -309,8 +318,8 @@ impl<S: Subject> Timeline<S> {
         let track = &mut self.branches[self.current];
         // Both sets of checkpoints share one copy.
         let copy = LazyCell::new(|| Rc::new(self.live.clone()));
-        // A saved run from elsewhere may say that an action followed a later step than it did here. The actions of a saved run must be in
-        // order, so none may follow a step that has not been taken yet.
+        // A saved run from elsewhere may say that an action followed a later step than it did here. The
+        // actions of a saved run must be in order, so none may follow a step that has not been taken yet.
         if let Some(act) = track.acts.get_mut(done).filter(|_| self.live.done > done) {
             act.after = act.after.min(before);
         }
@@ -319,13 +328,14 @@ impl<S: Subject> Timeline<S> {
             step: self.live.world.steps(),
             branch: self.current as u32,
         };
-        // A step is new if it goes beyond the furthest moment of this branch. A replayed step has its marks already.
+        // A step is new if it goes beyond the furthest moment of this branch. A replayed step has its marks
+        // already.
         let is_new = before >= track.about.end.step;
         if is_new {
             track.marks.extend(new_marks.into_iter().map(|mark| (now.step, mark)));
             track.about.end = track.about.end.max_of(now);
-            // `keep` adds to the checkpoints that are spread over the whole branch, and `remember` to the few recent ones. Each makes a
-            // copy only if its last checkpoint is far enough back.
+            // `keep` adds to the checkpoints that are spread over the whole branch, and `remember` to the few
+            // recent ones. Each makes a copy only if its last checkpoint is far enough back.
             track.checkpoints.keep(now.step, || self.live.subject.is_cheap_to_keep().then(|| copy.clone()));
         }
         let spacing = if is_new { checkpoint::NEW_SPACING } else { checkpoint::REPLAY_SPACING };
@@ -333,13 +343,15 @@ impl<S: Subject> Timeline<S> {
         stepped
     }
 
-    /// Moves the run towards `target` in this branch, forwards or backwards. Returns true when it is reached, and false if `keep_going`,
-    /// which is asked every few steps, returned false first. Then call it again to continue.
+    /// Moves the run towards `target` in this branch, forwards or backwards. Returns true when it is reached,
+    /// and false if `keep_going`, which is asked every few steps, returned false first. Then call it again to
+    /// continue.
     pub fn seek(&mut self, target: Target, keep_going: &mut dyn FnMut() -> bool) -> bool {
         self.jump_to_checkpoint(target);
         let mut taken = 0;
         loop {
-            // Stops before the target step would be passed. An action can take several steps, and is never done in part.
+            // Stops before the target step would be passed. An action can take several steps, and is never
+            // done in part.
             if target
                 .step
                 .is_some_and(|step| self.live.next_step_end(&self.branches[self.current].acts) > step)
@@ -361,7 +373,8 @@ impl<S: Subject> Timeline<S> {
         }
     }
 
-    /// Ends a seek by moving time to `at`, but not beyond the next action or step, which would otherwise happen late.
+    /// Ends a seek by moving time to `at`, but not beyond the next action or step, which would otherwise
+    /// happen late.
     fn finish_seek(&mut self, at: Time) {
         let track = &mut self.branches[self.current];
         let next_act = track.acts.get(self.live.done).map(|next| next.at);
@@ -383,8 +396,9 @@ impl<S: Subject> Timeline<S> {
         self.seek(Target { at, step: Some(step) }, &mut || true);
     }
 
-    /// Does an action at this moment and records it. If this moment is in the past, the action starts a branch, which becomes the current
-    /// one. Fails, and changes nothing, if the action is not possible now, or if the run has too many actions in all or at this moment.
+    /// Does an action at this moment and records it. If this moment is in the past, the action starts a
+    /// branch, which becomes the current one. Fails, and changes nothing, if the action is not possible now,
+    /// or if the run has too many actions in all or at this moment.
     pub fn act(&mut self, act: impl Into<S::Act>) -> Result<(), String> {
         let act = act.into();
         for action in self.live.subject.translate(&act, &self.live.world)? {
@@ -401,7 +415,8 @@ impl<S: Subject> Timeline<S> {
         let now = self.now();
         let track = &self.branches[self.current];
         // A saved run with more actions at once is refused, and every run must be shareable.
-        // So the action is refused if the last `MAX_AT_ONCE` actions all lie within the span `AT_ONCE` before now.
+        // So the action is refused if the last `MAX_AT_ONCE` actions all lie within the span `AT_ONCE` before
+        // now.
         let first = self.live.done.checked_sub(MAX_AT_ONCE).and_then(|index| track.acts.get(index));
         if first.is_some_and(|first| now.at.since(first.at) < AT_ONCE) {
             return Err(alloc::format!(
@@ -425,8 +440,8 @@ impl<S: Subject> Timeline<S> {
         SavedRun::of(self.config.clone(), acts, &self.live.subject, &self.live.world)
     }
 
-    /// Prepares a seek: restores the latest checkpoint at or before `target`, if the target is in the past or the checkpoint is ahead of
-    /// this moment.
+    /// Prepares a seek: restores the latest checkpoint at or before `target`, if the target is in the past or
+    /// the checkpoint is ahead of this moment.
     fn jump_to_checkpoint(&mut self, target: Target) {
         let now = self.now();
         let behind = target.at < now.at || target.step.is_some_and(|step| step < now.step);
@@ -441,7 +456,8 @@ impl<S: Subject> Timeline<S> {
         }
     }
 
-    /// Replaces the trace of recent steps by their fingerprints, so that `verify` can compare a replay with them.
+    /// Replaces the trace of recent steps by their fingerprints, so that `verify` can compare a replay with
+    /// them.
     fn expect_replay(&mut self) {
         // Returns a step's number with its hash.
         let fingerprints =
@@ -449,8 +465,8 @@ impl<S: Subject> Timeline<S> {
         self.expected = self.trace.take().iter().flatten().map(fingerprints).collect();
     }
 
-    /// Compares the step just taken with what is known of it: the fingerprints of an earlier trace, of a checkpoint and of the saved
-    /// saved run. Records the first difference in `mismatch`.
+    /// Compares the step just taken with what is known of it: the fingerprints of an earlier trace, of a
+    /// checkpoint and of the saved saved run. Records the first difference in `mismatch`.
     fn verify(&mut self) {
         let (at, number) = (self.live.world.now(), self.live.world.steps());
         while self.expected.front().is_some_and(|&(step, _)| step < number) {

@@ -40,8 +40,8 @@ impl<S: Subject> Timeline<S> {
         }
     }
 
-    /// Replays this branch on a copy of the run, from a checkpoint before `from` to the branch's furthest moment or `to`. Calls
-    /// `observer` with the world at the checkpoint, and then after each step.
+    /// Replays this branch on a copy of the run, from a checkpoint before `from` to the branch's furthest
+    /// moment or `to`. Calls `observer` with the world at the checkpoint, and then after each step.
     pub fn replay_between(&self, from: Time, to: Time, observer: StepObserver<'_, S>) {
         let track = &self.branches[self.current];
         let mut live = Live::clone(track.checkpoints.last(|live| live.world.now() < from));

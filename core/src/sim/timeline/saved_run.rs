@@ -1,4 +1,5 @@
-//! A saved run, as versioned JSON: its configuration with the seed, its actions, and the position at which it was saved.
+//! A saved run, as versioned JSON: its configuration with the seed, its actions, and the position at which it
+//! was saved.
 
 use super::{Subject, Timeline};
 use crate::base::bytes::Hash;
@@ -46,8 +47,8 @@ pub struct SavedRun<S: Subject> {
 }
 
 impl<S: Subject> SavedRun<S> {
-    /// Saves a run at the current moment of `world`. It has a fingerprint only if `subject`, the run's checkers,
-    /// says that the steps are the same on every platform.
+    /// Saves a run at the current moment of `world`. It has a fingerprint only if `subject`, the run's
+    /// checkers, says that the steps are the same on every platform.
     pub fn of(
         config: S::Config,
         acts: Vec<Recorded<S::Act>>,
@@ -78,7 +79,8 @@ pub struct SavedPosition {
 pub struct Recorded<A> {
     /// When it was done.
     pub at: Time,
-    /// The number of the step that it followed, so that a replay keeps the order of an action and steps at the same time.
+    /// The number of the step that it followed, so that a replay keeps the order of an action and steps at
+    /// the same time.
     pub after: u64,
     /// The action.
     pub act: A,
@@ -133,12 +135,14 @@ impl<S: Subject> SavedRun<S> {
         self.write(None)
     }
 
-    /// Writes the saved run of a run in which a test failed, with the reason and the lines that help to find its cause.
+    /// Writes the saved run of a run in which a test failed, with the reason and the lines that help to find
+    /// its cause.
     pub fn to_json_failed(&self, why: &str, trace: &[String]) -> Result<String, SavedRunError> {
         self.write(Some(Failure { why: why.into(), trace: trace.into() }))
     }
 
-    /// Serialises the saved run as JSON, with a test's failure if there is one. Fails if the text would be too long to open again.
+    /// Serialises the saved run as JSON, with a test's failure if there is one. Fails if the text would be
+    /// too long to open again.
     fn write(&self, failure: Option<Failure>) -> Result<String, SavedRunError> {
         let written = Written::<S> {
             splitbrain: FORMAT,
@@ -219,7 +223,8 @@ impl<S: Subject> SavedRun<S> {
 }
 
 impl<S: Subject> Timeline<S> {
-    /// Returns any branch, saved at its furthest moment; none if there is no such branch. The run stays where it is.
+    /// Returns any branch, saved at its furthest moment; none if there is no such branch. The run stays where
+    /// it is.
     pub fn saved_run_of(&self, branch: u32) -> Option<SavedRun<S>> {
         let track = self.branches.get(branch as usize)?;
         let saved = SavedPosition { at: track.about.end.at, step: track.about.end.step };
@@ -242,7 +247,8 @@ fn wrong_format(format: u32) -> String {
     }
 }
 
-/// Refuses a saved run that is too long. This is also checked before a run is saved, since it could not be opened again.
+/// Refuses a saved run that is too long. This is also checked before a run is saved, since it could not be
+/// opened again.
 fn check_size(text: &str) -> Result<(), SavedRunError> {
     if text.len() <= MAX_BYTES {
         return Ok(());

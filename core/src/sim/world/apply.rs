@@ -11,8 +11,8 @@ use crate::sim::network::{Flight, FlightId, Gate, Leg, Quality};
 use crate::sim::step::{Change, Found, WorldEvent};
 
 impl<N: Node> World<N> {
-    /// Carries out a checked action: injects a fault, sets the quality of links, gives a node a request, or schedules its new
-    /// configuration.
+    /// Carries out a checked action: injects a fault, sets the quality of links, gives a node a request, or
+    /// schedules its new configuration.
     pub(super) fn apply(&mut self, action: Action<N>) {
         match action {
             Action::Fault(fault) => {
@@ -51,7 +51,8 @@ impl<N: Node> World<N> {
         step_mut(&mut self.step).change = Some(Change { node, before: None, after });
     }
 
-    /// Stops a node. It loses its memory, its timers, its unsent messages, and possibly writes that are not durable yet.
+    /// Stops a node. It loses its memory, its timers, its unsent messages, and possibly writes that are not
+    /// durable yet.
     pub(super) fn crash(&mut self, node: NodeId) {
         let slot = &mut self.nodes[node.index()];
         let key = self.rng.key(purpose::CRASH).key(u64::from(node.0)).key(slot.incarnation);
@@ -78,12 +79,14 @@ impl<N: Node> World<N> {
         self.unpark(node);
     }
 
-    /// Puts the events that came while a node was paused back in the event queue, in the order in which they came.
+    /// Puts the events that came while a node was paused back in the event queue, in the order in which they
+    /// came.
     pub(super) fn unpark(&mut self, node: NodeId) {
         for event in core::mem::take(&mut self.nodes[node.index()].parked) {
             match event.kind {
                 EventKind::Arrival(slot) => {
-                    // A message that was dropped, held or delayed in the meantime has another ticket, or is gone.
+                    // A message that was dropped, held or delayed in the meantime has another ticket, or is
+                    // gone.
                     if self.network.flight_mut(slot).is_some_and(|flight| flight.ticket == event.ticket) {
                         self.reschedule(slot, self.now);
                     }
@@ -103,7 +106,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Moves the node's running timer with the index `index` to `due`. The record of the step that set the timer is kept.
+    /// Moves the node's running timer with the index `index` to `due`. The record of the step that set the
+    /// timer is kept.
     pub(super) fn rearm(&mut self, node: NodeId, index: usize, due: Time) {
         let armed = self.nodes[node.index()].timers[index].armed;
         self.arm(node, index, due);
@@ -113,7 +117,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Makes a node's clock run fast by `ppm` parts per million, or slow if negative. Running timers continue at the new rate.
+    /// Makes a node's clock run fast by `ppm` parts per million, or slow if negative. Running timers continue
+    /// at the new rate.
     pub(super) fn set_drift(&mut self, node: NodeId, ppm: i32) {
         let slot = &mut self.nodes[node.index()];
         let before = slot.clock;
@@ -129,7 +134,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Sets a node's clock to true time plus `offset` microseconds. Timers count durations, so they do not move.
+    /// Sets a node's clock to true time plus `offset` microseconds. Timers count durations, so they do not
+    /// move.
     fn set_clock(&mut self, node: NodeId, offset: i64) {
         if self.clock_offset(node) == offset {
             step_mut(&mut self.step).found = Some(Found::Already);
@@ -138,7 +144,8 @@ impl<N: Node> World<N> {
         (clock.read, clock.at) = (Time(self.now.0.saturating_add_signed(offset)), self.now);
     }
 
-    /// Moves the node's running timer with this name. `due` computes the new deadline from the current time and the old deadline.
+    /// Moves the node's running timer with this name. `due` computes the new deadline from the current time
+    /// and the old deadline.
     pub(super) fn move_timer(&mut self, node: NodeId, name: &str, due: impl FnOnce(Time, Time) -> Time) {
         let timers = &self.nodes[node.index()].timers;
         let is_it = |timer: &TimerSlot<N::Timer>| timer.armed.is_some() && N::timer_name(timer.which) == name;
@@ -148,7 +155,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Sets each link to the state that `gate` returns for its sender and receiver. A link for which it returns none stays as it is.
+    /// Sets each link to the state that `gate` returns for its sender and receiver. A link for which it
+    /// returns none stays as it is.
     pub(super) fn set_gates(&mut self, gate: impl Fn(NodeId, NodeId) -> Option<Gate>) {
         for from in self.ids() {
             for to in self.ids() {
@@ -159,14 +167,16 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Returns true if every link already has the state that `gate` returns for it. Links for which it returns none are ignored.
+    /// Returns true if every link already has the state that `gate` returns for it. Links for which it
+    /// returns none are ignored.
     pub(super) fn gates_are(&self, gate: &dyn Fn(NodeId, NodeId) -> Option<Gate>) -> bool {
         let differs = |from, to| from != to && gate(from, to).is_some_and(|gate| gate != self.gate(from, to));
         !self.ids().any(|from| self.ids().any(|to| differs(from, to)))
     }
 
-    /// Replaces the quality of each link from `from` to `to` by what `change` makes of it; none stands for any node.
-    /// If both are none, all links get one quality, computed from that of node 0's link to itself, which is normally the default.
+    /// Replaces the quality of each link from `from` to `to` by what `change` makes of it; none stands for
+    /// any node. If both are none, all links get one quality, computed from that of node 0's link to itself,
+    /// which is normally the default.
     pub(super) fn change_links(
         &mut self,
         (from, to): (Option<NodeId>, Option<NodeId>),
@@ -186,7 +196,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Opens, cuts or holds the link between two different nodes. Opening it releases the messages that it held.
+    /// Opens, cuts or holds the link between two different nodes. Opening it releases the messages that it
+    /// held.
     pub(super) fn set_gate(&mut self, from: NodeId, to: NodeId, gate: Gate) {
         if from == to {
             return;
@@ -221,12 +232,14 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Makes the message in `slot` arrive at `at`, continuing from its current position. Its earlier arrival event becomes void.
+    /// Makes the message in `slot` arrive at `at`, continuing from its current position. Its earlier arrival
+    /// event becomes void.
     pub(super) fn reschedule(&mut self, slot: u32, at: Time) {
         let ticket = self.queue.schedule(at, EventKind::Arrival(slot));
         let now = self.now;
         if let Some(flight) = self.network.flight_mut(slot) {
-            // `leg` is only for drawing: the rest of the way begins now, at the position that the message has reached.
+            // `leg` is only for drawing: the rest of the way begins now, at the position that the message has
+            // reached.
             flight.leg = Leg { since: now, from: flight.travelled(now) };
             flight.ticket = ticket;
             flight.arrives_at = Some(at);
@@ -234,7 +247,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Applies a fault, such as a drop or a duplication, to the message `id`. Does nothing if that message is no longer in flight.
+    /// Applies a fault, such as a drop or a duplication, to the message `id`. Does nothing if that message is
+    /// no longer in flight.
     pub(super) fn apply_flight_action(&mut self, id: FlightId, action: FlightAction) {
         let Some(slot) = self.network.slot_of(id) else { return };
         let Some(flight) = self.network.flight_mut(slot) else { return };
@@ -272,8 +286,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Changes when the message in `slot` arrives: `arrives` maps the old time to the new one. Its drawn position jumps, so that its speed
-    /// stays the same. Held messages are ignored.
+    /// Changes when the message in `slot` arrives: `arrives` maps the old time to the new one. Its drawn
+    /// position jumps, so that its speed stays the same. Held messages are ignored.
     fn move_arrival(&mut self, slot: u32, arrives: impl FnOnce(Time) -> Time) {
         let now = self.now;
         let Some(flight) = self.network.flight_mut(slot) else { return };

@@ -11,8 +11,8 @@ use crate::sim::step::{Change, Fate, WorldEvent};
 use alloc::rc::Rc;
 
 impl<N: Node> World<N> {
-    /// Gives `input` to a running node, carries out its effects, and records them and its new view in the current step.
-    /// A node that has not started yet gets `Start` first. A node that asks to halt is crashed.
+    /// Gives `input` to a running node, carries out its effects, and records them and its new view in the
+    /// current step. A node that has not started yet gets `Start` first. A node that asks to halt is crashed.
     pub(super) fn handle(&mut self, id: NodeId, input: Input<N>) {
         // Takes the step's empty list to reuse its memory. The list is put back below.
         let mut effects = core::mem::take(&mut step_mut(&mut self.step).effects);
@@ -72,7 +72,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Sends a message or an output at once if the node has no pending write. Otherwise queues it until those writes are durable.
+    /// Sends a message or an output at once if the node has no pending write. Otherwise queues it until those
+    /// writes are durable.
     #[inline(always)] // A message is large, and each call would copy it.
     pub(super) fn emit_when_durable(&mut self, id: NodeId, what: Outgoing<N>) {
         let slot = &mut self.nodes[id.index()];
@@ -107,7 +108,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Sends a node's message into the network, or records its output in the current step, without waiting for writes.
+    /// Sends a node's message into the network, or records its output in the current step, without waiting
+    /// for writes.
     #[inline(always)]
     pub(super) fn emit(&mut self, id: NodeId, what: Outgoing<N>) {
         match what {
@@ -121,7 +123,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Sends a message: draws its delay, loss and duplication, records its departure, and puts it in flight unless the link is cut.
+    /// Sends a message: draws its delay, loss and duplication, records its departure, and puts it in flight
+    /// unless the link is cut.
     pub(super) fn send(&mut self, from: NodeId, to: NodeId, body: N::Message) {
         let draw = self.network.draw(self.rng.key(purpose::FATE), from, to, &body);
         let flight = self.network.new_id();
@@ -170,8 +173,9 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Puts a duplicate of the message in the slot `original` in flight, which arrives after `latency`. On an ordered link it follows its
-    /// original at once: behind later messages, it would look like a message that they have overtaken.
+    /// Puts a duplicate of the message in the slot `original` in flight, which arrives after `latency`. On an
+    /// ordered link it follows its original at once: behind later messages, it would look like a message that
+    /// they have overtaken.
     pub(super) fn duplicate(&mut self, original: u32, latency: Span, rng_key: u64) {
         let Some(&Flight { from, to, ref body, sent_by, arrives_at, neighbours, .. }) =
             self.network.flight(original)
@@ -197,8 +201,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Puts a message in flight and schedules its arrival. Without `arrives_at` it is held. With `lost` it is dropped when it is due.
-    /// Returns its slot.
+    /// Puts a message in flight and schedules its arrival. Without `arrives_at` it is held. With `lost` it is
+    /// dropped when it is due. Returns its slot.
     pub(super) fn put_in_flight(
         &mut self,
         id: FlightId,
@@ -236,7 +240,8 @@ impl<N: Node> World<N> {
         slot
     }
 
-    /// Starts or restarts a node's timer, with a random duration from the range `within`, measured on the node's own clock.
+    /// Starts or restarts a node's timer, with a random duration from the range `within`, measured on the
+    /// node's own clock.
     pub(super) fn set_timer(&mut self, id: NodeId, which: N::Timer, within: (Span, Span)) {
         let slot = &mut self.nodes[id.index()];
         let index = slot.timers.iter().position(|timer| timer.which == which).unwrap_or_else(|| {
@@ -252,8 +257,9 @@ impl<N: Node> World<N> {
         self.arm(id, index, due);
     }
 
-    /// Makes the node's timer with the index `index` run out at `due`. If the event queue already has an event for this timer by then, no
-    /// new one is added, so timers that are often restarted do not fill the event queue.
+    /// Makes the node's timer with the index `index` run out at `due`. If the event queue already has an
+    /// event for this timer by then, no new one is added, so timers that are often restarted do not fill the
+    /// event queue.
     pub(super) fn arm(&mut self, id: NodeId, index: usize, due: Time) {
         let ticket = self.queue.ticket();
         let timer = &mut self.nodes[id.index()].timers[index];
@@ -265,7 +271,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Boots a node from its disk, and schedules its start event for now. `asked_in` is the number of the step that caused the boot.
+    /// Boots a node from its disk, and schedules its start event for now. `asked_in` is the number of the
+    /// step that caused the boot.
     pub(super) fn schedule_boot(&mut self, id: NodeId, asked_in: u64) {
         let slot = &mut self.nodes[id.index()];
         let node = N::boot(&slot.config, &slot.disk.files);

@@ -1,7 +1,8 @@
-//! Events that are due: a message arrives, a timer runs out, a write completes, a node starts or gets its configuration.
+//! Events that are due: a message arrives, a timer runs out, a write completes, a node starts or gets its
+//! configuration.
 //!
-//! A flight or a timer that is moved gets a new ticket, which makes its old event void. Events of a paused node are parked until it
-//! resumes.
+//! A flight or a timer that is moved gets a new ticket, which makes its old event void. Events of a paused
+//! node are parked until it resumes.
 
 use super::World;
 use crate::base::time::{Span, Time};
@@ -10,10 +11,11 @@ use crate::sim::event_queue::{Event, EventKind};
 use crate::sim::network::{Gate, Leg, WAITING_POINT};
 use crate::sim::step::{Cause, Missed};
 
-/// Each function returns true if the event makes a step. If `only_silent` is true, it leaves such an event as it is.
+/// Each function returns true if the event makes a step. If `only_silent` is true, it leaves such an event as
+/// it is.
 impl<N: Node> World<N> {
-    /// Handles the arrival of the message in `slot`: delivers it, drops it, or postpones it if the receiver is paused or slow, or
-    /// if it is not its turn on an ordered link.
+    /// Handles the arrival of the message in `slot`: delivers it, drops it, or postpones it if the receiver
+    /// is paused or slow, or if it is not its turn on an ordered link.
     /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
     pub(super) fn on_arrival(&mut self, slot: u32, event: Event, only_silent: bool) -> bool {
         let is_ordered = self.has_ordered_links();
@@ -33,7 +35,8 @@ impl<N: Node> World<N> {
             target.parked.push(event);
             return false;
         }
-        // A slow receiver delays each message once. Meanwhile the message is drawn just before the receiver, at the position `WAITING_POINT`.
+        // A slow receiver delays each message once. Meanwhile the message is drawn just before the receiver,
+        // at the position `WAITING_POINT`.
         if target.slow > Span::ZERO && !flight.slowed {
             flight.slowed = true;
             let at = self.now + target.slow;
@@ -71,8 +74,9 @@ impl<N: Node> World<N> {
         true
     }
 
-    /// Handles the event of the node's timer with the index `index`: fires it, unless it was cancelled or moved, or the node is paused.
-    /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
+    /// Handles the event of the node's timer with the index `index`: fires it, unless it was cancelled or
+    /// moved, or the node is paused. Returns true if the event makes a step. With `only_silent`, that step is
+    /// not taken.
     pub(super) fn on_timer(&mut self, node: NodeId, index: u16, event: Event, only_silent: bool) -> bool {
         let slot = &mut self.nodes[node.index()];
         let Some(timer) = slot.timers.get_mut(usize::from(index)).filter(|timer| timer.event == Some(event))
@@ -84,7 +88,8 @@ impl<N: Node> World<N> {
         }
         timer.event = None;
         let Some(armed) = timer.armed else { return false };
-        // The timer was set again after this event was scheduled, and got no new event then. So the event moves to the new deadline.
+        // The timer was set again after this event was scheduled, and got no new event then. So the event
+        // moves to the new deadline.
         if armed.ticket != event.ticket {
             let event = Event { at: armed.due, ticket: armed.ticket, kind: event.kind };
             timer.event = Some(event);
@@ -99,7 +104,8 @@ impl<N: Node> World<N> {
         true
     }
 
-    /// Fires the node's timer with the index `index`, as a new step. `set_in` is the number of the step that set the timer.
+    /// Fires the node's timer with the index `index`, as a new step. `set_in` is the number of the step that
+    /// set the timer.
     pub(super) fn fire_timer(&mut self, node: NodeId, index: u16, set_in: u64) {
         let timer = &mut self.nodes[node.index()].timers[usize::from(index)];
         timer.armed = None;
@@ -111,8 +117,8 @@ impl<N: Node> World<N> {
         self.handle(node, Input::Timer(timer));
     }
 
-    /// Completes the disk write numbered `write` if it is still due at `due`, and sends the messages that waited for it.
-    /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
+    /// Completes the disk write numbered `write` if it is still due at `due`, and sends the messages that
+    /// waited for it. Returns true if the event makes a step. With `only_silent`, that step is not taken.
     pub(super) fn on_write_done(&mut self, node: NodeId, write: u64, due: Time, only_silent: bool) -> bool {
         let slot = &mut self.nodes[node.index()];
         if only_silent {
@@ -138,7 +144,8 @@ impl<N: Node> World<N> {
         only_silent: bool,
     ) -> bool {
         let slot = &mut self.nodes[node.index()];
-        // `started` is true if a message or a request came first. The node has then got its start input already.
+        // `started` is true if a message or a request came first. The node has then got its start input
+        // already.
         if slot.incarnation != incarnation || slot.node.is_none() || slot.started {
             return false;
         }

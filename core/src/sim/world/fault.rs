@@ -1,7 +1,7 @@
 //! Faults: everything that can go wrong in a world, and the way back from it, each in one place.
 //!
-//! The table says what a fault is, what must hold before it can be done, what it does to the world, and how it is described. Scenarios, the
-//! sweep and the page take their faults from here.
+//! The table says what a fault is, what must hold before it can be done, what it does to the world, and how
+//! it is described. Scenarios, the sweep and the page take their faults from here.
 
 use super::{Status, World};
 use crate::base::rng::{KeyedRng, Ratio};
@@ -50,9 +50,9 @@ macro_rules! typescript {
     ($name:ident) => { stringify!($name) };
 }
 
-/// Declares the faults. After its fields, each has up to four expressions: `needs` is whether it can be done now, `is` is whether the
-/// world is already so that it changes nothing, `does` is what happens, and `told` is a sentence without its full stop, in which
-/// `name` gives a node its name.
+/// Declares the faults. After its fields, each has up to four expressions: `needs` is whether it can be done
+/// now, `is` is whether the world is already so that it changes nothing, `does` is what happens, and `told`
+/// is a sentence without its full stop, in which `name` gives a node its name.
 macro_rules! faults {
     ($(
         $(#[doc = $doc:literal])* $(#[cfg($gate:meta)])?
@@ -71,7 +71,8 @@ macro_rules! faults {
         }
 
         impl Fault {
-            /// This type in TypeScript, with its comments. It refers to `NodeId`, `Span`, `Range`, `Gate`, `FlightId` and `FlightAction`.
+            /// This type in TypeScript, with its comments. It refers to `NodeId`, `Span`, `Range`, `Gate`,
+            /// `FlightId` and `FlightAction`.
             pub const TYPESCRIPT: &'static str = concat!(
                 "export type Fault =",
                 $(
@@ -92,7 +93,8 @@ macro_rules! faults {
                 None
             }
 
-            /// Returns this fault with its node replaced by `target`. A fault without a field `node` is returned unchanged.
+            /// Returns this fault with its node replaced by `target`. A fault without a field `node` is
+            /// returned unchanged.
             #[must_use]
             #[allow(unused_variables, reason = "most fields are not the node")]
             pub fn at(mut self, target: NodeId) -> Fault {
@@ -103,7 +105,8 @@ macro_rules! faults {
                 self
             }
 
-            /// Describes the fault as a sentence without its full stop. `name` returns a node's name for display.
+            /// Describes the fault as a sentence without its full stop. `name` returns a node's name for
+            /// display.
             #[allow(unused_variables, reason = "not every fault tells all of its fields")]
             pub fn describe(&self, name: &dyn Fn(NodeId) -> String) -> String {
                 match self {
@@ -123,8 +126,8 @@ macro_rules! faults {
                 }
             }
 
-            /// Returns true if the fault would change nothing, such as cutting a link that is already cut. Only faults with an `is` in the
-            /// table are tested; all others give false.
+            /// Returns true if the fault would change nothing, such as cutting a link that is already cut.
+            /// Only faults with an `is` in the table are tested; all others give false.
             #[allow(unused_variables, reason = "most faults always change something")]
             pub(super) fn is_already(&self, fault: &Fault) -> bool {
                 match fault {
@@ -256,8 +259,9 @@ faults! {
             (Some(from), None) => format!("The quality of every link from {} was changed", name(*from)),
             (None, Some(to)) => format!("The quality of every link to {} was changed", name(*to)),
         };
-    /// Links between the groups are cut and those within each are opened. A node in no group keeps its links, so a client that is
-    /// left out still reaches every side. In a world with holding partitions, the links hold their messages instead.
+    /// Links between the groups are cut and those within each are opened. A node in no group keeps its links,
+    /// so a client that is left out still reaches every side. In a world with holding partitions, the links
+    /// hold their messages instead.
     Partition "partition" { groups: Groups }
         needs(world) {
             let mut seen: Vec<NodeId> = Vec::new();
@@ -319,17 +323,20 @@ faults! {
         is(world) !world.nodes[node.index()].disk.stalled,
         does(world) world.unstall(*node),
         describe(name) format!("{}'s disk resumed", name(*node));
-    /// The node crashes and its disk is emptied. Raft does not survive this, because it assumes stable storage.
+    /// The node crashes and its disk is emptied. Raft does not survive this, because it assumes stable
+    /// storage.
     Wipe "wipe" { node: NodeId }
         needs(world) world.require_node(*node),
         does(world) {
             world.crash(*node);
-            // A lying disk keeps a copy of its files that the next crash would bring back. `flush` drops that copy.
+            // A lying disk keeps a copy of its files that the next crash would bring back. `flush` drops that
+            // copy.
             world.nodes[node.index()].disk.flush();
             world.nodes[node.index()].disk.files.clear();
         },
         describe(name) format!("The disk of {} was wiped", name(*node));
-    /// The disk calls writes durable that are only in its cache: a crash loses them. Raft does not survive this either.
+    /// The disk calls writes durable that are only in its cache: a crash loses them. Raft does not survive
+    /// this either.
     Lie "lie" { node: NodeId }
         needs(world) world.require_node(*node),
         does(world) world.nodes[node.index()].disk.lie(),
@@ -384,7 +391,8 @@ impl FlightAction {
     }
 }
 
-/// Returns a function that gives a link's state in a partition: open within a group, `closed` between groups, none for other nodes.
+/// Returns a function that gives a link's state in a partition: open within a group, `closed` between groups,
+/// none for other nodes.
 fn partition_gates(groups: &[Vec<NodeId>], closed: Gate) -> impl Fn(NodeId, NodeId) -> Option<Gate> {
     let group_of = |node: NodeId| groups.iter().position(|group| group.contains(&node));
     move |from, to| {

@@ -1,5 +1,5 @@
-//! The world as one value. It takes the earliest event, gives it to a node, and carries out the effects that the node
-//! asks for.
+//! The world as one value. It takes the earliest event, gives it to a node, and carries out the effects that
+//! the node asks for.
 
 mod slot;
 mod events;
@@ -59,7 +59,8 @@ pub enum Status {
     /// It is running, but handles no input.
     Paused,
 }
-/// Gives write access to the step that is being recorded. Panics if it is shared, which happens only after it is complete.
+/// Gives write access to the step that is being recorded. Panics if it is shared, which happens only after it
+/// is complete.
 fn step_mut<N: Node>(step: &mut Rc<Step<N>>) -> &mut Step<N> {
     Rc::get_mut(step).expect("a step is handed out only when it is taken")
 }
@@ -74,8 +75,8 @@ pub struct World<N: Node> {
     /// None if the network has neither sites nor limited bandwidth.
     traffic: Option<Traffic>,
     nodes: Vec<NodeSlot<N>>,
-    /// The current step, or the last one if it is complete. A caller that looks at a complete step may keep a pointer to
-    /// it.
+    /// The current step, or the last one if it is complete. A caller that looks at a complete step may keep a
+    /// pointer to it.
     step: Rc<Step<N>>,
     steps: u64,
     fingerprint: Fingerprint,
@@ -103,8 +104,8 @@ impl<N: Node> World<N> {
         world
     }
 
-    /// Returns the same world with reliable links: a partition holds the messages between its groups until it heals, and loses none. A
-    /// link that is cut by itself still loses them.
+    /// Returns the same world with reliable links: a partition holds the messages between its groups until it
+    /// heals, and loses none. A link that is cut by itself still loses them.
     #[must_use]
     pub fn with_holding_partitions(mut self) -> World<N> {
         self.network.partition_gate = Gate::Hold;
@@ -156,7 +157,8 @@ impl<N: Node> World<N> {
         self.nodes.get(node.index())?.view.as_deref()
     }
 
-    /// Returns a node's full internal state; none while it is down. Checkers and the page use its [`view`](World::view) instead.
+    /// Returns a node's full internal state; none while it is down. Checkers and the page use its
+    /// [`view`](World::view) instead.
     pub fn node(&self, node: NodeId) -> Option<&N> {
         self.nodes.get(node.index())?.node.as_ref()
     }
@@ -237,12 +239,14 @@ impl<N: Node> World<N> {
         self.network.gate(from, to)
     }
 
-    /// Returns the latency of the link from `from` to `to`, and how often it loses, copies or reorders messages.
+    /// Returns the latency of the link from `from` to `to`, and how often it loses, copies or reorders
+    /// messages.
     pub fn quality(&self, from: NodeId, to: NodeId) -> Quality {
         self.network.quality(from, to)
     }
 
-    /// Takes and returns the next step if one is due by `limit`. Otherwise moves time to `limit` and returns none.
+    /// Takes and returns the next step if one is due by `limit`. Otherwise moves time to `limit` and returns
+    /// none.
     pub fn step_until(&mut self, limit: Time) -> Option<&Step<N>> {
         while let Some(event) = self.queue.pop_until(limit) {
             self.now = self.now.max(event.at);
@@ -256,16 +260,18 @@ impl<N: Node> World<N> {
         None
     }
 
-    /// Moves time to `at` without taking a step. Due events that make no step are handled up to the first one that does.
-    /// That event and those after it happen late, in order, when steps are taken again.
+    /// Moves time to `at` without taking a step. Due events that make no step are handled up to the first one
+    /// that does. That event and those after it happen late, in order, when steps are taken again.
     pub fn wait_until(&mut self, at: Time) {
         self.handle_silent_events(at);
         self.now = self.now.max(at);
     }
 
-    /// Does an action at this moment and returns the step that records it. Fails, without a step, if the action is not possible now.
+    /// Does an action at this moment and returns the step that records it. Fails, without a step, if the
+    /// action is not possible now.
     pub fn act(&mut self, action: Action<N>) -> Result<&Step<N>, ActionError> {
-        // First handles the due events that make no step, so that a replay finds the same world before this action.
+        // First handles the due events that make no step, so that a replay finds the same world before this
+        // action.
         self.handle_silent_events(self.now);
         self.validate(&action)?;
         self.begin_step(Cause::Action(action.clone()));
@@ -309,8 +315,9 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Handles an event and returns true if it makes a step. Returns false if the event is silent: it has become void, or changes only the
-    /// world's own state. If `only_silent` is true, an event that would make a step is not handled, but still gives true.
+    /// Handles an event and returns true if it makes a step. Returns false if the event is silent: it has
+    /// become void, or changes only the world's own state. If `only_silent` is true, an event that would make
+    /// a step is not handled, but still gives true.
     fn dispatch(&mut self, event: Event, only_silent: bool) -> bool {
         match event.kind {
             EventKind::Arrival(slot) => self.on_arrival(slot, event, only_silent),

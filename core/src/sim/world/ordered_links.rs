@@ -1,8 +1,9 @@
-//! Ordered links: each link is a queue, and a message is received only when all that are ahead of it have left the link.
+//! Ordered links: each link is a queue, and a message is received only when all that are ahead of it have
+//! left the link.
 //!
-//! The queue is a doubly linked list of the flights' slots, so a message costs the same however many are in flight. A delayed or held
-//! message holds up those behind it. Only a message that an action delivers or hurries leaves its place, and one that the link's
-//! quality reorders never gets a place.
+//! The queue is a doubly linked list of the flights' slots, so a message costs the same however many are in
+//! flight. A delayed or held message holds up those behind it. Only a message that an action delivers or
+//! hurries leaves its place, and one that the link's quality reorders never gets a place.
 
 use super::World;
 use crate::base::time::Time;
@@ -23,15 +24,17 @@ impl<N: Node> World<N> {
         N::can_order_links() && self.network.is_ordered
     }
 
-    /// Returns when a message arrives that has drawn the time `drawn` and travels behind the message in the slot `ahead`. It travels for
-    /// no longer than its link's latency, because an action may yet take a delayed message out of its way.
+    /// Returns when a message arrives that has drawn the time `drawn` and travels behind the message in the
+    /// slot `ahead`. It travels for no longer than its link's latency, because an action may yet take a
+    /// delayed message out of its way.
     pub(super) fn arrival_behind(&self, ahead: Option<u32>, drawn: Time) -> Time {
         let Some(ahead) = ahead.and_then(|slot| self.network.flight(slot)) else { return drawn };
         let latest = self.now + self.network.quality(ahead.from, ahead.to).latency.1;
         ahead.arrives_at.map_or(drawn, |at| at.min(latest).max(drawn))
     }
 
-    /// Puts the message in `slot` into its link's queue, right behind the message in the slot `ahead`; none if the queue is empty.
+    /// Puts the message in `slot` into its link's queue, right behind the message in the slot `ahead`; none
+    /// if the queue is empty.
     pub(super) fn enqueue(&mut self, slot: u32, link: (NodeId, NodeId), ahead: Option<u32>) {
         let behind = self.neighbours(ahead).and_then(|neighbours| neighbours.behind.replace(slot));
         if let Some(flight) = self.network.flight_mut(slot) {
@@ -43,7 +46,8 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Removes and returns the message in `slot`. A message that has waited only for this one then arrives at once.
+    /// Removes and returns the message in `slot`. A message that has waited only for this one then arrives at
+    /// once.
     #[inline(always)] // A message is large, and each call would copy it.
     pub(super) fn remove_flight(&mut self, slot: u32) -> Option<Flight<N>> {
         if self.has_ordered_links() {

@@ -1,4 +1,5 @@
-//! The newer settings that are applied to a world before its first step: costs, a stable fingerprint, and disks that are not empty.
+//! The newer settings that are applied to a world before its first step: costs, a stable fingerprint, and
+//! disks that are not empty.
 
 use super::World;
 use crate::node::{Files, Node, NodeId};
@@ -6,7 +7,8 @@ use crate::sim::costs::{Costs, Traffic};
 use alloc::rc::Rc;
 
 impl<N: Node> World<N> {
-    /// Returns the same world with limited bandwidths, and with distances between sites. Call it before the first step.
+    /// Returns the same world with limited bandwidths, and with distances between sites. Call it before the
+    /// first step.
     #[must_use]
     pub fn with_costs(mut self, costs: Costs) -> World<N> {
         for node in self.ids() {
@@ -22,13 +24,15 @@ impl<N: Node> World<N> {
         self
     }
 
-    /// Returns the same world. If `is_stable` is true, its fingerprint leaves out the texts and lines of errors.
+    /// Returns the same world. If `is_stable` is true, its fingerprint leaves out the texts and lines of
+    /// errors.
     pub(crate) fn with_stable_fingerprint(mut self, is_stable: bool) -> World<N> {
         self.fingerprint = self.fingerprint.stable(is_stable);
         self
     }
 
-    /// Before the first step: boots a node from these files instead. `adapt` gives the configuration of this boot, or none to leave it down.
+    /// Before the first step: boots a node from these files instead. `adapt` gives the configuration of this
+    /// boot, or none to leave it down.
     pub(crate) fn restore(
         &mut self,
         id: NodeId,

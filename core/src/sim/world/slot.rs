@@ -1,4 +1,5 @@
-//! The world's record of one node: the node itself, its disk, its timers, its clock, and messages and inputs that wait.
+//! The world's record of one node: the node itself, its disk, its timers, its clock, and messages and inputs
+//! that wait.
 
 use crate::base::time::{Span, Time};
 use crate::node::{Node, NodeId};
@@ -48,8 +49,8 @@ pub(super) struct TimerSlot<T> {
     /// The key for its random delays. It is derived from the timer itself, not from its place in this list.
     pub(super) key: u64,
     pub(super) armed: Option<Armed>,
-    /// The event for this timer in the event queue. It may be earlier than the timer: an election timer is set again and
-    /// again, each time for later, so one event is kept and is moved only when it comes up.
+    /// The event for this timer in the event queue. It may be earlier than the timer: an election timer is
+    /// set again and again, each time for later, so one event is kept and is moved only when it comes up.
     pub(super) event: Option<Event>,
     pub(super) sets: u64,
 }
@@ -108,7 +109,8 @@ fn scaled(value: u64, by: u64, out_of: u64) -> u64 {
     u64::try_from(u128::from(value) * u128::from(by) / u128::from(out_of)).unwrap_or(u64::MAX)
 }
 impl<N: Node> NodeSlot<N> {
-    /// Creates the record of a node that has not booted yet. `disk_latency` is the shortest and the longest time of a write.
+    /// Creates the record of a node that has not booted yet. `disk_latency` is the shortest and the longest
+    /// time of a write.
     pub(super) fn new(config: N::Config, disk_latency: (Span, Span)) -> Self {
         NodeSlot {
             config,

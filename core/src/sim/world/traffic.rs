@@ -12,7 +12,8 @@ impl<N: Node> World<N> {
         self.traffic.is_some()
     }
 
-    /// Returns half of the round trip between the sites of two nodes. A message takes that long in addition to its link's latency.
+    /// Returns half of the round trip between the sites of two nodes. A message takes that long in addition
+    /// to its link's latency.
     pub fn distance(&self, from: NodeId, to: NodeId) -> Span {
         self.traffic.as_ref().map_or(Span::ZERO, |traffic| traffic.distance(from, to))
     }
@@ -22,7 +23,8 @@ impl<N: Node> World<N> {
         Some(flight.arrives_at?.since(flight.sent_by + self.distance(flight.from, flight.to)))
     }
 
-    /// Starts to transmit a message that has drawn this latency. Returns when its last byte leaves, and when it arrives.
+    /// Starts to transmit a message that has drawn this latency. Returns when its last byte leaves, and when
+    /// it arrives.
     #[inline(never)] // Most runs have no costs, and `send` is their hottest function.
     pub(super) fn transmit(
         &mut self,

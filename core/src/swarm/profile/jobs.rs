@@ -69,8 +69,8 @@ pub const STRAGGLERS: Profile = Profile {
     ..JOBS
 };
 
-/// Coordinators that crash or are cut off while a standby is ready. The standby must know of every completed task when it
-/// takes over.
+/// Coordinators that crash or are cut off while a standby is ready. The standby must know of every completed
+/// task when it takes over.
 pub const STANDBYS: Profile = Profile {
     name: "standbys",
     servers: &[(3, 1)],

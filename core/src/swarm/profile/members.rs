@@ -25,8 +25,8 @@ pub const MEMBERS: Profile = Profile {
     ..SERVERS
 };
 
-/// Like [`MEMBERS`], for leaders that change the members as soon as they are elected. There are almost no commands that such a leader
-/// could commit first.
+/// Like [`MEMBERS`], for leaders that change the members as soon as they are elected. There are almost no
+/// commands that such a leader could commit first.
 pub const HASTY_CHANGES: Profile = Profile {
     name: "hasty-changes",
     servers: &[(4, 1)],
@@ -44,7 +44,8 @@ pub const HASTY_CHANGES: Profile = Profile {
     ..MEMBERS
 };
 
-/// Changes of the members and hand-overs to servers that may be away, and then a recovery phase in which each must end.
+/// Changes of the members and hand-overs to servers that may be away, and then a recovery phase in which each
+/// must end.
 pub const ENDINGS: Profile = Profile {
     name: "endings",
     calm: 1_000,

@@ -1,4 +1,5 @@
-//! Profiles: the probabilities from which a swarm draws its plans. A profile has weights and ranges, never a schedule.
+//! Profiles: the probabilities from which a swarm draws its plans. A profile has weights and ranges, never a
+//! schedule.
 
 mod jobs;
 mod members;
@@ -39,7 +40,8 @@ pub struct Profile {
     pub clients: (u32, u32),
     /// The number of participants of two-phase commit.
     pub participants: u16,
-    /// The number of groups of a sharded service. If there are any, the clients are its users, and there are two controllers.
+    /// The number of groups of a sharded service. If there are any, the clients are its users, and there are
+    /// two controllers.
     pub groups: u8,
     /// In how many of a thousand seeds the cluster has MapReduce.
     pub mapreduce: u32,
@@ -59,8 +61,8 @@ pub struct Profile {
     pub latency: &'static [((u64, u64), u32)],
     /// The shortest and the longest duration of writes, in microseconds, with weights.
     pub disk: &'static [((u64, u64), u32)],
-    /// The election timeouts, with weights. The shortest is given in twentieths of a round of votes, and the longest in
-    /// tenths of the shortest.
+    /// The election timeouts, with weights. The shortest is given in twentieths of a round of votes, and the
+    /// longest in tenths of the shortest.
     pub elections: &'static [((u64, u64), u32)],
     /// How many heartbeats there are in the shortest election timeout.
     pub heartbeats: (u32, u32),
@@ -84,8 +86,8 @@ pub struct Profile {
     pub reads: &'static [(Reads, u32)],
     /// The lowest and the highest limit on the entries in one message; none for no limit.
     pub entries_per_message: Option<(u32, u32)>,
-    /// The shortest and the longest interval at which a leader looks at its lease, in hundredths of the shortest election timeout; none if
-    /// it looks at every read.
+    /// The shortest and the longest interval at which a leader looks at its lease, in hundredths of the
+    /// shortest election timeout; none if it looks at every read.
     pub lease_look: Option<(u32, u32)>,
     /// The timeout of a task, in milliseconds.
     pub task_timeout: (u64, u64),
@@ -110,7 +112,8 @@ pub struct Profile {
     /// The most concurrent requests of the first client.
     #[cfg(splitbrain_unstable)]
     pub concurrent: u16,
-    /// In how many of a thousand seeds the nodes are in several sites, and in how many each kind of bandwidth is limited.
+    /// In how many of a thousand seeds the nodes are in several sites, and in how many each kind of bandwidth
+    /// is limited.
     #[cfg(splitbrain_unstable)]
     pub costs: u32,
     /// The design of MapReduce, with long polling; none for the lab without it.
@@ -167,8 +170,8 @@ const WITHOUT_SWITCH: &[&Profile] = &[
     &LATE_LOOKS,
 ];
 
-/// Latencies from those in a rack to those in a city. The election timeouts are proportional to them, so that much
-/// happens in little time.
+/// Latencies from those in a rack to those in a city. The election timeouts are proportional to them, so that
+/// much happens in little time.
 const NETWORKS: &[((u64, u64), u32)] =
     &[((200, 1_000), 2), ((500, 3_000), 4), ((1_000, 6_000), 3), ((8_000, 16_000), 1)];
 const DISKS: &[((u64, u64), u32)] =
@@ -240,13 +243,14 @@ pub const SWARM: Profile = Profile {
     non_exhaustive: crate::base::unstable::NON_EXHAUSTIVE,
 };
 
-/// Like [`SWARM`], for Raft alone. It has no jobs and only a few slow clients, so that many more seeds are run in the
-/// same time.
+/// Like [`SWARM`], for Raft alone. It has no jobs and only a few slow clients, so that many more seeds are
+/// run in the same time.
 pub const RAFT: Profile =
     Profile { name: "raft", mapreduce: 0, clients: (1, 3), think: (5_000, 80_000), ..SWARM };
 
-/// Like [`SWARM`], for the key/value service. Clients share a few keys, use compare-and-set, and repeat requests because
-/// answers are lost. Networks are slow and heartbeats rare, so most steps are done for a client.
+/// Like [`SWARM`], for the key/value service. Clients share a few keys, use compare-and-set, and repeat
+/// requests because answers are lost. Networks are slow and heartbeats rare, so most steps are done for a
+/// client.
 pub const SERVICE: Profile = Profile {
     name: "service",
     servers: &[(3, 8), (5, 3)],
@@ -296,8 +300,8 @@ const SERVERS: Profile = Profile {
     ..SWARM
 };
 
-/// Many candidates at once, messages that are reordered and copied, and voters that crash right after a vote and return
-/// soon.
+/// Many candidates at once, messages that are reordered and copied, and voters that crash right after a vote
+/// and return soon.
 pub const VOTES: Profile = Profile {
     name: "votes",
     servers: &[(3, 1)],
@@ -310,7 +314,8 @@ pub const VOTES: Profile = Profile {
     ..SERVERS
 };
 
-/// Like [`VOTES`], in a cluster whose long timeouts seldom let two servers stand at once: the adversary sees to that.
+/// Like [`VOTES`], in a cluster whose long timeouts seldom let two servers stand at once: the adversary sees
+/// to that.
 pub const RIVALS: Profile = Profile {
     name: "rivals",
     moments: &[(Trigger::Voted, 6), (Trigger::Stood, 6)],
@@ -318,7 +323,8 @@ pub const RIVALS: Profile = Profile {
     ..VOTES
 };
 
-/// Leaders that fail soon after they have begun to replicate an entry, as in Figure 8: few entries, many terms.
+/// Leaders that fail soon after they have begun to replicate an entry, as in Figure 8: few entries, many
+/// terms.
 pub const FIGURE_8: Profile = Profile {
     name: "figure-8",
     servers: &[(5, 1)],
@@ -349,8 +355,8 @@ pub const LAGGARDS: Profile = Profile {
     ..SERVERS
 };
 
-/// Leaders that are cut off alone or with a follower, and are elected again as soon as the entries they appended there
-/// were removed, before as many new ones have taken their place.
+/// Leaders that are cut off alone or with a follower, and are elected again as soon as the entries they
+/// appended there were removed, before as many new ones have taken their place.
 pub const RETURNS: Profile = Profile {
     name: "returns",
     servers: &[(5, 1)],
@@ -368,8 +374,8 @@ pub const RETURNS: Profile = Profile {
     ..SERVERS
 };
 
-/// Servers that take snapshots all the time, leaders that soon fail, and followers that get a snapshot while earlier
-/// messages are still in flight, late, copied or reordered.
+/// Servers that take snapshots all the time, leaders that soon fail, and followers that get a snapshot while
+/// earlier messages are still in flight, late, copied or reordered.
 pub const SNAPSHOTS: Profile = Profile {
     name: "snapshots",
     servers: &[(3, 1)],
@@ -393,8 +399,8 @@ pub const SNAPSHOTS: Profile = Profile {
     ..SERVERS
 };
 
-/// Followers that receive a snapshot together with messages from before and after it, because their link was held, and
-/// leaders that are cut off at that moment.
+/// Followers that receive a snapshot together with messages from before and after it, because their link was
+/// held, and leaders that are cut off at that moment.
 pub const LATE_SNAPSHOTS: Profile = Profile {
     name: "late-snapshots",
     clients: (10, 14),
@@ -431,8 +437,8 @@ pub const LEASES: Profile = Profile {
     ..SERVERS
 };
 
-/// A leader that the other servers stop hearing at the moment when another takes over by a transfer. Some clients still
-/// read from the old leader while others write to the new one.
+/// A leader that the other servers stop hearing at the moment when another takes over by a transfer. Some
+/// clients still read from the old leader while others write to the new one.
 pub const SUCCESSIONS: Profile = Profile {
     name: "successions",
     servers: &[(3, 1)],
@@ -462,8 +468,8 @@ pub const LATE_ANSWERS: Profile = Profile {
     ..SUCCESSIONS
 };
 
-/// Two servers that do not hear each other, while a third one hears both, with clients on both sides. Most clients only
-/// read.
+/// Two servers that do not hear each other, while a third one hears both, with clients on both sides. Most
+/// clients only read.
 pub const BRIDGES: Profile = Profile {
     name: "bridges",
     clients: (6, 8),
@@ -476,8 +482,9 @@ pub const BRIDGES: Profile = Profile {
     ..SUCCESSIONS
 };
 
-/// A leader that hears late what the others answered while they still followed it. By then they have elected another
-/// one. Some clients have already written there, and others come back from a pause and read from the old leader.
+/// A leader that hears late what the others answered while they still followed it. By then they have elected
+/// another one. Some clients have already written there, and others come back from a pause and read from the
+/// old leader.
 pub const LATE_CONFIRMATIONS: Profile = Profile {
     name: "late-confirmations",
     clients: (6, 8),
@@ -497,8 +504,8 @@ pub const LATE_CONFIRMATIONS: Profile = Profile {
 pub const STEADY: Profile =
     Profile { name: "steady", clients: (2, 4), think: (1_000, 10_000), snapshots: 1_000, ..SERVERS };
 
-/// Leaders that crash and are replaced only after a long time, on a fast network, where clients learn at once that there
-/// is no leader.
+/// Leaders that crash and are replaced only after a long time, on a fast network, where clients learn at once
+/// that there is no leader.
 pub const STORMS: Profile = Profile {
     name: "storms",
     latency: &[((200, 500), 1)],
@@ -521,8 +528,8 @@ pub const DEPOSED: Profile = Profile {
     ..SERVERS
 };
 
-/// Followers that are cut off from time to time, until all faults stop. They miss almost nothing, because there are few
-/// writes.
+/// Followers that are cut off from time to time, until all faults stop. They miss almost nothing, because
+/// there are few writes.
 pub const COMEBACKS: Profile = Profile {
     name: "comebacks",
     servers: &[(5, 1)],

@@ -2,8 +2,8 @@
 
 use super::{Kind, LATE_ANSWERS, MEMBERS, Profile, SERVERS, SERVICE, Trigger, VOTES};
 
-/// Election timeouts that are hardly longer than a heartbeat, so that two candidates share a term and their voters' timers run out too,
-/// while requests for votes are late. Few entries are written.
+/// Election timeouts that are hardly longer than a heartbeat, so that two candidates share a term and their
+/// voters' timers run out too, while requests for votes are late. Few entries are written.
 pub const FORGETFUL: Profile = Profile {
     name: "forgetful",
     extras: 1_000,
@@ -51,7 +51,8 @@ pub const STRANDED: Profile = Profile {
     ..SERVERS
 };
 
-/// Leaders that are cut off and replace the members, while the others replace them too, and take so many snapshots that the first come back to one.
+/// Leaders that are cut off and replace the members, while the others replace them too, and take so many
+/// snapshots that the first come back to one.
 pub const OLD_MEMBERS: Profile = Profile {
     name: "old-members",
     servers: &[(3, 1)],
@@ -64,7 +65,8 @@ pub const OLD_MEMBERS: Profile = Profile {
     ..MEMBERS
 };
 
-/// Like [`SERVICE`], with room for only a few entries in a message. Clients are slow, so that a follower can catch up.
+/// Like [`SERVICE`], with room for only a few entries in a message. Clients are slow, so that a follower can
+/// catch up.
 pub const BATCHES: Profile = Profile {
     name: "batches",
     entries_per_message: Some((1, 4)),

@@ -2,7 +2,8 @@
 
 use super::{Kind, Profile, SERVERS, Service};
 
-/// Groups join and leave at the wish of two controllers while users get and put, and all of them crash, pause and are cut off.
+/// Groups join and leave at the wish of two controllers while users get and put, and all of them crash, pause
+/// and are cut off.
 pub const SHARDS: Profile = Profile {
     name: "shards",
     servers: &[(1, 2), (3, 1)],

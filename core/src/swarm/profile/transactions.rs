@@ -2,7 +2,8 @@
 
 use super::{Kind, Profile, SERVERS};
 
-/// One transaction after another, while the manager and the participants crash in the middle of their writes and after them.
+/// One transaction after another, while the manager and the participants crash in the middle of their writes
+/// and after them.
 pub const TRANSACTIONS: Profile = Profile {
     name: "transactions",
     servers: &[(1, 1)],

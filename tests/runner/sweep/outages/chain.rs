@@ -1,7 +1,8 @@
 //! Random chains of jobs, and their comparison with a local run.
 //!
-//! The cluster's checker compares each job of a chain alone, and accepts any failure of a user's program. So it notices neither a chain that
-//! ends early, nor one that loses its side files or counters between two jobs.
+//! The cluster's checker compares each job of a chain alone, and accepts any failure of a user's program. So
+//! it notices neither a chain that ends early, nor one that loses its side files or counters between two
+//! jobs.
 
 use splitbrain::cluster::Watch;
 use splitbrain::protocols::mapreduce::{
@@ -9,7 +10,8 @@ use splitbrain::protocols::mapreduce::{
 };
 use splitbrain::swarm::rng::Rng;
 
-/// A chain whose last output depends on all that a step can read: the side file, a parameter, and the previous output and counters.
+/// A chain whose last output depends on all that a step can read: the side file, a parameter, and the
+/// previous output and counters.
 const PROGRAM: &str = r#"
 const skipped = () => readFile("skipped.txt");
 const sum = (word, counts) => counts.reduce((total, one) => total + Number(one), 0);
@@ -35,7 +37,8 @@ export const steps = [
   { map: original, reduce: (key, texts) => texts.length + " " + texts[0], input: "original" },
 ];"#;
 
-/// Draws a chain of three or four jobs, over two inputs of `like`. The jobs are small, because each task starts an interpreter.
+/// Draws a chain of three or four jobs, over two inputs of `like`. The jobs are small, because each task
+/// starts an interpreter.
 pub(super) fn draw(like: &Job, rng: &mut Rng) -> Job {
     let mut module = Module::new(PROGRAM.into());
     let skipped = rng.pick(&["a", "the", "of"]).expect("there are words");
@@ -45,7 +48,8 @@ pub(super) fn draw(like: &Job, rng: &mut Rng) -> Job {
     Spec { records: Records::Lines, ..job.spec().clone() }.into()
 }
 
-/// Checks that a chain whose last job is `last` has ended with the output files and the counters of a local run.
+/// Checks that a chain whose last job is `last` has ended with the output files and the counters of a local
+/// run.
 pub(super) fn compare(
     last: &JobView,
     store: &StoreView,

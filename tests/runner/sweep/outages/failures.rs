@@ -1,4 +1,5 @@
-//! Chooses which workers and coordinators fail and return. One worker and one coordinator are always healthy, so every job can end.
+//! Chooses which workers and coordinators fail and return. One worker and one coordinator are always healthy,
+//! so every job can end.
 
 use splitbrain::cluster::config::MapReduce;
 use splitbrain::cluster::roster::{Roster, coordinator};
@@ -9,7 +10,8 @@ use splitbrain::sim::{Fault, World};
 use splitbrain::swarm::rng::Rng;
 use std::collections::BTreeMap;
 
-/// The most failures and repairs during one job or chain. After the last, it must end with the nodes that it has.
+/// The most failures and repairs during one job or chain. After the last, it must end with the nodes that it
+/// has.
 const MAX_CHANGES: u32 = 12;
 
 /// The most stages that workers begin between two changes. An attempt has five stages.
@@ -53,7 +55,8 @@ impl Failures {
         self.changes_left = rng.between(1, MAX_CHANGES);
     }
 
-    /// Counts that a worker has begun another stage of an attempt. Returns the faults of the failure or repair that is now due, if any.
+    /// Counts that a worker has begun another stage of an attempt. Returns the faults of the failure or
+    /// repair that is now due, if any.
     pub(super) fn after_progress(&mut self, world: &World<Member>, rng: &mut Rng) -> Vec<Fault> {
         if self.changes_left == 0 {
             return Vec::new();
@@ -67,9 +70,9 @@ impl Failures {
         let has_standby = self.roster.coordinators().count() > 1;
         if has_standby && rng.happens(500) {
             let coordinators: Vec<NodeId> = self.roster.coordinators().collect();
-            // A deposed coordinator learns of that only from its successor or from a write. If the successor fails before either, the
-            // job hangs until it returns. That is a known defect, whose repair would change saved runs. So no coordinator fails while
-            // all of them believe that they are in charge.
+            // A deposed coordinator learns of that only from its successor or from a write. If the successor
+            // fails before either, the job hangs until it returns. That is a known defect, whose repair would
+            // change saved runs. So no coordinator fails while all of them believe that they are in charge.
             let leads = |&node: &NodeId| {
                 coordinator(world, node).is_some_and(|view| view.seat == CoordinatorRole::InCharge)
             };
@@ -92,7 +95,8 @@ impl Failures {
         self.failed.iter().map(describe).collect::<Vec<_>>().join(", ")
     }
 
-    /// Picks one of `nodes`, and repairs it if it has failed. Otherwise it fails, and if it was the last healthy one, another returns.
+    /// Picks one of `nodes`, and repairs it if it has failed. Otherwise it fails, and if it was the last
+    /// healthy one, another returns.
     fn change_one(&mut self, nodes: &[NodeId], failures: &[Failure], rng: &mut Rng) -> Vec<Fault> {
         let node = rng.pick(nodes).expect("the cluster has such nodes");
         if self.failed.contains_key(&node) {

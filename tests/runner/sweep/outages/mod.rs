@@ -1,8 +1,9 @@
 //! Runs of MapReduce in which failed nodes stay away.
 //!
-//! Every fault of a swarm ends after a while, so the return of a worker rescues a coordinator that has missed its failure. These runs begin
-//! with such faults too. Where a swarm's recovery phase would begin, nodes start to fail until further notice: time repairs nothing, and only
-//! the progress of a job brings the next failure or repair. A job that needs a failed node therefore hangs, which violates `job-in-time`.
+//! Every fault of a swarm ends after a while, so the return of a worker rescues a coordinator that has missed
+//! its failure. These runs begin with such faults too. Where a swarm's recovery phase would begin, nodes
+//! start to fail until further notice: time repairs nothing, and only the progress of a job brings the next
+//! failure or repair. A job that needs a failed node therefore hangs, which violates `job-in-time`.
 
 mod failures;
 mod chain;
@@ -26,7 +27,8 @@ use splitbrain::swarm::{Kind, Outcome, Plan, Profile};
 use splitbrain_script::QuickJs;
 use std::rc::Rc;
 
-/// The time in which a job must end after the last failure, repair or job. A take-over needs up to 6 s, and each lost map about 4 s.
+/// The time in which a job must end after the last failure, repair or job. A take-over needs up to 6 s, and
+/// each lost map about 4 s.
 const JOB_LIMIT: Span = Span::secs(90);
 
 /// The most steps of a run, so that it also ends if time stops advancing.
@@ -35,7 +37,8 @@ const MAX_STEPS: u64 = 2_000_000;
 /// The purpose of this module's random draws. It differs from all purposes of a plan.
 const DRAWS: u64 = 100;
 
-/// The seeds take turns at these designs: the lab, the lab with long polling, and the paper, which has the most code for failures.
+/// The seeds take turns at these designs: the lab, the lab with long polling, and the paper, which has the
+/// most code for failures.
 const DESIGNS: [Option<MapReduce>; 4] =
     [None, Some(MapReduce::Lab), Some(MapReduce::Paper), Some(MapReduce::Paper)];
 
@@ -109,7 +112,8 @@ impl Outages {
         }
     }
 
-    /// Runs until the last job has ended, or until a property is violated. Returns the outcome and the saved run.
+    /// Runs until the last job has ended, or until a property is violated. Returns the outcome and the saved
+    /// run.
     pub(super) fn trial(mut self) -> (Outcome, SavedRun<Watch>) {
         while self.verdicts.all_hold() && self.play.watch.verdicts().all_hold() && self.advance() {}
         let Play { plan, world, watch, .. } = &self.play;
@@ -147,7 +151,8 @@ impl Outages {
         let Some((idle, store)) = self.idle_coordinator().cloned().zip(self.store().cloned()) else {
             return true;
         };
-        // A coordinator that was deposed without knowing has an outdated job. It learns of that when it gets the next one.
+        // A coordinator that was deposed without knowing has an outdated job. It learns of that when it gets
+        // the next one.
         if idle.epoch == self.observers.epoch {
             self.check_last_job(&idle, &store);
             if now >= self.end {
@@ -236,7 +241,8 @@ impl Outages {
     }
 }
 
-/// Returns true if the inputs of a job have reached the store. Until then, only the coordinator that accepted the job has them.
+/// Returns true if the inputs of a job have reached the store. Until then, only the coordinator that accepted
+/// the job has them.
 fn was_loaded(job: JobId, watch: &Watch) -> bool {
     match watch.known_job(Some(job)) {
         Some(known) => known.stage != Stage::Loading,

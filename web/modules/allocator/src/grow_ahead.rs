@@ -6,8 +6,9 @@ use core::arch::wasm32::memory_size;
 /// The bytes that are added for each page of 64 KiB that the module has: an eighth.
 const AHEAD_A_PAGE: usize = 8 << 10;
 
-/// Whenever `A` grows the memory, this makes it grow by another eighth. Allocators grow it by as little as they can, but each growth makes
-/// the host replace the memory's buffer and often collect its garbage. A page that is never written takes no real memory.
+/// Whenever `A` grows the memory, this makes it grow by another eighth. Allocators grow it by as little as
+/// they can, but each growth makes the host replace the memory's buffer and often collect its garbage. A page
+/// that is never written takes no real memory.
 pub struct GrowAhead<A>(pub A);
 
 impl<A: GlobalAlloc> GrowAhead<A> {

@@ -1,7 +1,8 @@
 //! Lists of free blocks by size, in front of another memory allocator.
 //!
-//! A step of the engine takes about six small blocks and frees as many of the same sizes. A general allocator splits and merges them
-//! each time. Here a freed block goes to the front of the list for its size, and is the next one of that size to be handed out.
+//! A step of the engine takes about six small blocks and frees as many of the same sizes. A general allocator
+//! splits and merges them each time. Here a freed block goes to the front of the list for its size, and is
+//! the next one of that size to be handed out.
 //!
 //! The price: memory that has held small blocks serves only blocks of that size from then on.
 #![no_std]
@@ -16,7 +17,8 @@ use core::alloc::{GlobalAlloc, Layout};
 use core::cell::Cell;
 use core::ptr;
 
-/// Sizes are rounded up to a multiple of this many bytes. It is also the alignment of each block, and holds a pointer.
+/// Sizes are rounded up to a multiple of this many bytes. It is also the alignment of each block, and holds a
+/// pointer.
 const GRAIN: usize = 8;
 
 /// The size of the largest block that is kept in a list. Larger ones are left to the other allocator.
@@ -55,13 +57,15 @@ impl<A: GlobalAlloc> FreeLists<A> {
         unsafe { block.cast::<*mut u8>().write(self.first[grains].replace(block)) }
     }
 
-    /// Takes memory for many blocks, returns the first and lists the others. Returns null if there is no memory.
+    /// Takes memory for many blocks, returns the first and lists the others. Returns null if there is no
+    /// memory.
     #[cold]
     #[inline(never)]
     fn refill(&self, grains: usize) -> *mut u8 {
         let size = grains * GRAIN;
         let count = REFILL / size;
-        // SAFETY: the size is between one grain and `REFILL`, and each block lies inside the new memory at a multiple of a grain.
+        // SAFETY: the size is between one grain and `REFILL`, and each block lies inside the new memory at a
+        // multiple of a grain.
         unsafe {
             let blocks = self.general.alloc(Layout::from_size_align_unchecked(size * count, GRAIN));
             if !blocks.is_null() {
@@ -72,11 +76,13 @@ impl<A: GlobalAlloc> FreeLists<A> {
     }
 }
 
-// SAFETY: a block is in at most one list, and only while it is free. Its layout decides, the same way each time, who takes it back.
+// SAFETY: a block is in at most one list, and only while it is free. Its layout decides, the same way each
+// time, who takes it back.
 unsafe impl<A: GlobalAlloc> GlobalAlloc for FreeLists<A> {
     #[inline]
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        // SAFETY: the caller's promises are passed on, and `push` has written an address into each block of a list.
+        // SAFETY: the caller's promises are passed on, and `push` has written an address into each block of a
+        // list.
         unsafe {
             let Some(grains) = size_in_grains(layout) else { return self.general.alloc(layout) };
             let block = self.first[grains].get();
@@ -100,7 +106,8 @@ unsafe impl<A: GlobalAlloc> GlobalAlloc for FreeLists<A> {
     }
 
     unsafe fn realloc(&self, block: *mut u8, old: Layout, size: usize) -> *mut u8 {
-        // SAFETY: the caller got the block with the old layout, and promises that the new size is valid for its alignment.
+        // SAFETY: the caller got the block with the old layout, and promises that the new size is valid for
+        // its alignment.
         unsafe {
             let new = Layout::from_size_align_unchecked(size, old.align());
             if size_in_grains(old).is_none() && size_in_grains(new).is_none() {

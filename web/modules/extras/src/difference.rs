@@ -32,16 +32,17 @@ export interface DifferentStep {
 }
 "#;
 
-/// Returns the first difference between the runs in the saved runs `here` and `there`; null if they are equal. Both are
-/// followed for a minute beyond the moments at which they were saved. `texts` are the job inputs that the saved runs name by
-/// hash. Programs that users have written run only if `programs` is true.
+/// Returns the first difference between the runs in the saved runs `here` and `there`; null if they are
+/// equal. Both are followed for a minute beyond the moments at which they were saved. `texts` are the job
+/// inputs that the saved runs name by hash. Programs that users have written run only if `programs` is true.
 ///
 /// # Errors
 /// If a text is not a saved run, or if the runs began with different configurations.
 #[wasm_bindgen(unchecked_return_type = "Difference | null")]
 pub fn difference(here: &str, there: &str, texts: Vec<String>, programs: bool) -> Result<JsValue, JsError> {
     let (mut here, mut there) = (read(here, &texts, programs)?, read(there, &texts, programs)?);
-    // Both runs share the runner of a user's own Raft (`guests`) and the interpreter of MapReduce programs (`engine`).
+    // Both runs share the runner of a user's own Raft (`guests`) and the interpreter of MapReduce programs
+    // (`engine`).
     let rewinds = true;
     here.config.guests = here.config.program.as_ref().and_then(|_| guests(rewinds));
     (there.config.engine, there.config.guests) = (here.config.engine.clone(), here.config.guests.clone());

@@ -5,8 +5,8 @@
 //! A test, a story or a search produces a saved run, which the page opens like any other.
 //!
 //! The page can call every function and class that is exported here, with no code in between. Structs of this
-//! crate derive their TypeScript types. Types are written as text only for structs of the core and for objects
-//! that have no struct.
+//! crate derive their TypeScript types. Types are written as text only for structs of the core and for
+//! objects that have no struct.
 
 pub mod job;
 pub mod mit;

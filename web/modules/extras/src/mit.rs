@@ -62,8 +62,8 @@ struct LabTest {
 struct LabOutcome {
     #[tsify(type = "LabReport")]
     report: Report,
-    /// The name of the property that a failed test violated, such as `election-safety` or `linearizability`; null if another condition of
-    /// the test did not hold.
+    /// The name of the property that a failed test violated, such as `election-safety` or `linearizability`;
+    /// null if another condition of the test did not hold.
     property: Option<&'static str>,
     script: String,
 }
@@ -77,7 +77,8 @@ pub fn tests() -> Result<JsValue, JsError> {
     list(mit::all())
 }
 
-/// Returns the tests for the key/value service that was passed to `setGuestProgram`; none if that program is only a Raft.
+/// Returns the tests for the key/value service that was passed to `setGuestProgram`; none if that program is
+/// only a Raft.
 ///
 /// # Errors
 /// None that a caller could cause.
@@ -100,13 +101,14 @@ fn list(tests: impl Iterator<Item = &'static mit::Test>) -> Result<JsValue, JsEr
     to_js(&tests.map(entry).collect::<Vec<_>>())
 }
 
-/// Runs the test called `name` with this seed, and returns its report and the recorded run. The rules of the protocols that `without` names
-/// are switched off. `chapters` are the input texts of MapReduce, which only the tests of lab 1 need. If `program` gives a name, the
-/// servers run the user's Raft that was passed to `setGuestProgram`; otherwise they run ours.
+/// Runs the test called `name` with this seed, and returns its report and the recorded run. The rules of the
+/// protocols that `without` names are switched off. `chapters` are the input texts of MapReduce, which only
+/// the tests of lab 1 need. If `program` gives a name, the servers run the user's Raft that was passed to
+/// `setGuestProgram`; otherwise they run ours.
 ///
 /// # Errors
-/// If the test or a rule does not exist, if a test of lab 1 has no chapters, or if the seed is not a whole number from 0 to
-/// 2^53 - 1.
+/// If the test or a rule does not exist, if a test of lab 1 has no chapters, or if the seed is not a whole
+/// number from 0 to 2^53 - 1.
 #[wasm_bindgen(unchecked_return_type = "LabOutcome")]
 pub fn run(
     name: &str,
@@ -133,7 +135,8 @@ pub(crate) fn test_named(name: &str) -> Result<&'static mit::Test, JsError> {
         .ok_or_else(|| Code::InvalidArgument.error(format!("there is no test called {name}")))
 }
 
-/// Returns the run of a test as a saved run. If a user's program failed the test, the saved run also has the reason and the trace.
+/// Returns the run of a test as a saved run. If a user's program failed the test, the saved run also has the
+/// reason and the trace.
 pub(crate) fn script_of(Outcome { report, script, trace, .. }: &Outcome) -> Result<String, JsError> {
     Ok(match &report.verdict {
         Verdict::Failed(failure) if script.config.program.is_some() => {

@@ -8,7 +8,8 @@ use splitbrain_web::engine;
 use splitbrain_web::javascript::files::read_saved_run;
 use wasm_bindgen::JsError;
 
-/// Parses a saved run. `texts` are the job inputs that it names by hash. Programs that users have written run only if `programs` is true.
+/// Parses a saved run. `texts` are the job inputs that it names by hash. Programs that users have written run
+/// only if `programs` is true.
 pub(crate) fn read(script: &str, texts: &[String], programs: bool) -> Result<SavedRun<Watch>, JsError> {
     let mut script = read_saved_run(script)?;
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();

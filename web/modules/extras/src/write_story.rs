@@ -18,8 +18,8 @@ extern "C" {
     pub type Shown;
 }
 
-/// Converts the run in `script` to the text of a scenario with this title, to which an author can add explanations. `shown` becomes the
-/// lines `picture`, `select` and `follow`.
+/// Converts the run in `script` to the text of a scenario with this title, to which an author can add
+/// explanations. `shown` becomes the lines `picture`, `select` and `follow`.
 ///
 /// # Errors
 /// If the saved run is not a run, or if the run cannot be written as a scenario that leads to the same state.

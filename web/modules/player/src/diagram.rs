@@ -1,4 +1,5 @@
-//! The space-time diagram of a run for the page. The events cross as columns of numbers: there can be two hundred thousand of them.
+//! The space-time diagram of a run for the page. The events cross as columns of numbers: there can be two
+//! hundred thousand of them.
 
 use crate::to_js;
 use js_sys::{Array, Float64Array, Object, Uint8Array, Uint16Array, Uint32Array};
@@ -106,8 +107,9 @@ struct DiagramOutage {
 
 #[wasm_bindgen]
 impl Diagram {
-    /// Opens the diagram of a run from its saved run, with no events yet: `goOn` adds them. `texts` are the job inputs that the saved run names
-    /// by their hashes. Programs that users have written run only if `programs` is true.
+    /// Opens the diagram of a run from its saved run, with no events yet: `goOn` adds them. `texts` are the
+    /// job inputs that the saved run names by their hashes. Programs that users have written run only if
+    /// `programs` is true.
     ///
     /// # Errors
     /// If the text is not a saved run.
@@ -127,8 +129,8 @@ impl Diagram {
         Ok(())
     }
 
-    /// Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by about 16,000 steps at most.
-    /// Returns true when it has reached them.
+    /// Extends the diagram towards the time `at` (microseconds) and the step numbered `step`, by about 16,000
+    /// steps at most. Returns true when it has reached them.
     #[wasm_bindgen(js_name = goOn)]
     pub fn go_on(&mut self, at: f64, step: f64) -> bool {
         let to = Target { at: Time(at as u64), step: Some(step as u64) };
@@ -140,7 +142,8 @@ impl Diagram {
         self.diagram.now().at.0 as f64
     }
 
-    /// Returns the events and the messages in flight between two virtual times (microseconds), or only counts if there are too many.
+    /// Returns the events and the messages in flight between two virtual times (microseconds), or only counts
+    /// if there are too many.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -170,7 +173,8 @@ impl Diagram {
         to_js(&outages.collect::<Vec<_>>())
     }
 
-    /// Describes the step numbered `step`; null if there is none. With `to`, describes the step's message to that node that did not arrive.
+    /// Describes the step numbered `step`; null if there is none. With `to`, describes the step's message to
+    /// that node that did not arrive.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -179,7 +183,8 @@ impl Diagram {
         to_js(&self.diagram.describe(step as u64, to.map(NodeId)))
     }
 
-    /// Returns what led to the violation of a protocol's property; null if the property has held as far as the diagram goes.
+    /// Returns what led to the violation of a protocol's property; null if the property has held as far as
+    /// the diagram goes.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -197,7 +202,8 @@ impl Diagram {
         names_for_page(CoreDiagram::kinds())
     }
 
-    /// Like `words`, but the kinds of message also include those of this run's protocol, if a user has written it.
+    /// Like `words`, but the kinds of message also include those of this run's protocol, if a user has
+    /// written it.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -217,7 +223,8 @@ fn names_for_page(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue
     to_js(&DiagramWords { whats: EventKind::NAMES, kinds: kinds.collect() })
 }
 
-/// Converts events to a JavaScript object with one typed array for each field. A missing value is -1, or the largest unsigned value.
+/// Converts events to a JavaScript object with one typed array for each field. A missing value is -1, or the
+/// largest unsigned value.
 fn columns(events: &[Event]) -> Result<Object, JsValue> {
     // Returns the event's message, with its other end and its times; none if the event has no message.
     let message = |event: &Event| event.message;

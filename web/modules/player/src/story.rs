@@ -1,5 +1,5 @@
-//! A story: a scenario that was run, with its texts and questions and the moment of each. If it ends with a goal, the user goes on
-//! from there, and the checker says how far that run has come.
+//! A story: a scenario that was run, with its texts and questions and the moment of each. If it ends with a
+//! goal, the user goes on from there, and the checker says how far that run has come.
 
 use crate::to_js;
 use serde::Serialize;
@@ -81,9 +81,10 @@ struct Goal {
     par: u32,
     /// The virtual time that the user has, in microseconds.
     within: u64,
-    /// The actions that are allowed, by the name of the action in a saved run. Some actions have several names: `cut`, `open` and `hold` for a link,
-    /// `links` for the quality of links, `drop`, `duplicate`, `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything`
-    /// stands for each action that the list does not name. If `most` is null, there is no limit, and the action is not counted.
+    /// The actions that are allowed, by the name of the action in a saved run. Some actions have several
+    /// names: `cut`, `open` and `hold` for a link, `links` for the quality of links, `drop`, `duplicate`,
+    /// `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything` stands for each action
+    /// that the list does not name. If `most` is null, there is no limit, and the action is not counted.
     allowance: Vec<Allowed>,
     /// A run that reaches the goal, as a `Playground` opens it.
     solution: String,
@@ -148,7 +149,8 @@ struct Judged {
     done: Vec<u32>,
     /// What is missing or what was not allowed, as a sentence; empty if the goal is reached.
     why: String,
-    /// When the goal will be reached if nothing changes, because what it wants is true and must only last; null while it is not.
+    /// When the goal will be reached if nothing changes, because what it wants is true and must only last;
+    /// null while it is not.
     due: Option<u64>,
 }
 
@@ -176,7 +178,8 @@ pub fn story_config(text: &str) -> Result<JsValue, JsValue> {
     js_sys::JSON::parse(&serde_json::to_string(&config).map_err(JsError::from)?)
 }
 
-/// Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes` are as for `story`.
+/// Returns the protocol of a story without running any of it; null if the story has none. `code` and `nodes`
+/// are as for `story`.
 ///
 /// # Errors
 /// If a line of the head that describes the protocol is wrong.
@@ -191,8 +194,8 @@ pub fn story_program(text: &str, code: Option<String>, nodes: Option<u16>) -> Re
     }))
 }
 
-/// Returns undefined unless a story's jobs need `setInterpreter`. Otherwise returns its own MapReduce programs, which run only with
-/// `programs`.
+/// Returns undefined unless a story's jobs need `setInterpreter`. Otherwise returns its own MapReduce
+/// programs, which run only with `programs`.
 #[wasm_bindgen(js_name = storyJobPrograms)]
 #[must_use]
 pub fn story_job_programs(text: &str) -> Option<Vec<String>> {
@@ -208,13 +211,14 @@ fn run_error(Failure { line, why }: Failure) -> JsError {
     syntax_error(ScenarioError { line, why })
 }
 
-/// Builds the protocol that a caller supplies for a story, on `nodes` nodes or the usual number; none if the caller gave no `code`.
+/// Builds the protocol that a caller supplies for a story, on `nodes` nodes or the usual number; none if the
+/// caller gave no `code`.
 fn supplied_protocol(code: Option<String>, nodes: Option<u16>) -> Option<Protocol> {
     code.map(|code| Protocol::new(&code, nodes.unwrap_or(Source::DEFAULT_NODES)))
 }
 
-/// Parses a scenario, and checks in short trial runs that its protocol hides no state. `supplied` is a protocol that the caller supplies. A
-/// protocol that is not ours is refused unless `programs` is true.
+/// Parses a scenario, and checks in short trial runs that its protocol hides no state. `supplied` is a
+/// protocol that the caller supplies. A protocol that is not ours is refused unless `programs` is true.
 fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Result<Scenario, JsError> {
     let refusal =
         || Err(Code::Refused.error("this story has a program of its own, which was not allowed to run"));
@@ -235,8 +239,9 @@ fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Res
     Ok(scenario)
 }
 
-/// Parses the saved run of a run that the page already has open, and attaches the interpreter of protocols. It asks for no permission: a
-/// protocol was allowed to run when the run was opened. MapReduce programs run only with `programs`.
+/// Parses the saved run of a run that the page already has open, and attaches the interpreter of protocols.
+/// It asks for no permission: a protocol was allowed to run when the run was opened. MapReduce programs run
+/// only with `programs`.
 pub fn parse_script(script: &str, programs: Option<bool>) -> Result<SavedRun<Watch>, JsError> {
     let mut script = read_saved_run(script)?;
     script.config.runtime = runtime();
@@ -246,15 +251,17 @@ pub fn parse_script(script: &str, programs: Option<bool>) -> Result<SavedRun<Wat
     Ok(script)
 }
 
-/// Runs the scenario in `text`, and returns the story for the page: its texts, questions and goal, and the recorded run.
+/// Runs the scenario in `text`, and returns the story for the page: its texts, questions and goal, and the
+/// recorded run.
 ///
-/// A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an unchanged example, it runs only
-/// if `programs` is true. `code` is a program from outside: for a story without one, or in the place of the story's own with its changes.
-/// `nodes` run it, unless the story says how many. With `stableFingerprint`, a run that can have a user's code gets that setting of `Config`.
+/// A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an
+/// unchanged example, it runs only if `programs` is true. `code` is a program from outside: for a story
+/// without one, or in the place of the story's own with its changes. `nodes` run it, unless the story says
+/// how many. With `stableFingerprint`, a run that can have a user's code gets that setting of `Config`.
 ///
 /// # Errors
-/// If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives the line and
-/// what is wrong there.
+/// If the text is not a valid scenario, or if the run differs from what the scenario expects. The error gives
+/// the line and what is wrong there.
 #[wasm_bindgen(unchecked_return_type = "Story")]
 pub fn story(
     text: &str,
@@ -301,7 +308,8 @@ pub fn story(
     })
 }
 
-/// Translates one line of a scenario, such as `crash leader`, to actions for the moment at which `script` was saved.
+/// Translates one line of a scenario, such as `crash leader`, to actions for the moment at which `script` was
+/// saved.
 ///
 /// # Errors
 /// If the saved run is not a run, or the line is not an action that can be done at that moment.
@@ -316,7 +324,8 @@ pub fn language() -> Result<JsValue, JsError> {
     to_js(&scenario::language())
 }
 
-/// Converts a story's multiple-choice question for the page, with the right choice and the moments of question and answer.
+/// Converts a story's multiple-choice question for the page, with the right choice and the moments of
+/// question and answer.
 fn question_for_page(answered: Answered) -> Question {
     let choices = answered.question.choices.into_iter().enumerate();
     Question {
@@ -336,7 +345,8 @@ fn question_for_page(answered: Answered) -> Question {
     }
 }
 
-/// Converts a story's final task for the page. `asked` has the task and its limits, and `played` is the run of the sample solution.
+/// Converts a story's final task for the page. `asked` has the task and its limits, and `played` is the run
+/// of the sample solution.
 fn goal_for_page(
     StoryEnd { at, step }: StoryEnd,
     asked: ScenarioGoal,
@@ -356,17 +366,18 @@ fn goal_for_page(
     })
 }
 
-/// The arguments that decide which scenario is checked: its text, whether programs may run, the protocol from outside, and whether the
-/// fingerprint is stable.
+/// The arguments that decide which scenario is checked: its text, whether programs may run, the protocol from
+/// outside, and whether the fingerprint is stable.
 type JudgeKey = (String, Option<bool>, Option<Protocol>, bool);
 
 thread_local! {
-    /// The goal checker of the scenario that was asked about last. A run that has only grown since then costs it only the new steps.
+    /// The goal checker of the scenario that was asked about last. A run that has only grown since then costs
+    /// it only the new steps.
     static JUDGE: RefCell<Option<(JudgeKey, GoalChecker)>> = const { RefCell::new(None) };
 }
 
-/// Checks how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run, which must begin as the
-/// scenario's own does. The other arguments are those that `story` got.
+/// Checks how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run,
+/// which must begin as the scenario's own does. The other arguments are those that `story` got.
 ///
 /// # Errors
 /// If the text is not a scenario with a goal, or the saved run is not a run.

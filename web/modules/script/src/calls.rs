@@ -1,8 +1,8 @@
 //! Runs the calls of a user's program. Each call has a JavaScript engine of its own.
 //!
-//! At the end of a call, the first record or group is processed a second time in the same engine. A program that keeps state
-//! between its functions' calls then gives a different answer, and gets an error that explains the problem. Otherwise the
-//! output of the job could differ from run to run.
+//! At the end of a call, the first record or group is processed a second time in the same engine. A program
+//! that keeps state between its functions' calls then gives a different answer, and gets an error that
+//! explains the problem. Otherwise the output of the job could differ from run to run.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,8 +21,8 @@ use crate::program::{Functions, Program, ProgramResult};
 use crate::sandbox::engine;
 use crate::shortcuts::Shortcuts;
 
-/// Loads the program `code` into a new JavaScript engine, and answers `call` with it, within limits that grow with the input.
-/// Also returns what the program printed, even if it failed.
+/// Loads the program `code` into a new JavaScript engine, and answers `call` with it, within limits that grow
+/// with the input. Also returns what the program printed, even if it failed.
 pub fn run_with_console(code: &str, call: &Call<'_>) -> (Result<Answer, Failure>, Printed) {
     let Outcome { answer, printed, .. } = run_quickly(code, None, call);
     (answer, printed)
@@ -101,8 +101,8 @@ impl<'js> Session<'_, 'js> {
         Ok(answer)
     }
 
-    /// Calls `map` for each record, and puts the emitted pairs into `answer`. With `skipping`, a record that fails is left
-    /// out.
+    /// Calls `map` for each record, and puts the emitted pairs into `answer`. With `skipping`, a record that
+    /// fails is left out.
     fn map(
         &self,
         map: &Function<'js>,
@@ -143,8 +143,8 @@ impl<'js> Session<'_, 'js> {
         })
     }
 
-    /// Calls the program's `partition` for each key to learn which reduce task gets it, and puts the tasks' numbers into `answer`. Each
-    /// must be below `reduces`, the number of reduce tasks.
+    /// Calls the program's `partition` for each key to learn which reduce task gets it, and puts the tasks'
+    /// numbers into `answer`. Each must be below `reduces`, the number of reduce tasks.
     fn partition(
         &self,
         partition: &Function<'js>,
@@ -179,8 +179,8 @@ impl<'js> Session<'_, 'js> {
         })
     }
 
-    /// Calls `combine` or `reduce`, as `name` says, for each group, and puts the results into `answer`. With `skipping`, a group that fails
-    /// is left out.
+    /// Calls `combine` or `reduce`, as `name` says, for each group, and puts the results into `answer`. With
+    /// `skipping`, a group that fails is left out.
     fn combine_or_reduce(
         &self,
         name: &str,
@@ -189,7 +189,8 @@ impl<'js> Session<'_, 'js> {
         skipping: bool,
         answer: &mut Answer,
     ) -> ProgramResult<()> {
-        // Returns the result for one group as text, with the number of records that it emitted. Those are charged to the limit on output already.
+        // Returns the result for one group as text, with the number of records that it emitted. Those are
+        // charged to the limit on output already.
         let process_group = |(key, values): &(&str, Vec<&str>)| {
             let values = self.program.list(values)?;
             let returned = self
@@ -198,7 +199,8 @@ impl<'js> Session<'_, 'js> {
                 .inspect_err(|_| self.output.discard(0))?;
             let emitted = self.output.pairs() as u32;
             let text = match name {
-                // A combine's result goes into an intermediate file, and may be a list or an object. A reduce's result is plain text.
+                // A combine's result goes into an intermediate file, and may be a list or an object. A
+                // reduce's result is plain text.
                 "combine" => self.program.value(&returned)?,
                 _ => self.program.text(key, &returned)?,
             };
@@ -222,8 +224,9 @@ impl<'js> Session<'_, 'js> {
         })
     }
 
-    /// Finishes the record or group at `index`: adds its counts to the counters and returns its result. If the program failed on
-    /// it, returns that failure; with `skipping`, a failure that this record alone caused is listed in `answer` and gives none.
+    /// Finishes the record or group at `index`: adds its counts to the counters and returns its result. If
+    /// the program failed on it, returns that failure; with `skipping`, a failure that this record alone
+    /// caused is listed in `answer` and gives none.
     fn finish_item<T>(
         &self,
         outcome: ProgramResult<T>,
@@ -233,7 +236,8 @@ impl<'js> Session<'_, 'js> {
     ) -> ProgramResult<Option<T>> {
         match outcome {
             Ok(result) => {
-                // `keep` adds this record's counts to the totals. `exceeded` names an exceeded limit, here that on the number of counters.
+                // `keep` adds this record's counts to the totals. `exceeded` names an exceeded limit, here
+                // that on the number of counters.
                 self.output.keep();
                 if self.output.meter.exceeded().is_some() {
                     return Err(Failure { record: Some(index), ..of_limit(Limit::Counters) });
@@ -250,8 +254,9 @@ impl<'js> Session<'_, 'js> {
         }
     }
 
-    /// Fails if the function `name` keeps state between its calls. The caller has run it a second time on the first record or group, and
-    /// passes that result as `outcome`. `is_same` compares it with the first result, which is in `answer`. `key` is for the error message.
+    /// Fails if the function `name` keeps state between its calls. The caller has run it a second time on the
+    /// first record or group, and passes that result as `outcome`. `is_same` compares it with the first
+    /// result, which is in `answer`. `key` is for the error message.
     fn check_same_answer<T>(
         &self,
         name: &str,

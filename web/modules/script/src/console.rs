@@ -1,4 +1,5 @@
-//! The `console` of a MapReduce program. It works alike whether or not anybody reads it, so a preview and a job give the same answer.
+//! The `console` of a MapReduce program. It works alike whether or not anybody reads it, so a preview and a
+//! job give the same answer.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -32,7 +33,8 @@ pub(crate) struct Console {
 }
 
 impl Console {
-    /// Defines the global `console`. This runs no JavaScript, so it does not move the step at which a program runs out of steps.
+    /// Defines the global `console`. This runs no JavaScript, so it does not move the step at which a program
+    /// runs out of steps.
     pub(crate) fn install<'js>(self: &Rc<Self>, ctx: &Ctx<'js>, meter: &Rc<Meter>) -> Result<()> {
         let object = Object::new(ctx.clone())?;
         for (name, level) in METHODS {
@@ -66,7 +68,8 @@ impl Console {
         if self.is_closed.get() {
             return Ok(());
         }
-        // Formatting can run a proxy's traps, which can print. So no borrow lasts across it, and the room is checked after it as well.
+        // Formatting can run a proxy's traps, which can print. So no borrow lasts across it, and the room is
+        // checked after it as well.
         let has_room = || self.printed.borrow().lines.len() < MAX_PRINTED_LINES;
         let text: Option<String> =
             has_room().then(|| formatter(ctx, meter)?.call((parts, MAX_MESSAGE_BYTES))).transpose()?;

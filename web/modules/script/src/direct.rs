@@ -10,7 +10,8 @@ use rquickjs::{Context, Ctx, Error, Function, Result, Runtime, Value, qjs};
 
 use crate::limits::STACK;
 
-/// One of our own scripts, whose value is a function. It is compiled once, since compiling would take most of a short call.
+/// One of our own scripts, whose value is a function. It is compiled once, since compiling would take most of
+/// a short call.
 pub(crate) struct OwnScript {
     source: &'static str,
     bytecode: OnceLock<Vec<u8>>,
@@ -28,7 +29,8 @@ impl OwnScript {
             None => compile(self.source).map(|bytecode| self.bytecode.get_or_init(|| bytecode))?,
         };
         let (raw, flags) = (ctx.as_raw().as_ptr(), qjs::JS_READ_OBJ_BYTECODE as c_int);
-        // SAFETY: this very library has written the bytecode. `JS_EvalFunction` takes the compiled script over.
+        // SAFETY: this very library has written the bytecode. `JS_EvalFunction` takes the compiled script
+        // over.
         unsafe {
             let script = qjs::JS_ReadObject(raw, bytecode.as_ptr(), bytecode.len() as _, flags);
             owned(ctx, if qjs::JS_IsException(script) { script } else { qjs::JS_EvalFunction(raw, script) })?
@@ -37,7 +39,8 @@ impl OwnScript {
     }
 }
 
-/// Compiles a script in an engine of its own, so that the first call of a program has as much memory as any other.
+/// Compiles a script in an engine of its own, so that the first call of a program has as much memory as any
+/// other.
 fn compile(source: &str) -> Result<Vec<u8>> {
     let text = CString::new(source)?;
     let runtime = Runtime::new_with_alloc(RustAllocator)?;
@@ -45,7 +48,8 @@ fn compile(source: &str) -> Result<Vec<u8>> {
     runtime.set_max_stack_size(STACK);
     Context::custom::<(intrinsic::Eval, intrinsic::RegExpCompiler)>(&runtime)?.with(|ctx| {
         let (raw, flags) = (ctx.as_raw().as_ptr(), qjs::JS_EVAL_FLAG_STRICT | qjs::JS_EVAL_FLAG_COMPILE_ONLY);
-        // SAFETY: both texts end with a zero. `JS_WriteObject` returns null or a buffer of `size` bytes, which is ours to free.
+        // SAFETY: both texts end with a zero. `JS_WriteObject` returns null or a buffer of `size` bytes,
+        // which is ours to free.
         unsafe {
             let script =
                 qjs::JS_Eval(raw, text.as_ptr(), source.len() as _, c"splitbrain".as_ptr(), flags as c_int);

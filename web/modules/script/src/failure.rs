@@ -43,8 +43,8 @@ pub(crate) fn of_limit(limit: Limit) -> Failure {
     }
 }
 
-/// Rewords the failure of a module that has exceeded `limit`, so that it gives the limit and the way on. The message of a script is in
-/// saved runs.
+/// Rewords the failure of a module that has exceeded `limit`, so that it gives the limit and the way on. The
+/// message of a script is in saved runs.
 pub(crate) fn with_advice(failure: Failure, limit: Option<Limit>, limits: Limits) -> Failure {
     let (what, allowed) = match limit {
         Some(Limit::Steps) => (
@@ -72,14 +72,16 @@ pub(crate) fn with_advice(failure: Failure, limit: Option<Limit>, limits: Limits
     Failure { message, ..failure }
 }
 
-/// Returns the failure for an exception in the program `code`, with its line and column, from the exception's text and stack trace.
-/// `output` tells whether this crate threw it, because a function such as `emit` was used wrongly.
+/// Returns the failure for an exception in the program `code`, with its line and column, from the exception's
+/// text and stack trace. `output` tells whether this crate threw it, because a function such as `emit` was
+/// used wrongly.
 pub(crate) fn of_thrown(code: &str, output: &Output, text: &str, stack: &str) -> Failure {
     let position = position(stack).map(|(line, column)| (line, utf16_column(code, line, column)));
     // The text has the form `TypeError: message`. A message of this crate is shown without the class.
     let our_message =
         text.split_once(": ").map(|(_, message)| message).filter(|message| output.is_complaint(message));
-    // `Wrong` is a wrong use of a function, and `Thrown` any other exception. `absent` adds why a name such as `Date` is missing here.
+    // `Wrong` is a wrong use of a function, and `Thrown` any other exception. `absent` adds why a name such
+    // as `Date` is missing here.
     let (kind, message) = match our_message {
         Some(message) => (FailureKind::Wrong, message.to_string()),
         None => (FailureKind::Thrown, unsupported::explain(text).unwrap_or_else(|| text.to_string())),
@@ -97,8 +99,8 @@ pub(crate) fn of_thrown(code: &str, output: &Output, text: &str, stack: &str) ->
     }
 }
 
-/// Returns the line and the column of the first position in a stack trace that is in the user's program; none if there is none. Such a
-/// position looks like `at f (program:3:14)` or `at program:3:14`.
+/// Returns the line and the column of the first position in a stack trace that is in the user's program; none
+/// if there is none. Such a position looks like `at f (program:3:14)` or `at program:3:14`.
 pub(crate) fn position(stack: &str) -> Option<(u32, u32)> {
     stack.lines().find_map(|line| {
         let line = line.trim().trim_end_matches(')');
@@ -110,8 +112,8 @@ pub(crate) fn position(stack: &str) -> Option<(u32, u32)> {
     })
 }
 
-/// Converts a column in this line of `code` from bytes, which the engine counts, to UTF-16 units, which an editor counts. Lines and columns
-/// begin at 1.
+/// Converts a column in this line of `code` from bytes, which the engine counts, to UTF-16 units, which an
+/// editor counts. Lines and columns begin at 1.
 fn utf16_column(code: &str, line: u32, column: u32) -> u32 {
     let line = code.lines().nth(line as usize - 1).unwrap_or_default();
     let before = line.get(..(column as usize).saturating_sub(1));

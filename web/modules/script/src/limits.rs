@@ -1,81 +1,84 @@
 //! All limits on a program, each with its reason.
 //!
-//! The limits on steps and output have exactly the same effect on every target. The limits on memory and stack do not, because
-//! pointers and stack frames differ in size.
+//! The limits on steps and output have exactly the same effect on every target. The limits on memory and
+//! stack do not, because pointers and stack frames differ in size.
 
 use splitbrain::protocols::mapreduce::Module;
 use splitbrain::protocols::mapreduce::script::Call;
 
-/// QuickJS calls its interrupt handler once per this many steps. Calls, backward jumps and the attempts of a regular
-/// expression are steps.
+/// QuickJS calls its interrupt handler once per this many steps. Calls, backward jumps and the attempts of a
+/// regular expression are steps.
 pub(crate) const STEPS_A_TICK: u64 = 10_000;
 
-/// The steps that every call may use. This is enough for a few million rounds of a loop that does some work, but an endless
-/// loop is reported after a second or two, even on a slow machine.
+/// The steps that every call may use. This is enough for a few million rounds of a loop that does some work,
+/// but an endless loop is reported after a second or two, even on a slow machine.
 pub(crate) const STEPS: u64 = 10_000_000;
 
-/// The cost of a call into Rust and of a promise's job. They take hundreds of nanoseconds, and a step takes a few.
+/// The cost of a call into Rust and of a promise's job. They take hundreds of nanoseconds, and a step takes a
+/// few.
 pub(crate) const STEPS_A_CALL: u64 = 30;
 
 /// The cost of creating an error. Recording its stack trace takes about two microseconds.
 pub(crate) const STEPS_AN_ERROR: u64 = 30;
 
-/// Additional steps for each byte of input. For example, a `split` by a regular expression tries to match at each byte, which
-/// costs 110 steps.
+/// Additional steps for each byte of input. For example, a `split` by a regular expression tries to match at
+/// each byte, which costs 110 steps.
 const STEPS_A_BYTE: u64 = 400;
 
-/// The memory that every call may use, in bytes. It holds a dictionary of all words of a large book, and a phone has that
-/// much.
+/// The memory that every call may use, in bytes. It holds a dictionary of all words of a large book, and a
+/// phone has that much.
 const MEMORY: usize = 64 << 20;
 
-/// Additional memory for each byte of input. A list of short values takes about 60 bytes per value in the engine, and each
-/// value counts as at least 25 bytes of input.
+/// Additional memory for each byte of input. A list of short values takes about 60 bytes per value in the
+/// engine, and each value counts as at least 25 bytes of input.
 const MEMORY_A_BYTE: usize = 4;
 
-/// The output that every call may produce, in bytes. An endless loop that emits pairs reaches this limit before its steps run
-/// out, so that the error names the real problem.
+/// The output that every call may produce, in bytes. An endless loop that emits pairs reaches this limit
+/// before its steps run out, so that the error names the real problem.
 const OUTPUT: usize = 12 << 20;
 
-/// Additional output for each byte of input. A program may emit a pair for each character of a text, and such a pair counts as
-/// 50 bytes.
+/// Additional output for each byte of input. A program may emit a pair for each character of a text, and such
+/// a pair counts as 50 bytes.
 const OUTPUT_A_BYTE: usize = 64;
 
 /// Additional output for a module, which makes room for a million small pairs from any input.
 const MODULE_OUTPUT: usize = 52 << 20;
 
-/// From these steps, a module gets `STEPS` again after each record or group. So an endless loop is reported as early as without them. They
-/// take about half a minute.
+/// From these steps, a module gets `STEPS` again after each record or group. So an endless loop is reported
+/// as early as without them. They take about half a minute.
 pub(crate) const SPARE_STEPS: u64 = 400_000_000;
 
-/// Additional steps for each pair that a module emits. A loop that emits is stopped only by the limit on output.
+/// Additional steps for each pair that a module emits. A loop that emits is stopped only by the limit on
+/// output.
 pub(crate) const STEPS_A_PAIR: u64 = 300;
 
-/// The upper limit on memory and on output, for any size of input. A WebAssembly module has 4 GiB for everything, and it traps
-/// if that is used up.
+/// The upper limit on memory and on output, for any size of input. A WebAssembly module has 4 GiB for
+/// everything, and it traps if that is used up.
 const MAX_BYTES: usize = 1 << 30;
 
-/// The size of a text besides its bytes, so that empty texts are not free. This is about the memory that a text needs.
+/// The size of a text besides its bytes, so that empty texts are not free. This is about the memory that a
+/// text needs.
 pub(crate) const WEIGHT_OF_A_TEXT: usize = 24;
 
 /// The size of the stack that the engine may use, in bytes.
 ///
-/// In WebAssembly, this stack is in the module's memory and has 1 MiB. The browser has another stack of its own, 984 KiB in
-/// Chrome. If that one runs out, the module ends without a warning. The engine's functions that call a program need about two
-/// bytes of the browser's stack for each byte of this one.
+/// In WebAssembly, this stack is in the module's memory and has 1 MiB. The browser has another stack of its
+/// own, 984 KiB in Chrome. If that one runs out, the module ends without a warning. The engine's functions
+/// that call a program need about two bytes of the browser's stack for each byte of this one.
 #[cfg(target_arch = "wasm32")]
 pub(crate) const STACK: usize = 160 << 10;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) const STACK: usize = 768 << 10;
 
-/// The part of the stack that is available to recursion inside the engine, over nested data or code. Such functions need up to
-/// thirteen bytes of the browser's stack for each byte of this one.
+/// The part of the stack that is available to recursion inside the engine, over nested data or code. Such
+/// functions need up to thirteen bytes of the browser's stack for each byte of this one.
 #[cfg(target_arch = "wasm32")]
 pub(crate) const STACK_WITHIN: usize = 40 << 10;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) const STACK_WITHIN: usize = STACK;
 
-/// If a promise is created with less than this much stack left, the stack counts as used up. Calling an asynchronous function
-/// needs less than this.
+/// If a promise is created with less than this much stack left, the stack counts as used up. Calling an
+/// asynchronous function needs less than this.
 pub(crate) const STACK_TO_PROMISE: usize = 8 << 10;
 
 /// Additional stack for recording that the stack ran out.
@@ -125,7 +128,8 @@ impl Limits {
     }
 }
 
-/// Returns the size of the input in bytes. The first record or group counts twice, because it is processed twice.
+/// Returns the size of the input in bytes. The first record or group counts twice, because it is processed
+/// twice.
 fn input_bytes(call: &Call<'_>) -> usize {
     // These three return the bytes that a text, a record and a group count for.
     let text = |text: &str| text.len() + WEIGHT_OF_A_TEXT;

@@ -1,7 +1,8 @@
 //! Counts the engine's memory.
 //!
-//! The engine has a memory limit of its own, but a program can catch its error and continue with an answer that depends on the
-//! target. This allocator records in the meter that memory ran out, so that the call fails.
+//! The engine has a memory limit of its own, but a program can catch its error and continue with an answer
+//! that depends on the target. This allocator records in the meter that memory ran out, so that the call
+//! fails.
 #![allow(unsafe_code)] // QuickJS is written in C, and its allocator returns raw pointers.
 
 use std::rc::Rc;
@@ -10,21 +11,22 @@ use rquickjs::allocator::{Allocator, RustAllocator};
 
 use crate::meter::{Limit, Meter};
 
-/// Allocations of this size or more fail at once, so that no addition in the allocator below can overflow. It is larger than
-/// any limit and any possible allocation.
+/// Allocations of this size or more fail at once, so that no addition in the allocator below can overflow. It
+/// is larger than any limit and any possible allocation.
 const TOO_MUCH: usize = (isize::MAX as usize) / 2;
 
 /// Rust's allocator, with a meter that counts its allocations.
 pub(crate) struct Counted(pub(crate) Rc<Meter>);
 
 impl Counted {
-    /// Returns the bytes that an allocation of `size` really takes: rounded up to 8, with an 8-byte header. None from `TOO_MUCH` on.
+    /// Returns the bytes that an allocation of `size` really takes: rounded up to 8, with an 8-byte header.
+    /// None from `TOO_MUCH` on.
     fn size_with_header(size: usize) -> Option<usize> {
         (size < TOO_MUCH).then(|| size.next_multiple_of(8) + 8)
     }
 
-    /// Charges the meter for `size` bytes and calls `allocate` to allocate them. Returns null if the meter refuses or `allocate` fails; the
-    /// memory limit then counts as exceeded.
+    /// Charges the meter for `size` bytes and calls `allocate` to allocate them. Returns null if the meter
+    /// refuses or `allocate` fails; the memory limit then counts as exceeded.
     fn charge_and_allocate(&mut self, size: usize, allocate: impl FnOnce() -> *mut u8) -> *mut u8 {
         let bytes = Self::size_with_header(size).unwrap_or(usize::MAX);
         if !self.0.allocate(bytes) {
@@ -40,8 +42,9 @@ impl Counted {
     }
 }
 
-// SAFETY: every returned pointer comes from `RustAllocator`, or is null, which means that the allocation failed. Every pointer
-// that is passed in came from it and is passed on to it, and its size is read from the header that it has written.
+// SAFETY: every returned pointer comes from `RustAllocator`, or is null, which means that the allocation
+// failed. Every pointer that is passed in came from it and is passed on to it, and its size is read from the
+// header that it has written.
 unsafe impl Allocator for Counted {
     fn alloc(&mut self, size: usize) -> *mut u8 {
         self.charge_and_allocate(size, || RustAllocator.alloc(size))

@@ -1,7 +1,7 @@
 //! Counts what a call uses, and remembers which limit it exceeded first.
 //!
-//! An exceeded limit stays exceeded. A program may catch the error that reports it, but the next tick ends the program anyway, and
-//! the call fails.
+//! An exceeded limit stays exceeded. A program may catch the error that reports it, but the next tick ends
+//! the program anyway, and the call fails.
 
 use std::cell::Cell;
 
@@ -60,8 +60,8 @@ impl Meter {
         self.steps.set(steps);
     }
 
-    /// Begins another call in the same engine, with so many steps. The depth of the stack is measured anew from here, because the caller
-    /// may be at another depth.
+    /// Begins another call in the same engine, with so many steps. The depth of the stack is measured anew
+    /// from here, because the caller may be at another depth.
     pub(crate) fn begin(&self, steps: u64) {
         self.refuel(steps);
         self.stack_start.set(stack_address());
@@ -107,8 +107,8 @@ impl Meter {
         true
     }
 
-    /// Runs `work` with at most `STACK_WITHIN` bytes of the engine's stack left. It is for work that recurses inside the engine, such as
-    /// parsing, which could otherwise overflow the browser's own stack.
+    /// Runs `work` with at most `STACK_WITHIN` bytes of the engine's stack left. It is for work that recurses
+    /// inside the engine, such as parsing, which could otherwise overflow the browser's own stack.
     pub(crate) fn within<R>(&self, work: impl FnOnce() -> R) -> R {
         let mut work = Some(work);
         let mut result = None;
@@ -128,8 +128,8 @@ impl Meter {
         std::hint::black_box(&padding);
     }
 
-    /// Records the stack limit as exceeded if less than `STACK_TO_PROMISE` bytes are left. Call it when a promise is created, because an
-    /// overflow in an asynchronous function would vanish in its promise.
+    /// Records the stack limit as exceeded if less than `STACK_TO_PROMISE` bytes are left. Call it when a
+    /// promise is created, because an overflow in an asynchronous function would vanish in its promise.
     pub(crate) fn check_stack(&self) {
         if self.depth() > STACK - STACK_TO_PROMISE {
             self.exceed(Limit::Stack);

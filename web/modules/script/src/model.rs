@@ -1,5 +1,5 @@
-//! A user's model for the linearizability checker. A search calls it millions of times, so it keeps one engine. Each call has the full
-//! limit of steps.
+//! A user's model for the linearizability checker. A search calls it millions of times, so it keeps one
+//! engine. Each call has the full limit of steps.
 
 use std::rc::Rc;
 
@@ -67,8 +67,8 @@ impl Model {
         self.call("reads", "", operation).map(|yes| yes.is_some())
     }
 
-    /// Calls the function `name` of model.js, the wrapper around the user's model, with a fresh limit of steps. Returns its text, or none
-    /// for `undefined`.
+    /// Calls the function `name` of model.js, the wrapper around the user's model, with a fresh limit of
+    /// steps. Returns its text, or none for `undefined`.
     fn call(&self, name: &str, state: &str, operation: &str) -> Result<Option<String>, String> {
         // The limit grows with the size of the input, like that of a map over one record.
         let input = Call::Map { records: &[(state, operation)], skipping: false };
@@ -83,8 +83,9 @@ impl Model {
     }
 }
 
-/// Returns the value of a call into the model, or a sentence for its author if it threw or exceeded a limit. `describe_exception` is a
-/// JavaScript function that gives an exception's text and stack trace, and `code` is the model's source.
+/// Returns the value of a call into the model, or a sentence for its author if it threw or exceeded a limit.
+/// `describe_exception` is a JavaScript function that gives an exception's text and stack trace, and `code`
+/// is the model's source.
 fn value_or_message<'js, T>(
     ctx: &Ctx<'js>,
     result: rquickjs::Result<T>,

@@ -1,7 +1,7 @@
 //! The output of a program: emitted pairs and counters.
 //!
-//! The output for the current record is kept apart until the record is done. If the record is then left out, its output can be
-//! removed.
+//! The output for the current record is kept apart until the record is done. If the record is then left out,
+//! its output can be removed.
 
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
@@ -61,7 +61,8 @@ impl Output {
         self.notes.take().into_iter().collect()
     }
 
-    /// Marks the start of a call of the program's function, which may now emit and count. Forgets the last complaint.
+    /// Marks the start of a call of the program's function, which may now emit and count. Forgets the last
+    /// complaint.
     pub(crate) fn begin(&self) {
         let more = STEPS.saturating_sub(self.meter.steps_left()).min(self.spare_steps.get());
         self.spare_steps.set(self.spare_steps.get() - more);
@@ -70,7 +71,8 @@ impl Output {
         self.complaint.take();
     }
 
-    /// Marks the end of a call of the program's function. The program cannot emit or count until the next `begin`.
+    /// Marks the end of a call of the program's function. The program cannot emit or count until the next
+    /// `begin`.
     pub(crate) fn end(&self) {
         self.running.set(false);
     }
@@ -102,8 +104,8 @@ impl Output {
         if from == 0 { mem::take(&mut pairs) } else { pairs.split_off(from) }
     }
 
-    /// Adds `by` to the current record's count called `name`. Returns false if a limit is exceeded, such as that on the number of counters
-    /// or on the length of their names.
+    /// Adds `by` to the current record's count called `name`. Returns false if a limit is exceeded, such as
+    /// that on the number of counters or on the length of their names.
     pub(crate) fn count(&self, name: &str, by: u64) -> bool {
         let mut counts = self.counts.borrow_mut();
         let full = counts.len() == MAX_COUNTERS;
@@ -117,8 +119,8 @@ impl Output {
         self.meter.exceeded().is_none()
     }
 
-    /// Accepts the current record's counts: moves them into the counters of the finished records. Tells the meter if there are then too
-    /// many counters.
+    /// Accepts the current record's counts: moves them into the counters of the finished records. Tells the
+    /// meter if there are then too many counters.
     pub(crate) fn keep(&self) {
         let mut counters = self.counters.borrow_mut();
         for (name, by) in mem::take(&mut *self.counts.borrow_mut()) {
@@ -130,7 +132,8 @@ impl Output {
         }
     }
 
-    /// Removes the output of a record that is left out: its counts, and the pairs after the first `from` pairs.
+    /// Removes the output of a record that is left out: its counts, and the pairs after the first `from`
+    /// pairs.
     pub(crate) fn discard(&self, from: usize) {
         self.counts.borrow_mut().clear();
         for (key, value) in self.take_pairs(from) {
@@ -144,8 +147,8 @@ impl Output {
         self.counters.take().into_iter().collect()
     }
 
-    /// Remembers a message that this crate is about to throw to the program, and returns it. `is_complaint` can then tell it from the
-    /// program's own errors.
+    /// Remembers a message that this crate is about to throw to the program, and returns it. `is_complaint`
+    /// can then tell it from the program's own errors.
     pub(crate) fn complain(&self, message: String) -> String {
         self.complaint.replace(Some(message.clone()));
         message

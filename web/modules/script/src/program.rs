@@ -18,8 +18,8 @@ use crate::output::Output;
 use crate::sandbox::{Helpers, called, complain, prepare_globals, program, script, stop};
 use crate::shortcuts::Shortcuts;
 
-/// Returns the functions of a program: `undefined` if the name is not defined, and `null` if it is defined but is not a
-/// function.
+/// Returns the functions of a program: `undefined` if the name is not defined, and `null` if it is defined
+/// but is not a function.
 const FUNCTIONS: &str = r#"[
     typeof map === "function" ? map : typeof map === "undefined" ? undefined : null,
     typeof reduce === "function" ? reduce : typeof reduce === "undefined" ? undefined : null,
@@ -40,7 +40,8 @@ pub(crate) struct Program<'a, 'js> {
     ctx: Ctx<'js>,
     code: &'a str,
     output: Rc<Output>,
-    /// JavaScript helpers that were set up before the program ran, so that it cannot replace them. `write` makes JSON of plain data.
+    /// JavaScript helpers that were set up before the program ran, so that it cannot replace them. `write`
+    /// makes JSON of plain data.
     helpers: Helpers<'js>,
     shortcuts: Option<&'a Rc<Shortcuts>>,
     /// The present step of a module; none for a script.
@@ -55,7 +56,8 @@ pub(crate) struct Functions<'js> {
 }
 
 impl<'a, 'js> Program<'a, 'js> {
-    /// Sets up the environment in `ctx`, and runs the top-level code of the program `code`. Returns the program and its functions.
+    /// Sets up the environment in `ctx`, and runs the top-level code of the program `code`. Returns the
+    /// program and its functions.
     pub(crate) fn read(
         ctx: &Ctx<'js>,
         code: &'a str,
@@ -123,10 +125,12 @@ impl<'a, 'js> Program<'a, 'js> {
             self.output.meter.within(|| self.ctx.eval_with_options(self.code, program()));
         self.settle(done)?;
         self.check_no_pending_jobs("the program")?;
-        // Our own code runs in strict mode and under another file name, so that errors are not placed in the user's program.
+        // Our own code runs in strict mode and under another file name, so that errors are not placed in the
+        // user's program.
         let names: Result<Object> = self.ctx.eval_with_options(FUNCTIONS, script("splitbrain", true));
         let names = self.settle(names)?;
-        // Returns the function at this index of `FUNCTIONS`; none if it is not defined. Fails if the name is defined as something else.
+        // Returns the function at this index of `FUNCTIONS`; none if it is not defined. Fails if the name is
+        // defined as something else.
         let function = |index: u32, name: &str| {
             let found: Value = self.settle(names.get(index))?;
             match found.is_null() {
@@ -145,7 +149,8 @@ impl<'a, 'js> Program<'a, 'js> {
         })
     }
 
-    /// Creates the JavaScript function `emit(key, value)` that the program's `map` gets. It adds pairs to the output.
+    /// Creates the JavaScript function `emit(key, value)` that the program's `map` gets. It adds pairs to the
+    /// output.
     pub(crate) fn emit(&self) -> ProgramResult<Function<'js>> {
         let output = Rc::clone(&self.output);
         // The Rust side of `emit`. `emitter` wraps it, and supplies the argument `write`.
@@ -164,8 +169,8 @@ impl<'a, 'js> Program<'a, 'js> {
         }
     }
 
-    /// Calls a function of the program with `arguments`, and returns its value. Fails if it throws, exceeds a limit, or uses
-    /// promises. `name` is what errors call the function.
+    /// Calls a function of the program with `arguments`, and returns its value. Fails if it throws, exceeds a
+    /// limit, or uses promises. `name` is what errors call the function.
     pub(crate) fn call<A: IntoArgs<'js>>(
         &self,
         name: &str,
@@ -187,7 +192,8 @@ impl<'a, 'js> Program<'a, 'js> {
         Ok(returned)
     }
 
-    /// Converts the value that a reduce returned for `key` into a text. For a module, that is the group's lines of output.
+    /// Converts the value that a reduce returned for `key` into a text. For a module, that is the group's
+    /// lines of output.
     pub(crate) fn text(&self, key: &str, value: &Value<'js>) -> ProgramResult<String> {
         let text = || self.text_or_failure(text_of(&self.ctx, value), "reduce", TEXTS);
         match self.step {
@@ -208,14 +214,16 @@ impl<'a, 'js> Program<'a, 'js> {
         self.text_or_failure(encode(&self.ctx, &self.output, value, &self.helpers.write), "combine", VALUES)
     }
 
-    /// Returns the text of what the function `name` has returned. If there is none, the failure says which values are `allowed`.
+    /// Returns the text of what the function `name` has returned. If there is none, the failure says which
+    /// values are `allowed`.
     fn text_or_failure(&self, converted: Converted, name: &str, allowed: &str) -> ProgramResult<String> {
         let wrong =
             |what| failure(FailureKind::Wrong, format!("{name} returned {what}: it returns {allowed}"));
         converted.or_else(|error| self.settle(Err(error)))?.map_err(wrong)
     }
 
-    /// Returns the kind of an object, for example `[object Generator]`, or `None` if the value is not an object.
+    /// Returns the kind of an object, for example `[object Generator]`, or `None` if the value is not an
+    /// object.
     pub(crate) fn kind(&self, value: &Value<'js>) -> ProgramResult<Option<String>> {
         if !value.is_object() {
             return Ok(None);
@@ -223,7 +231,8 @@ impl<'a, 'js> Program<'a, 'js> {
         self.settle(self.helpers.kind.call((value.clone(),))).map(Some)
     }
 
-    /// Decodes texts of intermediate files into a JavaScript array of their values, with a single call into the engine.
+    /// Decodes texts of intermediate files into a JavaScript array of their values, with a single call into
+    /// the engine.
     pub(crate) fn list(&self, texts: &[&str]) -> ProgramResult<Value<'js>> {
         if let Some(counts) = texts.iter().map(|text| small_count(text)).collect::<Option<Vec<_>>>() {
             // The call of `parse` is a step, which must be taken here too.
@@ -243,8 +252,8 @@ impl<'a, 'js> Program<'a, 'js> {
         self.settle(self.output.meter.within(|| self.helpers.parse.call((json,))))
     }
 
-    /// Fails if the program has left promise jobs for later, because a function must do all its work before it returns. It finds the jobs
-    /// by running them. `name` is what the error blames.
+    /// Fails if the program has left promise jobs for later, because a function must do all its work before
+    /// it returns. It finds the jobs by running them. `name` is what the error blames.
     fn check_no_pending_jobs(&self, name: &str) -> ProgramResult<()> {
         let mut had_jobs = false;
         while self.ctx.execute_pending_job() {
@@ -266,8 +275,8 @@ impl<'a, 'js> Program<'a, 'js> {
         }
     }
 
-    /// Returns the value of a call into the engine, or converts its error into a failure. If a limit was exceeded, the failure names that
-    /// limit, even if the engine reports no error.
+    /// Returns the value of a call into the engine, or converts its error into a failure. If a limit was
+    /// exceeded, the failure names that limit, even if the engine reports no error.
     pub(crate) fn settle<T>(&self, result: Result<T>) -> ProgramResult<T> {
         let result = result.map_err(|error| match error {
             Error::Exception => self.failure_of_exception(&self.ctx.catch()),
@@ -299,7 +308,8 @@ impl<'a, 'js> Program<'a, 'js> {
 /// What a key or a line of the output can be, for error messages.
 const TEXTS: &str = "a text, a finite number, true or false (JSON.stringify makes a text of anything else)";
 
-/// Converts a value into a text by JavaScript's rules. If it cannot be emitted or returned, the inner error says what it is.
+/// Converts a value into a text by JavaScript's rules. If it cannot be emitted or returned, the inner error
+/// says what it is.
 fn text_of<'js>(ctx: &Ctx<'js>, value: &Value<'js>) -> Converted {
     if let Some(text) = value.as_string() {
         return match text.to_string() {
@@ -335,9 +345,10 @@ fn text_of<'js>(ctx: &Ctx<'js>, value: &Value<'js>) -> Converted {
 /// What a value may be.
 const VALUES: &str = "a text, a finite number, true, false, or a list or a plain object of such";
 
-/// Encodes a value for an intermediate file. If the value is not allowed there, the inner error says what it is. A text stays as it is and
-/// everything else becomes JSON, so that people can read the files of a job. A text that could be taken for JSON becomes JSON, too. `write`
-/// is the JavaScript function that makes JSON of plain data.
+/// Encodes a value for an intermediate file. If the value is not allowed there, the inner error says what it
+/// is. A text stays as it is and everything else becomes JSON, so that people can read the files of a job. A
+/// text that could be taken for JSON becomes JSON, too. `write` is the JavaScript function that makes JSON of
+/// plain data.
 fn encode<'js>(ctx: &Ctx<'js>, output: &Output, value: &Value<'js>, write: &Function<'js>) -> Converted {
     if value.is_big_int() {
         return Ok(Err("a bigint, of which String(value) makes a text"));
@@ -362,7 +373,8 @@ pub(crate) fn looks_like_json(text: &str) -> bool {
         || matches!(text, "true" | "false")
 }
 
-/// Returns the number that a text of an intermediate file stands for, if it is the JSON of a whole number from 0 to 2^31 - 1.
+/// Returns the number that a text of an intermediate file stands for, if it is the JSON of a whole number
+/// from 0 to 2^31 - 1.
 fn small_count(text: &str) -> Option<i32> {
     match text.as_bytes() {
         [digit @ b'0'..=b'9'] => Some(i32::from(digit - b'0')),

@@ -52,9 +52,10 @@ struct Response {
     details: Option<Details>,
 }
 
-/// Runs one call of a user's MapReduce program, with request and response as JSON. `{"code": …, "call": …}` with a [`Call`] gives `{"ok":
-/// …}` with an [`Answer`], or `{"failed": …}` with a [`Failure`]. An invalid request also gives a failure. If the request has `"console": true`, the response
-/// also has `"printed"` with a [`Printed`]. If it has a `"module"`, the response has [`Details`].
+/// Runs one call of a user's MapReduce program, with request and response as JSON. `{"code": …, "call": …}`
+/// with a [`Call`] gives `{"ok": …}` with an [`Answer`], or `{"failed": …}` with a [`Failure`]. An invalid
+/// request also gives a failure. If the request has `"console": true`, the response also has `"printed"` with
+/// a [`Printed`]. If it has a `"module"`, the response has [`Details`].
 pub fn answer(request: &str) -> String {
     let (outcome, printed, details) = match serde_json::from_str(request) {
         Ok(request) => {

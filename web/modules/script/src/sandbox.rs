@@ -1,5 +1,5 @@
-//! The environment of a program: the parts of the language that it can use, the function `count`, and functions that Rust
-//! calls.
+//! The environment of a program: the parts of the language that it can use, the function `count`, and
+//! functions that Rust calls.
 
 use std::rc::Rc;
 
@@ -20,8 +20,9 @@ use crate::unsupported::RANDOM;
 static SANDBOX: OwnScript = OwnScript::new(include_str!("sandbox.js"));
 static FUEL: OwnScript = OwnScript::new(include_str!("fuel.js"));
 
-/// The parts of the language that a program can use. Dates are missing. So are features that show when memory is collected,
-/// and binary arrays: they show the bits of a number, and machines differ in the sign bit of *not a number*.
+/// The parts of the language that a program can use. Dates are missing. So are features that show when memory
+/// is collected, and binary arrays: they show the bits of a number, and machines differ in the sign bit of
+/// *not a number*.
 type Language = (
     intrinsic::Eval,
     intrinsic::RegExpCompiler,
@@ -34,22 +35,25 @@ type Language = (
 
 /// Creates a JavaScript engine whose steps, memory and stack are limited by `meter`.
 pub(crate) fn engine(meter: &Rc<Meter>) -> Result<Context> {
-    // This computes nothing. It makes the linker give the engine our own `sin`, `exp` and so on, and not the C library's.
+    // This computes nothing. It makes the linker give the engine our own `sin`, `exp` and so on, and not the
+    // C library's.
     math::link();
     let runtime = Runtime::new_with_alloc(Counted(Rc::clone(meter)))?;
     runtime.set_max_stack_size(STACK);
     let meter_for_ticks = Rc::clone(meter);
-    // `tick` charges steps, and returns true if the program may continue. The engine ends the program if the handler returns true.
+    // `tick` charges steps, and returns true if the program may continue. The engine ends the program if the
+    // handler returns true.
     runtime.set_interrupt_handler(Some(Box::new(move || !meter_for_ticks.tick())));
-    // If an asynchronous function has too little stack to start, its error goes only into its promise and is not reported. So
-    // the stack is checked whenever a promise is created.
+    // If an asynchronous function has too little stack to start, its error goes only into its promise and is
+    // not reported. So the stack is checked whenever a promise is created.
     // `check_stack` records the stack limit as exceeded if too little stack is left.
     let meter_for_promises = Rc::clone(meter);
     runtime.set_promise_hook(Some(Box::new(move |_, _, _, _| meter_for_promises.check_stack())));
     Context::custom::<Language>(&runtime)
 }
 
-/// Functions of the engine that Rust calls. They are taken before the program runs, so the program cannot replace them.
+/// Functions of the engine that Rust calls. They are taken before the program runs, so the program cannot
+/// replace them.
 pub(crate) struct Helpers<'js> {
     pub(crate) describe_exception: Function<'js>,
     /// Returns the kind of an object.
@@ -66,8 +70,8 @@ pub(crate) struct Helpers<'js> {
     pub(crate) swap_debt: Function<'js>,
 }
 
-/// Prepares a new context for a program: adds `count`, makes `Math.random` throw, and makes errors and built-in functions cost steps.
-/// Returns the JavaScript helpers that Rust calls later.
+/// Prepares a new context for a program: adds `count`, makes `Math.random` throw, and makes errors and
+/// built-in functions cost steps. Returns the JavaScript helpers that Rust calls later.
 pub(crate) fn prepare_globals<'js>(ctx: &Ctx<'js>, output: &Rc<Output>) -> Result<Helpers<'js>> {
     let output_for_pay = Rc::clone(output);
     // fuel.js calls this to charge for the work of built-in functions.
@@ -94,7 +98,8 @@ pub(crate) fn prepare_globals<'js>(ctx: &Ctx<'js>, output: &Rc<Output>) -> Resul
     })?
     .with_name("random")?;
 
-    // `note` installs the hook that charges for each new error. It returns the function that formats a stack trace.
+    // `note` installs the hook that charges for each new error. It returns the function that formats a stack
+    // trace.
     let trace = note(ctx, output)?;
     let helpers: Object = SANDBOX.evaluate(ctx)?.call((count, throwing_random, trace))?;
     let exec = regexp_prototype(ctx)?.get("exec")?;
@@ -114,7 +119,8 @@ pub(crate) fn regexp_prototype<'js>(ctx: &Ctx<'js>) -> Result<Object<'js>> {
     ctx.globals().get::<_, Object>("RegExp")?.get("prototype")
 }
 
-/// Returns the options for evaluating a script, in strict mode if `strict`. `name` is its file name in stack traces.
+/// Returns the options for evaluating a script, in strict mode if `strict`. `name` is its file name in stack
+/// traces.
 pub(crate) fn script(name: &str, strict: bool) -> EvalOptions {
     let mut options = EvalOptions::default();
     options.strict = strict;
@@ -127,7 +133,8 @@ pub(crate) fn program() -> EvalOptions {
     script(PROGRAM, false)
 }
 
-/// Throws an error to a program that has exceeded a limit. The program may catch it, but the next tick ends the program anyway.
+/// Throws an error to a program that has exceeded a limit. The program may catch it, but the next tick ends
+/// the program anyway.
 pub(crate) fn stop(ctx: &Ctx<'_>) -> Error {
     Exception::throw_internal(ctx, "a limit was passed")
 }
@@ -136,12 +143,13 @@ pub(crate) fn stop(ctx: &Ctx<'_>) -> Error {
 pub(crate) fn complain(ctx: &Ctx<'_>, output: &Output, message: String) -> Error {
     // The engine cuts off messages after 255 bytes.
     debug_assert!(message.len() < 256, "a sentence of ours is short");
-    // `complain` remembers the message and returns it, so that this error can later be told from the program's own errors.
+    // `complain` remembers the message and returns it, so that this error can later be told from the
+    // program's own errors.
     Exception::throw_type(ctx, &output.complain(message))
 }
 
-/// Begins a call from the program into Rust, such as `emit` or `count`: charges steps for it. Throws the message `error_if_not_running` if
-/// none of the program's functions is running, as in its top-level code.
+/// Begins a call from the program into Rust, such as `emit` or `count`: charges steps for it. Throws the
+/// message `error_if_not_running` if none of the program's functions is running, as in its top-level code.
 pub(crate) fn called(ctx: &Ctx<'_>, output: &Output, error_if_not_running: &str) -> Result<()> {
     if !output.meter.charge(STEPS_A_CALL) {
         return Err(stop(ctx));
@@ -175,7 +183,8 @@ fn count<'js>(
     let Ok(name) = name.to_string() else {
         return refuse("the name of a count is a whole text, without half a surrogate pair");
     };
-    // `Output::count` returns false if a limit is exceeded, such as that on the number of counters or on the length of their names.
+    // `Output::count` returns false if a limit is exceeded, such as that on the number of counters or on the
+    // length of their names.
     match output.count(&name, by) {
         true => Ok(()),
         false => Err(stop(ctx)),

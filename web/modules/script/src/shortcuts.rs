@@ -1,9 +1,10 @@
 //! Quick versions of `emit` and `RegExp.prototype.exec`, which a program calls for each word.
 //!
-//! The ordinary versions are wrappers in JavaScript. A saved run holds the very place at which a program passed a limit, and that depends
-//! on each step of those wrappers. So the shortcuts charge a little more than the wrappers would. If the call then keeps all limits, it
-//! would have kept them without shortcuts, and its answer stands. If it does not, it is made again without them. The same happens if an
-//! error passes through a shortcut, since its stack trace names other functions.
+//! The ordinary versions are wrappers in JavaScript. A saved run holds the very place at which a program
+//! passed a limit, and that depends on each step of those wrappers. So the shortcuts charge a little more
+//! than the wrappers would. If the call then keeps all limits, it would have kept them without shortcuts, and
+//! its answer stands. If it does not, it is made again without them. The same happens if an error passes
+//! through a shortcut, since its stack trace names other functions.
 #![allow(unsafe_code)] // The safe way of `rquickjs` to be called from JavaScript costs more than all the work of `emit`.
 
 use std::cell::Cell;
@@ -28,7 +29,8 @@ const STEPS_AN_EMIT: u64 = STEPS_A_CALL + 2;
 
 pub(crate) struct Shortcuts {
     output: Rc<Output>,
-    /// Steps that the first shortcut costs besides. Ticks and fuel.js charge late and round down, and this covers the difference.
+    /// Steps that the first shortcut costs besides. Ticks and fuel.js charge late and round down, and this
+    /// covers the difference.
     margin: Cell<Option<u64>>,
 }
 
@@ -48,7 +50,8 @@ impl Shortcuts {
         regexp_prototype(ctx)?.set("exec", self.function(ctx, Some(quick_exec), c"exec", 1, exec)?)
     }
 
-    /// Returns an `emit` that adds the usual pairs itself, and leaves all others to `ordinary`. It takes no step.
+    /// Returns an `emit` that adds the usual pairs itself, and leaves all others to `ordinary`. It takes no
+    /// step.
     pub(crate) fn emit<'js>(
         self: &Rc<Self>,
         ctx: &Ctx<'js>,
@@ -68,14 +71,16 @@ impl Shortcuts {
     ) -> Result<Function<'js>> {
         ctx.store_userdata(Owner(Rc::clone(self))).map_err(|_| rquickjs::Error::Unknown)?;
         let (raw, mut data) = (ctx.as_raw().as_ptr(), inner.as_raw());
-        // SAFETY: the runtime owns `self` now, so the pointer is valid while any function can run. The engine keeps its own reference to `data`.
+        // SAFETY: the runtime owns `self` now, so the pointer is valid while any function can run. The engine
+        // keeps its own reference to `data`.
         unsafe {
             qjs::JS_SetContextOpaque(raw, Rc::as_ptr(self).cast_mut().cast());
             owned(ctx, qjs::JS_NewCFunctionData2(raw, code, name.as_ptr(), length, 0, 1, &mut data))?.get()
         }
     }
 
-    /// Returns the shortcuts of a context, after it has charged them `steps`. The context must have a function that `function` made.
+    /// Returns the shortcuts of a context, after it has charged them `steps`. The context must have a
+    /// function that `function` made.
     unsafe fn charged<'a>(ctx: *mut JSContext, steps: u64) -> &'a Shortcuts {
         // SAFETY: `function` has set the pointer.
         let this = unsafe { &*qjs::JS_GetContextOpaque(ctx).cast::<Shortcuts>() };
@@ -83,7 +88,8 @@ impl Shortcuts {
         this
     }
 
-    /// Calls `inner` with the first `count` of `given`, which must be valid. Ends the program if that throws or a limit is passed.
+    /// Calls `inner` with the first `count` of `given`, which must be valid. Ends the program if that throws
+    /// or a limit is passed.
     unsafe fn call(
         &self,
         ctx: *mut JSContext,
@@ -149,7 +155,8 @@ unsafe extern "C" fn quick_emit(
     }
 }
 
-/// Returns the text of a value of `ctx` in an intermediate file, if it is a small integer or a text that stays as it is.
+/// Returns the text of a value of `ctx` in an intermediate file, if it is a small integer or a text that
+/// stays as it is.
 unsafe fn usual_value(ctx: *mut JSContext, value: JSValue) -> Option<String> {
     // SAFETY: the caller's promise is passed on, and the tag says what the value holds.
     unsafe {

@@ -1,8 +1,8 @@
 //! Explanations for missing features.
 //!
-//! Browsers and Node.js offer much that is not part of the JavaScript language, and a program here has none of it. A use of
-//! such a name is an ordinary error for an undefined name. This module adds a sentence to the error that says why the feature
-//! is missing.
+//! Browsers and Node.js offer much that is not part of the JavaScript language, and a program here has none
+//! of it. A use of such a name is an ordinary error for an undefined name. This module adds a sentence to the
+//! error that says why the feature is missing.
 
 const CLOCK: &str = "there is no clock here: every attempt at a task must give the same answer";
 const TIMER: &str = "there are no timers here: a function does all of its work before it returns";
@@ -24,7 +24,8 @@ const LANGUAGE: &str = "there are no languages or regions here: their rules diff
 
 const CODE: &str = "a program is one text: nothing is made of another text here";
 
-/// Returns why a global name of browsers or Node.js, such as `fetch`, is missing here; none for any other name.
+/// Returns why a global name of browsers or Node.js, such as `fetch`, is missing here; none for any other
+/// name.
 pub(crate) fn reason(name: &str) -> Option<&'static str> {
     Some(match name {
         "Date" | "performance" | "Temporal" => CLOCK,
@@ -54,14 +55,15 @@ pub(crate) fn reason(name: &str) -> Option<&'static str> {
     })
 }
 
-/// Returns the error message `text` with the reason added, if it says that a name which `reason` knows is not defined; otherwise none.
+/// Returns the error message `text` with the reason added, if it says that a name which `reason` knows is not
+/// defined; otherwise none.
 pub(crate) fn explain(text: &str) -> Option<String> {
     let name = text.strip_prefix("ReferenceError: ")?.strip_suffix(" is not defined")?;
     reason(name).map(|reason| format!("{text}: {reason}"))
 }
 
-/// Returns the syntax error `text` with the remark that there are no modules, if the source `line` that it blames begins with `import` or
-/// `export`; otherwise none.
+/// Returns the syntax error `text` with the remark that there are no modules, if the source `line` that it
+/// blames begins with `import` or `export`; otherwise none.
 pub(crate) fn explain_syntax(text: &str, line: &str) -> Option<String> {
     let line = line.trim_start();
     (line.starts_with("import") || line.starts_with("export")).then(|| format!("{text}: {MODULE}"))

@@ -10,15 +10,16 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[global_allocator]
 static MEMORY: FreeLists<GrowAhead<System>> = FreeLists::new(GrowAhead(System));
 
-/// Runs one call of a user's MapReduce program, such as to map a list of records. The request has the code and the call; both it and the
-/// answer are JSON.
+/// Runs one call of a user's MapReduce program, such as to map a list of records. The request has the code
+/// and the call; both it and the answer are JSON.
 #[wasm_bindgen]
 pub fn run(request: &str) -> String {
     crate::answer(request)
 }
 
-/// Does one task of a user's protocol, such as to call a handler. The request (code, number of nodes, task) and the answer are postcard
-/// bytes. Pass this function to `setProtocolInterpreter` in `splitbrain/extras`; both modules must be of the same release.
+/// Does one task of a user's protocol, such as to call a handler. The request (code, number of nodes, task)
+/// and the answer are postcard bytes. Pass this function to `setProtocolInterpreter` in `splitbrain/extras`;
+/// both modules must be of the same release.
 #[wasm_bindgen(js_name = runProtocol)]
 pub fn run_protocol(request: &[u8]) -> Result<Vec<u8>, JsError> {
     thread_local! {
@@ -45,7 +46,8 @@ pub struct Model(crate::Model);
 
 #[wasm_bindgen]
 impl Model {
-    /// Loads a model: JavaScript that says how an object such as a queue behaves, by defining `initial` and `step(state, operation)`.
+    /// Loads a model: JavaScript that says how an object such as a queue behaves, by defining `initial` and
+    /// `step(state, operation)`.
     #[wasm_bindgen(constructor)]
     pub fn new(code: &str) -> Result<Model, JsError> {
         to_js_error(crate::Model::new(code).map(Model))

@@ -1,4 +1,5 @@
-//! A model of three servers, written from Figure 2 and explored in every order of its steps. It shares no code with the answers.
+//! A model of three servers, written from Figure 2 and explored in every order of its steps. It shares no
+//! code with the answers.
 
 use super::*;
 use std::collections::{HashMap, HashSet};

@@ -7,7 +7,8 @@ mod runs;
 
 use splitbrain_questions::{Drawing, Reachability, Safety};
 
-/// Returns the step between the cases that a test takes: every case under `make proofs`, otherwise every fifth.
+/// Returns the step between the cases that a test takes: every case under `make proofs`, otherwise every
+/// fifth.
 fn stride() -> usize {
     if std::env::var_os("PROOFS").is_some() { 1 } else { 5 }
 }

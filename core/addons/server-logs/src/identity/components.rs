@@ -1,6 +1,7 @@
 //! Finds the connected components of servers. Servers of two components may be of two clusters.
 //!
-//! Two servers are connected if they write into one file or container, if a line of one names the other, or if they tell one cluster's id.
+//! Two servers are connected if they write into one file or container, if a line of one names the other, or
+//! if they tell one cluster's id.
 
 use super::servers::{Outlet, Servers};
 use crate::model::fact::Kind;

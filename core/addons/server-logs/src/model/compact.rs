@@ -1,4 +1,5 @@
-//! An optional number that takes no more memory than the number. Logs can have a million facts, with several such fields each.
+//! An optional number that takes no more memory than the number. Logs can have a million facts, with several
+//! such fields each.
 
 use std::num::{NonZeroU32, NonZeroU64};
 

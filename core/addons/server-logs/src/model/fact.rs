@@ -125,7 +125,8 @@ impl Kind {
         )
     }
 
-    /// Returns true for a warning, and for a line that gives a reason. Such lines can come between two steps of an election.
+    /// Returns true for a warning, and for a line that gives a reason. Such lines can come between two steps
+    /// of an election.
     pub fn is_circumstance(self) -> bool {
         self >= Kind::LosesQuorum
     }
@@ -164,7 +165,8 @@ pub enum Message {
 }
 
 impl Message {
-    /// For each kind, in the order of their numbers: its name, its letter in the diagram, and true if it is a reply.
+    /// For each kind, in the order of their numbers: its name, its letter in the diagram, and true if it is a
+    /// reply.
     pub const LOOKS: [(&str, &str, bool); 8] = [
         ("vote request", "V", false),
         ("answer to a vote request", "", true),
@@ -180,7 +182,8 @@ impl Message {
 /// What one line tells about one server. A field is `None` if the line does not tell it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Fact {
-    /// Microseconds since the part's first fact, with the clocks corrected. Without a clock, facts are a millisecond apart.
+    /// Microseconds since the part's first fact, with the clocks corrected. Without a clock, facts are a
+    /// millisecond apart.
     pub at: u64,
     /// The line.
     pub place: Location,
@@ -192,25 +195,32 @@ pub struct Fact {
     pub detail: Option<Detail>,
     /// The server's term. For [`Kind::Counts`] it is the term of the vote.
     pub term: Option<u64>,
-    /// True if the line has no term, and `term` is the last one that this server named. Such a term is never evidence of a violation.
+    /// True if the line has no term, and `term` is the last one that this server named. Such a term is never
+    /// evidence of a violation.
     pub inferred: bool,
     /// True if `term` is the server's own term at this line, and not that of a message that may be late.
     pub is_current: bool,
-    /// True if the order of this fact and the server's previous one is not known: they are in two files, or the clock went back.
+    /// True if the order of this fact and the server's previous one is not known: they are in two files, or
+    /// the clock went back.
     pub seam: bool,
-    /// True if an earlier line of the server has a later time. Its threads may have written them in the wrong order.
+    /// True if an earlier line of the server has a later time. Its threads may have written them in the wrong
+    /// order.
     pub is_overtaken: bool,
-    /// True if the line has the words of a win, and a denial too. It then tells nothing, and `message_term` is the term that it names.
+    /// True if the line has the words of a win, and a denial too. It then tells nothing, and `message_term`
+    /// is the term that it names.
     pub is_denied: bool,
-    /// True if the end of the line is lost. The values here are whole, but the end may have named a group or a server.
+    /// True if the end of the line is lost. The values here are whole, but the end may have named a group or
+    /// a server.
     pub is_cut: bool,
     /// The server's role after the line.
     pub role: Option<Role>,
-    /// The other server: see [`Kind`]. `None` also if the line has an id that cannot be matched with the servers' addresses.
+    /// The other server: see [`Kind`]. `None` also if the line has an id that cannot be matched with the
+    /// servers' addresses.
     pub other: Option<u32>,
     /// In the place of `other`, a peer that only warnings name, as an index into [`Part::strangers`].
     pub stranger: Option<u8>,
-    /// The message that the server sent or received. A vote is sent as a [`Message::VoteReply`], and counted as one.
+    /// The message that the server sent or received. A vote is sent as a [`Message::VoteReply`], and counted
+    /// as one.
     pub message: Option<Message>,
     /// The term that the message carries.
     pub message_term: Compact64,
@@ -239,8 +249,9 @@ pub struct Part {
     pub strangers: Vec<String>,
     /// The facts in corrected order. Those of one server are in the order in which it wrote them.
     pub facts: Vec<Fact>,
-    /// The time of the first fact in microseconds since 1970, in the time zone of the first file. Lines without a date are on the first
-    /// day of 1970, and lines without a year in 2000. `None` if the lines tell no time of day.
+    /// The time of the first fact in microseconds since 1970, in the time zone of the first file. Lines
+    /// without a date are on the first day of 1970, and lines without a year in 2000. `None` if the lines
+    /// tell no time of day.
     pub origin: Option<i64>,
     /// True if the lines tell the time.
     pub has_clock: bool,
@@ -269,7 +280,8 @@ pub struct Part {
     pub guessed: Option<String>,
     /// The servers whose logs are given, and have lines only in other parts.
     pub elsewhere: Vec<u32>,
-    /// For each server, true if only a file or a container names it. Other servers may then know it by another name.
+    /// For each server, true if only a file or a container names it. Other servers may then know it by
+    /// another name.
     pub unnamed: Vec<bool>,
     /// For each server, a number that it shares with all servers to which the lines connect it.
     pub components: Vec<u32>,

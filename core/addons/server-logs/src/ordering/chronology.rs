@@ -1,7 +1,8 @@
 //! Puts the facts that one server wrote into one file in the order in which it wrote them.
 //!
-//! Time stamps outrank the order of the file. But time also falls where a clock was set back, and sorting would then make terms fall.
-//! So the terms decide between the two readings, and a fall that the order alone may have caused is marked as a seam.
+//! Time stamps outrank the order of the file. But time also falls where a clock was set back, and sorting
+//! would then make terms fall. So the terms decide between the two readings, and a fall that the order alone
+//! may have caused is marked as a seam.
 
 use super::timed::Timed;
 use crate::model::disorder::{Disorder, Disorders};
@@ -11,7 +12,8 @@ use crate::reading::file::File;
 use crate::reading::stamp::{Calendar, SECOND};
 use std::collections::BTreeMap;
 
-/// Orders the facts so that their times never fall. Repeated ones move to the end. Returns the number of the others.
+/// Orders the facts so that their times never fall. Repeated ones move to the end. Returns the number of the
+/// others.
 pub(crate) fn restore(facts: &mut [Timed], file: &File, disorders: &mut Disorders) -> usize {
     forget_cut_term(facts, file, disorders);
     let has_stamps = file.reading.calendar > Some(Calendar::Elapsed);
@@ -62,7 +64,8 @@ fn falls<'a>(facts: impl Iterator<Item = &'a Timed>) -> usize {
     facts.filter_map(term).filter(|&term| term < std::mem::replace(&mut last, term)).count()
 }
 
-/// Reverses the facts with equal stamps if they run against the others. Some tools that list the newest first keep those oldest first.
+/// Reverses the facts with equal stamps if they run against the others. Some tools that list the newest first
+/// keep those oldest first.
 fn turn_ties(facts: &mut [Timed]) {
     let step = |fact: &Fact| match fact.kind {
         Kind::Stands => Some(0),
@@ -90,14 +93,16 @@ fn turn_ties(facts: &mut [Timed]) {
     }
 }
 
-/// Sorts by time, unless the order of the file is the likelier one. Returns the number of facts without the repeated ones.
+/// Sorts by time, unless the order of the file is the likelier one. Returns the number of facts without the
+/// repeated ones.
 fn sort(facts: &mut [Timed], file: &File, disorders: &mut Disorders) -> Option<usize> {
     let first_step = facts.windows(2).find(|pair| pair[0].time > pair[1].time)?[1].fact;
     let Sorting { mut order, repeated, runs, changes } = Sorting::of(facts);
     let (before, after) = (falls(facts.iter()), falls(order.iter().map(|&index| &facts[index as usize])));
     let is_far = runs > 1;
     let is_exported = file.layout.is_from_store || file.layout.direction.is_reversed();
-    // Rotated files follow each other, or one fills a gap. The lines after a clock was set back mix with those before.
+    // Rotated files follow each other, or one fills a gap. The lines after a clock was set back mix with
+    // those before.
     let is_rotated = changes < runs || (changes < 2 * runs && runs > 2 && after < before);
     let is_better =
         if is_far { is_rotated || (file.layout.is_from_store && after == before) } else { is_exported };
@@ -151,7 +156,8 @@ impl Sorting {
             runs.push(start..start + run.len() as u32);
             start += run.len() as u32;
         }
-        // A file can be rotated between two lines with one stamp. The run that began earlier then has the earlier line.
+        // A file can be rotated between two lines with one stamp. The run that began earlier then has the
+        // earlier line.
         runs.sort_by_key(|run| (at(run.start).time, at(run.end - 1).time));
         let mut all: Vec<(u32, u32)> = runs
             .iter()

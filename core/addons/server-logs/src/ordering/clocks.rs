@@ -1,6 +1,7 @@
 //! Corrects the clocks of files, so that no message arrives before it was sent.
 //!
-//! Each message that both ends logged limits how far two clocks can be apart. A clock that drifts within its file is not corrected.
+//! Each message that both ends logged limits how far two clocks can be apart. A clock that drifts within its
+//! file is not corrected.
 
 use super::messages::FactIndex;
 use super::timed::Timed;
@@ -12,7 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// For a pair of clocks, how much the second must be moved forward against the first at least.
 type Limits = BTreeMap<(u32, u32), i64>;
 
-/// Returns each stream's clock. Servers in one file share a clock, and so do the files of one server. A clock has the number of its first file.
+/// Returns each stream's clock. Servers in one file share a clock, and so do the files of one server. A clock
+/// has the number of its first file.
 pub(crate) fn groups(streams: &[&mut [Timed]]) -> Vec<u32> {
     let files = |stream: &[Timed]| {
         stream
@@ -44,7 +46,8 @@ pub(crate) fn correct(
     ties: &[(FactIndex, FactIndex)],
     files: &[File],
 ) -> String {
-    // etcd 3.4 gives only the lines of its Raft library whole seconds. Beside finer stamps, they would seem up to a second early.
+    // etcd 3.4 gives only the lines of its Raft library whole seconds. Beside finer stamps, they would seem
+    // up to a second early.
     for timed in streams.iter_mut().flat_map(|stream| stream.iter_mut()) {
         if files[timed.fact.place.file as usize].reading.has_fine_roles == Some(false) {
             timed.time -= timed.time.rem_euclid(SECOND);
@@ -109,7 +112,8 @@ pub(crate) fn correct(
     told
 }
 
-/// Returns the least shifts that keep all limits and only move clocks forward (`way` 1) or only back (-1). `None` if there are none.
+/// Returns the least shifts that keep all limits and only move clocks forward (`way` 1) or only back (-1).
+/// `None` if there are none.
 fn shifts(limits: &Limits, clocks: usize, way: i64) -> Option<BTreeMap<u32, i64>> {
     let mut shifts = BTreeMap::new();
     for _ in 0..=clocks {

@@ -6,7 +6,8 @@ use crate::model::fact::{Detail, Fact, Kind, Message, Role};
 use crate::reading::patterns::Dialect;
 use crate::reading::stamp::SECOND;
 
-/// A follower of KRaft that times out again within this time has not heard from its leader. The default timeout is 2 s.
+/// A follower of KRaft that times out again within this time has not heard from its leader. The default
+/// timeout is 2 s.
 const MAX_FETCH_TIMEOUT: i64 = 5 * SECOND;
 
 pub(crate) fn correct(stream: &mut Stream, format: Option<usize>) {
@@ -48,7 +49,8 @@ pub(crate) fn correct(stream: &mut Stream, format: Option<usize>) {
     });
 }
 
-/// An announcement changes no role, so it counts only at a follower that has not just named its leader in Raft's own words.
+/// An announcement changes no role, so it counts only at a follower that has not just named its leader in
+/// Raft's own words.
 fn drop_redundant_announcements(stream: &mut Stream) {
     let (mut role, mut named) = (Role::Follower, None::<i64>);
     stream.retain(|&Timed { fact, time, .. }| {
@@ -64,7 +66,8 @@ fn drop_redundant_announcements(stream: &mut Stream) {
     });
 }
 
-/// An excerpt can have etcd's requests for pre-votes without the line that begins their round. The first request then stands for it.
+/// An excerpt can have etcd's requests for pre-votes without the line that begins their round. The first
+/// request then stands for it.
 fn find_rounds(stream: &mut [Timed]) {
     let mut round = None;
     for Timed { fact, time, .. } in stream {
@@ -78,8 +81,9 @@ fn find_rounds(stream: &mut [Timed]) {
     }
 }
 
-/// Two lines of hashicorp/raft tell in passing who leads. "Peer has newer term" is by a leader, but can be written after its step-down.
-/// "We have a leader" can name one that has just died, so a follower's counts only shortly after it gave up its own claim.
+/// Two lines of hashicorp/raft tell in passing who leads. "Peer has newer term" is by a leader, but can be
+/// written after its step-down. "We have a leader" can name one that has just died, so a follower's counts
+/// only shortly after it gave up its own claim.
 fn weigh_hints(stream: &mut [Timed]) {
     if let Some(Timed { fact, .. }) = stream.iter_mut().find(|one| !one.fact.kind.is_circumstance())
         && fact.kind == Kind::State
@@ -100,8 +104,8 @@ fn weigh_hints(stream: &mut [Timed]) {
     }
 }
 
-/// hashicorp/raft writes "entering candidate state" with the next term, also when it only asks for pre-votes and keeps its term.
-/// Old versions and the target of a transfer ask for none.
+/// hashicorp/raft writes "entering candidate state" with the next term, also when it only asks for pre-votes
+/// and keeps its term. Old versions and the target of a transfer ask for none.
 fn find_pre_votes(stream: &mut [Timed]) {
     let is_success = |fact: &Fact| fact.kind == Kind::Stands && fact.message == Some(Message::PreVote);
     let mut has_pre_votes =
@@ -124,7 +128,8 @@ fn find_pre_votes(stream: &mut [Timed]) {
     }
 }
 
-/// Zeebe's Raft logs a win without its term. Another thread repeats it with the term, and may do so after the leader has stepped down.
+/// Zeebe's Raft logs a win without its term. Another thread repeats it with the term, and may do so after the
+/// leader has stepped down.
 fn give_wins_their_terms(stream: &mut [Timed]) {
     let (mut win, mut leads) = (None::<usize>, false);
     for index in 0..stream.len() {
@@ -146,7 +151,8 @@ fn give_wins_their_terms(stream: &mut [Timed]) {
     }
 }
 
-/// Zeebe also becomes inactive after an uncaught exception, which is no orderly shutdown. Only that line is a state without a term or a role.
+/// Zeebe also becomes inactive after an uncaught exception, which is no orderly shutdown. Only that line is a
+/// state without a term or a role.
 fn find_failures(stream: &mut [Timed]) {
     let mut has_failed = false;
     for Timed { fact, .. } in stream {

@@ -4,7 +4,8 @@ use super::timed::Timed;
 use crate::model::fact::{Fact, Kind, Message};
 use std::collections::{BTreeMap, VecDeque};
 
-/// Of several equal messages, those sent more than so many microseconds before one arrives are taken to be lost.
+/// Of several equal messages, those sent more than so many microseconds before one arrives are taken to be
+/// lost.
 const MAX_MESSAGE_DELAY: u64 = 50_000;
 
 /// A fact's place among the streams of a part.
@@ -122,7 +123,8 @@ pub(crate) fn link(facts: &mut [Fact]) {
                     }
                     queue.pop_front()
                 }
-                // If no line tells of the request itself, the line in which the candidate stands is taken for it, once for each voter.
+                // If no line tells of the request itself, the line in which the candidate stands is taken for
+                // it, once for each voter.
                 None => {
                     flying.get(&flight.to_all()).and_then(|queue| queue.back().copied()).inspect(|&stands| {
                         facts[stands as usize].message = Some(Message::Vote);

@@ -16,7 +16,8 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 /// The distance between facts without a clock, in microseconds.
 const STEP: u64 = 1000;
 
-/// The facts of a part, server after server. They stay in this one list until they are the part's, since a copy would double the memory.
+/// The facts of a part, server after server. They stay in this one list until they are the part's, since a
+/// copy would double the memory.
 pub(crate) struct Streams<'a> {
     part: &'a mut Part,
     files: &'a [File],
@@ -104,7 +105,8 @@ impl<'a> Streams<'a> {
     }
 }
 
-/// Returns the whole days by which each file that tells less of the date than another must move, to begin as near to that other as it can.
+/// Returns the whole days by which each file that tells less of the date than another must move, to begin as
+/// near to that other as it can.
 fn onto_one_day(firsts: &BTreeMap<u32, i64>, files: &[File]) -> BTreeMap<u32, i64> {
     let calendar = |file: u32| files[file as usize].reading.calendar;
     let (best, anchor) = firsts.iter().map(|(&file, &time)| (calendar(file), time)).max().unwrap_or_default();
@@ -116,7 +118,8 @@ fn onto_one_day(firsts: &BTreeMap<u32, i64>, files: &[File]) -> BTreeMap<u32, i6
     firsts.iter().map(shift).collect()
 }
 
-/// Replaces the times of facts without a clock. Several files are merged by their terms, and one file keeps the order of its lines.
+/// Replaces the times of facts without a clock. Several files are merged by their terms, and one file keeps
+/// the order of its lines.
 fn time_by_terms(stream: &mut [Timed], has_several_files: bool) {
     let mut highest = 0;
     for timed in stream {

@@ -47,7 +47,8 @@ impl Stream<'_> {
     }
 }
 
-/// Puts a server's facts, which come file by file, into the order in which it wrote them. Afterwards their times never fall.
+/// Puts a server's facts, which come file by file, into the order in which it wrote them. Afterwards their
+/// times never fall.
 pub(crate) fn join(stream: &mut Stream, files: &[File], has_clock: bool, disorders: &mut Disorders) {
     let mut start = 0;
     while let Some(file) = stream.get(start).map(|timed| timed.fact.place.file) {
@@ -116,7 +117,8 @@ pub(crate) fn complete(stream: &mut [Timed]) {
             pair(&mut first.fact, &mut second.fact, second.time - first.time <= SECOND);
         }
     }
-    // A server that is asked to stop may go on for a while. It has stopped only if it takes no step until it starts again.
+    // A server that is asked to stop may go on for a while. It has stopped only if it takes no step until it
+    // starts again.
     let mut later = [None; 2];
     for Timed { fact, .. } in stream.iter_mut().rev().filter(|timed| !timed.fact.kind.is_circumstance()) {
         let is_silent =
@@ -159,7 +161,8 @@ fn pair(first: &mut Fact, second: &mut Fact, is_near: bool) {
     }
 }
 
-/// Gives a win or a counted vote the term in which the server stands, and a vote the last term that the server named.
+/// Gives a win or a counted vote the term in which the server stands, and a vote the last term that the
+/// server named.
 fn infer_terms(stream: &mut [Timed]) {
     let (mut last, mut stands) = (None, false);
     for Timed { fact, .. } in stream {

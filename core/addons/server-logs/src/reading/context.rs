@@ -1,4 +1,5 @@
-//! What is remembered of a file's earlier lines while it is read: the first halves of events that take two lines, and the log level.
+//! What is remembered of a file's earlier lines while it is read: the first halves of events that take two
+//! lines, and the log level.
 
 use super::line::Line;
 use super::patterns::{Dialect, Patterns};
@@ -21,8 +22,8 @@ pub(crate) struct Context {
 }
 
 impl Context {
-    /// Returns both lines as one, if this line is the second half of an event. The user's patterns are written for single lines,
-    /// so lines that they match stay apart.
+    /// Returns both lines as one, if this line is the second half of an event. The user's patterns are
+    /// written for single lines, so lines that they match stay apart.
     pub(crate) fn joined(&mut self, line: &Line, user: &Patterns) -> Option<(Line, Tokens)> {
         let first = self.zeebe_opening(line).or_else(|| self.nats_request(line))?;
         let (text, mut tokens) = (format!("{first} {}", line.text), Tokens::default());
@@ -30,7 +31,8 @@ impl Context {
         user.find(&text, &tokens, |_, _| {}).is_none().then(|| (line.with_text(text), tokens))
     }
 
-    /// Zeebe writes the thread on one line and the message on the next. Without threads, only a new leader's next line names its broker.
+    /// Zeebe writes the thread on one line and the message on the next. Without threads, only a new leader's
+    /// next line names its broker.
     fn zeebe_opening(&mut self, line: &Line) -> Option<String> {
         const WIN: &str = "Transitioning to LEADER";
         let text = line.text.as_str();
@@ -58,12 +60,14 @@ impl Context {
             self.requests.insert(key, (line.text.clone(), now));
             return None;
         }
-        // A candidate keeps its inbox. If lines are missing, a much later answer is to a request of another term.
+        // A candidate keeps its inbox. If lines are missing, a much later answer is to a request of another
+        // term.
         self.requests.remove(&key).filter(|(_, time)| now - time < SECOND).map(|(request, _)| request)
     }
 
-    /// Returns true for a line of NATS that names a stream or consumer whose lines at the level DEBUG tell the same, under the id of its group.
-    /// The same holds for a leader's name after its id. Without that leader's log, the two would be taken for two servers.
+    /// Returns true for a line of NATS that names a stream or consumer whose lines at the level DEBUG tell
+    /// the same, under the id of its group. The same holds for a leader's name after its id. Without that
+    /// leader's log, the two would be taken for two servers.
     pub(crate) fn is_repetition(&mut self, dialect: Dialect, line: &Line) -> bool {
         if dialect != Dialect::Nats {
             return false;
@@ -82,12 +86,14 @@ impl Context {
 }
 
 impl Dialect {
-    /// Returns false for the errors of Consul that begin like `Node name: 'a'` in its banner. Patterns ignore the punctuation.
+    /// Returns false for the errors of Consul that begin like `Node name: 'a'` in its banner. Patterns ignore
+    /// the punctuation.
     pub(crate) fn can_name(self, text: &str) -> bool {
         self != Dialect::Hashicorp || !text.to_ascii_lowercase().contains("node name ")
     }
 
-    /// Returns one name for a group that the program writes in several ways. `place` is that of the pattern's mark.
+    /// Returns one name for a group that the program writes in several ways. `place` is that of the pattern's
+    /// mark.
     pub(crate) fn group(self, text: &str, place: Option<Range<usize>>) -> Option<Cow<'_, str>> {
         let marked = place.clone().map(|place| &text[place]);
         match (self, marked) {

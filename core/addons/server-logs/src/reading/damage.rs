@@ -18,7 +18,8 @@ pub(crate) struct Damage {
 }
 
 impl Damage {
-    /// Counts a cut line, with what could still be read of it. A cut in a file's last line only makes the log end earlier.
+    /// Counts a cut line, with what could still be read of it. A cut in a file's last line only makes the log
+    /// end earlier.
     pub(crate) fn add(&mut self, number: u32, raw: &str, line: &Line, fact: Option<Fact>, is_last: bool) {
         self.lines += 1;
         self.first = Some(self.first.map_or(number, |first| first.min(number)));

@@ -21,7 +21,8 @@ struct Phrase {
     parts: Vec<Part>,
     /// True after `…`: the phrase comes after the one before it.
     is_later: bool,
-    /// The byte after a slot that begins the phrase. Without it, `raft.rs:12] became leader` would be said by a server 12.
+    /// The byte after a slot that begins the phrase. Without it, `raft.rs:12] became leader` would be said by
+    /// a server 12.
     after_first: Option<u8>,
 }
 
@@ -37,7 +38,8 @@ enum Shape {
     Number,
     Hex,
     Name,
-    /// A name that the example joins to more text, as in `{who=n1}@group`. It ends at this sign, after so many of its own.
+    /// A name that the example joins to more text, as in `{who=n1}@group`. It ends at this sign, after so
+    /// many of its own.
     NameUpTo(u8, usize),
 }
 
@@ -46,7 +48,8 @@ impl Marks {
         self.0[field as usize].clone()
     }
 
-    /// Drops the marks that reach beyond the intact bytes of a cut line. Returns false if one of them says whose line it is.
+    /// Drops the marks that reach beyond the intact bytes of a cut line. Returns false if one of them says
+    /// whose line it is.
     pub(crate) fn keep_intact(&mut self, intact: usize) -> bool {
         let is_lost = |place: &Range<usize>| place.end > intact;
         let owners = [Field::Who, Field::Group].map(|field| self.place(field));

@@ -279,12 +279,14 @@ impl Fields {
         &self.labels[label as usize]
     }
 
-    /// Returns true if the keys are those of a collector. In a program's own JSON, `host` or `node` can be a peer.
+    /// Returns true if the keys are those of a collector. In a program's own JSON, `host` or `node` can be a
+    /// peer.
     pub(crate) fn is_export(&self) -> bool {
         self.is_from_store || self.is_from_journal || !self.label(Label::Pod).is_empty()
     }
 
-    /// Returns the host and the program that wrote the record. A label that is the same in all files tells no servers apart.
+    /// Returns the host and the program that wrote the record. A label that is the same in all files tells no
+    /// servers apart.
     pub(crate) fn writer(&self, varying: &Varying) -> (&str, &str) {
         let first = |labels: &[Label], must_vary: bool| {
             let usable = labels.iter().filter(|&&label| !must_vary || varying[label as usize]);

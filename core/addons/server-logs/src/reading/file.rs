@@ -34,7 +34,8 @@ pub(crate) struct File {
     /// The group of each program in such a journal, by the name of the writer.
     pub(crate) clusters: BTreeMap<Name, Name>,
     pub(crate) has_user_facts: bool,
-    /// The number of lines that fit each built-in format. Any program may say that it stops or has trouble, so those are not counted.
+    /// The number of lines that fit each built-in format. Any program may say that it stops or has trouble,
+    /// so those are not counted.
     pub(crate) counts: [u32; FORMATS.len()],
 }
 
@@ -59,7 +60,8 @@ impl File {
             .reserve((self.layout.record_count as usize).min(self.text.all().len() / MIN_LINE_BYTES));
     }
 
-    /// Reads a record, and returns the number of its line. The export's columns stay in the text if the user's patterns need them.
+    /// Reads a record, and returns the number of its line. The export's columns stay in the text if the
+    /// user's patterns need them.
     pub(crate) fn read_record(
         &self,
         index: u32,
@@ -92,7 +94,8 @@ impl File {
         number
     }
 
-    /// Chooses the format with most lines about elections, or else with most warnings. `clusters` has the group of each host's program.
+    /// Chooses the format with most lines about elections, or else with most warnings. `clusters` has the
+    /// group of each host's program.
     pub(crate) fn choose_format(&mut self, clusters: &BTreeMap<Name, Name>) {
         type Scores = [(u32, u32); FORMATS.len()];
         let is_described = self

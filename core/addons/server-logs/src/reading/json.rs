@@ -6,7 +6,8 @@ const MAX_DEPTH: usize = 16;
 
 pub(crate) enum Ending {
     Whole,
-    /// The text stops within the object. `beginning` is what is left of the string at `path`, if it stops within one.
+    /// The text stops within the object. `beginning` is what is left of the string at `path`, if it stops
+    /// within one.
     Cut {
         path: String,
         beginning: String,
@@ -14,7 +15,8 @@ pub(crate) enum Ending {
     Invalid,
 }
 
-/// Calls `found` with the path, the text and the offset of the last byte of each whole value in an object. An array is one value.
+/// Calls `found` with the path, the text and the offset of the last byte of each whole value in an object. An
+/// array is one value.
 pub(crate) fn flatten(text: &str, found: &mut dyn FnMut(&str, &str, usize)) -> Ending {
     let mut parser =
         Parser { rest: text, length: text.len(), path: String::with_capacity(64), open: "", found };
@@ -63,7 +65,8 @@ fn scan(bytes: &[u8], start: usize) -> Result<usize, usize> {
     }
 }
 
-/// Returns the offset of the quote that closes a string, and whether the string has escapes. Fails with the end of its line.
+/// Returns the offset of the quote that closes a string, and whether the string has escapes. Fails with the
+/// end of its line.
 fn closing_quote(bytes: &[u8], mut at: usize) -> Result<(usize, bool), usize> {
     let mut has_escapes = false;
     loop {

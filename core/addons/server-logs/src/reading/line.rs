@@ -1,4 +1,5 @@
-//! Takes off what loggers, containers and exports put around a message: its time, its writer, and the syntax of JSON.
+//! Takes off what loggers, containers and exports put around a message: its time, its writer, and the syntax
+//! of JSON.
 
 use super::fields::{Fields, HostSource, Values, Varying};
 use super::json::value_end;
@@ -56,7 +57,8 @@ impl Line {
         }
     }
 
-    /// Returns a line's text with the columns, labels and prefixes of its export, which users' patterns may mark.
+    /// Returns a line's text with the columns, labels and prefixes of its export, which users' patterns may
+    /// mark.
     pub(crate) fn verbatim(raw: &str) -> String {
         let mut line = Line { is_verbatim: true, ..Line::default() };
         line.read_text(raw, None, false);
@@ -106,7 +108,8 @@ impl Line {
         if self.is_ragged {
             self.intact =
                 Some(self.text.trim_end_matches(|c: char| c.is_alphanumeric() || "-_.:@".contains(c)).len());
-            // With a number in place of the lost one, `became leader at term` still fits its pattern. The value is never used.
+            // With a number in place of the lost one, `became leader at term` still fits its pattern. The
+            // value is never used.
             self.text.push_str(" 0");
         } else if self.intact.is_some() {
             self.intact = Some(self.text.len());
@@ -235,7 +238,8 @@ impl Line {
         prefix.rest
     }
 
-    /// Keeps the better of two stamps. If they are equally good it is the inner one, which the server itself wrote.
+    /// Keeps the better of two stamps. If they are equally good it is the inner one, which the server itself
+    /// wrote.
     fn note(&mut self, inner: Stamp) {
         self.stamps += 1;
         self.outer_stamp.get_or_insert(inner);
@@ -243,7 +247,8 @@ impl Line {
     }
 }
 
-/// Returns true for what `journalctl` writes before a stamp in another language: a month and a day, or a weekday.
+/// Returns true for what `journalctl` writes before a stamp in another language: a month and a day, or a
+/// weekday.
 fn is_translated_date(before: &str, stamp: Stamp) -> bool {
     let Some((name, day)) = before.split_once(' ') else { return false };
     let fits = match stamp.calendar {

@@ -44,7 +44,8 @@ impl Names {
         }
     }
 
-    /// Returns a server's name for a sentence. A short number gets the letters that the servers write before theirs, or an `S`.
+    /// Returns a server's name for a sentence. A short number gets the letters that the servers write before
+    /// theirs, or an `S`.
     pub(crate) fn shown(&self, name: Name) -> String {
         let text = self.text(name);
         if !is_number(text) || text.len() > 6 {

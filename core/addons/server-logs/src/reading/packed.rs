@@ -1,4 +1,5 @@
-//! A file's raw facts, at about a fifth of their size. Most fields of a fact are empty, and the others are small numbers.
+//! A file's raw facts, at about a fifth of their size. Most fields of a fact are empty, and the others are
+//! small numbers.
 
 use super::raw_fact::{RawFact, Source};
 use crate::model::fact::{Detail, Fact, Kind, Location, Message, Role};
@@ -33,7 +34,8 @@ struct Head {
 const NUMBERS: usize = 11;
 
 impl PackedFacts {
-    /// WebAssembly never returns memory, so a list that grows step by step costs twice its size. Pages that stay unused cost nothing.
+    /// WebAssembly never returns memory, so a list that grows step by step costs twice its size. Pages that
+    /// stay unused cost nothing.
     pub(crate) fn reserve(&mut self, facts: usize) {
         self.heads.reserve_exact(facts);
         self.numbers.reserve_exact(8 * facts);

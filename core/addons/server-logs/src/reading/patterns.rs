@@ -1,4 +1,5 @@
-//! Log patterns: the language that describes a log format. The built-in formats in the folder `formats` use it too.
+//! Log patterns: the language that describes a log format. The built-in formats in the folder `formats` use
+//! it too.
 //!
 //! `docs/logs.md` describes the language.
 
@@ -20,7 +21,8 @@ pub(crate) enum Dialect {
 }
 
 impl Dialect {
-    /// Returns the microseconds after which the first follower campaigns. NATS draws them from 4 to 9 s; other programs have a setting.
+    /// Returns the microseconds after which the first follower campaigns. NATS draws them from 4 to 9 s;
+    /// other programs have a setting.
     pub(crate) fn election_timeout(self) -> Option<u64> {
         matches!(self, Dialect::Nats).then_some(5_500_000)
     }
@@ -36,8 +38,8 @@ pub(crate) struct Format {
     pub(crate) text: &'static str,
     /// True if the examples were compared with the source of the one program that writes them.
     pub(crate) is_exact: bool,
-    /// True if the format is not used for a file whose elections the user's patterns describe. Such patterns can be older than the format,
-    /// and name servers and groups in another way.
+    /// True if the format is not used for a file whose elections the user's patterns describe. Such patterns
+    /// can be older than the format, and name servers and groups in another way.
     pub(crate) yields: bool,
     pub(crate) dialect: Dialect,
 }
@@ -133,8 +135,8 @@ impl Patterns {
         self.patterns.iter().chain(&self.additions)
     }
 
-    /// Returns the first pattern that fits a message, with its marks. Patterns that only give names are left out.
-    /// A pattern before it that would fit but for a denial is given to `on_denial`.
+    /// Returns the first pattern that fits a message, with its marks. Patterns that only give names are left
+    /// out. A pattern before it that would fit but for a denial is given to `on_denial`.
     pub(crate) fn find<'a>(
         &'a self,
         text: &str,
@@ -208,7 +210,8 @@ impl Pattern {
     }
 }
 
-/// Returns true if the text has one of the words. `prevote` may be part of a longer one, such as `MsgPreVote`.
+/// Returns true if the text has one of the words. `prevote` may be part of a longer one, such as
+/// `MsgPreVote`.
 fn has_any_word(text: &str, words: &[&str]) -> bool {
     const PART: &str = "prevote";
     let is_wanted = |one: &[u8]| {

@@ -47,7 +47,8 @@ impl Tool {
             Tool::Stern(count) => names(line, count),
             Tool::Docker => {
                 let (host, rest) = name(line)?;
-                // Swarm writes `service.slot.task@node`. A restart changes the task, and a global service has no slots.
+                // Swarm writes `service.slot.task@node`. A restart changes the task, and a global service has
+                // no slots.
                 let (host, program) = match host.split_once('@') {
                     None => (host, ""),
                     Some((task, node)) => {
@@ -80,7 +81,8 @@ pub(crate) fn container(line: &str) -> Option<Prefix<'_>> {
         let (host, program) = names.split_once('/').unwrap_or((names, ""));
         return Some(Prefix { host, program, rest });
     }
-    // `S1 | became leader` and `INFO | …` are a program's own columns. A container has a longer name, in small letters.
+    // `S1 | became leader` and `INFO | …` are a program's own columns. A container has a longer name, in
+    // small letters.
     let (host, rest) = name(line).filter(|(name, _)| name.len() > 3 && !name.contains('@'))?;
     Some(Prefix { host, program: "", rest: rest.strip_prefix("| ")? })
 }

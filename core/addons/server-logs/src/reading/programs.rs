@@ -32,7 +32,8 @@ pub(crate) struct Programs {
 }
 
 impl Programs {
-    /// Notes the writer of a line about an election. Returns true if the lines so far must be read again, under their new names.
+    /// Notes the writer of a line about an election. Returns true if the lines so far must be read again,
+    /// under their new names.
     pub(crate) fn add(&mut self, line: &Line, source: Source) -> bool {
         if line.program.is_empty() {
             return false;
@@ -56,7 +57,8 @@ impl Programs {
         }
     }
 
-    /// Returns each writer with the name of its cluster, if there are several. `etcd1` and `etcd2` on one host are one cluster.
+    /// Returns each writer with the name of its cluster, if there are several. `etcd1` and `etcd2` on one
+    /// host are one cluster.
     pub(crate) fn clusters(&self, names: &mut Names) -> BTreeMap<Name, Name> {
         let all = || {
             self.hosts

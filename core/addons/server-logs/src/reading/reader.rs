@@ -1,4 +1,5 @@
-//! Reads one file line by line, and collects what its lines say. Servers, groups and times are still as the lines write them.
+//! Reads one file line by line, and collects what its lines say. Servers, groups and times are still as the
+//! lines write them.
 
 use super::context::Context;
 use super::errors::Errors;
@@ -72,7 +73,8 @@ pub(crate) struct Reading {
     /// The last stamp, with the days added that have passed at midnights.
     stamp: Option<Stamp>,
     passed: i64,
-    /// True if the last fact is a shutdown without a stamp, as Vault prints it. The line before it can be hours old, so it takes the next stamp.
+    /// True if the last fact is a shutdown without a stamp, as Vault prints it. The line before it can be
+    /// hours old, so it takes the next stamp.
     awaits_stamp: bool,
     /// Whether lines about roles have fractions of a second. `None` without such lines.
     pub(crate) has_fine_roles: Option<bool>,
@@ -94,7 +96,8 @@ impl AllPatterns {
             .chain(self.formats.iter().enumerate().map(|(index, format)| (Some(index), format)))
     }
 
-    /// Returns the first pattern that fits a message, with all marks. Sets `denied` to the first before it that would fit but for a denial.
+    /// Returns the first pattern that fits a message, with all marks. Sets `denied` to the first before it
+    /// that would fit but for a denial.
     pub(crate) fn find<'a>(
         &'a self,
         text: &str,
@@ -159,7 +162,8 @@ impl Reading {
         self.keep(Fact { place, is_cut: line.intact.is_some(), ..fact }, source, line, &matched, names);
     }
 
-    /// Records which lines of the user's pattern file fit a message. `chosen` is the number of the line that gives the message its meaning.
+    /// Records which lines of the user's pattern file fit a message. `chosen` is the number of the line that
+    /// gives the message its meaning.
     fn record_matches(&mut self, text: &str, tokens: &Tokens, patterns: &Patterns, chosen: Option<u32>) {
         for pattern in patterns.lines() {
             if self.matches.get(&pattern.line) != Some(&Match::Used)
@@ -172,7 +176,8 @@ impl Reading {
         }
     }
 
-    /// Counts a line that is left out for a denial. A win is kept as a fact that tells nothing, since the denial may be about something else.
+    /// Counts a line that is left out for a denial. A win is kept as a fact that tells nothing, since the
+    /// denial may be about something else.
     fn read_denied(
         &mut self,
         place: Location,
@@ -233,7 +238,8 @@ impl Reading {
         self.stamp.map_or(0, |stamp| stamp.time)
     }
 
-    /// Moves the file's clock to a line's stamp. Stamps of another calendar than the facts' are by another part of the program.
+    /// Moves the file's clock to a line's stamp. Stamps of another calendar than the facts' are by another
+    /// part of the program.
     fn tick(&mut self, mut stamp: Stamp) {
         if self.calendar.is_some_and(|calendar| calendar != stamp.calendar) {
             return;
@@ -307,7 +313,8 @@ impl Reading {
                     let matched = MatchedLine { text: &line.text, marks };
                     let (who, host) =
                         (matched.who(names), (!line.host.is_empty()).then(|| names.of(&line.host)));
-                    // If the marked `who` is no server, such as `-1`, the names are ignored: they would be given to the writer.
+                    // If the marked `who` is no server, such as `-1`, the names are ignored: they would be
+                    // given to the writer.
                     let fields = [Field::Name, Field::Alias, Field::Cluster]
                         .into_iter()
                         .filter(|_| who.is_some() || matched.value(Field::Who).is_none());
@@ -325,7 +332,8 @@ impl Reading {
     }
 }
 
-/// Returns true if the pattern says what a line with a denial means. One that only tells a state does not, nor does a format that passes over it.
+/// Returns true if the pattern says what a line with a denial means. One that only tells a state does not,
+/// nor does a format that passes over it.
 fn explains_a_denial((source, pattern, _): &Fit) -> bool {
     pattern.meaning != Meaning::Is && (pattern.meaning != Meaning::Ignore || source.is_none())
 }

@@ -1,4 +1,5 @@
-//! The different sentences of the logs, from which users make patterns: lines that differ only in their numbers and ids are one sentence.
+//! The different sentences of the logs, from which users make patterns: lines that differ only in their
+//! numbers and ids are one sentence.
 
 use super::guess::is_common_word;
 use super::meaning::{Field, Meaning};
@@ -23,7 +24,8 @@ pub(crate) struct Tally {
     pub(crate) found: BTreeMap<u64, Found>,
     /// The number of lines whose sentences were not kept.
     pub(crate) dropped: usize,
-    /// The fingerprints of recent sentences, by their outlines. Finding the slots of each line would take longer than matching it.
+    /// The fingerprints of recent sentences, by their outlines. Finding the slots of each line would take
+    /// longer than matching it.
     recent: Vec<(u64, u64)>,
 }
 
@@ -59,7 +61,8 @@ impl Tally {
         }
     }
 
-    /// Returns the sentences in pieces. Sentences that differ only in names without digits, such as `alpha`, become one.
+    /// Returns the sentences in pieces. Sentences that differ only in names without digits, such as `alpha`,
+    /// become one.
     pub(crate) fn sentences(&self) -> Vec<(Found, Vec<Piece>)> {
         let names = self.names();
         let mut merged: BTreeMap<u64, Found> = BTreeMap::new();
@@ -77,7 +80,8 @@ impl Tally {
         merged.into_values().map(pieces).collect()
     }
 
-    /// Finds the words that are names of servers: they take each other's place in several sentences, and three of them do so in one.
+    /// Finds the words that are names of servers: they take each other's place in several sentences, and
+    /// three of them do so in one.
     fn names(&self) -> BTreeSet<String> {
         let mut choices: BTreeMap<u64, BTreeSet<&str>> = BTreeMap::new();
         for Found { text, .. } in self.found.values() {
@@ -123,7 +127,8 @@ fn places<'a>(text: &'a str, names: &'a BTreeSet<String>) -> impl Iterator<Item 
         .filter(|slot| !is_flag(text, slot))
 }
 
-/// Returns a fingerprint of a message's words. Punctuation does not count, nor does the length of a list of numbers.
+/// Returns a fingerprint of a message's words. Punctuation does not count, nor does the length of a list of
+/// numbers.
 pub(super) fn skeleton(text: &str, names: &BTreeSet<String>) -> u64 {
     let (mut print, mut done, mut in_a_row) = (0_u64, 0, 0);
     for slot in places(text, names).chain(std::iter::once(text.len()..text.len())) {
@@ -159,7 +164,8 @@ pub(crate) fn pattern_line(pieces: &[Piece], meaning: Meaning, fields: &[Option<
     for piece in pieces {
         if !piece.slot {
             in_a_row = if piece.text.bytes().any(is_letter) { 0 } else { in_a_row };
-            // Braces and `&&` mean something in a pattern, and any other punctuation fits in their place. A digit here is a flag.
+            // Braces and `&&` mean something in a pattern, and any other punctuation fits in their place. A
+            // digit here is a flag.
             line += &piece
                 .text
                 .replace('{', "(")

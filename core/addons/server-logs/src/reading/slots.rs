@@ -89,7 +89,8 @@ pub(crate) fn slots<'a>(
     })
 }
 
-/// Returns true if the word at `place` is a name by what stands around it: `node=a`, `Node A`, `node-a`, or `[abc - group]` of NATS.
+/// Returns true if the word at `place` is a name by what stands around it: `node=a`, `Node A`, `node-a`, or
+/// `[abc - group]` of NATS.
 pub(crate) fn is_named(text: &str, place: Range<usize>) -> bool {
     let (before, word, after) = (&text[..place.start], &text[place.clone()], &text[place.end..]);
     let unquoted = before.strip_suffix('"').unwrap_or(before);
@@ -116,7 +117,8 @@ pub(crate) fn is_named(text: &str, place: Range<usize>) -> bool {
             && before.contains("RAFT ["))
 }
 
-/// Returns true if the slot is a 0 or a 1 that means no or yes, as in `granted=1`. Lines that differ in it do not say the same.
+/// Returns true if the slot is a 0 or a 1 that means no or yes, as in `granted=1`. Lines that differ in it do
+/// not say the same.
 pub(crate) fn is_flag(text: &str, slot: &Range<usize>) -> bool {
     if !matches!(&text[slot.clone()], "0" | "1") {
         return false;
@@ -140,7 +142,8 @@ pub(crate) fn says_no(text: &str, slot: &Range<usize>) -> bool {
     is_flag(text, slot) && (&text[slot.clone()] == "1") == is_refusal()
 }
 
-/// Returns true if a number after these bytes is negative, as in `votedFor=-1` and `S-1`, but not in `node-1`.
+/// Returns true if a number after these bytes is negative, as in `votedFor=-1` and `S-1`, but not in
+/// `node-1`.
 fn has_minus(before: &[u8]) -> bool {
     matches!(before, [b'-'] | [.., b' ' | b'=' | b':' | b'(' | b'[' | b'{' | b',' | b'S', b'-'])
 }

@@ -64,8 +64,9 @@ fn find_within(line: &str, reach: usize) -> Option<(Stamp, Range<usize>)> {
     })
 }
 
-/// Reads a stamp that is one number: seconds, milliseconds, microseconds or nanoseconds since 1970, told apart by their size.
-/// A small number is the time since the program began, in seconds if it has a fraction and otherwise in milliseconds.
+/// Reads a stamp that is one number: seconds, milliseconds, microseconds or nanoseconds since 1970, told
+/// apart by their size. A small number is the time since the program began, in seconds if it has a fraction
+/// and otherwise in milliseconds.
 pub(crate) fn of_number(text: &str) -> Option<Stamp> {
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
     let number = i64::try_from(whole.parse::<u64>().ok()?).ok()?;
@@ -82,7 +83,8 @@ pub(crate) fn of_number(text: &str) -> Option<Stamp> {
     Some(Stamp { time, calendar, ahead: 0, is_fine: length > 0 || !(9..=11).contains(&whole.len()) })
 }
 
-/// Reads a number that begins a line, if it can only be a time: `008256 VOTE`, `[12.345]`, `1234ms` or `1712329729.602`.
+/// Reads a number that begins a line, if it can only be a time: `008256 VOTE`, `[12.345]`, `1234ms` or
+/// `1712329729.602`.
 fn leading_number(line: &str) -> Option<(Stamp, Range<usize>)> {
     let inner = line.trim_start_matches(['[', ' ', '+']);
     let (number, rest) =
@@ -137,7 +139,8 @@ fn around(bytes: &[u8], at: usize) -> Option<(Stamp, Range<usize>)> {
     Some((stamp, start..end))
 }
 
-/// Reads `2024-04-05`, `Apr  5` or glog's `I0405` before the time of day. Returns the days since 1970, and where the date begins.
+/// Reads `2024-04-05`, `Apr  5` or glog's `I0405` before the time of day. Returns the days since 1970, and
+/// where the date begins.
 fn date_before(bytes: &[u8], at: usize) -> Option<(i64, Calendar, usize)> {
     // A date without a year is put into a leap year, which has every date.
     const ANY_YEAR: i64 = 2000;

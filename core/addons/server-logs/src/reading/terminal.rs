@@ -14,10 +14,12 @@ const TAB: usize = 8;
 /// The width is judged by so many lines.
 const MAX_SAMPLE: u32 = 2000;
 
-/// Wrapping affects many lines. A rare line without a time stamp after the longest line would be a false positive.
+/// Wrapping affects many lines. A rare line without a time stamp after the longest line would be a false
+/// positive.
 const MAX_LINES_PER_BREAK: usize = 12;
 
-/// A file counts as truncated only if this many of its longest lines end differently. Lines of one message often have equal lengths.
+/// A file counts as truncated only if this many of its longest lines end differently. Lines of one message
+/// often have equal lengths.
 const MIN_DISTINCT_ENDINGS: usize = 4;
 
 /// Returns what is left of a line that was cut: at `width`, or with the `>` of a pager.
@@ -69,8 +71,8 @@ pub(super) fn cut_width(text: &Text) -> Option<usize> {
     is_cut.then_some(width)
 }
 
-/// Moves the pieces of each wrapped line into its first, and leaves their lines empty so that all keep their numbers.
-/// Returns the width and the number of repaired lines.
+/// Moves the pieces of each wrapped line into its first, and leaves their lines empty so that all keep their
+/// numbers. Returns the width and the number of repaired lines.
 pub(super) fn join_wrapped(text: &mut Text) -> Option<(usize, usize)> {
     let sample = first_lines(text);
     let wrap = [letters, columns].into_iter().find_map(|measure| Wrap::of(&sample, measure))?;
@@ -121,7 +123,8 @@ impl Wrap {
         let heads =
             lines.windows(2).filter(|pair| !wrap.is_full(pair[0])).map(|pair| pair[1]).chain([lines[0]]);
         wrap.openings = heads.filter_map(Opening::of).collect();
-        // Banners and a tester's lines have no stamps either, so only the first break of a line with a stamp is evidence.
+        // Banners and a tester's lines have no stamps either, so only the first break of a line with a stamp
+        // is evidence.
         let full = || {
             let is_head = |line| wrap.openings.is_empty() || !wrap.is_piece(line);
             lines.windows(2).filter(|pair| wrap.is_full(pair[0])).filter(move |pair| is_head(pair[0]))

@@ -42,7 +42,8 @@ impl Text {
         Text { ends: ends.collect(), text }
     }
 
-    /// Begins a new line at each of these rising offsets that shares its line with the one before. Returns true if there was one.
+    /// Begins a new line at each of these rising offsets that shares its line with the one before. Returns
+    /// true if there was one.
     pub(crate) fn separate(&mut self, starts: impl Iterator<Item = u32>) -> bool {
         let mut last = 0;
         let shares_line = |&start: &u32| std::mem::replace(&mut last, self.line_at(start)) == last;

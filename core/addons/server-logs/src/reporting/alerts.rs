@@ -1,6 +1,8 @@
-//! Finds the split brain that no property of Raft covers: servers that were meant to be one cluster, and are several.
+//! Finds the split brain that no property of Raft covers: servers that were meant to be one cluster, and are
+//! several.
 //!
-//! Each such cluster obeys the rules, so its own part shows nothing wrong. The fault is seen only by comparing the parts.
+//! Each such cluster obeys the rules, so its own part shows nothing wrong. The fault is seen only by
+//! comparing the parts.
 
 use crate::identity::servers::{Cluster, Servers};
 use crate::model::fact::{Fact, Kind, Location, Part, Role};
@@ -12,7 +14,8 @@ use crate::reading::names::{Name, Names};
 use crate::reading::stamp::SECOND;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A leader writes nothing while all is well. It is taken to lead for this long after its cluster's last line, if the clusters reject each other.
+/// A leader writes nothing while all is well. It is taken to lead for this long after its cluster's last
+/// line, if the clusters reject each other.
 const MAX_SILENCE: i64 = 60 * SECOND;
 
 const REJOIN: &str = "If they are meant to be one cluster, stop their clients, because each cluster accepts writes of its own. \
@@ -82,7 +85,8 @@ fn reigns<'a>(parts: &[Placed<'a>], servers: &Servers, names: &Names) -> Vec<Rei
         }
         reigns.extend(current.map(|(_, reign)| reign));
     }
-    // A server no longer leads once it has gone over to another cluster, or another member writes in its place.
+    // A server no longer leads once it has gone over to another cluster, or another member writes in its
+    // place.
     let replaced: BTreeMap<String, i64> =
         servers.replacements().map(|(server, time)| (servers.shown(server, names), time)).collect();
     for reign in &mut reigns {

@@ -1,4 +1,5 @@
-//! Healthy logs that look broken, each beside a true violation, and lines that must not be passed over in silence.
+//! Healthy logs that look broken, each beside a true violation, and lines that must not be passed over in
+//! silence.
 
 use crate::{descriptions, etcd, finding, lines, outcomes, read, read_with};
 use splitbrain_logs::Logs;

@@ -14,7 +14,8 @@ fn by_draft(texts: &[String]) -> Logs {
     read_with(&lines.collect::<Vec<_>>().join("\n"), &as_files(texts))
 }
 
-/// Checks the guess for each line: its meaning and its fields, `?` if it is doubtful, or `-` if there is none.
+/// Checks the guess for each line: its meaning and its fields, `?` if it is doubtful, or `-` if there is
+/// none.
 #[track_caller]
 fn check(prefix: &str, rows: &[(&str, &str)]) {
     let guess = |line: &str| {

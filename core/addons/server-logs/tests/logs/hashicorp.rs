@@ -1,4 +1,5 @@
-//! The lines of hashicorp/raft and Consul that give a cause or name a leader, in their present and their early wordings.
+//! The lines of hashicorp/raft and Consul that give a cause or name a leader, in their present and their
+//! early wordings.
 
 use crate::{case, descriptions, leaders, read, read_servers};
 

@@ -17,7 +17,8 @@ pub(crate) fn read_servers(texts: &[String]) -> Logs {
     read_with("", &as_files(texts))
 }
 
-/// Returns a log of Vault from lines that begin with their seconds. `start 2` and `win 2 5` stand for the lines of 10.0.0.2 that say so.
+/// Returns a log of Vault from lines that begin with their seconds. `start 2` and `win 2 5` stand for the
+/// lines of 10.0.0.2 that say so.
 pub(crate) fn vault(lines: &[&str]) -> String {
     let member = |id: u32| format!("{{Suffrage:Voter ID:vault-{id} Address:10.0.0.{id}:8201}}");
     let mut text = String::new();

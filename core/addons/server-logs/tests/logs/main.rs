@@ -1,4 +1,5 @@
-//! Tests of reading, ordering, checking and patterns. The lines are written for these tests, in the formats of the programs that they name.
+//! Tests of reading, ordering, checking and patterns. The lines are written for these tests, in the formats
+//! of the programs that they name.
 
 mod formats;
 mod systems;
@@ -61,7 +62,8 @@ fn descriptions(logs: &Logs) -> Vec<String> {
     (0..logs.part().facts.len()).map(|fact| logs.part().describe(fact)).collect()
 }
 
-/// Returns a letter for each property: `H` if it holds, `B` if it is broken, `?` for a finding with a doubt, and `-` if nothing was seen.
+/// Returns a letter for each property: `H` if it holds, `B` if it is broken, `?` for a finding with a doubt,
+/// and `-` if nothing was seen.
 fn outcomes(logs: &Logs) -> String {
     let letter = |(outcome, findings): (Outcome, usize)| match outcome {
         Outcome::Holds => 'H',
@@ -87,7 +89,8 @@ fn lines(finding: &Finding) -> Vec<u32> {
     finding.places.iter().map(|place| place.line).collect()
 }
 
-/// Returns a log of etcd from lines such as `12.5 aaa1 became leader at term 2`, which begin with their seconds.
+/// Returns a log of etcd from lines such as `12.5 aaa1 became leader at term 2`, which begin with their
+/// seconds.
 fn etcd(lines: &[&str]) -> String {
     let line = |line: &&str| {
         let (seconds, message) = line.split_once(' ').unwrap();

@@ -1,4 +1,5 @@
-//! A property: merging, reversing, rotating, exporting or damaging logs keeps each verdict, or makes it "cannot tell" with the reason.
+//! A property: merging, reversing, rotating, exporting or damaging logs keeps each verdict, or makes it
+//! "cannot tell" with the reason.
 
 use crate::exporters::{EXPORTERS, Entry, cut, iso, wrapped};
 use crate::{outcomes, read_with};
@@ -144,7 +145,8 @@ fn rearranged(run: &Run, fault: Fault, random: &mut Random) -> Files {
     let exporter = (is_merged || random.below(3) == 0).then(|| &EXPORTERS[random.below(EXPORTERS.len())]);
     let sources =
         if is_merged { vec![("all.log".into(), run.entries.clone())] } else { run.of_each_server() };
-    // After a clock was set back, only the order of the file tells the truth. Sorting or rotating it loses that.
+    // After a clock was set back, only the order of the file tells the truth. Sorting or rotating it loses
+    // that.
     let (way, mut files) = (random.below(if fault == Fault::ClockStep { 2 } else { 6 }), Files::new());
     let write =
         |entries: &[Entry]| exporter.map_or_else(|| plain(entries), |exporter| exporter.write(entries));
@@ -177,7 +179,8 @@ fn damaged(run: &Run, _: Fault, random: &mut Random) -> Files {
     run.of_each_server().into_iter().map(file).collect()
 }
 
-/// Checks the property for so many seeds, or for `LOG_SEEDS`. Returns the percentage of cases in which no verdict changed.
+/// Checks the property for so many seeds, or for `LOG_SEEDS`. Returns the percentage of cases in which no
+/// verdict changed.
 fn check(seeds: u64, change: fn(&Run, Fault, &mut Random) -> Files, reasons: &[&str]) -> u64 {
     let seeds = std::env::var("LOG_SEEDS").map_or(seeds, |seeds| seeds.parse().unwrap());
     let mut same = 0;
@@ -199,7 +202,8 @@ fn check(seeds: u64, change: fn(&Run, Fault, &mut Random) -> Files, reasons: &[&
             "{case}"
         );
         for ((old, new), verdict) in before.chars().zip(after.chars()).zip(&report.verdicts) {
-            // A collector's finer stamps can prove that a clock was set back, where the server's own leave it open.
+            // A collector's finer stamps can prove that a clock was set back, where the server's own leave it
+            // open.
             let is_settled = fault == Fault::ClockStep && verdict.property == "only-forward" && new == 'H';
             let has_reason = reasons.iter().any(|reason| verdict.sentence.contains(reason))
                 || (report.parts.is_empty() && report.remarks.iter().any(|remark| remark.contains("cut")));

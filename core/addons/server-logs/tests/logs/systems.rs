@@ -1,9 +1,11 @@
-//! The wordings of each system and version. The runs are invented, and the wordings are those of the systems' sources and of real logs.
+//! The wordings of each system and version. The runs are invented, and the wordings are those of the systems'
+//! sources and of real logs.
 
 use crate::{outcomes, read, read_with};
 use splitbrain_logs::{Fact, Kind, Logs};
 
-/// Returns the facts of the chosen part as `S1 votes 7 S2`: the writer, the kind, the term and the other server.
+/// Returns the facts of the chosen part as `S1 votes 7 S2`: the writer, the kind, the term and the other
+/// server.
 fn facts(logs: &Logs) -> Vec<String> {
     let name = |server: u32| logs.part().servers[server as usize].clone();
     let brief = |fact: &Fact| {
@@ -14,8 +16,8 @@ fn facts(logs: &Logs) -> Vec<String> {
     logs.part().facts.iter().map(brief).collect()
 }
 
-/// Reads the right sides of rows such as `leads 2 => …` as one server's log, 10 ms apart, and compares its facts with the left sides.
-/// `-` stands for no fact.
+/// Reads the right sides of rows such as `leads 2 => …` as one server's log, 10 ms apart, and compares its
+/// facts with the left sides. `-` stands for no fact.
 fn check(format: &str, prefix: &str, rows: &str) {
     let rows = rows.trim().lines().map(|row| row.trim().split_once(" => ").unwrap());
     let line = |(index, (_, text))| format!("2025-03-04 10:00:00.{index:02}0 {prefix}{text}\n");

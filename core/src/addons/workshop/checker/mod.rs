@@ -1,7 +1,9 @@
-//! Checks the properties of a user's protocol: invariants (`always`) after every step, and liveness (`eventually`) after the faults.
+//! Checks the properties of a user's protocol: invariants (`always`) after every step, and liveness
+//! (`eventually`) after the faults.
 //!
-//! A property is a function of the fields that it reads, so it is checked again only when one of them has changed. In a set of fields, bit
-//! `n` stands for field `n` of the nodes' state, and the bit `ASKED` for the client's list of requests and answers.
+//! A property is a function of the fields that it reads, so it is checked again only when one of them has
+//! changed. In a set of fields, bit `n` stands for field `n` of the nodes' state, and the bit `ASKED` for the
+//! client's list of requests and answers.
 
 mod predicates;
 mod values;
@@ -120,8 +122,8 @@ impl ProtocolChecker {
         self.failure.as_deref()
     }
 
-    /// Returns the properties for which `linearizable` ran out of steps, each with a sentence that says so. They are neither violated
-    /// nor known to hold, and are not checked again in this run.
+    /// Returns the properties for which `linearizable` ran out of steps, each with a sentence that says so.
+    /// They are neither violated nor known to hold, and are not checked again in this run.
     pub fn undecided(&self) -> impl Iterator<Item = (&'static str, &ProtocolError)> {
         self.undecided
             .iter()
@@ -138,8 +140,8 @@ impl ProtocolChecker {
         &self.client
     }
 
-    /// Returns the fields that the property with this name read when it was last checked: bit `n` stands for field `n`.
-    /// All bits are set before its first check, and none for an unknown name.
+    /// Returns the fields that the property with this name read when it was last checked: bit `n` stands for
+    /// field `n`. All bits are set before its first check, and none for an unknown name.
     pub fn read_by(&self, property: &str) -> u64 {
         self.program
             .properties()
@@ -154,13 +156,15 @@ impl ProtocolChecker {
         self.disturbed.is_none()
     }
 
-    /// Returns true if it is time to check the `eventually` properties: the client plans no more requests, and `RECOVERY_TIME` has passed
-    /// since the last fault or request. The caller must also check that no fault lasts.
+    /// Returns true if it is time to check the `eventually` properties: the client plans no more requests,
+    /// and `RECOVERY_TIME` has passed since the last fault or request. The caller must also check that no
+    /// fault lasts.
     pub fn is_due(&self, now: Time) -> bool {
         self.client.planned == 0 && self.disturbed.is_some_and(|since| now >= since + RECOVERY_TIME)
     }
 
-    /// Records a node's new state and which fields have changed, so that the properties that read them are checked again.
+    /// Records a node's new state and which fields have changed, so that the properties that read them are
+    /// checked again.
     pub fn saw_node(&mut self, node: NodeId, state: &State) {
         self.not_started &= !(1 << node.0);
         self.changed.fields |= self.states[node.index()].difference(state);
@@ -199,7 +203,8 @@ impl ProtocolChecker {
         self.messages += count;
     }
 
-    /// Records a fault or another act on the cluster, which ends at `end`. The wait for the `eventually` properties begins then.
+    /// Records a fault or another act on the cluster, which ends at `end`. The wait for the `eventually`
+    /// properties begins then.
     pub fn saw_fault(&mut self, end: Time) {
         self.disturbed = self.disturbed.max(Some(end));
     }
@@ -222,7 +227,8 @@ impl ProtocolChecker {
         verdicts.claim_broken(NO_NODE_FAILS, &[node], || format!("N{} crashed: {why}", node.index() + 1));
     }
 
-    /// Checks the predicates of `assume(…)`, and the `always` properties that hold so far, if something that they read has changed.
+    /// Checks the predicates of `assume(…)`, and the `always` properties that hold so far, if something that
+    /// they read has changed.
     pub fn check_invariants(&mut self, verdicts: &mut Verdicts) {
         let changed = core::mem::take(&mut self.changed);
         if !self.predicates.is_empty() {
@@ -245,8 +251,9 @@ impl ProtocolChecker {
         self.evaluate_each(&[property], Condition::Property).iter().all(|one| one.verdict.holds)
     }
 
-    /// Runs the properties on the current state, and returns the first error in their code; none if there is none, even if a property is
-    /// false. `eventually` properties are run only if `is_settled`. A predicate that has thrown or was false at the start is an error too.
+    /// Runs the properties on the current state, and returns the first error in their code; none if there is
+    /// none, even if a property is false. `eventually` properties are run only if `is_settled`. A predicate
+    /// that has thrown or was false at the start is an error too.
     pub fn error(&self) -> Option<ProtocolError> {
         if let Some(error) = &self.predicate_error {
             return Some((**error).clone());
@@ -256,13 +263,15 @@ impl ProtocolChecker {
         self.evaluate_each(&claims, Condition::Property).into_iter().find_map(|one| one.verdict.said?.err())
     }
 
-    /// Returns the indexes of the `always` properties, or those of the `eventually` properties if `always` is false.
+    /// Returns the indexes of the `always` properties, or those of the `eventually` properties if `always` is
+    /// false.
     fn properties(&self, always: bool) -> impl Iterator<Item = u8> {
         let all = (0..=u8::MAX).zip(&self.program.outline().claims);
         all.filter(move |(_, property)| property.is_always == always).map(|(index, _)| index)
     }
 
-    /// Checks the properties with these indexes that are not broken yet. Reports those that fail, and records which fields each has read.
+    /// Checks the properties with these indexes that are not broken yet. Reports those that fail, and records
+    /// which fields each has read.
     fn check(&mut self, mut due: Vec<u8>, verdicts: &mut Verdicts) {
         let names = self.program.properties();
         due.retain(|&property| verdicts.named(names[usize::from(property)]).is_none());
@@ -282,7 +291,8 @@ impl ProtocolChecker {
         }
     }
 
-    /// Evaluates the properties or the predicates with these indexes. One that exceeds a limit of the interpreter does not hold.
+    /// Evaluates the properties or the predicates with these indexes. One that exceeds a limit of the
+    /// interpreter does not hold.
     fn evaluate_each(&self, indexes: &[u8], condition: fn(u8) -> Condition) -> Vec<Evaluation> {
         if indexes.is_empty() {
             return Vec::new();

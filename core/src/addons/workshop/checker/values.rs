@@ -16,7 +16,8 @@ const LISTED: usize = 4;
 const VALUE: usize = 60;
 
 impl ProtocolChecker {
-    /// Returns a text such as `learner.chosen is "red" at N1 and N2, "blue" at N3`; none if there is nothing to tell.
+    /// Returns a text such as `learner.chosen is "red" at N1 and N2, "blue" at N3`; none if there is nothing
+    /// to tell.
     pub(super) fn describe(&self, reads: Reads) -> Option<String> {
         let fields = self.program.outline().fields.iter().enumerate();
         let fields = fields.filter(|(field, _)| reads.fields >> field & 1 == 1);

@@ -1,6 +1,7 @@
 //! What a protocol assumes of its world, as it states with `assume(…)`.
 //!
-//! Assumptions are independent: what a partition or a crash of the receiver loses or delays is neither `loss` nor `delay`.
+//! Assumptions are independent: what a partition or a crash of the receiver loses or delays is neither `loss`
+//! nor `delay`.
 
 use crate::base::time::Span;
 use alloc::format;
@@ -99,8 +100,8 @@ pub struct Assumption {
 }
 
 impl Assumption {
-    /// Creates an assumption. `bound` is in nodes for `Crashes`, milliseconds for `Delay` and `Offset`, and parts per million for `Drift`.
-    /// The others ignore it.
+    /// Creates an assumption. `bound` is in nodes for `Crashes`, milliseconds for `Delay` and `Offset`, and
+    /// parts per million for `Drift`. The others ignore it.
     pub fn new(id: AssumptionId, bound: u32, line: u32) -> Assumption {
         let title = match (id, bound) {
             (AssumptionId::Links, _) => "Links deliver in order".into(),
@@ -209,7 +210,8 @@ impl Assumptions {
         self.bound(AssumptionId::Delay).map(|millis| Span::millis(millis.into()))
     }
 
-    /// Returns by how many parts per million a clock's rate differs from that of true time at most; none for any rate.
+    /// Returns by how many parts per million a clock's rate differs from that of true time at most; none for
+    /// any rate.
     pub fn max_drift_ppm(&self) -> Option<u32> {
         self.bound(AssumptionId::Drift)
     }

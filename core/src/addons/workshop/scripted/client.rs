@@ -1,4 +1,5 @@
-//! The client of a protocol. It makes requests, asks the next node when no answer comes, and remembers everything for the properties.
+//! The client of a protocol. It makes requests, asks the next node when no answer comes, and remembers
+//! everything for the properties.
 
 use super::data::{Data, Name};
 use super::interpreter::Event;
@@ -19,10 +20,12 @@ pub use crate::compat::workshop::scripted_client::*;
 /// The time after which a request without an answer goes to the next node.
 pub const RETRY_TIMEOUT: Span = Span::secs(1);
 
-/// After this many requests a run takes no more from outside. Properties read all requests, so their number must not grow with the run.
+/// After this many requests a run takes no more from outside. Properties read all requests, so their number
+/// must not grow with the run.
 pub const MAX_REQUESTS: u16 = 1_000;
 
-/// Follows the name of a [`Request`] that is not to be retried, because that struct can gain no field. The names in a protocol have no spaces.
+/// Follows the name of a [`Request`] that is not to be retried, because that struct can gain no field. The
+/// names in a protocol have no spaces.
 const ONCE: &str = " once";
 
 /// Returns the name by which the client is told to ask for `what` and never to retry.
@@ -52,7 +55,8 @@ pub enum Timer {
     NextRequest,
     /// The request that has waited longest goes to the next node.
     Retry,
-    /// Runs out every second. A cluster that has fallen silent then still has steps at which `eventually` is checked.
+    /// Runs out every second. A cluster that has fallen silent then still has steps at which `eventually` is
+    /// checked.
     Tick,
 }
 
@@ -68,7 +72,8 @@ pub struct Request {
 }
 
 impl Request {
-    /// Formats the request for use in a sentence, such as `propose "red"`. The value is cut off after about `bytes` bytes.
+    /// Formats the request for use in a sentence, such as `propose "red"`. The value is cut off after about
+    /// `bytes` bytes.
     pub fn short(&self, bytes: usize) -> String {
         let value = Data::new(self.value.clone());
         // `null` and `{}` stand for a request without a value, which is shown by its name alone.
@@ -128,7 +133,8 @@ pub struct View {
 }
 
 impl PartialEq for View {
-    /// Compares the hash of the history instead of all requests, so that the comparison after each step is cheap.
+    /// Compares the hash of the history instead of all requests, so that the comparison after each step is
+    /// cheap.
     fn eq(&self, other: &View) -> bool {
         (self.history, self.planned) == (other.history, other.planned)
     }
@@ -140,7 +146,8 @@ impl View {
         self.sent_once.get(&number).is_some()
     }
 
-    /// Returns all requests with their answers as the text of a JavaScript array. Properties read it under the name `asked`.
+    /// Returns all requests with their answers as the text of a JavaScript array. Properties read it under
+    /// the name `asked`.
     pub fn list(&self) -> Rc<str> {
         let name_of = |node: &NodeId| match &self.program {
             Some(program) => program.node_name(*node),
@@ -166,7 +173,8 @@ impl View {
         (text + "]").into()
     }
 
-    /// Returns the sequence number of the next request or answer, from 1. Properties use these numbers to tell what came first.
+    /// Returns the sequence number of the next request or answer, from 1. Properties use these numbers to
+    /// tell what came first.
     fn next_sequence_number(&self) -> u32 {
         u32::from(self.requests + self.answers) + 1
     }
@@ -207,14 +215,16 @@ impl Node for Client {
     type View = View;
     type Note = Note;
 
-    /// Creates a client that has made no requests yet. The whole plan is still to come, unless the client is `quiet`.
+    /// Creates a client that has made no requests yet. The whole plan is still to come, unless the client is
+    /// `quiet`.
     fn boot(Config { program, quiet }: &Config, _: &Files<Client>) -> Client {
         let planned = if *quiet { 0 } else { program.outline().plan.len() as u16 };
         let view = View { planned, program: Some(program.clone()), ..View::default() };
         Client { program: program.clone(), view, waiting: Vec::new() }
     }
 
-    /// Makes planned requests and those that a user asks for, repeats unanswered ones, and records the answers.
+    /// Makes planned requests and those that a user asks for, repeats unanswered ones, and records the
+    /// answers.
     fn handle(&mut self, at: Time, input: Input<Client>, out: &mut impl Outbox<Client>) {
         let every_second = (Span::secs(1), Span::secs(1));
         match input {
@@ -242,7 +252,8 @@ impl Node for Client {
 }
 
 impl Client {
-    /// Sets the timer for the next planned request. `previous_ms` is the planned time of the one before, in milliseconds.
+    /// Sets the timer for the next planned request. `previous_ms` is the planned time of the one before, in
+    /// milliseconds.
     fn schedule_planned_request(&self, previous_ms: u32, out: &mut impl Outbox<Client>) {
         let plan = &self.program.outline().plan;
         // `planned` counts the requests that are still to come, so they are the last ones of the plan.
@@ -304,7 +315,8 @@ impl Client {
         self.schedule_retry(at, out);
     }
 
-    /// Records the first answer to a request, and stops repeating that request. Any other answer only leaves a note.
+    /// Records the first answer to a request, and stops repeating that request. Any other answer only leaves
+    /// a note.
     fn record_answer(
         &mut self,
         at: Time,

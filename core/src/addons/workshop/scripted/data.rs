@@ -1,4 +1,5 @@
-//! The values of a protocol: plain data as text, the state of a node, and the names that a protocol gives to things.
+//! The values of a protocol: plain data as text, the state of a node, and the names that a protocol gives to
+//! things.
 
 use crate::base::fingerprint::fingerprint;
 use crate::node::Content;
@@ -38,7 +39,8 @@ impl Data {
         format!("{}{}", &self.text[..end], if end < self.text.len() { "…" } else { "" })
     }
 
-    /// Like [`Data::short`], but also keeps the places where this value begins to differ from each of the `others`.
+    /// Like [`Data::short`], but also keeps the places where this value begins to differ from each of the
+    /// `others`.
     pub fn short_among(&self, others: &[Data], bytes: usize) -> String {
         let text = &*self.text;
         let common = |other: &Data| text.bytes().zip(other.text.bytes()).take_while(|(a, b)| a == b).count();
@@ -60,7 +62,8 @@ impl PartialEq for Data {
     }
 }
 
-/// Writes the text to a readable format such as JSON, and only the hash to a binary one such as the hash of a state.
+/// Writes the text to a readable format such as JSON, and only the hash to a binary one such as the hash of a
+/// state.
 impl Serialize for Data {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match serializer.is_human_readable() {
@@ -89,7 +92,8 @@ impl Content for State {}
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Name(pub &'static str);
 
-/// A name cannot be deserialized, because only a loaded protocol can create one. Saved runs name timers and requests by ordinary strings.
+/// A name cannot be deserialized, because only a loaded protocol can create one. Saved runs name timers and
+/// requests by ordinary strings.
 impl<'de> Deserialize<'de> for Name {
     /// Always fails. It exists only because timers and requests must implement `Deserialize`.
     fn deserialize<D: Deserializer<'de>>(_: D) -> Result<Name, D::Error> {

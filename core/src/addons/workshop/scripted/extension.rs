@@ -1,4 +1,5 @@
-//! The part of the contract with an interpreter that may grow. The types of [`interpreter`](super::interpreter) are released and closed.
+//! The part of the contract with an interpreter that may grow. The types of
+//! [`interpreter`](super::interpreter) are released and closed.
 
 use super::assumptions::Assumptions;
 use super::interpreter::Verdict;
@@ -24,7 +25,8 @@ pub enum Query {
         /// The clocks, and which nodes are down.
         surroundings: Surroundings,
     },
-    /// Answer with the number of nodes in the protocol's `cluster(…)`, even if it does not load for the given number.
+    /// Answer with the number of nodes in the protocol's `cluster(…)`, even if it does not load for the given
+    /// number.
     Size,
 }
 
@@ -50,7 +52,8 @@ pub struct Declarations {
     pub reads_clock: bool,
     /// The nodes that it states with `cluster(…)`; empty without that call.
     pub cluster: Vec<DeclaredNode>,
-    /// For each handler, the set of the nodes that have it: bit `n` stands for node `n`. All nodes have a handler that is left out.
+    /// For each handler, the set of the nodes that have it: bit `n` stands for node `n`. All nodes have a
+    /// handler that is left out.
     pub handler_nodes: Vec<u32>,
     /// The indexes of the planned requests that are sent only once, in ascending order.
     pub sent_once: Vec<u16>,

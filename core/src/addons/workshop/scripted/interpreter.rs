@@ -1,4 +1,5 @@
-//! The contract between the engine and an interpreter of JavaScript. Values cross it as texts: see [`Data`](super::Data).
+//! The contract between the engine and an interpreter of JavaScript. Values cross it as texts: see
+//! [`Data`](super::Data).
 //!
 //! Handlers, fields and properties are named by their indexes in the lists of the [`Outline`].
 
@@ -20,12 +21,12 @@ pub const ASKED: u64 = 1 << MAX_FIELDS;
 
 /// Runs protocols. The same task must always give the same answer.
 pub trait Interpreter {
-    /// Does `task` with the protocol whose JavaScript text is `code`, in a cluster of `nodes` nodes. Fails if the protocol has an error or
-    /// exceeds a limit.
+    /// Does `task` with the protocol whose JavaScript text is `code`, in a cluster of `nodes` nodes. Fails if
+    /// the protocol has an error or exceeds a limit.
     fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, ProtocolError>;
 
-    /// Answers a query about the protocol, as `run` does a task. Returns none if this interpreter does not know the query; the engine then
-    /// does without it, and the protocol assumes nothing.
+    /// Answers a query about the protocol, as `run` does a task. Returns none if this interpreter does not
+    /// know the query; the engine then does without it, and the protocol assumes nothing.
     fn query(&self, code: &str, nodes: u16, query: &Query) -> Result<Option<Reply>, ProtocolError> {
         let _ = (code, nodes, query);
         Ok(None)
@@ -224,7 +225,8 @@ pub struct ProtocolError {
 }
 
 impl ProtocolError {
-    /// Creates an error that does not depend on the machine's memory or stack. `line` is none if no line is to blame.
+    /// Creates an error that does not depend on the machine's memory or stack. `line` is none if no line is
+    /// to blame.
     pub fn new(line: Option<u32>, message: impl Into<String>) -> ProtocolError {
         ProtocolError { line, message: message.into(), is_portable: true }
     }

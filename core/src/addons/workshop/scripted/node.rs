@@ -1,4 +1,5 @@
-//! A node that runs a protocol: it gives each input to a handler, and turns what the handler did into effects.
+//! A node that runs a protocol: it gives each input to a handler, and turns what the handler did into
+//! effects.
 
 use super::data::{Data, Name, State};
 use super::interpreter::{Call, Event, HandlerEffect, ProtocolError, Reaction};
@@ -12,7 +13,8 @@ use alloc::rc::Rc;
 use alloc::string::ToString as _;
 use serde::{Deserialize, Serialize};
 
-/// The most messages that a node sends in a second. Without this limit, messages that each cause two more would fill the memory.
+/// The most messages that a node sends in a second. Without this limit, messages that each cause two more
+/// would fill the memory.
 const MAX_MESSAGES_PER_SECOND: u32 = 3_000;
 
 /// The configuration of a node.
@@ -62,7 +64,8 @@ pub struct Scripted {
     sent_this_second: u32,
 }
 
-/// Ignores the count of sent messages, so that the exhaustive search treats nodes with the same state as equal.
+/// Ignores the count of sent messages, so that the exhaustive search treats nodes with the same state as
+/// equal.
 impl PartialEq for Scripted {
     fn eq(&self, other: &Scripted) -> bool {
         (&self.view, self.dice) == (&other.view, other.dice)
@@ -80,7 +83,8 @@ impl Node for Scripted {
     type View = View;
     type Note = Note;
 
-    /// Creates the node with the state on its disk, or else the protocol's initial state. Each node gets its own random numbers.
+    /// Creates the node with the state on its disk, or else the protocol's initial state. Each node gets its
+    /// own random numbers.
     fn boot(Config { program, id, seed }: &Config, durable: &Files<Scripted>) -> Scripted {
         let state = durable.get(&()).unwrap_or(program.initial()).clone();
         // `key` derives a separate source of random numbers from the seed and the node's id.
@@ -93,10 +97,11 @@ impl Node for Scripted {
         }
     }
 
-    /// Calls the protocol's handler for this input, if it has one, and carries out what the handler did. If the handler fails or sends too
-    /// many messages, the node reports the error and crashes.
+    /// Calls the protocol's handler for this input, if it has one, and carries out what the handler did. If
+    /// the handler fails or sends too many messages, the node reports the error and crashes.
     fn handle(&mut self, at: Time, input: Input<Scripted>, out: &mut impl Outbox<Scripted>) {
-        // `from` is the sender of a message or the number of a request, and otherwise unused. `Own` is a message between the nodes.
+        // `from` is the sender of a message or the number of a request, and otherwise unused. `Own` is a
+        // message between the nodes.
         let (event, name, value, from) = match &input {
             Input::Start => {
                 // A node that restarts must not draw the same numbers again.
@@ -138,7 +143,8 @@ impl Node for Scripted {
 }
 
 impl Scripted {
-    /// Counts the messages of a handler's reaction. Returns the reaction, or an error if the node has sent too many in this second.
+    /// Counts the messages of a handler's reaction. Returns the reaction, or an error if the node has sent
+    /// too many in this second.
     fn count_messages(
         &mut self,
         at: Time,
@@ -177,7 +183,8 @@ impl Scripted {
             writes |= program.outline().fields[usize::from(field)].is_on_disk;
         }
         if writes {
-            // The node's only file, named `()`, holds the state as a crash would leave it: the fields in memory have their first values.
+            // The node's only file, named `()`, holds the state as a crash would leave it: the fields in
+            // memory have their first values.
             out.write([FileOp::Put((), program.after_crash(state))].into());
         }
         // Returns the timer that a handler serves. A timer is identified by its handler's name.

@@ -43,7 +43,8 @@ pub struct Protocol {
     pub quiet: bool,
 }
 
-/// The text of a protocol. It is stored as MapReduce programs are, so that one search of a saved run finds all code in it.
+/// The text of a protocol. It is stored as MapReduce programs are, so that one search of a saved run finds
+/// all code in it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Code {
@@ -61,10 +62,11 @@ impl Protocol {
 /// Whether a [`Runtime`] with an interpreter was ever created.
 static IS_USED: AtomicBool = AtomicBool::new(false);
 
-/// Returns false if this process has never had an interpreter of protocols, and so cannot have a node that runs one.
+/// Returns false if this process has never had an interpreter of protocols, and so cannot have a node that
+/// runs one.
 ///
-/// This exists to make the page's first WebAssembly module 5% smaller. That module never creates an interpreter, so the optimiser knows
-/// that the result is false, and removes all code that is guarded by it.
+/// This exists to make the page's first WebAssembly module 5% smaller. That module never creates an
+/// interpreter, so the optimiser knows that the result is false, and removes all code that is guarded by it.
 #[inline]
 pub fn is_used() -> bool {
     IS_USED.load(Ordering::Relaxed)
@@ -72,13 +74,14 @@ pub fn is_used() -> bool {
 
 type Load = dyn Fn(&Protocol) -> Result<Program, ProtocolError>;
 
-/// Loads protocols with an interpreter. The default has none. It is no part of a run's identity, so all runtimes are equal.
+/// Loads protocols with an interpreter. The default has none. It is no part of a run's identity, so all
+/// runtimes are equal.
 #[derive(Clone, Default)]
 pub struct Runtime(Option<(Rc<Load>, Rc<dyn Interpreter>)>);
 
 impl Runtime {
-    /// Creates a runtime that loads protocols with `interpreter`, and caches the last few programs. It never frees the names of messages,
-    /// timers and properties, and keeps each only once.
+    /// Creates a runtime that loads protocols with `interpreter`, and caches the last few programs. It never
+    /// frees the names of messages, timers and properties, and keeps each only once.
     pub fn new(interpreter: Rc<dyn Interpreter>) -> Runtime {
         IS_USED.store(true, Ordering::Relaxed);
         let (loaded, kinds) = (RefCell::new(Vec::<Program>::new()), RefCell::new(Vec::new()));
@@ -103,12 +106,14 @@ impl Runtime {
     pub fn load(&self, protocol: &Protocol) -> Result<Program, ProtocolError> {
         let refused =
             || ProtocolError::new(None, "the nodes of this run are a program, which was not allowed to run");
-        // `is_used` is true whenever there is a loader. The test only lets the optimiser remove the call from a module without one.
+        // `is_used` is true whenever there is a loader. The test only lets the optimiser remove the call from
+        // a module without one.
         let (load, _) = self.0.as_ref().filter(|_| is_used()).ok_or_else(refused)?;
         load(protocol)
     }
 
-    /// Returns the number of nodes that `code` states with `cluster(…)`; none if it states none, or fails before it does.
+    /// Returns the number of nodes that `code` states with `cluster(…)`; none if it states none, or fails
+    /// before it does.
     pub fn declared_nodes(&self, code: &str) -> Option<u16> {
         let (_, interpreter) = self.0.as_ref().filter(|_| is_used() && code.len() <= MAX_PROTOCOL_BYTES)?;
         match interpreter.query(code, MAX_NODES, &Query::Size) {
@@ -137,8 +142,8 @@ impl fmt::Debug for Runtime {
 #[derive(Clone)]
 pub struct Program(Rc<Loaded>);
 
-// The views of all nodes are one type, which callers pass to `catch_unwind`. Each call of a handler is given the node's whole state, so a
-// panic leaves no half-changed node in the program.
+// The views of all nodes are one type, which callers pass to `catch_unwind`. Each call of a handler is given
+// the node's whole state, so a panic leaves no half-changed node in the program.
 impl core::panic::UnwindSafe for Program {}
 impl core::panic::RefUnwindSafe for Program {}
 
@@ -168,7 +173,8 @@ struct Loaded {
 }
 
 impl Program {
-    /// Loads a protocol, or returns its first error. `kinds` has the names of all programs so far, and gets the new names of this one.
+    /// Loads a protocol, or returns its first error. `kinds` has the names of all programs so far, and gets
+    /// the new names of this one.
     fn load(
         interpreter: Rc<dyn Interpreter>,
         &Protocol { nodes, script: Code { ref code }, .. }: &Protocol,
@@ -239,13 +245,15 @@ impl Program {
         Some(&*self.0.declarations.cluster).filter(|nodes| !nodes.is_empty())
     }
 
-    /// Returns the name by which the protocol knows one of its nodes: the one from `cluster(…)`, or else `N1`, `N2` and so on.
+    /// Returns the name by which the protocol knows one of its nodes: the one from `cluster(…)`, or else
+    /// `N1`, `N2` and so on.
     pub fn node_name(&self, node: NodeId) -> String {
         let declared = self.0.declarations.cluster.get(node.index());
         declared.map_or_else(|| format!("N{}", node.index() + 1), |declared| declared.name.clone())
     }
 
-    /// Returns the names from `cluster(…)` with spaces between them, in a form that can be copied freely; none without that call.
+    /// Returns the names from `cluster(…)` with spaces between them, in a form that can be copied freely;
+    /// none without that call.
     pub(crate) fn interned_names(&self) -> Option<&'static &'static str> {
         self.0.interned_names
     }
@@ -275,23 +283,27 @@ impl Program {
         &self.0.claims
     }
 
-    /// Returns the kind of message that is named after the handler with this index. Timers and requests use only its name.
+    /// Returns the kind of message that is named after the handler with this index. Timers and requests use
+    /// only its name.
     pub fn kind(&self, handler: u8) -> &'static Kind {
         self.0.kinds[usize::from(handler)]
     }
 
-    /// Returns the index and the name of each handler for one kind of event. Of several with one name, it returns the first.
+    /// Returns the index and the name of each handler for one kind of event. Of several with one name, it
+    /// returns the first.
     pub fn handlers(&self, event: Event) -> impl Iterator<Item = (u8, Name)> {
         let all = (0..=u8::MAX).zip(&self.0.kinds).map(|(handler, kind)| (handler, Name(kind.name)));
         all.filter(move |&(handler, name)| self.handler(event, name.0) == Some(handler))
     }
 
-    /// Returns the index of the first handler for the message, timer or request called `name`; none if the protocol has no such handler.
+    /// Returns the index of the first handler for the message, timer or request called `name`; none if the
+    /// protocol has no such handler.
     pub fn handler(&self, event: Event, name: &str) -> Option<u8> {
         self.handlers_called(event, name).next()
     }
 
-    /// Returns the index of the handler that `node` has for the message, timer or request called `name`; none if it has none.
+    /// Returns the index of the handler that `node` has for the message, timer or request called `name`; none
+    /// if it has none.
     pub fn handler_at(&self, node: NodeId, event: Event, name: &str) -> Option<u8> {
         self.handlers_called(event, name)
             .find(|&handler| self.0.declarations.has_handler(node.0, handler.into()))
@@ -307,13 +319,15 @@ impl Program {
         self.0.declarations.sent_once.iter().any(|&once| usize::from(once) == index)
     }
 
-    /// Returns the name by which the client is told to make the request `what`, which may come from [`name_once`].
+    /// Returns the name by which the client is told to make the request `what`, which may come from
+    /// [`name_once`].
     pub(crate) fn request_name(&self, what: &str) -> Option<Name> {
         let retried = self.handlers(Event::Request).map(|(_, name)| name);
         retried.chain(self.0.requests_once.iter().copied()).find(|name| name.0 == what)
     }
 
-    /// Runs one handler in the interpreter, and returns what it changed and sent. Fails if the handler throws or exceeds a limit.
+    /// Runs one handler in the interpreter, and returns what it changed and sent. Fails if the handler throws
+    /// or exceeds a limit.
     pub(super) fn handle(&self, call: Call) -> Result<Reaction, ProtocolError> {
         if let Answer::Handled(reaction) = self.run(Task::Handle(call))? {
             Ok(reaction)
@@ -322,8 +336,8 @@ impl Program {
         }
     }
 
-    /// Checks the properties with these indexes by the states of all nodes and the list `asked`. A property that throws gets a verdict too;
-    /// one that passes a limit makes the whole call fail.
+    /// Checks the properties with these indexes by the states of all nodes and the list `asked`. A property
+    /// that throws gets a verdict too; one that passes a limit makes the whole call fail.
     pub fn check(
         &self,
         claims: &[u8],
@@ -369,16 +383,18 @@ impl Program {
         if let Answer::Shown(label, number) = answer { Ok((label, number)) } else { Err(mismatched_answer()) }
     }
 
-    /// Parses a JavaScript value that a person has typed, and returns the part of it that the keys in `path` lead to.
+    /// Parses a JavaScript value that a person has typed, and returns the part of it that the keys in `path`
+    /// lead to.
     pub fn read(&self, text: &str, path: &[&str]) -> Result<Data, ProtocolError> {
         let task = Task::Read { text: text.into(), path: path.iter().map(|key| key.to_string()).collect() };
         if let Answer::Read(text) = self.run(task)? { Ok(Data::new(text)) } else { Err(mismatched_answer()) }
     }
 
-    /// Does `work`, and checks that the handlers and properties that it calls remember nothing from one call to the next.
+    /// Does `work`, and checks that the handlers and properties that it calls remember nothing from one call
+    /// to the next.
     ///
-    /// The interpreter cannot see the variables that a closure has captured. So all calls are repeated, the last one first, and each must
-    /// give the same answer.
+    /// The interpreter cannot see the variables that a closure has captured. So all calls are repeated, the
+    /// last one first, and each must give the same answer.
     pub fn remembers_nothing<T>(&self, work: impl FnOnce() -> T) -> Result<T, ProtocolError> {
         // Loading the protocol again clears whatever earlier calls have left in it.
         self.run(Task::Load)?;
@@ -396,7 +412,8 @@ impl Program {
         }
     }
 
-    /// Builds the error for a call that gave two different answers. It tells the user which function keeps state between calls.
+    /// Builds the error for a call that gave two different answers. It tells the user which function keeps
+    /// state between calls.
     fn hidden_state_error(&self, call: &Recorded) -> ProtocolError {
         let Outline { handlers, claims, .. } = &self.0.outline;
         let (line, what) = match call {
@@ -428,7 +445,8 @@ impl Program {
         ProtocolError::new(line, message)
     }
 
-    /// Gives a task to the interpreter. While `remembers_nothing` watches, the task is recorded with its outcome.
+    /// Gives a task to the interpreter. While `remembers_nothing` watches, the task is recorded with its
+    /// outcome.
     fn run(&self, task: Task) -> Outcome {
         let answer = self.0.interpreter.run(&self.0.code, self.0.nodes, &task);
         if let Some(recorded_calls) = &mut *self.0.recorded_calls.borrow_mut() {
@@ -471,11 +489,12 @@ pub(super) fn texts(state: &State) -> impl Iterator<Item = Rc<str>> {
     state.0.iter().map(|value| value.text().clone())
 }
 
-/// Interns `name`: returns its kind of message from `kinds`, and adds one if the name is new. A new kind is leaked, because the simulator
-/// needs static names.
+/// Interns `name`: returns its kind of message from `kinds`, and adds one if the name is new. A new kind is
+/// leaked, because the simulator needs static names.
 fn intern_kind(kinds: &mut Vec<&'static Kind>, name: &str) -> &'static Kind {
     kinds.iter().copied().find(|kind| kind.name == name).unwrap_or_else(|| {
-        // The class follows from the name, so that a new handler does not change what becomes of other messages.
+        // The class follows from the name, so that a new handler does not change what becomes of other
+        // messages.
         let class = (fingerprint(name) % u64::from(CLASSES)) as u8;
         let letter: String = name.chars().take(1).map(|first| first.to_ascii_uppercase()).collect();
         let kind = Box::leak(Box::new(Kind::request(class, String::from(name).leak(), letter.leak())));

@@ -1,10 +1,12 @@
 //! Lost values: no answer shows them taken, but an operation without an answer may have taken them.
 //!
-//! The most urgent value goes to the earliest such operation. In a queue that is the value that was surely added first, and no
-//! other choice is better. In a stack or a priority queue each value gets a deadline that every order must keep. There the
-//! choice is only a good guess: if it fails although all deadlines are kept, the history may have to be searched.
+//! The most urgent value goes to the earliest such operation. In a queue that is the value that was surely
+//! added first, and no other choice is better. In a stack or a priority queue each value gets a deadline that
+//! every order must keep. There the choice is only a good guess: if it fails although all deadlines are kept,
+//! the history may have to be searched.
 //!
-//! A lost item's deadline is the last point at which it can be taken. The items of a priority queue must be sorted by priority.
+//! A lost item's deadline is the last point at which it can be taken. The items of a priority queue must be
+//! sorted by priority.
 
 use super::values::{Free, Item, Span, sorted};
 use crate::check::linearizable::Model;
@@ -12,9 +14,9 @@ use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Returns the deadline and the index of each lost item, most urgent first. For a queue, the last point of the addition stands in for the
-/// deadline. Returns none if it finds that the other operations cannot be linearized, whatever takes the lost items.
-/// `empty` has the operations that found the collection empty.
+/// Returns the deadline and the index of each lost item, most urgent first. For a queue, the last point of
+/// the addition stands in for the deadline. Returns none if it finds that the other operations cannot be
+/// linearized, whatever takes the lost items. `empty` has the operations that found the collection empty.
 pub(super) fn by_deadline(
     model: Model,
     items: &[Item],
@@ -35,8 +37,8 @@ pub(super) fn by_deadline(
     Some(lost)
 }
 
-/// Computes each item's deadline, in case it is lost. A value must be gone before an operation in `empty` finds the collection empty, and
-/// before a priority queue gives out a value that comes after it.
+/// Computes each item's deadline, in case it is lost. A value must be gone before an operation in `empty`
+/// finds the collection empty, and before a priority queue gives out a value that comes after it.
 /// Returns none if such an operation is impossible at each of its points, because of items that are not lost.
 /// The result has one deadline for each of `items`: `end` if nothing limits it.
 fn deadlines_from_takes(model: Model, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
@@ -65,17 +67,20 @@ fn deadlines_from_takes(model: Model, items: &[Item], empty: &[Span], end: u32) 
     Some(deadlines)
 }
 
-/// The spans of operations that take from the collection, as a map from first point to last point. No span encloses another.
+/// The spans of operations that take from the collection, as a map from first point to last point. No span
+/// encloses another.
 #[derive(Default)]
 struct Takes(BTreeMap<u32, u32>);
 
 impl Takes {
-    /// Returns the smallest last point among the spans that begin at the point `from` or later; none if there is no such span.
+    /// Returns the smallest last point among the spans that begin at the point `from` or later; none if there
+    /// is no such span.
     fn earliest_end_from(&self, from: u32) -> Option<u32> {
         self.0.range(from..).next().map(|(_, &last)| last)
     }
 
-    /// Adds the span from the point `first` to the point `last`, unless it encloses a stored span. Removes the spans that enclose it.
+    /// Adds the span from the point `first` to the point `last`, unless it encloses a stored span. Removes
+    /// the spans that enclose it.
     fn add(&mut self, first: u32, last: u32) {
         if self.earliest_end_from(first).is_some_and(|other| other <= last) {
             return;
@@ -87,8 +92,8 @@ impl Takes {
     }
 }
 
-/// Lowers the `deadlines` of the lost values on a stack: a value must be popped before each value that is surely on the stack when it is
-/// pushed. The push is assumed at the point that gives the latest deadline.
+/// Lowers the `deadlines` of the lost values on a stack: a value must be popped before each value that is
+/// surely on the stack when it is pushed. The push is assumed at the point that gives the latest deadline.
 /// `lost` has the last point of the push and the index of each lost item, sorted by that point.
 fn tighten_stack_deadlines(items: &[Item], lost: &[(u32, usize)], end: u32, deadlines: &mut [u32]) {
     let (mut free, mut deadline_if_pushed_at) = (Free::new(end), vec![end; end as usize]);

@@ -1,11 +1,12 @@
-//! Checks that build an order directly, in O(n log n): for locks, and for collections whose values are new each time.
+//! Checks that build an order directly, in O(n log n): for locks, and for collections whose values are new
+//! each time.
 //!
-//! The idea is to find a value that can be placed whatever the others do, remove it, and repeat (Lee and Mathur, "Efficient
-//! decrease-and-conquer linearizability monitoring", arXiv 2410.04581; Abdulla and others, "Efficient linearizability
-//! monitoring", arXiv 2509.17795).
+//! The idea is to find a value that can be placed whatever the others do, remove it, and repeat (Lee and
+//! Mathur, "Efficient decrease-and-conquer linearizability monitoring", arXiv 2410.04581; Abdulla and others,
+//! "Efficient linearizability monitoring", arXiv 2509.17795).
 //!
-//! Each check explains the answers up to a given time, and may use or leave out the operations that are under way then. To name
-//! the first answer that no order explains, it runs log n times.
+//! Each check explains the answers up to a given time, and may use or leave out the operations that are under
+//! way then. To name the first answer that no order explains, it runs log n times.
 //!
 //! A check reports `Found::Order` for a linearization, `Found::None` if there is none, and `Found::NotYet` if
 //! it is undecided.
@@ -38,8 +39,8 @@ enum NoOrder {
     Unknown,
 }
 
-/// Returns a fast check of the operations in `indexes`, which must be sorted by the time of the call. Most checks have their verdict
-/// already. Returns none if the operations need the general search.
+/// Returns a fast check of the operations in `indexes`, which must be sorted by the time of the call. Most
+/// checks have their verdict already. Returns none if the operations need the general search.
 pub(super) fn check<'a>(
     history: &'a [Operation],
     indexes: &[u32],
@@ -54,14 +55,16 @@ pub(super) fn check<'a>(
         |order: &dyn Fn(u64) -> Result<Vec<u32>, NoOrder>| decide(history, indexes, model, order);
     Some(Box::new(match model {
         Model::Lock => check_with(&|until| lock::order(history, indexes, until))?,
-        // A set that is read as a whole has a fast check only if it just grows, by values that are added once.
+        // A set that is read as a whole has a fast check only if it just grows, by values that are added
+        // once.
         Model::Set if calls.any(|call| *call == Call::Read) => {
             let set = set::Growing::new(history, indexes)?;
             check_with(&|until| set.order(until))?
         }
         // Without such reads, the operations on each value are searched separately.
         Model::Set => return Some(Box::new(set::ByValue::new(history, indexes))),
-        // A queue, a stack or a priority queue. `Values::new` returns none if the check does not apply, as when a value is added twice.
+        // A queue, a stack or a priority queue. `Values::new` returns none if the check does not apply, as
+        // when a value is added twice.
         _ => {
             let values = values::Values::new(history, indexes, model)?;
             check_with(&|until| values.order(until))?
@@ -69,8 +72,9 @@ pub(super) fn check<'a>(
     }))
 }
 
-/// Returns a linearization, or the first answer that cannot be explained, which it finds by bisection. None if only a search can decide.
-/// `order` takes a time and tries to linearize the operations so that all answers up to that time are explained.
+/// Returns a linearization, or the first answer that cannot be explained, which it finds by bisection. None
+/// if only a search can decide. `order` takes a time and tries to linearize the operations so that all
+/// answers up to that time are explained.
 fn decide(
     history: &[Operation],
     indexes: &[u32],

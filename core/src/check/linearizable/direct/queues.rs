@@ -35,7 +35,8 @@ pub(super) fn first_in_first_out(items: &[Item]) -> Option<Vec<Step>> {
         }
         let item = ready.pop_front()?;
         is_placed[item] = true;
-        // Each operation takes effect at its call, but not before the same operation on the item that was placed before it.
+        // Each operation takes effect at its call, but not before the same operation on the item that was
+        // placed before it.
         (add_point, take_point) =
             (items[item].add.first.max(add_point), items[item].take.first.max(take_point));
         steps.extend([
@@ -47,17 +48,20 @@ pub(super) fn first_in_first_out(items: &[Item]) -> Option<Vec<Step>> {
     Some(steps)
 }
 
-/// Returns the inserts and polls of `items` in an order that fits a priority queue; none if no order does. `items` must be sorted by
-/// priority. Each value is taken at the first point at which no more urgent value is in the queue, and is added as late as possible. So it
-/// hinders the less urgent values no more than it must.
+/// Returns the inserts and polls of `items` in an order that fits a priority queue; none if no order does.
+/// `items` must be sorted by priority. Each value is taken at the first point at which no more urgent value
+/// is in the queue, and is added as late as possible. So it hinders the less urgent values no more than it
+/// must.
 pub(super) fn by_priority(items: &[Item], end: u32) -> Option<Vec<Step>> {
     // The points at which no more urgent value is in the queue.
-    // `first_in` finds the first such point between an operation's call and its answer; none if there is none.
+    // `first_in` finds the first such point between an operation's call and its answer; none if there is
+    // none.
     let mut free = Free::new(end);
     let (mut steps, mut staying) = (Vec::new(), Vec::new());
     for (item, Item { add, take }) in items.iter().enumerate() {
         let point = free.first_in(take)?;
-        // This value is in the queue strictly between these two points, so no less urgent value can be taken there.
+        // This value is in the queue strictly between these two points, so no less urgent value can be taken
+        // there.
         free.block(add.last, point, |_| {});
         // A value that stays is added after everything else at its point.
         let list = if add.last < point { &mut staying } else { &mut steps };

@@ -12,8 +12,8 @@ use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// A set that is never read whole. Each value is an object of its own with two states, whose search has next to no choice if
-/// the value is added once.
+/// A set that is never read whole. Each value is an object of its own with two states, whose search has next
+/// to no choice if the value is added once.
 pub(super) struct ByValue<'a> {
     history: &'a [Operation],
     indexes: Vec<u32>,
@@ -27,7 +27,8 @@ pub(super) struct ByValue<'a> {
 }
 
 impl<'a> ByValue<'a> {
-    /// Groups the operations at `indexes` by the value that they add, remove or look for. Each group is searched separately.
+    /// Groups the operations at `indexes` by the value that they add, remove or look for. Each group is
+    /// searched separately.
     pub(super) fn new(history: &'a [Operation], indexes: &[u32]) -> ByValue<'a> {
         let mut values: BTreeMap<&Value, Vec<u32>> = BTreeMap::new();
         for &index in indexes {
@@ -48,8 +49,8 @@ impl<'a> ByValue<'a> {
         }
     }
 
-    /// Merges the orders of all values by time. Returns that order, or, if some value has none, a failure that blames the earliest answer
-    /// that cannot be explained.
+    /// Merges the orders of all values by time. Returns that order, or, if some value has none, a failure
+    /// that blames the earliest answer that cannot be explained.
     fn merge_orders(&mut self) -> Found {
         self.placed.sort_by_key(|&(time, _)| time);
         let until = self.first_failure.unwrap_or(u64::MAX);
@@ -64,7 +65,8 @@ impl<'a> ByValue<'a> {
 
 impl Advance for ByValue<'_> {
     /// Continues the search, one value after the other, and merges the orders when all values are done.
-    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `room` bytes.
+    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds
+    /// more than `room` bytes.
     fn advance(&mut self, budget: &mut u64, room: usize) -> Found {
         loop {
             if self.search.is_none() {
@@ -80,7 +82,8 @@ impl Advance for ByValue<'_> {
                 Found::None(mut failure) => {
                     let time = self.history[failure.blamed as usize].returned_at();
                     self.first_failure = Some(time.min(self.first_failure.unwrap_or(time)));
-                    // `partial` has orders that explain all answers before the blamed one. Any of them will do.
+                    // `partial` has orders that explain all answers before the blamed one. Any of them will
+                    // do.
                     failure.partial.swap_remove(0)
                 }
             };
@@ -105,23 +108,26 @@ impl Advance for ByValue<'_> {
     }
 }
 
-/// A set with only reads and additions of new values. The reads are in the order of their sizes, and each value is added just
-/// before the first read that has it.
+/// A set with only reads and additions of new values. The reads are in the order of their sizes, and each
+/// value is added just before the first read that has it.
 pub(super) struct Growing<'a> {
     history: &'a [Operation],
     /// The additions in the order of their calls.
     adds: Vec<u32>,
-    /// The reads by size and call, each with the numbers of the additions that it saw; none for a value that was never added.
+    /// The reads by size and call, each with the numbers of the additions that it saw; none for a value that
+    /// was never added.
     reads: Vec<(u32, Vec<Option<u32>>)>,
 }
 
 impl<'a> Growing<'a> {
-    /// Collects the additions and the reads. Returns none if there are other operations, or if a value is added twice.
+    /// Collects the additions and the reads. Returns none if there are other operations, or if a value is
+    /// added twice.
     pub(super) fn new(history: &'a [Operation], indexes: &[u32]) -> Option<Growing<'a>> {
         let (mut adds, mut reads, mut add_indexes) = (Vec::new(), Vec::new(), BTreeMap::new());
         for &index in indexes {
             match (&history[index as usize].call, history[index as usize].reply()) {
-                // `Whether(true)` is the answer that the value was new, and `None` is an addition without an answer.
+                // `Whether(true)` is the answer that the value was new, and `None` is an addition without an
+                // answer.
                 (Call::Add(value), None | Some(Reply::Done | Reply::Whether(true)))
                     if !add_indexes.contains_key(value) =>
                 {
@@ -133,7 +139,8 @@ impl<'a> Growing<'a> {
             }
         }
         reads.sort_by_key(|(_, values)| values.len());
-        // For the values of one read, the indexes of their additions in `adds`, sorted; none for a value that was never added.
+        // For the values of one read, the indexes of their additions in `adds`, sorted; none for a value that
+        // was never added.
         let seen = |values: &[Value]| {
             let mut seen: Vec<Option<u32>> =
                 values.iter().map(|value| add_indexes.get(value).copied()).collect();
@@ -147,7 +154,8 @@ impl<'a> Growing<'a> {
         })
     }
 
-    /// Returns the places of the operations in an order that explains all answers up to the time `until`, or `Impossible` if no order does.
+    /// Returns the places of the operations in an order that explains all answers up to the time `until`, or
+    /// `Impossible` if no order does.
     pub(super) fn order(&self, until: u64) -> Result<Vec<u32>, NoOrder> {
         let operation = |index: u32| &self.history[index as usize];
         let (mut is_added, mut size, mut order) = (vec![false; self.adds.len()], 0, Vec::new());
@@ -173,7 +181,8 @@ impl<'a> Growing<'a> {
             .filter(|&(&add, is_added)| !is_added && operation(add).is_answered_by(until));
         order.extend(unseen.map(|(add, _)| add));
         let mut last_call = 0;
-        // Goes along the order. False for an operation that was answered before an earlier one in the order was called.
+        // Goes along the order. False for an operation that was answered before an earlier one in the order
+        // was called.
         let in_time = |&index: &u32| {
             last_call = operation(index).called.max(last_call);
             operation(index).returned_at() >= last_call

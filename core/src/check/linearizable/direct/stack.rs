@@ -1,19 +1,23 @@
 //! The order of a stack.
 //!
-//! While one value or another is surely inside, the stack is never empty. So one value is at its bottom all that time: it can
-//! be pushed at the beginning of this stretch and popped at its end. Any such value will do. Without it, the stretch falls into
-//! smaller ones, which are ordered in the same way, from left to right.
+//! While one value or another is surely inside, the stack is never empty. So one value is at its bottom all
+//! that time: it can be pushed at the beginning of this stretch and popped at its end. Any such value will
+//! do. Without it, the stretch falls into smaller ones, which are ordered in the same way, from left to
+//! right.
 //!
-//! The module `values` explains items, points and “surely inside”. An edge is either end of the time in which a value is surely inside.
+//! The module `values` explains items, points and “surely inside”. An edge is either end of the time in which
+//! a value is surely inside.
 
 use super::values::{Item, Step, sorted};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Returns the pushes and pops of `items` in an order that fits a stack, each with its point; none if no order does.
+/// Returns the pushes and pops of `items` in an order that fits a stack, each with its point; none if no
+/// order does.
 pub(super) fn order(items: &[Item]) -> Option<Vec<Step>> {
     // True if the value is surely inside for some time: its push was answered before its pop was called.
-    // `add` is the push and `take` the pop. `first` is the point of an operation's call, and `last` that of its answer.
+    // `add` is the push and `take` the pop. `first` is the point of an operation's call, and `last` that of
+    // its answer.
     let stays = |item: usize| items[item].add.last < items[item].take.first;
     // An edge is its point, true if the value begins (false if it ceases) to be surely inside, and the item.
     let edges_of = |item: usize| [(items[item].add.last, true, item), (items[item].take.first, false, item)];
@@ -109,8 +113,9 @@ impl Tree {
         }
     }
 
-    /// Finds the end of the first stretch in which the stack is never empty. Returns the index of that edge, and the best value for the
-    /// stretch's bottom: the last point at which the value can be popped, and the index of its item.
+    /// Finds the end of the first stretch in which the stack is never empty. Returns the index of that edge,
+    /// and the best value for the stretch's bottom: the last point at which the value can be popped, and the
+    /// index of its item.
     fn first_stretch(&self) -> (usize, (u32, u32)) {
         let (width, mut index, mut before) = (self.0.len() / 2, 1, REMOVED);
         while index < width {

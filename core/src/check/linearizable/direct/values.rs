@@ -1,10 +1,11 @@
 //! What queues, stacks and priority queues share: each value is added once, and taken at most once.
 //!
-//! Times are replaced by their ranks, called *points*. Operations at one point may be in any order. A value is *surely inside* at
-//! the points after the answer to its addition and before the call that takes it.
+//! Times are replaced by their ranks, called *points*. Operations at one point may be in any order. A value
+//! is *surely inside* at the points after the answer to its addition and before the call that takes it.
 //!
-//! The answer “empty” needs a point at which no value is surely inside. Any such point will do: each value can lie wholly
-//! before it or wholly after it, and a part of the values has an order if all of them have one.
+//! The answer “empty” needs a point at which no value is surely inside. Any such point will do: each value
+//! can lie wholly before it or wholly after it, and a part of the values has an order if all of them have
+//! one.
 
 use super::{NoOrder, lost, queues, stack};
 use crate::check::linearizable::collection::priority;
@@ -44,7 +45,8 @@ impl Item {
     }
 }
 
-/// An operation in an order: at `point`, the item with the index `item` is added, or taken if `takes` is true.
+/// An operation in an order: at `point`, the item with the index `item` is added, or taken if `takes` is
+/// true.
 #[derive(Clone, Copy)]
 pub(super) struct Step {
     pub(super) point: u32,
@@ -57,7 +59,8 @@ pub(super) struct Values {
     model: Model,
     /// The time of each point. One more point, the end, comes after all of them.
     times: Vec<u64>,
-    /// For each value, by priority: its addition, and the operations that returned it in the order of their calls.
+    /// For each value, by priority: its addition, and the operations that returned it in the order of their
+    /// calls.
     values: Vec<(Option<Span>, Vec<Span>)>,
     /// The operations that found the collection empty.
     empty: Vec<Span>,
@@ -66,8 +69,9 @@ pub(super) struct Values {
 }
 
 impl Values {
-    /// Groups the operations in `indexes`, which must be sorted by the time of the call, by their values. Returns none if this check does
-    /// not apply: a value is added twice, nil is added, there is a peek, or an answer is of the wrong kind or precedes its call.
+    /// Groups the operations in `indexes`, which must be sorted by the time of the call, by their values.
+    /// Returns none if this check does not apply: a value is added twice, nil is added, there is a peek, or
+    /// an answer is of the wrong kind or precedes its call.
     pub(super) fn new(history: &[Operation], indexes: &[u32], model: Model) -> Option<Values> {
         let operations = || indexes.iter().map(|&index| (index, &history[index as usize]));
         let mut times: Vec<u64> = operations().flat_map(|(_, one)| [one.called, one.returned_at()]).collect();
@@ -93,7 +97,8 @@ impl Values {
                 _ => return None,
             }
         }
-        // Only priority queues support `Poll`. `priority` sorts their values in the order in which they come out.
+        // Only priority queues support `Poll`. `priority` sorts their values in the order in which they come
+        // out.
         let has_priorities = model.has(&Call::Poll);
         with_value.sort_by(
             |one, other| if has_priorities { priority(model, one.0, other.0) } else { one.0.cmp(other.0) },
@@ -113,7 +118,8 @@ impl Values {
     }
 
     /// Returns the places of the operations in an order that explains all answers up to the time `until`.
-    /// Fails with `Impossible` if no order does, and with `Unknown` if that depends on which unanswered operation took which value.
+    /// Fails with `Impossible` if no order does, and with `Unknown` if that depends on which unanswered
+    /// operation took which value.
     pub(super) fn order(&self, until: u64) -> Result<Vec<u32>, NoOrder> {
         let end = self.times.partition_point(|&time| time <= until) as u32;
         let items = self.items_before(end).ok_or(NoOrder::Impossible)?;
@@ -122,10 +128,11 @@ impl Values {
         if takers.is_empty() {
             return self.linearize(&items, &empty, end).ok_or(NoOrder::Impossible);
         }
-        // Each lost item as its deadline (the point by which it must be gone) and its index, most urgent first. None means that no order
-        // exists, whichever operations take the lost items.
+        // Each lost item as its deadline (the point by which it must be gone) and its index, most urgent
+        // first. None means that no order exists, whichever operations take the lost items.
         let lost = lost::by_deadline(self.model, &items, &empty, end).ok_or(NoOrder::Impossible)?;
-        // Tries to linearize with these unanswered operations taking the lost values, one each, the most urgent value first.
+        // Tries to linearize with these unanswered operations taking the lost values, one each, the most
+        // urgent value first.
         let linearize_with = |takers: &mut dyn Iterator<Item = &Span>| {
             let mut items = items.clone();
             lost.iter()
@@ -146,8 +153,8 @@ impl Values {
         })
     }
 
-    /// Returns an item for each value whose addition or removal was answered before the point `end`. If the operation that will return the
-    /// value is still under way at `end`, the item names it as the taker.
+    /// Returns an item for each value whose addition or removal was answered before the point `end`. If the
+    /// operation that will return the value is still under way at `end`, the item names it as the taker.
     /// Returns none if a value is taken twice, or is taken without having been added by then.
     fn items_before(&self, end: u32) -> Option<Vec<Item>> {
         let mut items = Vec::new();
@@ -163,8 +170,9 @@ impl Values {
         Some(items)
     }
 
-    /// Linearizes the operations of `items` and those in `empty`, which found the collection empty, and returns their places in order.
-    /// Each value is taken by the operation that its item names. Returns none if no such order exists.
+    /// Linearizes the operations of `items` and those in `empty`, which found the collection empty, and
+    /// returns their places in order. Each value is taken by the operation that its item names. Returns none
+    /// if no such order exists.
     fn linearize(&self, items: &[Item], empty: &[Span], end: u32) -> Option<Vec<u32>> {
         let mut free = Free::new(end);
         items.iter().for_each(|item| free.block(item.add.last, item.take.first, |_| {}));
@@ -189,7 +197,8 @@ impl Values {
         let mut order: Vec<(usize, u32)> = steps.iter().map(position_of).collect();
         order.extend(empty_answers.iter().map(|&(_, index)| index).enumerate());
         order.sort_by_key(|&(empties_before, _)| empties_before);
-        // Lost values are taken at the point `end` by no real operation, so the order stops at the first such step.
+        // Lost values are taken at the point `end` by no real operation, so the order stops at the first such
+        // step.
         Some(order.into_iter().map(|(_, index)| index).take_while(|&index| index != NEVER_TAKEN).collect())
     }
 }
@@ -203,7 +212,8 @@ fn clip(span: &Span, end: u32) -> Option<Span> {
 pub(super) struct Free(Vec<u32>);
 
 impl Free {
-    /// Creates the points up to `end`, all of them free. Callers block the points at which a value is surely inside.
+    /// Creates the points up to `end`, all of them free. Callers block the points at which a value is surely
+    /// inside.
     pub(super) fn new(end: u32) -> Free {
         Free((0..=end + 1).collect())
     }
@@ -235,7 +245,8 @@ impl Free {
     }
 }
 
-/// Returns a pair for each item, sorted: the point that the function `point` selects from the item, and the item's index.
+/// Returns a pair for each item, sorted: the point that the function `point` selects from the item, and the
+/// item's index.
 pub(super) fn sorted(items: &[Item], point: fn(&Item) -> u32) -> Vec<(u32, usize)> {
     let mut sorted: Vec<(u32, usize)> = items.iter().map(point).zip(0..).collect();
     sorted.sort_unstable();

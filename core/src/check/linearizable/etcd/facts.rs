@@ -1,7 +1,7 @@
 //! What the answers of a history tell about each revision, whatever the order of the operations.
 //!
-//! The search checks these facts when it makes a revision. So it drops a wrong guess about a request without an answer at once,
-//! and checks reads of past revisions without keeping the past in its states.
+//! The search checks these facts when it makes a revision. So it drops a wrong guess about a request without
+//! an answer at once, and checks reads of past revisions without keeping the past in its states.
 
 use super::messages::{Content, Kind, Outcome, Range, Request, Response, list};
 use super::store::{Store, revision_of};
@@ -30,15 +30,16 @@ struct ValueFacts {
 struct Revision {
     /// True if a request that was answered made it.
     has_answered_writer: bool,
-    /// The keys that it wrote, each with its value if that was read, and the last revision at which it was seen unchanged.
+    /// The keys that it wrote, each with its value if that was read, and the last revision at which it was
+    /// seen unchanged.
     writes: BTreeMap<Text, (Option<Content>, i64)>,
     /// The reads of this revision.
     reads: Vec<(Range, Rc<Response>)>,
 }
 
 impl Facts {
-    /// Collects what the answers up to the time `until` show about each revision. Also counts the puts of each key and value in all
-    /// requests.
+    /// Collects what the answers up to the time `until` show about each revision. Also counts the puts of
+    /// each key and value in all requests.
     pub(super) fn of<'a>(operations: impl Iterator<Item = &'a Operation>, until: u64) -> Facts {
         let mut facts = Facts::default();
         for operation in operations {
@@ -60,7 +61,8 @@ impl Facts {
         facts
     }
 
-    /// Records what one response shows: what it read, which revision it made, and which of its conditions held.
+    /// Records what one response shows: what it read, which revision it made, and which of its conditions
+    /// held.
     fn record_response(&mut self, request: &Request, response: &Rc<Response>) {
         if let Some((range, result)) = request.range.as_ref().zip(response.range.as_ref()) {
             // A request without a revision (0 or less) reads the current one, which the response names.
@@ -90,8 +92,9 @@ impl Facts {
         }
     }
 
-    /// Records what a read at the revision `at` shows of each key in `result`: which revision wrote the key, with which value, and that the
-    /// key was still unchanged at `at`. Records nothing if `range` asked for keys only.
+    /// Records what a read at the revision `at` shows of each key in `result`: which revision wrote the key,
+    /// with which value, and that the key was still unchanged at `at`. Records nothing if `range` asked for
+    /// keys only.
     fn record_read(&mut self, range: &Range, result: &Outcome, at: i64) {
         for pair in list(&result.pairs).iter().filter(|pair| pair.mod_revision <= at && !range.keys_only) {
             if self.record_unchanged(&pair.key, pair.mod_revision, at).replace(pair.value.clone()).is_none() {
@@ -109,11 +112,12 @@ impl Facts {
         value
     }
 
-    /// Returns true if no fact contradicts the new revision that turns the store `before` into `after` by changing the keys in `changed`.
-    /// `is_answered` is true if the request that made the revision got an answer.
+    /// Returns true if no fact contradicts the new revision that turns the store `before` into `after` by
+    /// changing the keys in `changed`. `is_answered` is true if the request that made the revision got an
+    /// answer.
     pub(super) fn allow(&self, before: &Store, after: &Store, changed: &[Text], is_answered: bool) -> bool {
-        // False if the key's old value was still seen at the new revision or later, or if its new value is put only once and was read with
-        // another revision.
+        // False if the key's old value was still seen at the new revision or later, or if its new value is
+        // put only once and was read with another revision.
         let may_change = |key: &Text| {
             let old = before.pair(key).and_then(|old| self.revisions.get(&old.mod_revision)?.writes.get(key));
             let new = after.pair(key).and_then(|new| self.values.get(&(key.clone(), new.value.clone())));
@@ -127,7 +131,8 @@ impl Facts {
                 pair.mod_revision == after.revision && value.as_ref().is_none_or(|value| *value == pair.value)
             })
         };
-        // True if the new state agrees with what is known of its revision: whether an answered request made it, its writes and its reads.
+        // True if the new state agrees with what is known of its revision: whether an answered request made
+        // it, its writes and its reads.
         let fits = |revision: &Revision| {
             (is_answered || !revision.has_answered_writer)
                 && revision.writes.iter().all(is_written)

@@ -1,4 +1,5 @@
-//! Requests and responses as etcd's tests write them. An unknown field is an error, because it could change their meaning.
+//! Requests and responses as etcd's tests write them. An unknown field is an error, because it could change
+//! their meaning.
 
 use crate::protocols::kv::text::Text;
 use alloc::vec::Vec;
@@ -87,7 +88,8 @@ impl Txn {
         list(if failure { &self.operations_on_failure } else { &self.operations_on_success })
     }
 
-    /// Returns true if a branch has only range reads: the failure branch if `failure` is true, otherwise the success branch.
+    /// Returns true if a branch has only range reads: the failure branch if `failure` is true, otherwise the
+    /// success branch.
     fn branch_only_reads(&self, failure: bool) -> bool {
         self.branch(failure).iter().all(|action| action.r#type == Kind::Range)
     }
@@ -107,7 +109,8 @@ impl Request {
         parts.iter().filter(|&&(_, is_set)| is_set).map(|&(name, _)| name).eq([self.r#type.as_str()])
     }
 
-    /// Returns true if the request cannot change a key: a range read, a defragmentation, or a transaction that only reads.
+    /// Returns true if the request cannot change a key: a range read, a defragmentation, or a transaction
+    /// that only reads.
     pub(crate) fn is_read(&self) -> bool {
         self.range.is_some()
             || self.defragment.is_some()
@@ -160,7 +163,8 @@ impl Display for Request {
     }
 }
 
-/// Writes the error, or the revision and the results. `else` marks a transaction whose conditions did not all hold.
+/// Writes the error, or the revision and the results. `else` marks a transaction whose conditions did not all
+/// hold.
 impl Display for Response {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.revision {

@@ -1,8 +1,8 @@
 //! The model of etcd, for the files `operations.json` of its robustness tests.
 //!
-//! All keys share one revision, so they cannot be checked one by one. But each answer names its revision, which leaves the search
-//! hardly a choice. Only requests without an answer can be in many places, and what other answers tell about each revision
-//! (`facts`) rules out most of them.
+//! All keys share one revision, so they cannot be checked one by one. But each answer names its revision,
+//! which leaves the search hardly a choice. Only requests without an answer can be in many places, and what
+//! other answers tell about each revision (`facts`) rules out most of them.
 
 mod messages;
 mod store;
@@ -16,17 +16,20 @@ use super::operation::Operation;
 use super::search::{Advance, Found, Search};
 use alloc::vec::Vec;
 
-/// Once the verdict is certain, a search for the answer to blame is given up after so many steps, and ten more for each operation.
+/// Once the verdict is certain, a search for the answer to blame is given up after so many steps, and ten
+/// more for each operation.
 const BLAME_STEPS: u64 = 300_000;
 
-/// The search of a history of etcd. A wrong fact stops the search at the revision that it is about, which may be long before
-/// the answer that told it. So after a failure, shorter parts of the history are searched to find that answer.
+/// The search of a history of etcd. A wrong fact stops the search at the revision that it is about, which may
+/// be long before the answer that told it. So after a failure, shorter parts of the history are searched to
+/// find that answer.
 pub(super) struct Check<'a> {
     history: &'a [Operation],
     indexes: Vec<u32>,
     /// The times of the answers, sorted and without repetitions.
     times: Vec<u64>,
-    /// The length of the longest prefix of `times` whose answers are explained, and the order that explains them.
+    /// The length of the longest prefix of `times` whose answers are explained, and the order that explains
+    /// them.
     explained: (usize, Vec<u32>),
     /// The lengths of the shortest and of the longest prefix of `times` whose search was given up.
     shortest_given_up: usize,
@@ -41,7 +44,8 @@ pub(super) struct Check<'a> {
 }
 
 impl<'a> Check<'a> {
-    /// Prepares the check of the operations at `indexes`. If an answer's revision goes backwards, only earlier answers are searched.
+    /// Prepares the check of the operations at `indexes`. If an answer's revision goes backwards, only
+    /// earlier answers are searched.
     pub(super) fn new(history: &'a [Operation], indexes: &[u32]) -> Check<'a> {
         let times = blame::times(history, indexes);
         let failed = first_revision_decrease(history, indexes)
@@ -83,8 +87,9 @@ fn step_limit(indexes: &[u32]) -> u64 {
     BLAME_STEPS + 10 * indexes.len() as u64
 }
 
-/// Finds the first answer at which the revision goes backwards, and returns its time; none if there is no such answer.
-/// The revision goes backwards if it is lower than one that a client had received before this operation was called.
+/// Finds the first answer at which the revision goes backwards, and returns its time; none if there is no
+/// such answer. The revision goes backwards if it is lower than one that a client had received before this
+/// operation was called.
 fn first_revision_decrease(history: &[Operation], indexes: &[u32]) -> Option<u64> {
     let operations = indexes.iter().map(|&index| &history[index as usize]);
     let mut answers: Vec<(u64, u64, i64)> = operations
@@ -102,8 +107,8 @@ fn first_revision_decrease(history: &[Operation], indexes: &[u32]) -> Option<u64
     None
 }
 
-/// Creates a search that explains the answers up to the time `until`, with the operations that were called by then.
-/// `indexes` must be sorted by the time of the call.
+/// Creates a search that explains the answers up to the time `until`, with the operations that were called by
+/// then. `indexes` must be sorted by the time of the call.
 fn search_until<'a>(history: &'a [Operation], indexes: &[u32], until: u64) -> Search<'a, Store> {
     let called = &indexes[..indexes.partition_point(|&index| history[index as usize].called <= until)];
     let store = Store::new(called.iter().map(|&index| &history[index as usize]), until);
@@ -111,8 +116,9 @@ fn search_until<'a>(history: &'a [Operation], indexes: &[u32], until: u64) -> Se
 }
 
 impl Advance for Check<'_> {
-    /// Continues the search for an order. If there is none, searches shorter parts of the history to find the answer to blame.
-    /// Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the search holds more than `room` bytes.
+    /// Continues the search for an order. If there is none, searches shorter parts of the history to find the
+    /// answer to blame. Subtracts its steps from `budget`. Returns `NotYet` when that is used up, or when the
+    /// search holds more than `room` bytes.
     fn advance(&mut self, budget: &mut u64, room: usize) -> Found {
         loop {
             let is_first = self.failed.is_none();

@@ -34,7 +34,8 @@ impl Default for Store {
 }
 
 impl Store {
-    /// Creates an empty store. It will refuse any new revision that contradicts an answer given in `operations` up to the time `until`.
+    /// Creates an empty store. It will refuse any new revision that contradicts an answer given in
+    /// `operations` up to the time `until`.
     pub(crate) fn new<'a>(operations: impl Iterator<Item = &'a Operation>, until: u64) -> Store {
         Store { facts: Rc::new(Facts::of(operations, until)), ..Store::default() }
     }
@@ -44,7 +45,8 @@ impl Store {
         self.keys.get(key).map(|(pair, _)| pair)
     }
 
-    /// Returns true if reading `range` from the current contents gives `result`. Ignores the revision that `range` asks for.
+    /// Returns true if reading `range` from the current contents gives `result`. Ignores the revision that
+    /// `range` asks for.
     pub(super) fn shows(&self, range: &Range, result: &Outcome) -> bool {
         // As in etcd, an empty `end` asks for one key, and a zero byte for all keys from `start` on.
         let is_in_range = |pair: &&Pair| match range.end.as_str() {
@@ -70,10 +72,11 @@ impl Store {
             && seen.iter().zip(in_range).all(is_same)
     }
 
-    /// Returns a word that etcd's error message must contain if etcd refuses this request now; none if it accepts the request.
+    /// Returns a word that etcd's error message must contain if etcd refuses this request now; none if it
+    /// accepts the request.
     fn expected_error(&self, request: &Request) -> Option<&'static str> {
-        // The revision that the request names, and the oldest that it may name. The last compacted revision can still be read, but cannot
-        // be compacted again.
+        // The revision that the request names, and the oldest that it may name. The last compacted revision
+        // can still be read, but cannot be compacted again.
         let (revision, oldest) = match (&request.range, &request.compact) {
             (Some(range), _) if range.revision > 0 => (range.revision, self.compacted),
             (_, Some(compact)) => (compact.revision, self.compacted + 1),
@@ -82,8 +85,9 @@ impl Store {
         if revision < oldest { Some("compacted") } else { (revision > self.revision).then_some("future") }
     }
 
-    /// Returns false if a read of `range` cannot give `result`. Checks only reads of the current revision and of revision 1, the empty
-    /// store. A read that asks for revision 2 or later gives true, because `Facts` checked it when that revision was made.
+    /// Returns false if a read of `range` cannot give `result`. Checks only reads of the current revision and
+    /// of revision 1, the empty store. A read that asks for revision 2 or later gives true, because `Facts`
+    /// checked it when that revision was made.
     fn read_is_possible(&self, range: &Range, result: &Outcome) -> bool {
         match range.revision {
             ..=0 => self.shows(range, result),
@@ -93,8 +97,8 @@ impl Store {
         }
     }
 
-    /// Returns true if a transaction's condition is met. Compares the key's version if the condition expects one, otherwise the revision
-    /// that last wrote the key. Both are 0 for a missing key.
+    /// Returns true if a transaction's condition is met. Compares the key's version if the condition expects
+    /// one, otherwise the revision that last wrote the key. Both are 0 for a missing key.
     fn condition_holds(&self, condition: &Condition) -> bool {
         let (revision, version) =
             self.pair(&condition.key).map_or((0, 0), |pair| (pair.mod_revision, pair.version));
@@ -105,8 +109,9 @@ impl Store {
         }
     }
 
-    /// Executes a transaction, without advancing the revision. Returns the keys that it changed, or none if `response` differs from the
-    /// outcome; the store may then be half changed. `response` is none if the client got no answer, and then any outcome fits.
+    /// Executes a transaction, without advancing the revision. Returns the keys that it changed, or none if
+    /// `response` differs from the outcome; the store may then be half changed. `response` is none if the
+    /// client got no answer, and then any outcome fits.
     fn transact(&mut self, txn: &Txn, response: Option<&Response>) -> Option<Vec<Text>> {
         let failure = !list(&txn.conditions).iter().all(|condition| self.condition_holds(condition));
         let actions = txn.branch(failure);
@@ -135,7 +140,8 @@ impl Store {
         Some(changed)
     }
 
-    /// Writes a key at the next revision and returns the key. If the lease does not exist, writes nothing and returns none.
+    /// Writes a key at the next revision and returns the key. If the lease does not exist, writes nothing and
+    /// returns none.
     fn put(&mut self, Put { key, value, lease }: &Put) -> Option<Text> {
         // Lease 0 means that the key has no lease.
         if *lease != 0 && !self.leases.contains(lease) {
@@ -166,8 +172,9 @@ impl Store {
     }
 }
 
-/// Returns the revision in an operation's answer. Returns none if there is no answer from etcd, if the answer is an error, or if the
-/// request is a compaction or a defragmentation, whose revisions say nothing about the order.
+/// Returns the revision in an operation's answer. Returns none if there is no answer from etcd, if the answer
+/// is an error, or if the request is a compaction or a defragmentation, whose revisions say nothing about the
+/// order.
 pub(super) fn revision_of(operation: &Operation) -> Option<i64> {
     let (Call::Etcd(request), Some(Reply::Etcd(response))) = (&operation.call, operation.reply()) else {
         return None;
@@ -228,13 +235,14 @@ impl Object for Store {
             .then_some(next)
     }
 
-    /// Returns true if the operation's answer names an older revision than the store's, so that it can never fit again.
+    /// Returns true if the operation's answer names an older revision than the store's, so that it can never
+    /// fit again.
     fn is_past(&self, operation: &Operation) -> bool {
         revision_of(operation).is_some_and(|revision| revision < self.revision)
     }
 
-    /// Estimates the bytes that only this state holds. States share their trees, except for the paths to the keys that
-    /// changed.
+    /// Estimates the bytes that only this state holds. States share their trees, except for the paths to the
+    /// keys that changed.
     fn bytes(&self) -> usize {
         const FIXED: usize = 256;
         const PER_TREE_LEVEL: usize = 128;

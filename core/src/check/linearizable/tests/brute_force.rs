@@ -1,4 +1,5 @@
-//! Compares the checker with a simple one that tries every order, on more than a hundred thousand random histories.
+//! Compares the checker with a simple one that tries every order, on more than a hundred thousand random
+//! histories.
 
 use super::*;
 use crate::base::rng::KeyedRng;
@@ -27,8 +28,8 @@ fn explained_until<S: Object>(history: &[Operation], until: u64, done: &mut Vec<
     })
 }
 
-/// Draws up to eight operations of three clients. Most answers are those that a single object would have given at a
-/// moment between the call and the answer; the others are random.
+/// Draws up to eight operations of three clients. Most answers are those that a single object would have
+/// given at a moment between the call and the answer; the others are random.
 fn drawn<S: Object>(mut object: S, model: Model, seed: u64) -> Vec<Operation> {
     let rng = KeyedRng::new(seed);
     let mut draws = 0;
@@ -92,8 +93,8 @@ fn answered_before(history: &[Operation], moment: u64) -> Vec<Operation> {
     called.map(|operation| known_before(operation, moment)).collect()
 }
 
-/// Returns true if a value may be kept for an operation under way that will return it, while one without an answer could take
-/// it. A check without a search may then blame an earlier answer than the search does.
+/// Returns true if a value may be kept for an operation under way that will return it, while one without an
+/// answer could take it. A check without a search may then blame an earlier answer than the search does.
 pub(super) fn is_reserved(history: &[Operation], moment: u64) -> bool {
     let takes = || {
         history
@@ -108,8 +109,8 @@ fn known_before(operation: &Operation, moment: u64) -> Operation {
     if operation.returned_at() < moment { operation.clone() } else { unknown(operation.clone()) }
 }
 
-/// Asserts that the checker gives the same verdict on each history as trying every order, and that it blames the first
-/// answer that cannot be explained.
+/// Asserts that the checker gives the same verdict on each history as trying every order, and that it blames
+/// the first answer that cannot be explained.
 pub(super) fn agrees<S: Object>(
     initial: &S,
     model: Model,
@@ -140,7 +141,8 @@ pub(super) fn agrees<S: Object>(
                     "seed {seed}: {failure:?} of {history:#?}"
                 );
             }
-            // Operations that are under way keep their answers, since only these may show whether they took effect.
+            // Operations that are under way keep their answers, since only these may show whether they took
+            // effect.
             assert!(
                 is_reserved(&history, moment) || !explained_until(&history, moment, &mut Vec::new(), initial),
                 "seed {seed}: {failure:?} of {history:#?}"

@@ -1,4 +1,5 @@
-//! Tests of the checks without a search: against trying every order, against the search, and on long histories.
+//! Tests of the checks without a search: against trying every order, against the search, and on long
+//! histories.
 
 use super::*;
 use crate::check::linearizable::collection::Collection;
@@ -8,7 +9,8 @@ use alloc::format;
 
 const ORDERED: [Model; 4] = [Model::Queue, Model::Stack, Model::PriorityQueue, Model::MaxPriorityQueue];
 
-/// What is drawn. One in `unanswered` operations has no answer, and one in `wrong` takes effect at a wrong time or lies.
+/// What is drawn. One in `unanswered` operations has no answer, and one in `wrong` takes effect at a wrong
+/// time or lies.
 #[derive(Clone, Copy)]
 struct Shape {
     operations: u32,
@@ -19,7 +21,8 @@ struct Shape {
 
 const SMALL: Shape = Shape { operations: 8, clients: 3, unanswered: 6, wrong: 3 };
 
-/// Draws a history with many equal times. Each operation has a process of its own, so only the times order them.
+/// Draws a history with many equal times. Each operation has a process of its own, so only the times order
+/// them.
 fn drawn<S: Object>(mut object: S, model: Model, shape: Shape, seed: u64) -> Vec<Operation> {
     let mut below = dice(seed);
     let named = |n: u64| value(&format!("{}", (n * 7_919 + seed) % 10_007));

@@ -122,8 +122,8 @@ fn keys_are_judged_one_by_one_and_the_one_that_fails_is_named() {
     assert_eq!(failure.partial, [[1]]);
 }
 
-/// Creates a hard history: things are added to a queue at the same time, and one that was never added is seen, so
-/// every order has to be tried.
+/// Creates a hard history: things are added to a queue at the same time, and one that was never added is
+/// seen, so every order has to be tried.
 fn hard(key: &str, things: u64) -> Vec<Operation> {
     let mut history: Vec<Operation> =
         (0..things).map(|n| at(key, enqueue(n, &alloc::format!("{n}"), (n, 1_000)))).collect();

@@ -7,8 +7,8 @@ use alloc::format;
 use alloc::string::String;
 use core::ops::RangeInclusive;
 
-/// Checks a history that begins with a delete, so that it is searched and not traced. Asserts the verdict and the number
-/// of steps.
+/// Checks a history that begins with a delete, so that it is searched and not traced. Asserts the verdict and
+/// the number of steps.
 fn searched(history: &[Operation], answer: bool, steps: RangeInclusive<u64>) -> Option<Failure> {
     let mut whole = vec![delete(99, (0, 1))];
     whole.extend_from_slice(history);

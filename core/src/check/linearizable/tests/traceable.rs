@@ -118,7 +118,8 @@ fn what_nobody_knows_the_outcome_of_was_done_if_it_was_read_and_is_left_out_if_n
     assert_eq!(order[..], [0, 2, 3, 5]);
 }
 
-/// The write of b was called as early as that of a. But its era is later, because b was read after a was answered.
+/// The write of b was called as early as that of a. But its era is later, because b was read after a was
+/// answered.
 #[test]
 fn eras_are_ordered_by_both_their_moments() {
     let history = [write(0, "b", (0, 0)), write(1, "a", (0, 5)), read(2, "b", (6, 7))];
@@ -129,9 +130,9 @@ fn eras_are_ordered_by_both_their_moments() {
     assert_eq!(order[..], [1, 0, 2]);
 }
 
-/// Draws up to nine operations of four clients, most of them appends. Nearly every text is a letter of its own; a few are
-/// used twice or begin with another one. A read returns what the object held at a moment between its call and its answer,
-/// or at another moment, or a random text.
+/// Draws up to nine operations of four clients, most of them appends. Nearly every text is a letter of its
+/// own; a few are used twice or begin with another one. A read returns what the object held at a moment
+/// between its call and its answer, or at another moment, or a random text.
 fn drawn(model: Model, seed: u64) -> Vec<Operation> {
     let rng = KeyedRng::new(seed);
     let mut draws = 0;

@@ -1,5 +1,5 @@
-//! Tests of the store with versions: stories with `ErrMaybe`, and a comparison with a checker that tries every order and, for
-//! each put that may have been done, both outcomes.
+//! Tests of the store with versions: stories with `ErrMaybe`, and a comparison with a checker that tries
+//! every order and, for each put that may have been done, both outcomes.
 
 use super::brute_force::agrees;
 use super::*;
@@ -41,7 +41,8 @@ fn a_put_that_may_have_been_done_is_explained_either_way_but_not_both_ways() {
     let other = put(1, "b", 0, (1, 2), Reply::Done);
     assert_eq!(verdict(&[perhaps.clone(), get(1, "a", 1, (10, 11))]), Some(true));
     assert_eq!(verdict(&[perhaps.clone(), other.clone(), get(1, "b", 1, (10, 11))]), Some(true));
-    // Both puts name version 0, so only one of them can be done. Without the other put, this one is never refused.
+    // Both puts name version 0, so only one of them can be done. Without the other put, this one is never
+    // refused.
     assert_eq!(verdict(&[perhaps.clone(), other, get(1, "a", 1, (10, 11))]), Some(false));
     assert_eq!(verdict(&[perhaps.clone(), get_nothing(1, (10, 11))]), Some(false));
     // The value that was read is that of another put. So the read must not settle the question too early.
@@ -76,8 +77,8 @@ fn many_puts_that_can_be_done_late_are_judged_at_once() {
 
 /// Returns true if an order explains the history, in which the key holds this value at this version.
 ///
-/// `late` are the puts with the answer “maybe” that named a version which the key did not have yet. They can be done at any
-/// later time.
+/// `late` are the puts with the answer “maybe” that named a version which the key did not have yet. They can
+/// be done at any later time.
 fn explained(history: &[Operation], done: &mut Vec<usize>, late: &[usize], held: &(Value, u64)) -> bool {
     let left: Vec<usize> = (0..history.len()).filter(|index| !done.contains(index)).collect();
     if left.iter().all(|&index| history[index].returned.is_none()) {
@@ -123,7 +124,8 @@ fn explained(history: &[Operation], done: &mut Vec<usize>, late: &[usize], held:
     })
 }
 
-/// Draws up to seven operations of three clients. Most answers are those of a single store; the others are random.
+/// Draws up to seven operations of three clients. Most answers are those of a single store; the others are
+/// random.
 fn drawn(seed: u64) -> Vec<Operation> {
     let rng = KeyedRng::new(seed);
     let mut draws = 0;

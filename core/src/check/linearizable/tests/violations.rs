@@ -1,4 +1,5 @@
-//! Tests with twenty violations, each with the operation to blame: the first whose answer cannot be explained.
+//! Tests with twenty violations, each with the operation to blame: the first whose answer cannot be
+//! explained.
 
 use super::*;
 

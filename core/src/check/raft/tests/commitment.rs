@@ -49,8 +49,8 @@ fn a_commit_that_a_leader_learns_of_late_binds_the_leaders_elected_meanwhile() {
 
 #[test]
 fn what_was_committed_in_the_same_or_a_later_term_is_not_asked_of_a_leader() {
-    // S1 leads term 5 and commits. S2's election for term 3 is noticed only now. It does no harm that a leader of an
-    // earlier term lacks an entry, because it cannot commit any more.
+    // S1 leads term 5 and commits. S2's election for term 3 is noticed only now. It does no harm that a
+    // leader of an earlier term lacks an entry, because it cannot commit any more.
     let mut run = Run::default();
     run.sees(S1, leader(5, &log(&[1, 5]), 2)).sees(S2, leader(3, &log(&[1]), 0)).all_is_well();
 }

@@ -1,4 +1,5 @@
-//! Tests of the checks of disks: after a restart, at a commit, and against a leader's record of its followers.
+//! Tests of the checks of disks: after a restart, at a commit, and against a leader's record of its
+//! followers.
 
 use super::*;
 use crate::protocols::raft::view::{Progress, Sending};

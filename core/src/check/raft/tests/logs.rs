@@ -1,4 +1,5 @@
-//! Tests of the checks of logs: they match, their terms are in order, and entries that must stay are not lost.
+//! Tests of the checks of logs: they match, their terms are in order, and entries that must stay are not
+//! lost.
 
 use super::*;
 
@@ -33,7 +34,8 @@ fn different_commands_at_one_index_and_term_break_log_matching() {
 
 #[test]
 fn the_same_entry_after_a_different_past_breaks_log_matching() {
-    // Both logs end with the entry that the leader of term 3 created at index 2. Only the entries before it differ.
+    // Both logs end with the entry that the leader of term 3 created at index 2. Only the entries before it
+    // differ.
     let mut run = Run::default();
     run.sees(S1, leader(3, &log(&[1, 3]), 0)).sees(S2, follower(3, &log(&[2, 3]), 0));
     let violation = run.breaks(Property::LogMatching, &[S2, S1]);

@@ -76,7 +76,8 @@ impl Run {
         assert_eq!(self.verdicts.violations(), []);
     }
 
-    /// Asserts that only this property is violated, in the last step, and that these nodes are blamed, in this order.
+    /// Asserts that only this property is violated, in the last step, and that these nodes are blamed, in
+    /// this order.
     #[track_caller]
     fn breaks(&self, property: Property, nodes: &[NodeId]) -> &Violation {
         let [violation] = self.verdicts.violations() else {
@@ -92,8 +93,8 @@ impl Run {
     }
 }
 
-/// Creates a log with entries of these terms. Entries with the same index and term have the same command, as in a correct
-/// run.
+/// Creates a log with entries of these terms. Entries with the same index and term have the same command, as
+/// in a correct run.
 fn log(terms: &[u64]) -> Log<u64> {
     let mut log = Log::new();
     for (position, &term) in terms.iter().enumerate() {
@@ -178,8 +179,8 @@ fn a_healthy_run_with_two_elections_a_crash_and_a_repair_breaks_nothing() {
 
 #[test]
 fn the_cost_of_a_step_does_not_grow_with_the_log() {
-    // There are a hundred thousand entries and as many steps. If the cost of a step grew with the log, this would take
-    // hours.
+    // There are a hundred thousand entries and as many steps. If the cost of a step grew with the log, this
+    // would take hours.
     let long = log(&alloc::vec![1; 100_000]);
     let mut run = Run::default();
     run.sees(S1, leader(1, &long, 0));

@@ -1,4 +1,5 @@
-//! Tests with logs whose beginning was replaced by a snapshot: violations are still found, and correct runs pass.
+//! Tests with logs whose beginning was replaced by a snapshot: violations are still found, and correct runs
+//! pass.
 
 use super::*;
 use crate::base::bytes::Bytes;

@@ -1,5 +1,5 @@
-//! Tests of the checker of the key/value service: for each property a run that violates it, and unusual runs that are
-//! correct.
+//! Tests of the checker of the key/value service: for each property a run that violates it, and unusual runs
+//! that are correct.
 
 mod versions;
 
@@ -23,7 +23,8 @@ const S2: NodeId = NodeId(1);
 const C1: NodeId = NodeId(3);
 const C2: NodeId = NodeId(4);
 
-/// A run that is reported to the checker: replicas that apply beginnings of one log, and clients that call and return.
+/// A run that is reported to the checker: replicas that apply beginnings of one log, and clients that call
+/// and return.
 struct Run {
     service: Service,
     checker: Checker,
@@ -130,7 +131,8 @@ impl Run {
         assert_eq!(self.verdicts.violations(), []);
     }
 
-    /// Asserts that only this property is violated, in the last step, and that these nodes are blamed, in this order.
+    /// Asserts that only this property is violated, in the last step, and that these nodes are blamed, in
+    /// this order.
     #[track_caller]
     fn breaks(&self, property: Property, nodes: &[NodeId]) -> &Violation {
         let [violation] = self.verdicts.violations() else {

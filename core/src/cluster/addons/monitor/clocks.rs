@@ -33,8 +33,8 @@ impl Clocks {
             *has_started |= !seen.is_action();
             if let Some(Intervention::ClockOffset(_)) = seen.step.intervention() {
                 self.may_differ = true;
-                // A jump spoils every duration that is measured across it, as an unbounded rate would. A lease that is safe under bounded
-                // drift, whatever the offsets are, is not safe under jumps.
+                // A jump spoils every duration that is measured across it, as an unbounded rate would. A
+                // lease that is safe under bounded drift, whatever the offsets are, is not safe under jumps.
                 if *has_started && seen.step.found != Some(Found::Already) {
                     seen.report(AssumptionId::Drift, Some(node), &[], |seen| {
                         format!("{}'s clock jumped after the node had started", seen.name(node))

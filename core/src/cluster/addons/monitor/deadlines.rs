@@ -1,8 +1,8 @@
 //! The assumption `delay`: each message has a deadline.
 //!
-//! A message is late in the first step after its deadline, whether it has arrived or not, because a node can time out while it waits.
-//! Assumptions are independent, so a message has no deadline while a partition holds it or its receiver is paused or slow. It gets a new
-//! one when that ends.
+//! A message is late in the first step after its deadline, whether it has arrived or not, because a node can
+//! time out while it waits. Assumptions are independent, so a message has no deadline while a partition holds
+//! it or its receiver is paused or slow. It gets a new one when that ends.
 
 use super::Observation;
 use super::messages::Sent;

@@ -20,7 +20,8 @@ pub(super) struct Sent {
     pub(super) from: NodeId,
     pub(super) to: NodeId,
     body: Message,
-    /// The message that the node sent. A copy has the place in the order, and the time of departure, of its original.
+    /// The message that the node sent. A copy has the place in the order, and the time of departure, of its
+    /// original.
     original: FlightId,
     pub(super) at: Time,
 }
@@ -86,7 +87,8 @@ impl Messages {
                 original = Some(flight);
                 if let (FlightAction::Drop, Some(Found::Message { from, to, body })) = (fate, &step.found) {
                     self.forget(flight);
-                    // A node that crashes in the middle of a step never sends the step's last messages. The network has lost nothing.
+                    // A node that crashes in the middle of a step never sends the step's last messages. The
+                    // network has lost nothing.
                     let sent = &mut self.last_sent[from.index()];
                     if seen.world.status(*from) != Status::Down || sent.next_back() != Some(flight.0) {
                         report_loss(seen, flight, body, (*from, *to), "was dropped");

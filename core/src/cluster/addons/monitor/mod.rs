@@ -1,7 +1,8 @@
 //! Watches a run for breaches of its protocol's assumptions.
 //!
-//! Like a checker, the monitor reads steps and the world, and changes neither. It does not know who caused a step, so a search, a story and
-//! a user are judged alike. Its state grows with the nodes and the messages in flight, and not with the run.
+//! Like a checker, the monitor reads steps and the world, and changes neither. It does not know who caused a
+//! step, so a search, a story and a user are judged alike. Its state grows with the nodes and the messages in
+//! flight, and not with the run.
 
 mod messages;
 mod deadlines;

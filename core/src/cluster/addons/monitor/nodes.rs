@@ -12,7 +12,8 @@ use alloc::{format, vec};
 
 #[derive(Clone, Debug)]
 pub(super) struct Nodes {
-    /// The nodes that are down because of an action. One that has crashed by its own error is the protocol's fault, and is not listed.
+    /// The nodes that are down because of an action. One that has crashed by its own error is the protocol's
+    /// fault, and is not listed.
     crashed: Vec<NodeId>,
     /// For each link, true if it is cut or holds its messages.
     is_closed: Vec<bool>,
@@ -103,7 +104,8 @@ impl Nodes {
     }
 }
 
-/// Reports a disk that forgets what it has called durable. Every model of crashes excludes that, however many it allows.
+/// Reports a disk that forgets what it has called durable. Every model of crashes excludes that, however many
+/// it allows.
 fn check_disk(fault: &Fault, seen: &mut Observation<'_>) {
     let (node, what) = match *fault {
         Fault::Wipe { node } => (node, "was wiped"),

@@ -1,6 +1,8 @@
-//! The assumption `timers`: a timer runs out within the range that its node asked for, measured on that node's clock.
+//! The assumption `timers`: a timer runs out within the range that its node asked for, measured on that
+//! node's clock.
 //!
-//! So drift does not break it. Neither does a pause, in which a timer runs out on time and the node notices late.
+//! So drift does not break it. Neither does a pause, in which a timer runs out on time and the node notices
+//! late.
 
 use super::Observation;
 use crate::addons::workshop::scripted::AssumptionId;
@@ -21,7 +23,8 @@ pub(super) struct Timers(Vec<OfNode>);
 struct OfNode {
     /// The rate of the node's clock, in microseconds per second.
     rate: u64,
-    /// The last setting of each timer. It does not matter whether the timer still runs, because no action can move one that does not.
+    /// The last setting of each timer. It does not matter whether the timer still runs, because no action can
+    /// move one that does not.
     windows: Vec<Window>,
 }
 

@@ -1,7 +1,8 @@
-//! The coordinator as a kind of node in a cluster: its configuration, and the sentences that describe its steps.
+//! The coordinator as a kind of node in a cluster: its configuration, and the sentences that describe its
+//! steps.
 //!
-//! A `Turn` is one step of the coordinator. Its notes are the reasons that the coordinator gave for what it did. `turn.both()` gives its
-//! state before and after the step; none if the step changed nothing.
+//! A `Turn` is one step of the coordinator. Its notes are the reasons that the coordinator gave for what it
+//! did. `turn.both()` gives its state before and after the step; none if the step changed nothing.
 
 use super::{Config, Content, Coordinator, File, Message, Timer};
 use crate::cluster::config::{Config as Cluster, Coordination};
@@ -21,7 +22,8 @@ impl Part for Coordinator {
     const CALLED: Called = Called::Names(&["coordinator", "standby"]);
     type Judge = ();
 
-    /// Returns the number of coordinators: 0 without workers, 2 if the coordinator is replicated, otherwise 1.
+    /// Returns the number of coordinators: 0 without workers, 2 if the coordinator is replicated,
+    /// otherwise 1.
     fn count(config: &Cluster) -> u16 {
         match config.coordinator {
             _ if config.workers == 0 => 0,
@@ -30,7 +32,8 @@ impl Part for Coordinator {
         }
     }
 
-    /// Returns the coordinator's settings. A replicated one also gets a key/value client, through which it stores its state.
+    /// Returns the coordinator's settings. A replicated one also gets a key/value client, through which it
+    /// stores its state.
     fn config(id: NodeId, setup: &Setup<'_>) -> Config {
         let coordinator = job::config(id, setup);
         let clerk = coordinator.replicated.then(|| Clerk::config(id, setup));
@@ -41,7 +44,8 @@ impl Part for Coordinator {
         config.coordinator.rules.names_off().collect()
     }
 
-    /// Returns a timer's name in saved runs. A coordinator has the same type of timer as a worker, so it uses the worker's names.
+    /// Returns a timer's name in saved runs. A coordinator has the same type of timer as a worker, so it uses
+    /// the worker's names.
     fn timer(timer: Timer) -> String {
         match timer {
             Timer::Kv(timer) => Clerk::timer(timer),
@@ -49,7 +53,8 @@ impl Part for Coordinator {
         }
     }
 
-    /// Describes a disk write: the coordinator's count of jobs, or the incarnation number of its key/value client.
+    /// Describes a disk write: the coordinator's count of jobs, or the incarnation number of its key/value
+    /// client.
     fn written(write: &FileOp<File, Content>, _: Names<'_>) -> String {
         match write {
             FileOp::Put(_, Content::Job(journal)) => format!("{} jobs accepted", journal.jobs),
@@ -143,7 +148,8 @@ fn describe_message(
     }
 }
 
-/// Describes what the coordinator did with a worker's report that a task is completed. `worker` and `coordinator` are their names.
+/// Describes what the coordinator did with a worker's report that a task is completed. `worker` and
+/// `coordinator` are their names.
 fn describe_report(
     turn: &Turn<'_, Coordinator>,
     worker: &str,
@@ -164,7 +170,8 @@ fn describe_report(
         let text = format!("{coordinator} ignores {worker}'s report of {task}, attempt {attempt}.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
     }
-    // Nothing has changed yet: a replicated coordinator first saves the report in the key/value service, and counts it later.
+    // Nothing has changed yet: a replicated coordinator first saves the report in the key/value service, and
+    // counts it later.
     let Some((before, after)) = turn.both() else {
         let text = format!("{coordinator} saves that {worker} completed {task}, before it counts the task.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
@@ -180,7 +187,8 @@ fn describe_report(
     Sentence::new(Topic::Mapreduce, "MapReduce §3.2", text)
 }
 
-/// Describes how the coordinator answered a worker that asked for a task. `worker` and `coordinator` are their names.
+/// Describes how the coordinator answered a worker that asked for a task. `worker` and `coordinator` are
+/// their names.
 fn describe_assignment(turn: &Turn<'_, Coordinator>, worker: &str, coordinator: &str) -> Sentence {
     let run = turn.sent.iter().find_map(|(_, message)| match message {
         Message::MapReduce(mapreduce::Message::Answer { answer: Answer::Run(run), .. }) => Some(run),

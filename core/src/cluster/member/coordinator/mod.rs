@@ -1,7 +1,9 @@
-//! A MapReduce coordinator together with a client of the key/value service, in which replicated coordinators keep their state.
+//! A MapReduce coordinator together with a client of the key/value service, in which replicated coordinators
+//! keep their state.
 //!
-//! Neither part knows the other. When the coordinator asks for its state, this node passes the request to the client; when the
-//! client has the answer, this node passes it to the coordinator, before it returns. A coordinator without replicas has no client.
+//! Neither part knows the other. When the coordinator asks for its state, this node passes the request to the
+//! client; when the client has the answer, this node passes it to the coordinator, before it returns. A
+//! coordinator without replicas has no client.
 //!
 //! In the names here, `Job` is the coordinator's part and `Kv` is the client's.
 
@@ -42,7 +44,8 @@ enum PartInput {
 }
 
 impl Coordinator {
-    /// Gives an input to one part, and then passes requests and answers between the two parts until none is left.
+    /// Gives an input to one part, and then passes requests and answers between the two parts until none is
+    /// left.
     fn deliver(&mut self, at: Time, input: PartInput, out: &mut impl Outbox<Coordinator>) {
         // The first input is not queued, so that most steps allocate nothing here.
         let (mut first, mut queue) = (Some(input), VecDeque::new());
@@ -62,7 +65,8 @@ impl Coordinator {
     }
 }
 
-/// Passes an effect of the coordinator to the world. A request for its stored state is returned as an input for the client instead.
+/// Passes an effect of the coordinator to the world. A request for its stored state is returned as an input
+/// for the client instead.
 fn route_job_effect(
     effect: Effect<mapreduce::Coordinator>,
     out: &mut impl Outbox<Coordinator>,
@@ -76,7 +80,8 @@ fn route_job_effect(
     None
 }
 
-/// Passes an effect of the client to the world. The service's answer is returned as an input for the coordinator instead.
+/// Passes an effect of the client to the world. The service's answer is returned as an input for the
+/// coordinator instead.
 fn route_kv_effect(effect: Effect<Clerk>, out: &mut impl Outbox<Coordinator>) -> Option<PartInput> {
     if let Effect::Output(output) = effect {
         let clerk::Output::Returned { reply, .. } = output else { return None };
@@ -109,8 +114,8 @@ impl Node for Coordinator {
         Coordinator { coordinator, clerk }
     }
 
-    /// Passes an input to the part that it is meant for; a start and a new configuration go to both. A message of another protocol only
-    /// leaves a note.
+    /// Passes an input to the part that it is meant for; a start and a new configuration go to both. A
+    /// message of another protocol only leaves a note.
     fn handle(&mut self, at: Time, input: Input<Coordinator>, out: &mut impl Outbox<Coordinator>) {
         match input {
             Input::Start => {
@@ -144,7 +149,8 @@ impl Node for Coordinator {
     }
 }
 
-/// Declares an enum of a type of the client (`Kv`) and a type of the coordinator (`Job`), with conversions both ways.
+/// Declares an enum of a type of the client (`Kv`) and a type of the coordinator (`Job`), with conversions
+/// both ways.
 macro_rules! either {
     ($(#[$meta:meta])* $name:ident: $kv:ty, $job:ty) => {
         $(#[$meta])*

@@ -1,4 +1,5 @@
-//! Jobs whose coordinators crash: where their state is kept in the key/value service, nothing that is finished is lost.
+//! Jobs whose coordinators crash: where their state is kept in the key/value service, nothing that is
+//! finished is lost.
 
 use crate::base::rng::KeyedRng;
 use crate::base::time::{Span, Time};

@@ -1,8 +1,8 @@
-//! Sentences for the steps of a server that runs a guest, a user's own Raft. They use only what is visible from outside: the state
-//! before and after the step, and the messages sent.
+//! Sentences for the steps of a server that runs a guest, a user's own Raft. They use only what is visible
+//! from outside: the state before and after the step, and the messages sent.
 //!
-//! A `Turn` is one step of the server; `turn.both()` gives its state before and after, or none if nothing changed. A `Call` is a request or
-//! a reply between two guests, and its `sort` says which kind.
+//! A `Turn` is one step of the server; `turn.both()` gives its state before and after, or none if nothing
+//! changed. A `Call` is a request or a reply between two guests, and its `sort` says which kind.
 
 use crate::cluster::member::phrases::{Names, Phrase as _, Sentence, Topic, entries};
 use crate::cluster::member::turn::Turn;
@@ -14,8 +14,8 @@ use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
 
-/// Describes a change of the role, log or delivered entries of the guest `name`; none if the step changed none of them. To deliver an entry
-/// is to hand it to the service, which applies it.
+/// Describes a change of the role, log or delivered entries of the guest `name`; none if the step changed
+/// none of them. To deliver an entry is to hand it to the service, which applies it.
 fn describe_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (old, new) = (&before.raft, &after.raft);

@@ -1,7 +1,8 @@
 //! Sentences about the members of a Raft cluster, their majorities, and membership changes (§6).
 //!
-//! A `Turn` is one step of a server; `turn.both()` gives its state before and after, or none if nothing changed. During a joint change,
-//! `voters` are the old members and `next` the new ones. A log names no members until the first change.
+//! A `Turn` is one step of a server; `turn.both()` gives its state before and after, or none if nothing
+//! changed. During a joint change, `voters` are the old members and `next` the new ones. A log names no
+//! members until the first change.
 
 use crate::cluster::member::phrases::{Names, Sentence, Topic};
 use crate::cluster::member::turn::Turn;
@@ -24,7 +25,8 @@ pub fn short(members: &Members, names: Names<'_>) -> String {
     format!("members {}{next}", list(&members.voters, names))
 }
 
-/// Describes the membership entry that a leader appended to its log in this step; none if the log has no new last entry of that kind.
+/// Describes the membership entry that a leader appended to its log in this step; none if the log has no new
+/// last entry of that kind.
 pub(super) fn describe_new_members(turn: &Turn<'_, Server>, names: Names<'_>) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (old, new) = (&before.raft.log, &after.raft.log);
@@ -56,7 +58,8 @@ pub(super) fn committed_members(
     last: u64,
     names: Names<'_>,
 ) -> Option<String> {
-    // `members_at` gives the members as of an index. A change is complete if they are not joint and differ from those before `first`.
+    // `members_at` gives the members as of an index. A change is complete if they are not joint and differ
+    // from those before `first`.
     let members = log
         .members_at(last)
         .filter(|members| members.next.is_none() && log.members_at(first - 1) != Some(members))?;
@@ -75,8 +78,8 @@ pub(super) fn majority(view: &ServerView, initial_voters: usize) -> String {
     }
 }
 
-/// Says how many members hold the entry `index` after the reply of `from`: `with S2, 3 of 5 servers hold`. Returns none if the node does
-/// not lead, or the step did not change its view.
+/// Says how many members hold the entry `index` after the reply of `from`: `with S2, 3 of 5 servers hold`.
+/// Returns none if the node does not lead, or the step did not change its view.
 pub(super) fn holders(
     turn: &Turn<'_, Server>,
     before: &ServerView,
@@ -84,7 +87,8 @@ pub(super) fn holders(
     from: &str,
 ) -> Option<String> {
     let Role::Leader { progress } = &turn.after?.raft.role else { return None };
-    // True for a server that the leader knows to have the entry. A leader without a match index of its own always has it.
+    // True for a server that the leader knows to have the entry. A leader without a match index of its own
+    // always has it.
     let holds = |server: &NodeId| {
         let known = progress.iter().find(|(peer, _)| peer == server);
         known.map_or(*server == turn.node, |(_, known)| known.match_index >= index)
@@ -110,7 +114,8 @@ pub(super) fn holders(
                 .chain([turn.node])
                 .collect();
             match (count(&all), all.len()) {
-                // `all` includes new servers that receive the log but are not members yet, so it would mislead.
+                // `all` includes new servers that receive the log but are not members yet, so it would
+                // mislead.
                 (holding, all) if 2 * holding <= all => format!("with {from}, {holding} servers hold"),
                 (holding, all) => format!("with {from}, {holding} of {all} servers hold"),
             }

@@ -1,7 +1,7 @@
 //! A Raft server with its key/value store.
 //!
-//! This file configures the server and describes its steps in words. A `Turn` is one step of the server; a note is the reason that the
-//! server gave for refusing or ignoring its input.
+//! This file configures the server and describes its steps in words. A `Turn` is one step of the server; a
+//! note is the reason that the server gave for refusing or ignoring its input.
 
 pub mod raft;
 mod guest;
@@ -29,8 +29,8 @@ impl Part for Server {
         config.servers + config.spares
     }
 
-    /// Builds the settings of Raft and of the service for the server `id`. `guests` is set only if the servers run a user's own Raft
-    /// program.
+    /// Builds the settings of Raft and of the service for the server `id`. `guests` is set only if the
+    /// servers run a user's own Raft program.
     fn config(id: NodeId, setup: &Setup<'_>) -> ServerConfig {
         let config = setup.config;
         let raft = RaftConfig {
@@ -39,7 +39,8 @@ impl Part for Server {
             ..setup.raft(id, config.roster().first_members().voters)
         };
         let (max_raft_state, reads, guests) = (config.max_raft_state, config.reads, config.seated_guests());
-        // A user's own service executes its commands itself, so ours must do as little as it does for a tester.
+        // A user's own service executes its commands itself, so ours must do as little as it does for a
+        // tester.
         let host =
             if config.seating.service { crate::protocols::kv::server::Host::Tester } else { config.host };
         ServerConfig {
@@ -57,8 +58,8 @@ impl Part for Server {
         config.raft.rules.names_off().chain(config.rules.names_off()).collect()
     }
 
-    /// Describes a disk write: the term, the vote and the end of the log. A hosted state was saved by a user's own Raft program, and only
-    /// that program can read it.
+    /// Describes a disk write: the term, the vote and the end of the log. A hosted state was saved by a
+    /// user's own Raft program, and only that program can read it.
     fn written(write: &FileOp<File, HardState<Command>>, names: Names<'_>) -> String {
         let FileOp::Put(_, state) = write else { return "its state".into() };
         if state.is_saved_by_guest() {
@@ -90,7 +91,8 @@ impl Part for Server {
     }
 }
 
-/// Describes what a server did with request `number` of the client named `client`. `asked` is the operation as text.
+/// Describes what a server did with request `number` of the client named `client`. `asked` is the operation
+/// as text.
 fn describe_client_request(
     turn: &Turn<'_, Server>,
     names: Names<'_>,

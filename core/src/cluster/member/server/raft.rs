@@ -1,4 +1,5 @@
-//! Sentences that describe the steps of a Raft server. In all functions, `to` is this server's name and `from` is the sender's.
+//! Sentences that describe the steps of a Raft server. In all functions, `to` is this server's name and
+//! `from` is the sender's.
 
 use super::{guest, members};
 use crate::cluster::member::phrases::{Names, Sentence, Topic, entries, upper};
@@ -31,7 +32,8 @@ pub fn describe(message: &Message<Command>) -> String {
             format!("vote {}, term {term}", if *granted { "granted" } else { "refused" })
         }
         Message::AppendEntries { term, prev_log_index, entries: log, leader_commit, .. } => {
-            // The message holds the leader's log up to the last entry sent. Only the entries after `prev_log_index` are new.
+            // The message holds the leader's log up to the last entry sent. Only the entries after
+            // `prev_log_index` are new.
             let last = log.last_index();
             if last <= *prev_log_index {
                 format!("heartbeat, term {term}: committed up to {leader_commit}")
@@ -156,7 +158,8 @@ fn describe_saved(turn: &Turn<'_, Server>, names: Names, name: &str) -> Sentence
     Sentence::new(topic, "dissertation §10.2", text)
 }
 
-/// Describes what a server did with a Raft message. Stepping down and committing matter most, so they replace the usual sentence.
+/// Describes what a server did with a Raft message. Stepping down and committing matter most, so they replace
+/// the usual sentence.
 pub(super) fn describe_message(
     turn: &Turn<'_, Server>,
     names: Names,
@@ -452,7 +455,8 @@ fn describe_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome:
     Sentence::new(topic, "§5.3", text)
 }
 
-/// Describes the entries that a leader committed in this step, after a message of `from`; none if it committed nothing or does not lead.
+/// Describes the entries that a leader committed in this step, after a message of `from`; none if it
+/// committed nothing or does not lead.
 fn describe_commit(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (first, last) = (before.raft.commit_index + 1, after.raft.commit_index);
@@ -496,7 +500,8 @@ fn describe_step_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<S
     Some(Sentence::new(Topic::Election, "§5.1", text))
 }
 
-/// Returns the last index up to which the logs before and after a step are equal. Entries in a snapshot count as equal.
+/// Returns the last index up to which the logs before and after a step are equal. Entries in a snapshot count
+/// as equal.
 fn last_common_index(before: &ServerView, after: &ServerView) -> u64 {
     let (old, new) = (&before.raft.log, &after.raft.log);
     old.last_common_index(new).max(old.base_index()).max(new.base_index())

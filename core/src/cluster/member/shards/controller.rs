@@ -1,4 +1,5 @@
-//! A controller as a part of a cluster. A `Turn` is one step of it; its views `before` and `after` are none if nothing changed.
+//! A controller as a part of a cluster. A `Turn` is one step of it; its views `before` and `after` are none
+//! if nothing changed.
 
 use super::{SECTION, counted, courier_config, courier_rules_off};
 use crate::cluster::config::Config as Cluster;
@@ -38,7 +39,8 @@ impl Part for Controller {
         [Ask { name: "recover", title: "Finish a reconfiguration", request: Request::Recover }].into()
     }
 
-    /// Returns the controller's state for the page. Its role is its task in a few words, such as `installing shard 3`.
+    /// Returns the controller's state for the page. Its role is its task in a few words, such as
+    /// `installing shard 3`.
     fn show(view: &Rc<ControllerView>, _: Names<'_>) -> Option<Shown> {
         let (role, change) = match view.task {
             Task::Idle => ("idle".into(), None),
@@ -87,7 +89,8 @@ impl Part for Controller {
     }
 }
 
-/// Describes that the controller called `name` went from the task `before` to the task `after`; none if it only reads, or has nothing to do.
+/// Describes that the controller called `name` went from the task `before` to the task `after`; none if it
+/// only reads, or has nothing to do.
 fn describe_task(turn: &Turn<'_, Controller>, name: &str, before: Task, after: Task) -> Option<String> {
     let moves = |change: Change| counted(change.from.moves_to(&change.to).count() as u64, "shard");
     Some(match (before, after) {

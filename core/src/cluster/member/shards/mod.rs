@@ -1,7 +1,8 @@
-//! The nodes of the sharded key/value service as parts of a cluster: how many there are, their configuration, and their words.
+//! The nodes of the sharded key/value service as parts of a cluster: how many there are, their configuration,
+//! and their words.
 //!
-//! `Config::others` has the numbers of the kinds `replica`, `controller` and `user`. The cluster's servers are the
-//! store of configurations.
+//! `Config::others` has the numbers of the kinds `replica`, `controller` and `user`. The cluster's servers
+//! are the store of configurations.
 
 mod controller;
 mod replica;
@@ -82,7 +83,8 @@ pub(crate) fn counted(count: u64, noun: &str) -> String {
 
 fn courier_config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
     let mut clerk = <Clerk as Part>::config(id, setup);
-    // A change takes dozens of requests in a row, so each waits only half as long as a client of the plain service.
+    // A change takes dozens of requests in a row, so each waits only half as long as a client of the plain
+    // service.
     clerk.retry = (Span(clerk.retry.0.0 / 2), clerk.retry.0);
     Rc::new(Config { clerk, replicas: setup.all::<Replica>(), rules: setup.rules() })
 }

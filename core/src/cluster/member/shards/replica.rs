@@ -1,4 +1,5 @@
-//! A replica of a group as a part of a cluster. A `Turn` is one step of it; its views `before` and `after` are none if nothing changed.
+//! A replica of a group as a part of a cluster. A `Turn` is one step of it; its views `before` and `after`
+//! are none if nothing changed.
 
 use super::{SECTION, counted, order};
 use crate::cluster::config::Config as Cluster;
@@ -30,7 +31,8 @@ impl Part for Replica {
         cluster.other("replica")
     }
 
-    /// Builds the configuration of a replica. Its Raft has the settings of the cluster's servers, but no leases: all reads use the log.
+    /// Builds the configuration of a replica. Its Raft has the settings of the cluster's servers, but no
+    /// leases: all reads use the log.
     fn config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
         let (cluster, all) = (setup.config, setup.all::<Replica>());
         let mut groups = (1..).zip(all.chunks(GROUP_SIZE.into()));
@@ -63,7 +65,8 @@ impl Part for Replica {
         Some(Shown { role: role(&raft.role).into(), number: raft.current_term.0, fields })
     }
 
-    /// Describes the replica's step: a new role, what its group did with a shard or an order, or else the routine of Raft.
+    /// Describes the replica's step: a new role, what its group did with a shard or an order, or else the
+    /// routine of Raft.
     fn tell(turn: &Turn<'_, Replica>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let description = describe_role(turn, &name)
@@ -84,7 +87,8 @@ impl Part for Replica {
     }
 }
 
-/// Describes that the replica called `name` has stood for election, won it, or stepped down; none for other steps.
+/// Describes that the replica called `name` has stood for election, won it, or stepped down; none for other
+/// steps.
 fn describe_role(turn: &Turn<'_, Replica>, name: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (group, term) = (after.group, after.raft.current_term);
@@ -100,7 +104,8 @@ fn describe_role(turn: &Turn<'_, Replica>, name: &str) -> Option<Sentence> {
     Some(Sentence::new(Topic::Election, "§5.2", text))
 }
 
-/// Describes that a leader has frozen, installed or deleted a shard; none for other steps, and for followers, which only repeat that.
+/// Describes that a leader has frozen, installed or deleted a shard; none for other steps, and for followers,
+/// which only repeat that.
 fn describe_shard(turn: &Turn<'_, Replica>) -> Option<Sentence> {
     let (before, after) = turn.both().filter(|(_, after)| matches!(after.raft.role, Role::Leader { .. }))?;
     let slots = before.shards.0.iter().zip(&after.shards.0);

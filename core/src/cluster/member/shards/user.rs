@@ -1,5 +1,5 @@
-//! A user of the sharded service as a part of a cluster. A `Turn` is one step of it; its views `before` and `after` are none if nothing
-//! changed.
+//! A user of the sharded service as a part of a cluster. A `Turn` is one step of it; its views `before` and
+//! `after` are none if nothing changed.
 
 use super::{SECTION, courier_config, courier_rules_off};
 use crate::base::time::Span;
@@ -84,7 +84,8 @@ impl Part for User {
     }
 }
 
-/// Describes that an operation of the user called `name` has returned, or was sent to a group; none for other steps.
+/// Describes that an operation of the user called `name` has returned, or was sent to a group; none for other
+/// steps.
 fn describe_progress(name: &str, before: &UserView, after: &UserView) -> Option<String> {
     if before.history.count() < after.history.count() {
         return after.history.last().map(|last| describe_returned(name, last));

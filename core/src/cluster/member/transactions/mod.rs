@@ -1,4 +1,5 @@
-//! Two-phase commit in a cluster: the configuration of its nodes, the descriptions of their steps, and the check that all agree.
+//! Two-phase commit in a cluster: the configuration of its nodes, the descriptions of their steps, and the
+//! check that all agree.
 
 pub(crate) mod promises;
 
@@ -54,7 +55,8 @@ impl Part for Manager {
         config.rules.names_off().collect()
     }
 
-    /// Returns the manager's state for the page: each open transaction with its phase and the participants that have answered.
+    /// Returns the manager's state for the page: each open transaction with its phase and the participants
+    /// that have answered.
     fn show(view: &Manager, names: Names<'_>) -> Option<Shown> {
         let open = view.ledger.open.iter().map(|(number, decision)| {
             let answered = view.answered.get(number).into_iter().flatten().map(|&node| names.of(node));
@@ -72,7 +74,8 @@ impl Part for Manager {
         Some(Shown { role: role.into(), number: view.ledger.begun, fields: open.collect() })
     }
 
-    /// Describes the manager's step in one sentence: a new transaction, a vote that it got, or a decision that it sent.
+    /// Describes the manager's step in one sentence: a new transaction, a vote that it got, or a decision
+    /// that it sent.
     fn tell(turn: &Turn<'_, Manager>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let decision = turn.sent.iter().find_map(|(_, message)| match message {
@@ -123,7 +126,8 @@ impl Part for Participant {
         config.rules.names_off().collect()
     }
 
-    /// Returns the participant's state for the page: its last eight transactions. The state of the latest is its label.
+    /// Returns the participant's state for the page: its last eight transactions. The state of the latest is
+    /// its label.
     fn show(view: &Participant, _: Names<'_>) -> Option<Shown> {
         let name = |state| match state {
             State::Prepared => "prepared",
@@ -137,7 +141,8 @@ impl Part for Participant {
         Some(Shown { role: role.into(), number, fields: fields.collect() })
     }
 
-    /// Describes the participant's step in one sentence: its vote, the decision that it followed, or that it is blocked.
+    /// Describes the participant's step in one sentence: its vote, the decision that it followed, or that it
+    /// is blocked.
     fn tell(turn: &Turn<'_, Participant>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         let text = match (&turn.input, turn.after) {
@@ -161,10 +166,12 @@ impl Part for Participant {
         Sentence::new(Topic::Client, "two-phase commit §7.4", text)
     }
 
-    /// Reports a violation if a transaction committed at one participant and aborted at another, or committed before all had voted. `seen`
-    /// has each participant's state for the latest transactions, and is updated here.
+    /// Reports a violation if a transaction committed at one participant and aborted at another, or committed
+    /// before all had voted. `seen` has each participant's state for the latest transactions, and is updated
+    /// here.
     fn judge(seen: &mut Self::Judge, node: NodeId, after: &Participant, verdicts: &mut Verdicts) {
-        // When `seen` is full, transactions before its first one were dropped from it, and are not checked again.
+        // When `seen` is full, transactions before its first one were dropped from it, and are not checked
+        // again.
         let oldest =
             seen.first_key_value().filter(|_| seen.len() >= REMEMBERED).map_or(0, |(&oldest, _)| oldest);
         for (&number, &state) in after.records.range(oldest..) {

@@ -1,4 +1,5 @@
-//! Checks that a vote or a decision of two-phase commit is on its sender's disk when the message leaves (Bernstein et al. §7.4).
+//! Checks that a vote or a decision of two-phase commit is on its sender's disk when the message leaves
+//! (Bernstein et al. §7.4).
 
 use crate::check::{Property, Verdicts};
 use crate::cluster::Roster;
@@ -9,7 +10,8 @@ use crate::protocols::two_phase_commit::{File, Ledger, Message, REMEMBERED, Reco
 use crate::sim::World;
 use alloc::format;
 
-/// Checks a message that `from` has just sent. Reports a violation if the sender's disk does not hold what the message says.
+/// Checks a message that `from` has just sent. Reports a violation if the sender's disk does not hold what
+/// the message says.
 pub(crate) fn departed(
     from: NodeId,
     message: Message,

@@ -62,7 +62,8 @@ pub enum PathEventKind {
 /// A client's session, and the number of a request in it.
 pub(crate) type RequestId = (Session, u64);
 
-/// Returns the events of a step in their order. `committed` has the entries that no server had applied before this step.
+/// Returns the events of a step in their order. `committed` has the entries that no server had applied before
+/// this step.
 pub(crate) fn read(step: &Step<Member>, committed: &[Applied<'_>]) -> Vec<(RequestId, PathEvent)> {
     let mut events = Events { list: Vec::new(), moment: StepTime { step: step.number, at: step.at } };
     events.read_cause(step);
@@ -150,7 +151,8 @@ impl Events {
                 self.add((*session, *number), PathEventKind::Sent, to);
             }
             Message::Kv(kv::Message::Reply { session, number, outcome }) => {
-                // Only the operation knows whether it is a get that got its answer without an entry. Otherwise it leaves `Read` out.
+                // Only the operation knows whether it is a get that got its answer without an entry.
+                // Otherwise it leaves `Read` out.
                 let is_done = matches!(outcome, Outcome::Done(_));
                 let kind = if is_done { PathEventKind::Read } else { PathEventKind::Redirected };
                 self.add((*session, *number), kind, from);

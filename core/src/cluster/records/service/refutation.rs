@@ -1,7 +1,8 @@
 //! A small search that proves the latest operations on one key not linearizable.
 //!
-//! The full checker, [`crate::check::linearizable`], needs the whole history and is not in the page's first module. This search looks at a
-//! bounded window, and assumes the best of all that lies before it. So it may miss a violation, but never reports a wrong one.
+//! The full checker, [`crate::check::linearizable`], needs the whole history and is not in the page's first
+//! module. This search looks at a bounded window, and assumes the best of all that lies before it. So it may
+//! miss a violation, but never reports a wrong one.
 
 use super::linearization::Interval;
 use crate::base::fingerprint::fingerprint;
@@ -21,12 +22,13 @@ const MAX_STATES: usize = 20_000;
 struct Call<'a> {
     op: &'a Op,
     called: u64,
-    /// Its reply and the step of its return. Without them it may take effect at any time after its call, or never.
+    /// Its reply and the step of its return. Without them it may take effect at any time after its call, or
+    /// never.
     returned: Option<(&'a Reply, u64)>,
 }
 
-/// Returns true if no order explains `history`, the operations on one key in the order of their calls. If it may lack operations,
-/// `complete_from` is a step by which all of these had returned.
+/// Returns true if no order explains `history`, the operations on one key in the order of their calls. If it
+/// may lack operations, `complete_from` is a step by which all of these had returned.
 pub(super) fn refutes(history: &[&Interval], complete_from: Option<u64>) -> bool {
     let among_gaps = history.partition_point(|one| complete_from.is_some_and(|step| one.called.step < step));
     let (earlier, window) = history.split_at(history.len().saturating_sub(WINDOW).max(among_gaps));
@@ -40,7 +42,8 @@ pub(super) fn refutes(history: &[&Interval], complete_from: Option<u64>) -> bool
     if calls.len() > u64::BITS as usize {
         return false;
     }
-    // A state is the set of calls that have taken effect, and the store after them; none while the key's value is not known.
+    // A state is the set of calls that have taken effect, and the store after them; none while the key's
+    // value is not known.
     let mut open = vec![(0u64, (complete_from.is_none() && earlier.is_empty()).then(Store::default))];
     let mut seen = BTreeSet::new();
     while let Some((done, store)) = open.pop() {
@@ -63,7 +66,8 @@ pub(super) fn refutes(history: &[&Interval], complete_from: Option<u64>) -> bool
     true
 }
 
-/// Returns the reply to an operation and the step of its return; none if it is open whether the operation took effect.
+/// Returns the reply to an operation and the step of its return; none if it is open whether the operation
+/// took effect.
 pub(super) fn answer(interval: &Interval) -> Option<(&Reply, u64)> {
     let (reply, moment) = interval.returned.as_ref()?;
     (*reply != Reply::Maybe).then_some((reply, moment.step))

@@ -66,7 +66,8 @@ pub struct Replicas {
 }
 
 impl Replicas {
-    /// Returns what applying the entry at `index` did. The server must have applied it since it started, and still have it in its log.
+    /// Returns what applying the entry at `index` did. The server must have applied it since it started, and
+    /// still have it in its log.
     pub fn result(&self, server: NodeId, index: Index) -> ApplyResult {
         self.exceptions.get(&(server, index)).copied().unwrap_or(ApplyResult::Executed)
     }
@@ -77,7 +78,8 @@ impl Replicas {
         all.rev().map(|(_, record)| &**record).find(|record| record.snapshot.index == index)
     }
 
-    /// Records the world's last step, in which a server applied the commands `applied`. Returns the snapshot that it took or installed.
+    /// Records the world's last step, in which a server applied the commands `applied`. Returns the snapshot
+    /// that it took or installed.
     pub(crate) fn observe(
         &mut self,
         world: &World<Member>,
@@ -116,8 +118,8 @@ impl Replicas {
     }
 }
 
-/// Returns the commands that a server applied in this step. `log` is the longest log that any server has applied: it has the entries that
-/// a server received, applied and replaced by a snapshot all in this step.
+/// Returns the commands that a server applied in this step. `log` is the longest log that any server has
+/// applied: it has the entries that a server received, applied and replaced by a snapshot all in this step.
 pub(crate) fn applied<'a>(
     step: &'a Step<Member>,
     service: Service,
@@ -134,7 +136,8 @@ pub(crate) fn applied<'a>(
             Some(Applied { index, command, result: ApplyResult::Executed })
         })
         .collect();
-    // A note does not say which entry was skipped, and a refusal leaves none. So the server's own code runs again on its earlier state.
+    // A note does not say which entry was skipped, and a refusal leaves none. So the server's own code runs
+    // again on its earlier state.
     let is_conditional =
         |applied: &Applied<'_>| matches!(applied.command.op, Op::Cas { .. } | Op::PutAt { .. });
     if step.has_note(Note::SkippedDuplicate) || applied.iter().any(is_conditional) {
@@ -163,7 +166,8 @@ fn snapshot_sender(step: &Step<Member>) -> Option<NodeId> {
     let snapshot = new_snapshot(before, after)?;
     match step.raft_arrival()? {
         (from, RaftMessage::InstallSnapshot { .. }) => Some(from),
-        // A guest's messages have no known meaning, but it cannot take a snapshot of entries that it never had.
+        // A guest's messages have no known meaning, but it cannot take a snapshot of entries that it never
+        // had.
         (from, RaftMessage::Guest(_)) if snapshot.index > before.raft.log.last_index() => Some(from),
         _ => None,
     }

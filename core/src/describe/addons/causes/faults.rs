@@ -1,4 +1,5 @@
-//! Puts the faults of a run into words, each with its size. A fault and its repair share a line, which gives the time between them.
+//! Puts the faults of a run into words, each with its size. A fault and its repair share a line, which gives
+//! the time between them.
 
 use super::sentences::{MAX_FIELDS, MAX_VALUE, message};
 use super::slice::Slice;
@@ -62,7 +63,8 @@ pub(super) fn lines(case: Case<'_>, slice: &Slice, faults: &[Told<'_>]) -> Vec<L
     lines
 }
 
-/// Describes the values that a crash took from a node's memory, if the property or the chain depends on their fields.
+/// Describes the values that a crash took from a node's memory, if the property or the chain depends on their
+/// fields.
 fn forgotten(case: Case<'_>, slice: &Slice, Injected { step, .. }: &Injected) -> Option<String> {
     let (Some(View::Scripted(view)), None) = step.change.as_ref()?.views() else { return None };
     let own = slice.range(..step.number).filter(|(step, _)| case.trace.turns[*step].node == view.id);
@@ -77,8 +79,8 @@ fn forgotten(case: Case<'_>, slice: &Slice, Injected { step, .. }: &Injected) ->
     (!values.is_empty()).then(|| format!(" It forgot that {}.", join_with_and(&values)))
 }
 
-/// Describes the messages that a crash or a cut link has cost, other than those of the chain. A message that never arrives causes no
-/// step, so no chain leads back to it.
+/// Describes the messages that a crash or a cut link has cost, other than those of the chain. A message that
+/// never arrives causes no step, so no chain leads back to it.
 fn untold_losses(case: Case<'_>, slice: &Slice, &Told { injected, end }: &Told<'_>) -> Option<String> {
     let fault = injected.fault()?;
     let during = injected.step.number..end.map_or(u64::MAX, |end| end.step.number);

@@ -1,4 +1,5 @@
-//! Puts the turns of a causal chain that are alike into one line, and leaves out those that other lines imply.
+//! Puts the turns of a causal chain that are alike into one line, and leaves out those that other lines
+//! imply.
 
 use super::slice::{Part, Slice};
 use super::trace::{Outcome, Trigger, Turn};
@@ -54,7 +55,8 @@ pub(super) fn of<'a>(case: Case<'a>, slice: &Slice) -> Vec<Group<'a>> {
     groups
 }
 
-/// Returns true if a turn has only replied to a message. The line about the reply's arrival has its sender and its contents.
+/// Returns true if a turn has only replied to a message. The line about the reply's arrival has its sender
+/// and its contents.
 pub(super) fn is_implied(case: Case<'_>, turn: &Turn, part: Part) -> bool {
     let (Trigger::Message { from, body: Message::Own { .. }, .. }, [reply]) = (&turn.trigger, &turn.sent[..])
     else {

@@ -1,8 +1,10 @@
-//! The causal chain of a violation in a user's protocol: the few steps that explain it, as sentences and for the space-time diagram.
+//! The causal chain of a violation in a user's protocol: the few steps that explain it, as sentences and for
+//! the space-time diagram.
 //!
-//! Almost every step happened before the violation in Lamport's sense, so that order selects too little. The chain is a dynamic slice
-//! instead: from the values that the property read, it goes back along messages, timers and the fields on which a handler depended. The
-//! nearest causes are told first, until the lines are used up.
+//! Almost every step happened before the violation in Lamport's sense, so that order selects too little. The
+//! chain is a dynamic slice instead: from the values that the property read, it goes back along messages,
+//! timers and the fields on which a handler depended. The nearest causes are told first, until the lines are
+//! used up.
 
 mod trace;
 mod what_if;
@@ -24,7 +26,8 @@ use serde::Serialize;
 use trace::Outcome;
 pub(crate) use trace::Trace;
 
-/// A chain has at most this many lines, unless its faults leave fewer than `MIN_HANDLER_LINES` for what the nodes did.
+/// A chain has at most this many lines, unless its faults leave fewer than `MIN_HANDLER_LINES` for what the
+/// nodes did.
 const MAX_LINES: usize = 15;
 const MIN_HANDLER_LINES: usize = 6;
 
@@ -36,7 +39,8 @@ pub struct CausalChain {
     pub lines: Vec<Line>,
     /// The steps of nodes that are a part of the chain, in ascending order. A line can stand for several.
     pub steps: Vec<u64>,
-    /// The messages of the chain that were lost on the way or are in flight: the step in which each left, and its receiver.
+    /// The messages of the chain that were lost on the way or are in flight: the step in which each left, and
+    /// its receiver.
     pub undelivered: Vec<(u64, NodeId)>,
     /// The time at which the chain begins.
     pub from: Time,

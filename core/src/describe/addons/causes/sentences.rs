@@ -119,7 +119,8 @@ fn input(case: Case<'_>, slice: &Slice, turns: &[&Turn]) -> String {
     }
 }
 
-/// Describes the new values that matter, those of the property first. If none does, it describes any but a timer's bookkeeping.
+/// Describes the new values that matter, those of the property first. If none does, it describes any but a
+/// timer's bookkeeping.
 fn changes(case: Case<'_>, slice: &Slice, turns: &[&Turn]) -> Option<String> {
     let last = turns[turns.len() - 1];
     let (before, after) = (&turns[0].states.as_ref()?.0, &last.states.as_ref()?.1);
@@ -141,7 +142,8 @@ fn changes(case: Case<'_>, slice: &Slice, turns: &[&Turn]) -> Option<String> {
     (!parts.is_empty()).then(|| format!("set {}", join_with_and(&parts)))
 }
 
-/// Returns a value. A long one begins shortly before its first difference from the old value, so that the change is not cut off.
+/// Returns a value. A long one begins shortly before its first difference from the old value, so that the
+/// change is not cut off.
 fn new_value(old: &Data, new: &Data) -> String {
     let text = new.text();
     let same = old.text().bytes().zip(text.bytes()).take_while(|(was, is)| was == is).count();
@@ -152,8 +154,8 @@ fn new_value(old: &Data, new: &Data) -> String {
     }
 }
 
-/// Describes the messages that were sent, and which were lost. Contents that the line of the arrival has are not repeated, except for
-/// a timer and an answer: nothing that was received accounts for those.
+/// Describes the messages that were sent, and which were lost. Contents that the line of the arrival has are
+/// not repeated, except for a timer and an answer: nothing that was received accounts for those.
 fn sends(case: Case<'_>, slice: &Slice, turns: &[&Turn]) -> Option<String> {
     let is_timer = matches!(turns[0].trigger, Trigger::Timer { .. });
     let is_told = |sent: &Sent| matches!(sent.outcome, Outcome::Received(step) if slice.contains_key(&step));

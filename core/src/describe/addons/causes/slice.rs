@@ -1,4 +1,5 @@
-//! Chooses the turns of a causal chain: a shortest-path search backwards from the violation, in which a weak cause is a long edge.
+//! Chooses the turns of a causal chain: a shortest-path search backwards from the violation, in which a weak
+//! cause is a long edge.
 
 use super::trace::{MessageId, Outcome, Trigger, Turn};
 use super::what_if::{Dependency, dependencies, effect_of_order};
@@ -8,7 +9,8 @@ use crate::node::NodeId;
 use alloc::collections::{BTreeMap, BTreeSet};
 use core::cmp::Reverse;
 
-/// The distances from a turn to a cause: one that needs no line of its own, one that has decided what happened, and any other.
+/// The distances from a turn to a cause: one that needs no line of its own, one that has decided what
+/// happened, and any other.
 const MINOR: u32 = 1;
 const DIRECT: u32 = 4;
 const WEAK: u32 = 14;
@@ -31,7 +33,8 @@ pub(super) struct Part {
     pub(super) overtook: Option<MessageId>,
 }
 
-/// The turns to look at, each with its distance and its fields. The nearest comes first, and of those the latest.
+/// The turns to look at, each with its distance and its fields. The nearest comes first, and of those the
+/// latest.
 #[derive(Default)]
 struct Queue(BTreeSet<(u32, Reverse<u64>, u64)>);
 
@@ -70,7 +73,8 @@ pub(super) fn of(case: Case<'_>, fits: impl Fn(&Slice) -> bool) -> Slice {
     slice
 }
 
-/// Adds the last step, the turns that gave the property's fields their values, and the latest requests and answers.
+/// Adds the last step, the turns that gave the property's fields their values, and the latest requests and
+/// answers.
 fn add_what_was_read(Case { trace, read, last, .. }: Case<'_>, queue: &mut Queue) {
     if let Some(step) = last {
         queue.add(0, step, 0);
@@ -115,7 +119,8 @@ fn add_disturbed_turns(case: Case<'_>, queue: &mut Queue) {
     }
 }
 
-/// Returns the message whose overtaking by that of `turn` matters most, and whether the order changes a field of the property.
+/// Returns the message whose overtaking by that of `turn` matters most, and whether the order changes a field
+/// of the property.
 fn overtaking(Case { trace, read, .. }: Case<'_>, turn: &Turn) -> Option<(MessageId, bool)> {
     let Trigger::Message { overtaken, body, .. } = &turn.trigger else { return None };
     let was_moved = trace.received(turn).is_some_and(|sent| sent.is_target);

@@ -1,4 +1,5 @@
-//! The record of a protocol's run from which causes are found: each handled input, what became of each message, and the faults.
+//! The record of a protocol's run from which causes are found: each handled input, what became of each
+//! message, and the faults.
 
 use crate::addons::workshop::scripted::interpreter::ASKED;
 use crate::addons::workshop::scripted::{Message, Name, Program, State, client};
@@ -20,7 +21,8 @@ const MAX_OVERTAKEN: usize = 8;
 /// The step whose handler sent a message, and the message's index among those of that step.
 pub(super) type MessageId = (u64, usize);
 
-/// A message in flight by its sender, its receiver and its number. The messages of a link are neighbours, in the order of sending.
+/// A message in flight by its sender, its receiver and its number. The messages of a link are neighbours, in
+/// the order of sending.
 type OnLink = (NodeId, NodeId, FlightId);
 
 pub(crate) struct Trace {
@@ -214,7 +216,8 @@ impl Trace {
             Cause::Alarm { timer: member::Timer::Caller(client::Timer::NextRequest), .. } => Trigger::Request,
             Cause::Action(Action::Call(..)) if step.intervention().is_none() => Trigger::Request,
             Cause::Arrival { flight, from, to, body: member::Message::Scripted(ref body), .. } => {
-                // An action can deliver a message that was drawn to be lost. Its origin is forgotten, and no step has the number 0.
+                // An action can deliver a message that was drawn to be lost. Its origin is forgotten, and no
+                // step has the number 0.
                 let id = self.flying.get(&(from, to, flight)).map_or((0, 0), |one| one.id);
                 let is_repeat =
                     self.sent(id).is_some_and(|sent| matches!(sent.outcome, Outcome::Received(_)));
@@ -288,8 +291,8 @@ impl Trace {
         Some(id)
     }
 
-    /// A node's messages leave in the order in which its handlers sent them. A copy is one of the message before it, or of the target of
-    /// the step's fault, with which `latest` begins.
+    /// A node's messages leave in the order in which its handlers sent them. A copy is one of the message
+    /// before it, or of the target of the step's fault, with which `latest` begins.
     fn record_departures(&mut self, step: &Step<Member>, mut latest: Option<MessageId>) {
         for deed in &step.deeds {
             let &WorldEvent::Departed { flight, from, to, fate, .. } = deed else { continue };

@@ -1,4 +1,5 @@
-//! Finds out what a turn depended on, by calling its handler again with an older value of a field, or with two messages swapped.
+//! Finds out what a turn depended on, by calling its handler again with an older value of a field, or with
+//! two messages swapped.
 
 use super::trace::{Trace, Trigger, Turn};
 use crate::addons::workshop::scripted::{Message, Scripted, State, node};
@@ -14,7 +15,8 @@ pub(super) struct Dependency<'a> {
     pub(super) writer: &'a Turn,
     /// The bit of the field that links the two.
     pub(super) field: u64,
-    /// True if the later turn has only built on the field's value, as with a sum or a list, and has decided nothing by it.
+    /// True if the later turn has only built on the field's value, as with a sum or a list, and has decided
+    /// nothing by it.
     pub(super) is_carried: bool,
 }
 
@@ -39,8 +41,8 @@ pub(super) fn dependencies<'a>(trace: &'a Trace, turn: &Turn, wanted: u64) -> Ve
     (0..state.0.len()).filter_map(of_field).collect()
 }
 
-/// Compares both orders of the message of `turn` and one that it has overtaken. Returns the fields that end up different, or none if the
-/// order changes neither a field nor an effect.
+/// Compares both orders of the message of `turn` and one that it has overtaken. Returns the fields that end
+/// up different, or none if the order changes neither a field nor an effect.
 pub(super) fn effect_of_order(trace: &Trace, turn: &Turn, overtaken: &Message) -> Option<u64> {
     let (Trigger::Message { from, .. }, Some((state, _))) = (&turn.trigger, &turn.states) else {
         return None;
@@ -60,8 +62,9 @@ fn input(turn: &Turn) -> Input<Scripted> {
     }
 }
 
-/// Gives inputs to a new node with this state. Returns its state afterwards and its effects other than writes. Its random numbers are
-/// not those of the run, so a result is only compared with other results of this function.
+/// Gives inputs to a new node with this state. Returns its state afterwards and its effects other than
+/// writes. Its random numbers are not those of the run, so a result is only compared with other results of
+/// this function.
 fn call(
     trace: &Trace,
     turn: &Turn,

@@ -1,7 +1,8 @@
-//! The interface between a key/value server and a guest: a user's own Raft program, which runs in place of our Raft.
+//! The interface between a key/value server and a guest: a user's own Raft program, which runs in place of
+//! our Raft.
 //!
-//! This module does not depend on the code that runs a guest (the add-on `go`). The caller who opens the run supplies that code, so an
-//! engine for our own Raft alone stays small.
+//! This module does not depend on the code that runs a guest (the add-on `go`). The caller who opens the run
+//! supplies that code, so an engine for our own Raft alone stays small.
 
 use crate::base::time::Time;
 use crate::node::{Effect, Files, Input, Node as _, NodeId, Outbox};
@@ -18,39 +19,47 @@ use serde::{Deserialize, Serialize};
 
 /// One server's running instance of a user's own Raft program.
 pub trait Guest: Debug {
-    /// Passes one input of Raft, such as a message or a timer, to the guest at the time `at`, and appends its effects to `out`.
+    /// Passes one input of Raft, such as a message or a timer, to the guest at the time `at`, and appends its
+    /// effects to `out`.
     fn handle(&mut self, at: Time, input: Input<Raft<Command>>, out: &mut Vec<Effect<Raft<Command>>>);
     /// Returns the state that checkers and the page see.
     fn view(&self) -> &View<Command>;
     /// Returns the size of the state that it saved last, without the snapshot, in bytes.
     fn state_size(&self) -> u64;
-    /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not change.
+    /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not
+    /// change.
     fn tell(&self, at: Time) -> [String; 2];
-    /// Describes the locks that the guest has held for long: `the lock that it took at 0.900 s in ticker (raft.go:150)`.
+    /// Describes the locks that the guest has held for long:
+    /// `the lock that it took at 0.900 s in ticker (raft.go:150)`.
     fn held_locks(&self, _at: Time) -> Option<String> {
         None
     }
-    /// Returns the index that `Start` has last returned together with `true`. Unlike that of the output, it can be negative.
+    /// Returns the index that `Start` has last returned together with `true`. Unlike that of the output, it
+    /// can be negative.
     fn started_at(&self) -> Option<i64> {
         None
     }
     /// Clones the guest. A trait object cannot require `Clone`.
     fn copy(&self) -> Box<dyn Guest>;
-    /// Returns a hash of the program and of all its inputs so far. It identifies the guest's state, so guests are compared by it.
+    /// Returns a hash of the program and of all its inputs so far. It identifies the guest's state, so guests
+    /// are compared by it.
     fn chain(&self) -> u64;
     /// Sets the options with which the guest is run. It is called before the first input.
     fn seat(&mut self, _options: GuestOptions) {}
-    /// Returns the last two texts that the guest printed, each with its [`chain`](Guest::chain) after printing.
+    /// Returns the last two texts that the guest printed, each with its [`chain`](Guest::chain) after
+    /// printing.
     fn printed(&self) -> &[(u64, Rc<str>)] {
         &[]
     }
     /// As a client of a user's own service, begins an operation. `boots` counts the client's boots from 1.
     fn ask(&mut self, _at: Time, _boots: u64, _op: &Op, _out: &mut Vec<Effect<Raft<Command>>>) {}
-    /// Returns the reply to `op`, the operation that was asked last, once; none while the guest has not returned from it.
+    /// Returns the reply to `op`, the operation that was asked last, once; none while the guest has not
+    /// returned from it.
     fn take_reply(&mut self, _op: &Op) -> Option<Reply> {
         None
     }
-    /// Switches off the timeouts of the guest's calls. A call without a reply then ends only by [`fail_call`](Guest::fail_call).
+    /// Switches off the timeouts of the guest's calls. A call without a reply then ends only by
+    /// [`fail_call`](Guest::fail_call).
     fn wait_for_replies(&mut self, _at: Time, _out: &mut Vec<Effect<Raft<Command>>>) {}
     /// Lets the guest's call with this number return false.
     fn fail_call(&mut self, _at: Time, _number: u64, _out: &mut Vec<Effect<Raft<Command>>>) {}
@@ -60,30 +69,38 @@ pub trait Guest: Debug {
 pub trait Program {
     /// Returns the hash of its file.
     fn hash(&self) -> &str;
-    /// Boots an instance for one server, from its saved state `durable`, if any. All its random numbers come from the seed.
+    /// Boots an instance for one server, from its saved state `durable`, if any. All its random numbers come
+    /// from the seed.
     fn boot(&self, config: &raft::Config, seed: u64, durable: Option<&HardState<Command>>) -> Box<dyn Guest>;
 }
 
-/// The options with which a guest is run. The default is for saved runs that have no options; new runs use [`GuestOptions::new`].
+/// The options with which a guest is run. The default is for saved runs that have no options; new runs use
+/// [`GuestOptions::new`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct GuestOptions {
-    /// True if the dates of the servers differ by about an hour each. Students seed their generator with the date in seconds. In MIT's
-    /// tests all servers share one generator; here equal dates would give all of them the same election timeouts.
+    /// True if the dates of the servers differ by about an hour each. Students seed their generator with the
+    /// date in seconds. In MIT's tests all servers share one generator; here equal dates would give all of
+    /// them the same election timeouts.
     pub dates_apart: bool,
-    /// True if `Snapshot` is called by the goroutine that reads the `applyCh`, between two commands, as in MIT's tests.
+    /// True if `Snapshot` is called by the goroutine that reads the `applyCh`, between two commands, as in
+    /// MIT's tests.
     pub snapshots_between: bool,
-    /// True if the program is a whole key/value service: the servers run its server, and the clients its `Clerk`.
+    /// True if the program is a whole key/value service: the servers run its server, and the clients its
+    /// `Clerk`.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub service: bool,
-    /// True if a goroutine that waits in a loop without blocking is parked. Otherwise such a loop ends the program.
+    /// True if a goroutine that waits in a loop without blocking is parked. Otherwise such a loop ends the
+    /// program.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub parks_busy_waits: bool,
-    /// True if the seed delays goroutines at their start, at locks and at channels. It needs `parks_busy_waits`.
+    /// True if the seed delays goroutines at their start, at locks and at channels. It needs
+    /// `parks_busy_waits`.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub delays_goroutines: bool,
-    /// The size of Raft's state near which such a service is asked to take a snapshot. It is copied from the cluster's configuration.
+    /// The size of Raft's state near which such a service is asked to take a snapshot. It is copied from the
+    /// cluster's configuration.
     #[serde(skip)]
     pub(crate) max_raft_state: Option<u64>,
 }
@@ -110,7 +127,8 @@ impl GuestOptions {
     }
 }
 
-/// The guest program that all servers of a run use, with its seed and options. Programs are compared by their hashes.
+/// The guest program that all servers of a run use, with its seed and options. Programs are compared by their
+/// hashes.
 #[derive(Clone)]
 pub struct Guests {
     program: Rc<dyn Program>,
@@ -194,7 +212,8 @@ pub(in crate::protocols::kv) enum AnyRaft {
 }
 
 impl AnyRaft {
-    /// Creates the Raft from its files, at its first start and at every restart: a guest if `guests` is given, and otherwise our Raft.
+    /// Creates the Raft from its files, at its first start and at every restart: a guest if `guests` is
+    /// given, and otherwise our Raft.
     pub(in crate::protocols::kv) fn boot(
         config: &raft::Config,
         guests: Option<&Guests>,
@@ -206,7 +225,8 @@ impl AnyRaft {
         }
     }
 
-    /// Passes one input, such as a message or a timer, to whichever Raft this is, and puts its effects into `out`.
+    /// Passes one input, such as a message or a timer, to whichever Raft this is, and puts its effects into
+    /// `out`.
     pub(in crate::protocols::kv) fn handle(
         &mut self,
         at: Time,
@@ -271,8 +291,8 @@ impl AnyRaft {
         }
     }
 
-    /// Returns the part of [`AnyRaft::state_size`] that a snapshot of the applied entries would save, in bytes. For a guest it is taken
-    /// to be the whole size, if anything was applied since the last snapshot.
+    /// Returns the part of [`AnyRaft::state_size`] that a snapshot of the applied entries would save, in
+    /// bytes. For a guest it is taken to be the whole size, if anything was applied since the last snapshot.
     pub(in crate::protocols::kv) fn applied_size(&self) -> u64 {
         match self {
             AnyRaft::Ours(raft) => raft.applied_size(),

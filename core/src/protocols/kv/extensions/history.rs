@@ -25,8 +25,8 @@ pub struct Returned {
     pub attempts: u32,
 }
 
-/// The operations of a client that have returned, oldest first. It counts and hashes all of them, and keeps the last
-/// [`History::MAX_RECENT`].
+/// The operations of a client that have returned, oldest first. It counts and hashes all of them, and keeps
+/// the last [`History::MAX_RECENT`].
 #[derive(Clone, Debug, Default)]
 pub struct History {
     /// The latest operations, newest first. Views share the list, and a new operation copies none of it.
@@ -49,7 +49,8 @@ impl History {
     /// The number of operations that are kept.
     pub const MAX_RECENT: usize = 50;
 
-    /// Records an operation that has returned. Each time that `latest` is full, it replaces `earlier`, so that memory stays bounded.
+    /// Records an operation that has returned. Each time that `latest` is full, it replaces `earlier`, so
+    /// that memory stays bounded.
     pub fn push(&mut self, returned: Returned) {
         let mut hash = Fingerprint::default();
         hash.word(self.hash_of_all);
@@ -84,7 +85,8 @@ impl History {
     }
 }
 
-/// Two histories are equal if they have counted equally many operations and the hashes of all of them are equal.
+/// Two histories are equal if they have counted equally many operations and the hashes of all of them are
+/// equal.
 impl PartialEq for History {
     fn eq(&self, other: &Self) -> bool {
         self.count == other.count && self.hash_of_all == other.hash_of_all
@@ -94,7 +96,8 @@ impl PartialEq for History {
 impl Eq for History {}
 
 impl Serialize for History {
-    /// Writes the kept operations for a text format, and only the count and the hash for a binary one, which is used for fingerprints.
+    /// Writes the kept operations for a text format, and only the count and the hash for a binary one, which
+    /// is used for fingerprints.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if serializer.is_human_readable() {
             serializer.collect_seq(self.recent())

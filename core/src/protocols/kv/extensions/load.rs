@@ -1,5 +1,5 @@
-//! Generates random operations for a client. Each operation is computed from one random key, so a run can be repeated
-//! exactly.
+//! Generates random operations for a client. Each operation is computed from one random key, so a run can be
+//! repeated exactly.
 
 use super::history::History;
 use crate::base::rng::{KeyedRng, Ratio};
@@ -19,28 +19,31 @@ const DRAW_KIND_OF_WRITE: u64 = 3;
 const DRAW_HOT: u64 = 4;
 const DRAW_LOCK: u64 = 5;
 
-/// The number that is added to `Mix::keys` to ask for readable keys and values. `Mix` is released and gains no field, and the loads of
-/// earlier runs must keep their values.
+/// The number that is added to `Mix::keys` to ask for readable keys and values. `Mix` is released and gains
+/// no field, and the loads of earlier runs must keep their values.
 const READABLE: u32 = 1 << 31;
 
-/// The most keys of a readable mix. The range is narrow, so that a program that asks for `1 << 31` or `u32::MAX` keys still gets them.
+/// The most keys of a readable mix. The range is narrow, so that a program that asks for `1 << 31` or
+/// `u32::MAX` keys still gets them.
 const MAX_READABLE_KEYS: u32 = 10_000;
 
 /// The mix of operations in a load. All shares are in thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mix {
-    /// The number of keys. They are named `k0`, `k1` and so on. Of a mix that may be [readable](Mix::readable), use [`Mix::key_count`].
+    /// The number of keys. They are named `k0`, `k1` and so on. Of a mix that may be
+    /// [readable](Mix::readable), use [`Mix::key_count`].
     pub keys: u32,
     /// The share of operations that always use `k0`. The others are spread evenly over all keys.
     pub hot: u32,
-    /// The share of operations that write. Half of the writes are puts and half are appends, apart from those in `cas`
-    /// and `deletes`.
+    /// The share of operations that write. Half of the writes are puts and half are appends, apart from those
+    /// in `cas` and `deletes`.
     pub writes: u32,
     /// The share of the writes that are compare-and-sets instead.
     pub cas: u32,
     /// The share of the writes that are deletes instead.
     pub deletes: u32,
-    /// The share of operations in whose place the client takes a lock, or gives it back. This needs a service with versions.
+    /// The share of operations in whose place the client takes a lock, or gives it back. This needs a service
+    /// with versions.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub locks: u32,
     /// True if every write names a version.
@@ -49,8 +52,9 @@ pub struct Mix {
 }
 
 impl Mix {
-    /// Returns this mix with keys and values that are easy to read. The keys are `x`, `y`, `z`, `u`, `v`, `w`, `k7` and so on. A value is a
-    /// letter for the client and the number of its request: `b12`. A mix with more than 10,000 keys stays as it is.
+    /// Returns this mix with keys and values that are easy to read. The keys are `x`, `y`, `z`, `u`, `v`,
+    /// `w`, `k7` and so on. A value is a letter for the client and the number of its request: `b12`. A mix
+    /// with more than 10,000 keys stays as it is.
     #[must_use]
     pub fn readable(self) -> Mix {
         if (1..=MAX_READABLE_KEYS).contains(&self.keys) {
@@ -78,7 +82,8 @@ impl Mix {
         }
     }
 
-    /// Returns the value that the command `number` of a session writes. `position` chooses its client's letter.
+    /// Returns the value that the command `number` of a session writes. `position` chooses its client's
+    /// letter.
     pub(crate) fn value(&self, session: Session, position: usize, number: u64) -> String {
         if !self.is_readable() {
             return format!("{session}.{number}");
@@ -111,9 +116,9 @@ impl Load {
         KeyedRng::new(self.key).key(self.begun).key(DRAW_LOCK).happens(Ratio::per_mille(self.mix.locks))
     }
 
-    /// Returns the operation number `n`, counted from zero. It depends on the load's key, on `n` and on what the client
-    /// has read. Each written value names its command, so all written values differ, and a value shows which writes
-    /// produced it.
+    /// Returns the operation number `n`, counted from zero. It depends on the load's key, on `n` and on what
+    /// the client has read. Each written value names its command, so all written values differ, and a value
+    /// shows which writes produced it.
     /// `value` returns what it writes, if it is a write.
     pub(in crate::protocols::kv) fn operation(
         &self,
@@ -129,7 +134,8 @@ impl Load {
         if !rng.key(DRAW_WRITE).happens(Ratio::per_mille(writes)) {
             return Op::Get { key };
         }
-        // A put must name the key's present version. If the client does not know that version, it reads the key first.
+        // A put must name the key's present version. If the client does not know that version, it reads the
+        // key first.
         if versions {
             return match last_version(history, &key) {
                 Some(version) => Op::PutAt { key, value: value().into(), version },
@@ -149,8 +155,9 @@ impl Load {
     }
 }
 
-/// Returns a key's version according to the client's latest operation on it, or 0 if the history has no such operation. Returns none if
-/// that operation does not tell the version, so that the client must read it first.
+/// Returns a key's version according to the client's latest operation on it, or 0 if the history has no such
+/// operation. Returns none if that operation does not tell the version, so that the client must read it
+/// first.
 fn last_version(history: &History, key: &Text) -> Option<u64> {
     let Some(last) = history.recent().filter(|one| one.op.key() == key).last() else { return Some(0) };
     match (&last.op, &last.reply) {
@@ -162,8 +169,8 @@ fn last_version(history: &History, key: &Text) -> Option<u64> {
     }
 }
 
-/// Returns the value that the client last read under a key, or wrote with a put or a compare-and-set. Returns none if the key was missing
-/// or deleted then, or if the history has no such operation.
+/// Returns the value that the client last read under a key, or wrote with a put or a compare-and-set. Returns
+/// none if the key was missing or deleted then, or if the history has no such operation.
 fn last_known_value(history: &History, key: &Text) -> Option<Text> {
     let found =
         history.recent().filter(|one| one.op.key() == key).filter_map(|one| match (&one.op, &one.reply) {

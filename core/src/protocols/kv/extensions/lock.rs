@@ -1,8 +1,8 @@
 //! A lock that clients build on a store with versions, as in lab 2 of the course since 2025.
 //!
-//! A lock is a key. Its value names the session that holds it, and is empty while the lock is free. A client takes the lock with a
-//! put that names the version at which it saw the lock free, so only one of several clients succeeds. If the answer to a put is
-//! “maybe”, the client reads who holds the lock.
+//! A lock is a key. Its value names the session that holds it, and is empty while the lock is free. A client
+//! takes the lock with a put that names the version at which it saw the lock free, so only one of several
+//! clients succeeds. If the answer to a put is “maybe”, the client reads who holds the lock.
 //!
 //! Only its holder gives a lock back. If the holder crashes, the lock stays taken.
 
@@ -50,12 +50,14 @@ impl Lock {
         self.wanted && matches!(self.known, LockState::Own(_))
     }
 
-    /// Returns true if the client can forget this record: it neither has the lock, nor wants it, nor is about to take it.
+    /// Returns true if the client can forget this record: it neither has the lock, nor wants it, nor is about
+    /// to take it.
     pub(in crate::protocols::kv) fn can_be_forgotten(&self) -> bool {
         !self.wanted && !self.asked && matches!(self.known, LockState::Free(_) | LockState::Taken)
     }
 
-    /// Returns the next operation that takes or releases the lock for the session named `me`; none if it is done or must wait.
+    /// Returns the next operation that takes or releases the lock for the session named `me`; none if it is
+    /// done or must wait.
     pub(in crate::protocols::kv) fn next_operation(&self, me: &Text) -> Option<Op> {
         // The put that replaces this version of the lock's key by `value`.
         let put = |value: Text, version| Some(Op::PutAt { key: self.key.clone(), value, version });
@@ -67,7 +69,8 @@ impl Lock {
         }
     }
 
-    /// Updates `known` from the reply to `op`, and clears `asked`. `me` is the name under which this client holds locks.
+    /// Updates `known` from the reply to `op`, and clears `asked`. `me` is the name under which this client
+    /// holds locks.
     pub(in crate::protocols::kv) fn record_reply(&mut self, op: &Op, reply: &Reply, me: &Text, rules: Rules) {
         self.asked = false;
         // What the client knows if the lock's key has the value `holder` at this version.

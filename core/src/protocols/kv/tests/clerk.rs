@@ -65,8 +65,8 @@ fn kv2_a_clerk_writes_down_its_life_before_it_asks_for_anything() {
     clerk.puts("x", "1");
     let first = Effect::Write(alloc::vec![FileOp::Put(File::Incarnation, Incarnation(1))]);
     assert_eq!(clerk.done.first(), Some(&first));
-    // A request leaves only after this write is durable. If a crash prevents the write, no request was sent, and the
-    // next start may use the incarnation number again.
+    // A request leaves only after this write is durable. If a crash prevents the write, no request was sent,
+    // and the next start may use the incarnation number again.
     clerk.disk.clear();
     clerk.crashes_and_restarts();
     assert_eq!(clerk.node.view().session.incarnation, 1);
@@ -168,8 +168,8 @@ fn kv7_servers_that_name_each_other_in_circles_are_not_asked_without_a_pause() {
     assert!(clerk.node.view().pending.is_some_and(|pending| pending.pausing));
 }
 
-/// A leader that is cut off with a minority keeps the request and cannot answer. Its follower still names it as the
-/// leader.
+/// A leader that is cut off with a minority keeps the request and cannot answer. Its follower still names it
+/// as the leader.
 #[test]
 fn kv7_a_clerk_reaches_past_a_silent_leader_whose_follower_goes_on_naming_it() {
     let mut clerk = Harness::clerk(Rules::ALL);

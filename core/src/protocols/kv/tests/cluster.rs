@@ -1,10 +1,10 @@
-//! Random tests with three servers and three clients. The network loses, repeats and reorders messages. Servers are cut
-//! off from the other servers while clients still reach them. Servers and clients crash. In all runs, the clients must
-//! see a single store.
+//! Random tests with three servers and three clients. The network loses, repeats and reorders messages.
+//! Servers are cut off from the other servers while clients still reach them. Servers and clients crash. In
+//! all runs, the clients must see a single store.
 //!
-//! All clients append to one key and read it. Every appended text is different. So the final value shows which appends
-//! took effect, how often and in which order, and which appends each read has seen. This is enough to check
-//! linearizability.
+//! All clients append to one key and read it. Every appended text is different. So the final value shows
+//! which appends took effect, how often and in which order, and which appends each read has seen. This is
+//! enough to check linearizability.
 
 use super::harness::*;
 use crate::base::rng::{KeyedRng, Ratio};
@@ -50,8 +50,8 @@ impl<N: Node> Host<N> {
         Host { id, node: N::boot(&config, &disk), config, disk, armed: BTreeSet::new() }
     }
 
-    /// Gives the node one input, carries out its writes and timers, and returns all effects. The cluster handles
-    /// messages and outputs.
+    /// Gives the node one input, carries out its writes and timers, and returns all effects. The cluster
+    /// handles messages and outputs.
     fn handle(&mut self, now: u64, input: Input<N>) -> Vec<Effect<N>> {
         let mut effects = Vec::new();
         self.node.handle(Time(now), input, &mut effects);
@@ -144,8 +144,8 @@ impl Cluster {
         }
     }
 
-    /// Causes one random event. If `rough` is false, no message is lost, and no timer runs out while a message is on
-    /// its way.
+    /// Causes one random event. If `rough` is false, no message is lost, and no timer runs out while a
+    /// message is on its way.
     fn step(&mut self, rough: bool) {
         self.now += 1;
         let rng = self.rng.key(self.now);
@@ -209,8 +209,8 @@ impl Cluster {
         }
     }
 
-    /// Lets a client read once more. A new leader can commit entries of earlier terms only together with an entry of
-    /// its own term (§5.4.2), and this read provides one.
+    /// Lets a client read once more. A new leader can commit entries of earlier terms only together with an
+    /// entry of its own term (§5.4.2), and this read provides one.
     fn look_again(&mut self) {
         if self.clerks[0].node.view().pending.is_none() {
             self.clerk(0, Input::Call { request: Request::Do(get("x")), key: 0 });
@@ -234,8 +234,8 @@ impl Cluster {
         match index.checked_sub(3) {
             None => {
                 let armed = self.servers[index].armed.first().copied();
-                // The election timer rarely runs out here, because its timeout is longer than those of the other
-                // timers.
+                // The election timer rarely runs out here, because its timeout is longer than those of the
+                // other timers.
                 let patient = armed == Some(raft::Timer::Election)
                     && rng.key(2).happens(Ratio::per_mille(if rough { 900 } else { 980 }));
                 if let Some(which) = armed.filter(|_| !patient) {
@@ -264,7 +264,8 @@ impl Cluster {
     }
 }
 
-/// Runs one cluster. Returns an error with a description if a client saw a wrong result or an operation never returned.
+/// Runs one cluster. Returns an error with a description if a client saw a wrong result or an operation never
+/// returned.
 fn run(seed: u64, rules: Rules) -> Result<Cluster, String> {
     let mut cluster = Cluster::new(seed, rules);
     for _ in 0..ROUGH {

@@ -1,5 +1,6 @@
-//! Tests of the key/value service at the level of messages. Most of them have a single server or a single client. Those
-//! in [`cluster`] run servers and clients together over a network that loses, repeats and reorders messages.
+//! Tests of the key/value service at the level of messages. Most of them have a single server or a single
+//! client. Those in [`cluster`] run servers and clients together over a network that loses, repeats and
+//! reorders messages.
 
 mod harness;
 mod clerk;

@@ -1,5 +1,5 @@
-//! Tests of reads that do not go through the log (ReadIndex and leases). The first read of a leader's term still goes
-//! through the log.
+//! Tests of reads that do not go through the log (ReadIndex and leases). The first read of a leader's term
+//! still goes through the log.
 
 use super::harness::*;
 use crate::base::time::Span;

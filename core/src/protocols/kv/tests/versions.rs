@@ -78,7 +78,8 @@ fn a_refusal_means_maybe_only_if_the_put_was_sent_before() {
         clerk.is_told(Request::Do(put_at("x", "1", 0)));
         clerk.hears_nothing();
         assert_eq!(told(&clerk.is_answered(S2, 2, refused.clone())), Some(after_retry.clone()));
-        // There was no key when one copy was refused, but there may have been one when the other was executed.
+        // There was no key when one copy was refused, but there may have been one when the other was
+        // executed.
         clerk.is_told(Request::Do(put_at("y", "1", 1)));
         clerk.hears_nothing();
         let no_key = Reply::Value(None);

@@ -1,4 +1,5 @@
-//! Tests of the log alone: searching it, sharing links between two logs, and dropping entries that a snapshot replaces.
+//! Tests of the log alone: searching it, sharing links between two logs, and dropping entries that a snapshot
+//! replaces.
 
 use super::*;
 

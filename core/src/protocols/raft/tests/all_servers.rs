@@ -1,5 +1,5 @@
-//! Tests of the "Rules for Servers" that hold for all servers (Figure 2): terms, stale messages and applying entries.
-//! Also tests of changes to the configuration.
+//! Tests of the "Rules for Servers" that hold for all servers (Figure 2): terms, stale messages and applying
+//! entries. Also tests of changes to the configuration.
 
 use super::*;
 

@@ -79,7 +79,8 @@ pub(super) fn spares(of: u16, members: u16) -> Cluster {
     Cluster::of((0..of).map(|id| server(NodeId(id))).collect())
 }
 
-/// Returns a cluster whose servers have logs with these terms. All servers start in the highest of these terms.
+/// Returns a cluster whose servers have logs with these terms. All servers start in the highest of these
+/// terms.
 pub(super) fn cluster(logs: &[&[u64]]) -> Cluster {
     let of = logs.len() as u16;
     let term = logs.iter().flat_map(|log| log.iter()).copied().max().unwrap_or(0);

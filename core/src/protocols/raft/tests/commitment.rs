@@ -57,8 +57,8 @@ fn an_entry_of_an_earlier_term_is_not_committed_by_counting_replicas() {
 
 #[test]
 fn a_follower_commits_no_further_than_the_request_verified() {
-    // S2 still holds entries of term 2. The leader of term 3 has committed other entries in their place and is still
-    // searching for the index up to which the logs agree.
+    // S2 still holds entries of term 2. The leader of term 3 has committed other entries in their place and
+    // is still searching for the index up to which the logs agree.
     let mut s2 = follower(S2, 3, saved(3, &[1, 2, 2]));
     s2.hears(S1, append(3, &[1], 1, 3));
     assert_eq!((s2.committed(), s2.sent()), (1, [(S1, matched(3, 1, 1))].into()));
@@ -75,8 +75,8 @@ fn a_follower_commits_no_further_than_the_leader() {
     assert_eq!(s2.committed(), 2, "a delayed heartbeat takes nothing back");
 }
 
-/// S1 sends three entries to S2 only. A later leader then replaces them on both servers. When S1 leads again, S2 no
-/// longer holds those entries. Returns the entries that S2 and S1 have applied at index 3 in the end.
+/// S1 sends three entries to S2 only. A later leader then replaces them on both servers. When S1 leads again,
+/// S2 no longer holds those entries. Returns the entries that S2 and S1 have applied at index 3 in the end.
 fn leads_again_after_what_it_sent_was_replaced(rules: Rules) -> [Option<Entry<u64>>; 2] {
     let mut servers = cluster::cluster(&[&[1], &[1], &[1], &[1], &[1]]);
     servers.servers = servers.servers.into_iter().map(|server| server.keeping(rules)).collect();

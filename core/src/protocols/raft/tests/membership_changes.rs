@@ -4,7 +4,8 @@ use super::cluster::{Cluster, spares};
 use super::*;
 use alloc::vec;
 
-/// Returns servers of which only the first `members` are members, with S1 as their leader and one committed command.
+/// Returns servers of which only the first `members` are members, with S1 as their leader and one committed
+/// command.
 fn led(of: u16, members: u16) -> Cluster {
     let mut cluster = spares(of, members);
     cluster.elect(S1);

@@ -1,7 +1,8 @@
-//! Tests of one Raft server, or of a few, at the level of messages. There is no network, no disk and no clock.
+//! Tests of one Raft server, or of a few, at the level of messages. There is no network, no disk and no
+//! clock.
 //!
-//! A test gives a [`Server`] an input and then checks the effects. After each input, [`Server::input`] also checks that
-//! the server saved its state before it sent a message.
+//! A test gives a [`Server`] an input and then checks the effects. After each input, [`Server::input`] also
+//! checks that the server saved its state before it sent a message.
 
 mod cluster;
 mod all_servers;
@@ -46,7 +47,8 @@ pub(super) struct Server {
     did: Vec<Effect<Raft<u64>>>,
 }
 
-/// Returns the persistent state of a server in this term, without a vote. The entries of its log have these terms.
+/// Returns the persistent state of a server in this term, without a vote. The entries of its log have these
+/// terms.
 pub(super) fn saved(term: u64, log_terms: &[u64]) -> HardState<u64> {
     HardState { current_term: Term(term), voted_for: None, log: log(log_terms), snapshot: None }
 }
@@ -319,8 +321,8 @@ pub(super) fn vote(term: u64, granted: bool) -> Message<u64> {
     Message::VoteReply { term: Term(term), granted }
 }
 
-/// Returns an AppendEntries request from a leader whose log has these terms. It carries the entries after index `prev`,
-/// and the leader's commit index.
+/// Returns an AppendEntries request from a leader whose log has these terms. It carries the entries after
+/// index `prev`, and the leader's commit index.
 pub(super) fn append(term: u64, log_terms: &[u64], prev: Index, commit: Index) -> Message<u64> {
     let entries = log(log_terms);
     Message::AppendEntries {
@@ -354,7 +356,8 @@ pub(super) fn conflict(term: u64, prev: Index, conflicting: u64, first_index: In
     reply(term, prev, Appended::Conflict { term: Term(conflicting), first_index })
 }
 
-/// Returns an InstallSnapshot request with a chunk of a snapshot. The snapshot replaces a log with these terms.
+/// Returns an InstallSnapshot request with a chunk of a snapshot. The snapshot replaces a log with these
+/// terms.
 pub(super) fn install(term: u64, replaced: &[u64], offset: u64, data: &str, done: bool) -> Message<u64> {
     let replaced = log(replaced);
     Message::InstallSnapshot {

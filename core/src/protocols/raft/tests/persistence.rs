@@ -1,5 +1,5 @@
-//! Tests of persistence: what must survive a crash because the server has told another server about it. That a server
-//! saves its state before it sends a message is checked after each input of every test.
+//! Tests of persistence: what must survive a crash because the server has told another server about it. That
+//! a server saves its state before it sends a message is checked after each input of every test.
 
 use super::*;
 

@@ -2,8 +2,8 @@
 
 use super::*;
 
-/// S1 as the leader of term 4 in a cluster of `of` servers. It has committed an entry of its own term and has sent one
-/// heartbeat round.
+/// S1 as the leader of term 4 in a cluster of `of` servers. It has committed an entry of its own term and has
+/// sent one heartbeat round.
 fn knows_what_is_committed(of: u16) -> Server {
     let mut s1 = leader(S1, of, saved(3, &[1]));
     s1.is_given(7);
@@ -106,7 +106,8 @@ fn a_lone_server_needs_to_ask_nobody() {
 #[test]
 fn under_a_lease_reads_pass_at_once_until_the_shortest_time_out_over_the_drift_since_it_was_sent() {
     let mut s1 = holds_a_lease();
-    // The round was sent at 1 s and answered at 1.02 s. The lease lasts 300 ms / 1.1 = 272 ms from the send time.
+    // The round was sent at 1 s and answered at 1.02 s. The lease lasts 300 ms / 1.1 = 272 ms from the send
+    // time.
     assert_eq!(s1.raft.view().lease, Some(Time(1_272_727)));
     assert_eq!((asks(&mut s1, 1), s1.sent().len()), ([1].into(), 0));
     s1.waits(252);

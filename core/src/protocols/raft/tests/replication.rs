@@ -128,7 +128,8 @@ fn once_the_place_where_the_logs_agree_is_proved_the_rest_follows_and_the_stream
 
 #[test]
 fn a_refusal_moves_next_index_by_whole_terms_and_always_between_what_is_proved_and_what_was_refused() {
-    // Each case: the follower's answer, and the next index that the leader of the log [1 1 1 4 4 5 5 6 6 6] tries.
+    // Each case: the follower's answer, and the next index that the leader of the log [1 1 1 4 4 5 5 6 6 6]
+    // tries.
     let cases = [
         (too_short(7, 10, 4), 5),
         (too_short(7, 10, 0), 1),

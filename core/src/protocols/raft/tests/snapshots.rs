@@ -100,7 +100,8 @@ fn sn2_while_a_snapshot_is_on_its_way_the_heartbeat_sends_it_again_and_new_entri
     s1.heartbeat_is_due();
     assert_eq!(chunk_to(&s1, S3), (4, 0, "four entries".into(), true));
     assert_eq!(s1.hears(S3, too_short(4, 5, 1)).noted(), [Note::RefusalSettled]);
-    // A late answer to entries that were sent earlier can show that the follower no longer needs the snapshot.
+    // A late answer to entries that were sent earlier can show that the follower no longer needs the
+    // snapshot.
     s1.hears(S3, matched(4, 4, 5));
     assert_eq!(s1.progress_of(S3), Progress { next_index: 8, match_index: 5, sending: Sending::Replicating });
 }

@@ -1,6 +1,7 @@
-//! Random tests with many seeds. The network loses, repeats and reorders messages, and servers crash. A simple observer
-//! checks the safety properties of Figure 3 after each step; the simulator and its checkers do this more thoroughly. In
-//! half of the runs the servers take snapshots. Some runs also use pre-votes, quorum checks and leases.
+//! Random tests with many seeds. The network loses, repeats and reorders messages, and servers crash. A
+//! simple observer checks the safety properties of Figure 3 after each step; the simulator and its checkers
+//! do this more thoroughly. In half of the runs the servers take snapshots. Some runs also use pre-votes,
+//! quorum checks and leases.
 
 use super::cluster::{Cluster, cluster, spares};
 use super::*;
@@ -95,7 +96,8 @@ fn weather(servers: &mut Cluster, observer: &mut Observer, now: KeyedRng, n: u64
         21 => servers.cut = if now.key(2).below(2) == 0 { Vec::new() } else { [someone].into() },
         _ if servers.flights.is_empty() => {}
         kind => {
-            // Usually the oldest message is delivered, otherwise a random one, so that messages overtake each other.
+            // Usually the oldest message is delivered, otherwise a random one, so that messages overtake each
+            // other.
             let any = now.key(3).below(servers.flights.len() as u32) as usize;
             let which = if kind < 60 { 0 } else { any };
             let Some(flight) = servers.flights.remove(which) else { return };

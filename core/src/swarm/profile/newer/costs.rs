@@ -1,4 +1,5 @@
-//! Profiles for the settings that decide how long things take: batching, parallel writes, sites and bandwidth.
+//! Profiles for the settings that decide how long things take: batching, parallel writes, sites and
+//! bandwidth.
 
 use crate::base::time::Span;
 use crate::cluster::Config;
@@ -26,7 +27,8 @@ pub const UNSAVED: Profile = Profile {
     ..SLOW_DISKS
 };
 
-/// Like [`REGIONS`], with a client that keeps many requests open. They have no pauses, so only the latency limits the steps of a run.
+/// Like [`REGIONS`], with a client that keeps many requests open. They have no pauses, so only the latency
+/// limits the steps of a run.
 pub const CONCURRENT: Profile = Profile {
     name: "concurrent",
     concurrent: 24,
@@ -38,7 +40,8 @@ pub const CONCURRENT: Profile = Profile {
 };
 
 impl Profile {
-    /// Draws batching, parallel writes, bandwidths and sites into `config`. Another order of the draws would change every seed's plan.
+    /// Draws batching, parallel writes, bandwidths and sites into `config`. Another order of the draws would
+    /// change every seed's plan.
     pub(super) fn draw_costs(&self, config: &mut Config, rng: &mut Rng) {
         config.batching = rng.happens(self.fast_writes);
         config.parallel_write = rng.happens(self.fast_writes);
@@ -53,8 +56,8 @@ impl Profile {
         }
     }
 
-    /// Draws a bandwidth at which 2 to 64 kB pass in `latency`, or none for no limit. With less, the load alone would make a run miss its
-    /// time limits.
+    /// Draws a bandwidth at which 2 to 64 kB pass in `latency`, or none for no limit. With less, the load
+    /// alone would make a run miss its time limits.
     fn draw_bandwidth(&self, latency: Span, rng: &mut Rng) -> Option<u64> {
         rng.happens(self.costs).then(|| (2_000_000_000 << rng.below(6)) / latency.0.max(1))
     }

@@ -1,4 +1,5 @@
-//! Questions about a drawing of Raft logs. Each function takes the rows as text, and throws if it cannot read them.
+//! Questions about a drawing of Raft logs. Each function takes the rows as text, and throws if it cannot read
+//! them.
 
 use crate::{seed_of, to_js};
 use serde::Serialize;
@@ -25,7 +26,8 @@ fn parse(rows: &str) -> Result<Drawing, JsError> {
     Drawing::parse(rows).map_err(|why| Code::InvalidArgument.error(why))
 }
 
-/// Reads rows such as `S1: 1 1 2`, and says who can win and which entries are safe. `drawing.servers` can be the `logs` of a configuration.
+/// Reads rows such as `S1: 1 1 2`, and says who can win and which entries are safe. `drawing.servers` can be
+/// the `logs` of a configuration.
 #[wasm_bindgen(js_name = askAboutLogs, unchecked_return_type = "DrawingAnswers")]
 pub fn ask_about_logs(rows: &str) -> Result<JsValue, JsError> {
     let drawing = parse(rows)?;

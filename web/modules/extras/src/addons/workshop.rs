@@ -1,4 +1,5 @@
-//! Protocols that users write in JavaScript. Their interpreter is another WebAssembly module, which is passed to this one as a function.
+//! Protocols that users write in JavaScript. Their interpreter is another WebAssembly module, which is passed
+//! to this one as a function.
 
 use crate::saved_run::read;
 use crate::to_js;
@@ -21,10 +22,12 @@ use wasm_bindgen::{JsCast as _, JsError, JsValue};
 
 #[wasm_bindgen]
 extern "C" {
-    /// The function `runProtocol` of `splitbrain/script`. If it throws, its module has trapped, and the caller must discard both modules.
+    /// The function `runProtocol` of `splitbrain/script`. If it throws, its module has trapped, and the
+    /// caller must discard both modules.
     type RunProtocol;
 
-    /// JavaScript's `Function.prototype.call`: runs the interpreter on an encoded request, and returns its encoded answer.
+    /// JavaScript's `Function.prototype.call`: runs the interpreter on an encoded request, and returns its
+    /// encoded answer.
     #[wasm_bindgen(method)]
     fn call(function: &RunProtocol, this: &JsValue, request: &[u8]) -> Vec<u8>;
 }
@@ -40,8 +43,9 @@ impl Interpreter for RunProtocol {
 }
 
 impl RunProtocol {
-    /// Sends the interpreter's module a protocol, its number of nodes, and a task or else a query. Request and answer cross as postcard
-    /// bytes; an answer that cannot be decoded means that the two modules are of different releases.
+    /// Sends the interpreter's module a protocol, its number of nodes, and a task or else a query. Request
+    /// and answer cross as postcard bytes; an answer that cannot be decoded means that the two modules are of
+    /// different releases.
     fn exchange<T: DeserializeOwned>(
         &self,
         request: &(&str, u16, Result<&Task, &Query>),
@@ -54,7 +58,8 @@ impl RunProtocol {
     }
 }
 
-/// Sets the interpreter for runs whose nodes are a protocol in JavaScript: the function `runProtocol` of `splitbrain/script`.
+/// Sets the interpreter for runs whose nodes are a protocol in JavaScript: the function `runProtocol` of
+/// `splitbrain/script`.
 ///
 /// # Errors
 /// If it is no function.
@@ -98,16 +103,16 @@ struct StatedAssumption {
     line: u32,
 }
 
-/// Returns the number of nodes that a protocol states with `cluster(…)`; nothing if it states none, or fails before it does. This runs
-/// the code outside of its handlers.
+/// Returns the number of nodes that a protocol states with `cluster(…)`; nothing if it states none, or fails
+/// before it does. This runs the code outside of its handlers.
 #[wasm_bindgen(js_name = protocolNodes)]
 #[must_use]
 pub fn protocol_nodes(code: &str) -> Option<u16> {
     runtime().declared_nodes(code)
 }
 
-/// Loads the protocol `code` for so many nodes, and tries it in a few short runs. Returns whether it can run, its first error and its
-/// fields. Do this before you open a run with it.
+/// Loads the protocol `code` for so many nodes, and tries it in a few short runs. Returns whether it can run,
+/// its first error and its fields. Do this before you open a run with it.
 ///
 /// # Errors
 /// None that a caller could cause.
@@ -118,7 +123,8 @@ pub fn try_protocol(code: &str, nodes: u16) -> Result<JsValue, JsError> {
         Ok(first_mistake) => (true, first_mistake),
         Err(why_it_cannot_run) => (false, Some(why_it_cannot_run)),
     };
-    // The outline lists what the protocol declares. Its plan has the requests of clients, with times in milliseconds.
+    // The outline lists what the protocol declares. Its plan has the requests of clients, with times in
+    // milliseconds.
     let program = runs.then(|| config.loaded().ok().flatten()).flatten();
     let outline = program.as_ref().map(|program| program.outline().clone()).unwrap_or_default();
     let assumptions = program.iter().flat_map(|program| program.assumptions().list());
@@ -142,12 +148,13 @@ pub fn try_protocol(code: &str, nodes: u16) -> Result<JsValue, JsError> {
 struct Rerun {
     /// The run, saved at the same time as the one before.
     script: String,
-    /// The number of actions that are left out, because the message, the timer or the node that they need is not there.
+    /// The number of actions that are left out, because the message, the timer or the node that they need is
+    /// not there.
     left_out: u32,
 }
 
-/// Repeats the saved run `script` with the protocol `code` on so many nodes, to show what an edit changes. The seed is the same, and
-/// so are the actions (faults and requests) and their times.
+/// Repeats the saved run `script` with the protocol `code` on so many nodes, to show what an edit changes.
+/// The seed is the same, and so are the actions (faults and requests) and their times.
 ///
 /// # Errors
 /// If the text is not the saved run of a protocol, or the new protocol does not load.

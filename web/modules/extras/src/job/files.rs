@@ -1,4 +1,5 @@
-//! Reads the formats of a job's files: pairs, groups and output lines, and turns values into texts for people.
+//! Reads the formats of a job's files: pairs, groups and output lines, and turns values into texts for
+//! people.
 
 use super::snapshot::Snapshot;
 use serde::Deserialize;
@@ -55,7 +56,8 @@ pub(super) fn values_of<'a>(file: &'a str, key: &str) -> Vec<Cow<'a, str>> {
     lines.filter_map(pair).map(|(_, value)| value).collect()
 }
 
-/// Groups the pairs of intermediate files as a reduce task does: by key if it `sorts`, and otherwise only neighbours.
+/// Groups the pairs of intermediate files as a reduce task does: by key if it `sorts`, and otherwise only
+/// neighbours.
 pub(super) fn groups(files: &[String], sorts: bool) -> Vec<RawGroup<'_>> {
     let all = files.iter().flat_map(|file| pairs(file));
     if sorts {
@@ -75,7 +77,8 @@ pub(super) fn groups(files: &[String], sorts: bool) -> Vec<RawGroup<'_>> {
     groups
 }
 
-/// Returns a value of an intermediate file as its author would read it. The interpreter quotes a text that looks like another value.
+/// Returns a value of an intermediate file as its author would read it. The interpreter quotes a text that
+/// looks like another value.
 pub(super) fn decoded<'a>(program: &Program, value: &'a str) -> Cow<'a, str> {
     if program.module().is_some()
         && value.contains("1e999")
@@ -113,7 +116,8 @@ pub(super) fn borrowed<'a>(records: &'a [(Cow<'a, str>, &'a str)]) -> Vec<(&'a s
     records.iter().map(|(key, value)| (&**key, *value)).collect()
 }
 
-/// Runs the map function over a split again, and gives `emit` each pair. Returns the indexes of the records that the job skips.
+/// Runs the map function over a split again, and gives `emit` each pair. Returns the indexes of the records
+/// that the job skips.
 pub(super) fn emitted(
     job: &Job,
     map: u32,
@@ -189,7 +193,8 @@ impl Snapshot {
         inspect::map_task(&self.view.job, map, &skip, self.engine(), self.rules())
     }
 
-    /// Returns what a map wrote for a reduce task. A file that is gone is computed again, because a reduce task may have fetched it before.
+    /// Returns what a map wrote for a reduce task. A file that is gone is computed again, because a reduce
+    /// task may have fetched it before.
     pub(super) fn written(&self, map: u32, reduce: u32) -> String {
         if let Some(file) = self.file(File::Intermediate { map, reduce }) {
             return file.text();
@@ -218,7 +223,8 @@ impl Snapshot {
         self.disks.keys().find_map(|&node| self.file_at(node, name))
     }
 
-    /// Divides the output `text` of a reduce task into keys and values. Both may contain spaces, so the task's keys are needed for that.
+    /// Divides the output `text` of a reduce task into keys and values. Both may contain spaces, so the
+    /// task's keys are needed for that.
     pub(super) fn output_records<'a>(&self, reduce: u32, text: &'a str) -> Vec<OutputRecord<'a>> {
         let program = self.program();
         if matches!(
@@ -274,7 +280,8 @@ fn records_of_calls<'a>(mut rest: &'a str, expected: &[Reduced]) -> Option<Vec<O
     rest.is_empty().then_some(records)
 }
 
-/// Reads an output file that has exactly these keys in order; none if it has not. A value may have several lines.
+/// Reads an output file that has exactly these keys in order; none if it has not. A value may have several
+/// lines.
 fn records_of_keys<'a>(text: &'a str, keys: &BTreeSet<Cow<'_, str>>) -> Option<Vec<OutputRecord<'a>>> {
     let starts_record =
         |text: &str, key: &str| text.strip_prefix(key).is_some_and(|rest| rest.starts_with(' '));

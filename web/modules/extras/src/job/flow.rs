@@ -1,4 +1,5 @@
-//! The flow of a job, which the page asks for with every frame: its splits, tasks and nodes. Only what has changed is sent again.
+//! The flow of a job, which the page asks for with every frame: its splits, tasks and nodes. Only what has
+//! changed is sent again.
 
 use super::chain::Chain;
 use super::snapshot::{Snapshot, cut_off};
@@ -28,7 +29,8 @@ pub(super) struct Flow {
     splits: Vec<FlowSplit>,
     maps: Vec<FlowTask>,
     reduces: Vec<FlowTask>,
-    /// The size of the file `mr-M-R` in bytes, at the index `M * reduces.length + R`; 0 if it is empty or not there.
+    /// The size of the file `mr-M-R` in bytes, at the index `M * reduces.length + R`; 0 if it is empty or not
+    /// there.
     #[serde(serialize_with = "as_typed_array")]
     #[tsify(type = "Uint32Array")]
     matrix: Vec<u32>,
@@ -50,7 +52,8 @@ struct FlowJob {
     combine: bool,
     #[tsify(type = "\"loading\" | \"map\" | \"reduce\" | \"done\" | \"failed\"")]
     phase: Stage,
-    /// An unfinished job waits while none of its replicated coordinators is in charge, and is aborted if it was lost with a coordinator.
+    /// An unfinished job waits while none of its replicated coordinators is in charge, and is aborted if it
+    /// was lost with a coordinator.
     #[tsify(type = "\"running\" | \"waiting\" | \"aborted\"")]
     control: &'static str,
     #[tsify(type = "\"shared\" | \"local\"")]
@@ -287,7 +290,8 @@ pub(super) fn flow(run: &Playground, job: Option<&Snapshot>, sizes: &mut SplitSi
 pub(super) struct FlowUpdate {
     /// The number of this update, from 1.
     serial: u32,
-    /// If false, `flow` has only the tasks that have changed, and its splits and its matrix are empty unless they have changed.
+    /// If false, `flow` has only the tasks that have changed, and its splits and its matrix are empty unless
+    /// they have changed.
     is_whole: bool,
     flow: Flow,
 }

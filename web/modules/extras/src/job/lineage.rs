@@ -1,6 +1,7 @@
 //! Follows one key through a job: its input lines, its pairs, its partition, its group and its output line.
 //!
-//! The pairs are read from the intermediate files. Only a map whose file has the key is run again, to find its lines.
+//! The pairs are read from the intermediate files. Only a map whose file has the key is run again, to find
+//! its lines.
 
 use super::files::{self, shown, values_of};
 use super::lines::{self, InputLine, LinesBy};
@@ -97,8 +98,9 @@ struct MapLineage {
 #[derive(Default, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 struct Partitioning {
-    /// `hash` and `host` give `hash % reduces`. `range` gives `firstByte * reduces / 128`, rounded down. `program` is the user's own
-    /// `partition`. `in-turn` deals pairs out without regard to their keys, while the rule `partition-by-hash` is off.
+    /// `hash` and `host` give `hash % reduces`. `range` gives `firstByte * reduces / 128`, rounded down.
+    /// `program` is the user's own `partition`. `in-turn` deals pairs out without regard to their keys, while
+    /// the rule `partition-by-hash` is off.
     #[tsify(type = "\"hash\" | \"host\" | \"range\" | \"program\" | \"in-turn\"")]
     by: &'static str,
     reduces: u32,
@@ -137,8 +139,8 @@ struct OutputLine {
     text: String,
 }
 
-/// A search that looks at one map at a time: first for the key, and then for similar keys if it was not found. If it was, it goes back
-/// through a chain one job at a time.
+/// A search that looks at one map at a time: first for the key, and then for similar keys if it was not
+/// found. If it was, it goes back through a chain one job at a time.
 pub(super) struct LineageSearch {
     job: Snapshot,
     /// The key as intermediate files hold it.
@@ -327,7 +329,8 @@ impl LineageSearch {
     }
 }
 
-/// Returns the array or null that a typed key is the JSON of, if a map has emitted that. Otherwise it is a string.
+/// Returns the array or null that a typed key is the JSON of, if a map has emitted that. Otherwise it is a
+/// string.
 fn stored_key(job: &Snapshot, typed: &str) -> String {
     let json = keys::of_json(typed);
     let may_be_json = job.program().module().is_some() && (typed.starts_with('[') || typed == "null");
@@ -340,7 +343,8 @@ fn stored_key(job: &Snapshot, typed: &str) -> String {
     }
 }
 
-/// Runs a map again, and returns the first values that it emits for a key, with the number of all; none if the program cannot run.
+/// Runs a map again, and returns the first values that it emits for a key, with the number of all; none if
+/// the program cannot run.
 fn emitted_values(job: &Snapshot, map: u32, key: &str) -> Option<(Vec<String>, u64)> {
     let (mut values, mut count) = (Vec::new(), 0);
     let mut emit = |emitted: &str, value: &str| {

@@ -68,7 +68,8 @@ pub(super) fn find(job: &Snapshot, input: &Input, key: &str, emitted: u64) -> Fo
     Found { by, count: (first.len() + found.count()) as u64, first }
 }
 
-/// Returns how many wanted keys the map function emits for each record. A record on which it fails gives none.
+/// Returns how many wanted keys the map function emits for each record. A record on which it fails gives
+/// none.
 pub(super) fn pairs_by_record(
     program: &Program,
     records: &[(&str, &str)],
@@ -110,7 +111,8 @@ fn quote(line: u64, text: &str, key: &str, pairs: u32) -> InputLine {
     InputLine { line, ranges, pairs, text: shown }
 }
 
-/// Returns the byte ranges at which a key stands in a line. Whole words are preferred to parts of words, and the key's own case to another.
+/// Returns the byte ranges at which a key stands in a line. Whole words are preferred to parts of words, and
+/// the key's own case to another.
 fn places(line: &str, key: &str) -> Vec<(usize, usize)> {
     if key.is_empty() {
         return Vec::new();

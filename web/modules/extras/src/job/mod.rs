@@ -1,7 +1,7 @@
 //! The data flow of a MapReduce job: its tasks and files, their records, and the way of one key through them.
 //!
-//! All of it is computed on demand from the world at the present moment, so a run that nobody looks at pays nothing. What no file holds,
-//! such as the pairs before the combiner, is found by running the program again.
+//! All of it is computed on demand from the world at the present moment, so a run that nobody looks at pays
+//! nothing. What no file holds, such as the pairs before the combiner, is found by running the program again.
 
 mod snapshot;
 mod files;
@@ -33,7 +33,8 @@ use wasm_bindgen::{JsError, JsValue};
 
 type Answer = Result<JsValue, JsError>;
 
-/// Answers questions about the latest job of a run, at the run's present moment. It holds only caches, so it never changes the run.
+/// Answers questions about the latest job of a run, at the run's present moment. It holds only caches, so it
+/// never changes the run.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct JobReader {
@@ -53,7 +54,8 @@ impl JobReader {
         JobReader::default()
     }
 
-    /// Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no workers.
+    /// Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no
+    /// workers.
     #[wasm_bindgen(unchecked_return_type = "Flow | null")]
     pub fn flow(&mut self, run: &Playground) -> Answer {
         to_js(&flow::flow(run, self.snapshot(run).as_ref(), &mut self.split_sizes))
@@ -77,20 +79,23 @@ impl JobReader {
         to_js(&self.snapshot(run).map(|job| self.tables.page(&job, &query)))
     }
 
-    /// Returns every record of a small job; null if there is no job, or if it has more than `limit` input lines or pairs.
+    /// Returns every record of a small job; null if there is no job, or if it has more than `limit` input
+    /// lines or pairs.
     #[wasm_bindgen(js_name = allRecords, unchecked_return_type = "AllRecords | null")]
     pub fn all_records(&mut self, run: &Playground, limit: u32) -> Answer {
         to_js(&self.snapshot(run).and_then(|job| overview::all_records(&job, limit as usize)))
     }
 
-    /// Returns the keys with the most pairs in the intermediate files of a reduce task; null if there is no job.
+    /// Returns the keys with the most pairs in the intermediate files of a reduce task; null if there is no
+    /// job.
     #[wasm_bindgen(js_name = heaviestKeys, unchecked_return_type = "HeavyKeys | null")]
     pub fn heaviest_keys(&mut self, run: &Playground, reduce: u32, limit: u32) -> Answer {
         to_js(&self.snapshot(run).map(|job| overview::heaviest_keys(&job, reduce, limit as usize)))
     }
 
-    /// Follows a key through the job to its end, or for about `milliseconds` of real time; null if there is no job. Call it again until the answer has a
-    /// lineage, which describes the moment of the first call. Another key, or `afresh`, ends a search that is under way.
+    /// Follows a key through the job to its end, or for about `milliseconds` of real time; null if there is
+    /// no job. Call it again until the answer has a lineage, which describes the moment of the first call.
+    /// Another key, or `afresh`, ends a search that is under way.
     #[wasm_bindgen(unchecked_return_type = "LineageProgress | null")]
     pub fn lineage(
         &mut self,
@@ -114,13 +119,15 @@ impl JobReader {
         to_js(&LineageProgress { fraction: 1.0, lineage: Some(search.finish(&mut self.tables)) })
     }
 
-    /// Returns why the job failed and which records it skipped, with the records quoted; null if there is no job.
+    /// Returns why the job failed and which records it skipped, with the records quoted; null if there is no
+    /// job.
     #[wasm_bindgen(unchecked_return_type = "JobProblems | null")]
     pub fn problems(&mut self, run: &Playground) -> Answer {
         to_js(&self.snapshot(run).map(|job| problems::of_job(&job)))
     }
 
-    /// Returns sentences about a module's job: code that has no effect, and a combiner that changes results or their rounding.
+    /// Returns sentences about a module's job: code that has no effect, and a combiner that changes results
+    /// or their rounding.
     pub fn notes(&mut self, run: &Playground) -> Vec<String> {
         self.snapshot(run)
             .map(|job| notes::of_chain(&job, run.run().timeline().subject()))
@@ -149,7 +156,8 @@ pub fn job_bytes(run: &Playground) -> Answer {
     to_js(&Snapshot::of(run, &mut DownDisks::default()).map(|job| tasks::Tasks::of(&job).bytes))
 }
 
-/// Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints for each.
+/// Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints
+/// for each.
 #[wasm_bindgen(js_name = previewJob, unchecked_return_type = "JobPreview")]
 pub fn preview_job(
     #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
@@ -160,8 +168,8 @@ pub fn preview_job(
     to_js(&preview::preview(&job.job(), limit, &engine()))
 }
 
-/// Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted; null if there is none. Throws
-/// if the job's size is not allowed.
+/// Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted;
+/// null if there is none. Throws if the job's size is not allowed.
 #[wasm_bindgen(js_name = findJobProblem, unchecked_return_type = "JobProblem | null")]
 pub fn find_job_problem(#[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
     let job = from_js::<JobInput>("a job", job)?.job();

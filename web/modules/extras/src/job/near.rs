@@ -35,7 +35,8 @@ impl NearKeys {
     }
 }
 
-/// Ranks a key: the same letters first, then keys that begin with the wanted one or differ by a typing error, then keys that contain it.
+/// Ranks a key: the same letters first, then keys that begin with the wanted one or differ by a typing error,
+/// then keys that contain it.
 fn distance(wanted: &str, key: &str) -> Option<usize> {
     let added = key.len().saturating_sub(wanted.len());
     if key.starts_with(wanted) {

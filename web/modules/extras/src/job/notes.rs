@@ -1,4 +1,5 @@
-//! Notes on a module's job that has run. Each step is examined on the beginning of its input, so the cost is bounded.
+//! Notes on a module's job that has run. Each step is examined on the beginning of its input, so the cost is
+//! bounded.
 
 use super::chain::position;
 use super::files::{self, borrowed, text_of};

@@ -1,4 +1,5 @@
-//! Follows a key back through the earlier jobs of a chain. Their intermediate files are deleted, so their tasks run again.
+//! Follows a key back through the earlier jobs of a chain. Their intermediate files are deleted, so their
+//! tasks run again.
 
 use super::files::{self, borrowed, cut, text_of};
 use super::lines::pairs_by_record;
@@ -18,7 +19,8 @@ pub(super) struct Origin {
     /// The first 20 keys whose reduce calls wrote a line that the key depends on.
     keys: Vec<String>,
     key_count: u64,
-    /// The first 20 records of that job's input for which map emitted one of these keys, each as its place and its text.
+    /// The first 20 records of that job's input for which map emitted one of these keys, each as its place
+    /// and its text.
     lines: Vec<(String, String)>,
     line_count: u64,
 }

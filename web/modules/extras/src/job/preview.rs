@@ -69,7 +69,8 @@ pub(super) fn preview(job: &Job, limit: usize, engine: &Engine) -> JobPreview {
     for input in job.spec().inputs.iter() {
         let text = text_of(input);
         for (index, (key, value)) in (0..).zip(job.spec().records.of(&input.name, &text)) {
-            // After a record that exceeds a limit, such as an endless loop, each further one would take as long.
+            // After a record that exceeds a limit, such as an endless loop, each further one would take as
+            // long.
             let has_stopped = preview
                 .records
                 .last()

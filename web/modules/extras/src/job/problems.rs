@@ -1,5 +1,5 @@
-//! The failures of a job's program, each with the record that caused it. A failure in a run has only the record's index, because its message
-//! is part of the run's fingerprint.
+//! The failures of a job's program, each with the record that caused it. A failure in a run has only the
+//! record's index, because its message is part of the run's fingerprint.
 
 use super::files::{self, RawGroup, borrowed, cut, shown, skipped_records, text_of};
 use super::records::VALUES_SHOWN;
@@ -103,7 +103,8 @@ fn map_problem(job: &Job, map: u32, failure: Failure, engine: &Engine) -> JobPro
     JobProblem::new(failure, Some(TaskId::map(map)), record)
 }
 
-/// Returns the group of a map's pairs on which the user's `partition` or `combine` fails. Such a failure names no record.
+/// Returns the group of a map's pairs on which the user's `partition` or `combine` fails. Such a failure
+/// names no record.
 fn failing_group(job: &Job, map: u32, engine: &Engine) -> Option<QuotedRecord> {
     job.spec().app.code()?;
     let mut gathered: BTreeMap<String, Vec<String>> = BTreeMap::new();
@@ -136,7 +137,8 @@ fn reduce_problem(job: &Job, reduce: u32, failure: Failure, groups: &[RawGroup<'
     )
 }
 
-/// Calls the user's `reduce`; none for a built-in program, whose `reduce` does not fail on the pairs of its own `map`.
+/// Calls the user's `reduce`; none for a built-in program, whose `reduce` does not fail on the pairs of its
+/// own `map`.
 fn call_reduce(
     job: &Job,
     groups: &[RawGroup<'_>],
@@ -174,7 +176,8 @@ pub(super) fn first_of(job: &Job, engine: &Engine) -> Option<JobProblem> {
     })
 }
 
-/// Returns the indexes of the records that a completed task has skipped, and the problems of the first `limit`.
+/// Returns the indexes of the records that a completed task has skipped, and the problems of the first
+/// `limit`.
 fn skipped_by(snapshot: &Snapshot, task: TaskId, limit: usize) -> (Vec<u32>, Vec<JobProblem>) {
     let (job, engine) = (&snapshot.view.job, snapshot.engine());
     if !job.spec().skip_bad_records || snapshot.counted(task).is_none() {

@@ -1,5 +1,5 @@
-//! The state of a job at one moment: the coordinator's table, the disks and the workers' attempts. Its parts are persistent structures, so
-//! it is cheap to take and stays valid while the run moves on.
+//! The state of a job at one moment: the coordinator's table, the disks and the workers' attempts. Its parts
+//! are persistent structures, so it is cheap to take and stays valid while the run moves on.
 
 use splitbrain::base::fingerprint::Fingerprint;
 use splitbrain::base::time::Time;
@@ -20,7 +20,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The latest job at one moment.
 pub(super) struct Snapshot {
-    /// The table of the coordinator in charge, or the last table of one that has crashed. The job has its texts.
+    /// The table of the coordinator in charge, or the last table of one that has crashed. The job has its
+    /// texts.
     pub(super) view: JobView,
     /// The earlier jobs of its chain, in order and with their texts.
     pub(super) earlier: Vec<JobView>,
@@ -64,7 +65,8 @@ pub(super) struct Running {
 pub(super) struct DownDisks(BTreeMap<NodeId, (Files<Member>, StoreView)>);
 
 impl DownDisks {
-    /// Returns the files of the store or a worker. For a node that is down, these are the files that it would find at a restart.
+    /// Returns the files of the store or a worker. For a node that is down, these are the files that it would
+    /// find at a restart.
     fn files(&mut self, world: &World<Member>, node: NodeId) -> Option<StoreView> {
         let files_in = |view: &View| match view {
             View::Store(store) => Some(store.clone()),
@@ -84,9 +86,11 @@ impl DownDisks {
     }
 }
 
-/// Finds the nodes that the network has cut off from the job. `hubs` are the coordinator in charge and the store.
+/// Finds the nodes that the network has cut off from the job. `hubs` are the coordinator in charge and the
+/// store.
 ///
-/// A hub is cut off if it reaches no worker. Any other node is cut off if it misses a hub that is not cut off itself, or both hubs.
+/// A hub is cut off if it reaches no worker. Any other node is cut off if it misses a hub that is not cut off
+/// itself, or both hubs.
 pub(super) fn cut_off(world: &World<Member>, roster: Roster, hubs: [NodeId; 2]) -> BTreeSet<NodeId> {
     let is_closed = |one, other| world.gate(one, other) != Gate::Open || world.gate(other, one) != Gate::Open;
     let is_alone = |&hub: &NodeId| roster.workers().all(|worker| is_closed(hub, worker));
@@ -149,7 +153,8 @@ impl Snapshot {
         &self.view.job.spec().app
     }
 
-    /// Returns the run's own engine. It has the workers' answers in its cache, and no interpreter if the user has refused programs.
+    /// Returns the run's own engine. It has the workers' answers in its cache, and no interpreter if the user
+    /// has refused programs.
     pub(super) fn engine(&self) -> &Engine {
         &self.config.engine
     }
@@ -166,7 +171,8 @@ impl Snapshot {
         self.view.job.reduce_tasks()
     }
 
-    /// Converts a reading of the coordinator's clock to the run's time, as if that clock had always had its present pace.
+    /// Converts a reading of the coordinator's clock to the run's time, as if that clock had always had its
+    /// present pace.
     pub(super) fn true_time(&self, reading: Time) -> Time {
         let Clock { now, reads, drift } = self.clock;
         let ahead =
@@ -174,7 +180,8 @@ impl Snapshot {
         Time(u64::try_from(i128::from(now.0) + ahead).unwrap_or(0))
     }
 
-    /// Returns when an attempt times out that began at this reading of the coordinator's clock; none if no timeout runs now.
+    /// Returns when an attempt times out that began at this reading of the coordinator's clock; none if no
+    /// timeout runs now.
     pub(super) fn deadline(&self, since: Time) -> Option<Time> {
         let timeout = self.config.task_timeout().filter(|_| self.is_controlled && self.view.is_running())?;
         Some(self.true_time(since + timeout))
@@ -188,7 +195,8 @@ impl Snapshot {
         }
     }
 
-    /// Returns the node on which a task's output is or should be; none for local output that no living attempt has written.
+    /// Returns the node on which a task's output is or should be; none for local output that no living
+    /// attempt has written.
     pub(super) fn holder(&self, task: TaskId) -> Option<NodeId> {
         match (task.phase, self.config.disks) {
             (Phase::Map, Disks::Local) => {
@@ -231,7 +239,8 @@ impl Snapshot {
         self.counted(TaskId::map(map)).is_some() || self.file(File::Intermediate { map, reduce: 0 }).is_some()
     }
 
-    /// Returns the maps whose files the furthest attempt at a reduce task has fetched; none if no attempt counts or runs.
+    /// Returns the maps whose files the furthest attempt at a reduce task has fetched; none if no attempt
+    /// counts or runs.
     pub(super) fn fetched_by(&self, reduce: u32) -> Option<Vec<u32>> {
         let task = TaskId::reduce(reduce);
         let has_failed = || self.view.failure.as_ref().is_some_and(|failed| failed.task == task);

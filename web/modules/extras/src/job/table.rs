@@ -1,4 +1,5 @@
-//! Searches, sorts and pages the records of a source. The last few sources stay decoded, so that scrolling reads no file again.
+//! Searches, sorts and pages the records of a source. The last few sources stay decoded, so that scrolling
+//! reads no file again.
 
 use super::files::cut;
 use super::records::{RecordRow, RecordSource, Records};
@@ -15,7 +16,8 @@ const KEPT: usize = 4;
 #[serde(deny_unknown_fields)]
 pub(super) struct RecordQuery {
     source: RecordSource,
-    /// Only records with this text in their key or value, in upper or lower case. Those whose key equals it come first.
+    /// Only records with this text in their key or value, in upper or lower case. Those whose key equals it
+    /// come first.
     #[serde(default)]
     search: String,
     /// `value` compares numbers as numbers, and groups by their size.
@@ -159,7 +161,8 @@ fn ordered(rows: &[RecordRow], query: &RecordQuery) -> Vec<u32> {
     order
 }
 
-/// Returns the number by which a row is sorted; none if it is sorted as a text. A value such as `3 moby,omoo,typee` counts as 3.
+/// Returns the number by which a row is sorted; none if it is sorted as a text. A value such as
+/// `3 moby,omoo,typee` counts as 3.
 fn number(row: &RecordRow, sort: Sort) -> Option<f64> {
     let parsed = |text: &str| text.parse().ok().filter(|number: &f64| number.is_finite());
     match sort {

@@ -55,7 +55,8 @@ struct TaskOutput {
     /// The store, or a worker.
     at: NodeId,
     bytes: u64,
-    /// It is unreachable while its node is down or cut off, and lost if its disk was wiped or the coordinator has given it up.
+    /// It is unreachable while its node is down or cut off, and lost if its disk was wiped or the coordinator
+    /// has given it up.
     #[tsify(type = "\"available\" | \"unreachable\" | \"lost\"")]
     state: &'static str,
 }
@@ -141,7 +142,8 @@ struct TemporaryFiles {
     abandoned: bool,
 }
 
-/// The bytes that a job has moved. A task counts with its furthest living or counted attempt, so lost work makes the numbers fall.
+/// The bytes that a job has moved. A task counts with its furthest living or counted attempt, so lost work
+/// makes the numbers fall.
 #[derive(Clone, Copy, Default, Serialize, Tsify)]
 pub(super) struct JobBytes {
     /// Read by map tasks.
@@ -357,7 +359,8 @@ impl Tasks {
         let mut bytes = JobBytes::default();
         for task in self.maps.iter().chain(&self.reduces) {
             let id = TaskId { phase: task.phase, number: task.number };
-            // The coordinator goes on counting a map whose output was wiped, until a reduce task reports that.
+            // The coordinator goes on counting a map whose output was wiped, until a reduce task reports
+            // that.
             let is_lost = task.output.as_ref().is_some_and(|output| output.state == "lost");
             let read = match task.counted.filter(|_| !is_lost) {
                 Some(_) => self.input_bytes(job, id),

@@ -22,7 +22,8 @@ struct HuntProgress {
     tried: u32,
     /// How many of them exceeded the step limit, so that their liveness properties were not checked.
     given_up: u32,
-    /// How many broke an assumption, and were checked only up to there. Present only for a user's protocol, as is `faults`.
+    /// How many broke an assumption, and were checked only up to there. Present only for a user's protocol,
+    /// as is `faults`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     discarded: Option<u32>,

@@ -37,8 +37,8 @@ pub struct LongWait {
 
 #[wasm_bindgen]
 impl LongWait {
-    /// Creates a search that starts from the run's present moment and tries up to `runs` runs. `limit` is the wait to exceed, in
-    /// microseconds of virtual time.
+    /// Creates a search that starts from the run's present moment and tries up to `runs` runs. `limit` is the
+    /// wait to exceed, in microseconds of virtual time.
     ///
     /// # Errors
     /// If the limit is not between 1 ms and a minute, or no client is running.

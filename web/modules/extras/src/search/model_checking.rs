@@ -31,7 +31,8 @@ export interface OrderLimits {
 /// The number of states between two readings of the clock.
 const STATES_PER_STEP: u32 = 500;
 
-/// The longest time to wait for a moment at which no message is in flight. Under load there may be no such moment.
+/// The longest time to wait for a moment at which no message is in flight. Under load there may be no such
+/// moment.
 const QUIET_WITHIN: Span = Span::millis(200);
 
 /// A bounded model checker. It tries every order of events from the moment at which a run was saved.
@@ -70,9 +71,9 @@ struct OrdersFind {
 
 #[wasm_bindgen]
 impl Orders {
-    /// Starts a search from the moment at which the run in `script` was saved. If `quiet` is true, the run first goes on until no message is
-    /// in flight: each of them could arrive at any time, which multiplies the states. If the saved run contains only the hash of a
-    /// text, the text is taken from `texts`.
+    /// Starts a search from the moment at which the run in `script` was saved. If `quiet` is true, the run
+    /// first goes on until no message is in flight: each of them could arrive at any time, which multiplies
+    /// the states. If the saved run contains only the hash of a text, the text is taken from `texts`.
     ///
     /// # Errors
     /// If the text is not a saved run, or if its cluster cannot be searched. The error says why.
@@ -92,7 +93,8 @@ impl Orders {
         run.seek(saved, &mut || true);
         if quiet {
             let latest = run.now().at + QUIET_WITHIN;
-            // True if a message is on its way. A held message does not count, because it has no time of arrival.
+            // True if a message is on its way. A held message does not count, because it has no time of
+            // arrival.
             let has_message_in_flight =
                 |run: &Timeline<Watch>| run.world().flights().any(|flight| flight.arrives_at.is_some());
             while has_message_in_flight(&run) && run.step(latest) {}

@@ -87,11 +87,12 @@ struct SearchFind {
     script: String,
 }
 
-/// Runs the protocol `code` on so many nodes under the faults of one seed after the other, and stops at the first violation. A seed
-/// always gives the same run, so callers can divide the seeds among workers.
+/// Runs the protocol `code` on so many nodes under the faults of one seed after the other, and stops at the
+/// first violation. A seed always gives the same run, so callers can divide the seeds among workers.
 ///
 /// # Errors
-/// If the options are malformed, or the protocol does not load, lacks the dropped assumption, or hides state from the engine.
+/// If the options are malformed, or the protocol does not load, lacks the dropped assumption, or hides state
+/// from the engine.
 #[wasm_bindgen(js_name = searchProtocol, unchecked_return_type = "SearchBatch")]
 pub fn search_protocol(
     code: &str,

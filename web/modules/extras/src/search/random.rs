@@ -55,7 +55,8 @@ struct Future {
     faults: Option<Vec<FaultCount>>,
 }
 
-/// The costs of a user's protocol in one random run. After the faults, the run continues until its liveness properties are checked.
+/// The costs of a user's protocol in one random run. After the faults, the run continues until its liveness
+/// properties are checked.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 struct FutureCosts {
@@ -93,7 +94,8 @@ impl FutureViolation {
     }
 }
 
-/// Simulates one random run from the current moment of `run` for each of `count` seeds, starting with `from`. `run` does not change.
+/// Simulates one random run from the current moment of `run` for each of `count` seeds, starting with `from`.
+/// `run` does not change.
 ///
 /// # Errors
 /// If the options are malformed, or a seed is not a whole number from 0 to 2^53 - 1.
@@ -142,7 +144,8 @@ pub fn future(
     Ok(StartState::at(run.run().timeline()).saved_run(&parse_options(terms)?, seed_of(seed)?).to_json()?)
 }
 
-/// Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total of `of` runs.
+/// Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total
+/// of `of` runs.
 ///
 /// # Errors
 /// None that a caller could cause.

@@ -27,7 +27,8 @@ struct SmallRun {
     breached: Vec<String>,
     /// The run as a scenario: a test that fails if the property holds.
     test: String,
-    /// A story with `protocol given` that fails while the bug is there, and passes after the fix. Empty if the nodes run no protocol.
+    /// A story with `protocol given` that fails while the bug is there, and passes after the fix. Empty if
+    /// the nodes run no protocol.
     regression: String,
 }
 
@@ -37,18 +38,21 @@ pub struct Smaller(Shrink);
 
 #[wasm_bindgen]
 impl Smaller {
-    /// Starts to shrink the run in `script`. The run must have been saved at or after the violation of the named property.
+    /// Starts to shrink the run in `script`. The run must have been saved at or after the violation of the
+    /// named property.
     ///
     /// # Errors
     /// If the text is not a saved run, or if the property holds in it.
     #[wasm_bindgen(constructor)]
     pub fn new(script: &str, property: &str) -> Result<Smaller, JsError> {
         let mut script = read_saved_run(script)?;
-        // A user's protocol names its own properties, so the name is checked only in a run without a protocol.
+        // A user's protocol names its own properties, so the name is checked only in a run without a
+        // protocol.
         if script.config.protocol.is_none() && Property::ALL.iter().all(|known| known.name() != property) {
             return Err(Code::InvalidArgument.error(format!("there is no property `{property}`")));
         }
-        // Attaches the interpreter of users' protocols. `confirm` then fails if a protocol keeps state that the engine cannot see.
+        // Attaches the interpreter of users' protocols. `confirm` then fails if a protocol keeps state that
+        // the engine cannot see.
         script.config.runtime = runtime();
         confirm(&script)?;
         Shrink::named(&script, property).map(Smaller).map_err(refused)
@@ -59,7 +63,8 @@ impl Smaller {
         self.0.advance()
     }
 
-    /// Tries smaller runs for about this many milliseconds of real time. Returns false if no smaller run is left to try.
+    /// Tries smaller runs for about this many milliseconds of real time. Returns false if no smaller run is
+    /// left to try.
     #[wasm_bindgen(js_name = advanceFor)]
     pub fn advance_for(&mut self, milliseconds: f64) -> bool {
         !work_for(milliseconds, || self.0.advance())

@@ -1,4 +1,5 @@
-//! Hosts the scripts of this folder, which implement the programming model of a module. `host.d.ts` is their contract.
+//! Hosts the scripts of this folder, which implement the programming model of a module. `host.d.ts` is their
+//! contract.
 
 use std::rc::Rc;
 

@@ -1,6 +1,7 @@
 //! Rust implementations of the protocol API, and the context that holds the current call and its result.
 //!
-//! api.js has checked their arguments. They convert values to texts at once, because a handler may change a value after it was sent.
+//! api.js has checked their arguments. They convert values to texts at once, because a handler may change a
+//! value after it was sent.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -74,7 +75,8 @@ impl CallContext {
     }
 }
 
-/// The state that the functions share. `output` has the meter of the program's steps, and remembers our own error messages.
+/// The state that the functions share. `output` has the meter of the program's steps, and remembers our own
+/// error messages.
 #[derive(Clone)]
 struct Host {
     call_context: Rc<RefCell<CallContext>>,
@@ -132,13 +134,15 @@ impl Host {
         Err(complain(ctx, &self.output, shortened(&message, 250)))
     }
 
-    /// Throws like `refuse`, and blames a line of the protocol that is not running now. Line 0 stands for none.
+    /// Throws like `refuse`, and blames a line of the protocol that is not running now. Line 0 stands for
+    /// none.
     fn refuse_at(&self, ctx: &Ctx<'_>, line: u32, message: String) -> Result<()> {
         self.call_context.borrow_mut().blamed = Some(line).filter(|&line| line > 0);
         self.refuse(ctx, message)
     }
 
-    /// Converts a JavaScript value to its text, or throws if it is no plain data. `name` is what the error calls the value.
+    /// Converts a JavaScript value to its text, or throws if it is no plain data. `name` is what the error
+    /// calls the value.
     fn text<'js>(
         &self,
         ctx: &Ctx<'js>,
@@ -155,7 +159,8 @@ impl Host {
         read(ctx, &text)
     }
 
-    /// Adds a field of the nodes' state to the outline. With `is_on_disk` it survives a crash. `initial` is the text of its first value.
+    /// Adds a field of the nodes' state to the outline. With `is_on_disk` it survives a crash. `initial` is
+    /// the text of its first value.
     fn field(&self, _: &Ctx<'_>, name: String, is_on_disk: bool, initial: String) -> Result<()> {
         self.call_context.borrow_mut().outline.fields.push(Field {
             name,
@@ -172,14 +177,15 @@ impl Host {
         Ok(())
     }
 
-    /// Adds the property in this line of the protocol to the outline. It must hold always if `is_always`, and otherwise eventually.
+    /// Adds the property in this line of the protocol to the outline. It must hold always if `is_always`, and
+    /// otherwise eventually.
     fn property(&self, _: &Ctx<'_>, name: String, is_always: bool, line: u32) -> Result<()> {
         self.call_context.borrow_mut().outline.claims.push(DeclaredProperty { name, is_always, line });
         Ok(())
     }
 
-    /// Adds a planned request to the outline: at `at` milliseconds, `node` gets a request for `handler` with the text `value`. The plan
-    /// stays sorted by time.
+    /// Adds a planned request to the outline: at `at` milliseconds, `node` gets a request for `handler` with
+    /// the text `value`. The plan stays sorted by time.
     fn plan(&self, _: &Ctx<'_>, at: u32, node: u16, handler: u8, value: String) -> Result<()> {
         let plan = &mut self.call_context.borrow_mut().outline.plan;
         plan.insert(
@@ -246,7 +252,8 @@ impl Host {
         Ok(false)
     }
 
-    /// Throws if there are `nodes`, and none of them has `handler` or another one for the same message or timer.
+    /// Throws if there are `nodes`, and none of them has `handler` or another one for the same message or
+    /// timer.
     fn check_handled(&self, ctx: &Ctx<'_>, nodes: &[u16], handler: u8) -> Result<()> {
         let call_context = self.call_context.borrow();
         let CallContext { outline, declarations, names, .. } = &*call_context;
@@ -264,7 +271,8 @@ impl Host {
         self.refuse(ctx, message)
     }
 
-    /// Builds the value of a field from its text, and marks the field as read. `index` is the index of the node in `CallContext::states`.
+    /// Builds the value of a field from its text, and marks the field as read. `index` is the index of the
+    /// node in `CallContext::states`.
     fn load<'js>(&self, ctx: &Ctx<'js>, index: usize, field: u8) -> Result<Value<'js>> {
         let mut call_context = self.call_context.borrow_mut();
         call_context.read |= 1 << field;
@@ -291,7 +299,8 @@ impl Host {
         read(ctx, &text)
     }
 
-    /// Records that the message `body` is sent to `handler` at each node in the set `to`, in which bit `n` stands for node `n`.
+    /// Records that the message `body` is sent to `handler` at each node in the set `to`, in which bit `n`
+    /// stands for node `n`.
     fn send<'js>(
         &self,
         ctx: &Ctx<'js>,
@@ -345,8 +354,8 @@ impl Host {
         self.record_effect(ctx, 1, 0, effect)
     }
 
-    /// Records a message, answer, timer or note, which counts as `effects` towards `MAX_EFFECTS` and as `bytes` towards `MAX_EFFECT_BYTES`. Throws
-    /// if the handler then exceeds one of these limits.
+    /// Records a message, answer, timer or note, which counts as `effects` towards `MAX_EFFECTS` and as
+    /// `bytes` towards `MAX_EFFECT_BYTES`. Throws if the handler then exceeds one of these limits.
     fn record_effect(
         &self,
         ctx: &Ctx<'_>,
@@ -365,8 +374,9 @@ impl Host {
         self.refuse(ctx, format!("the node does too much in one step: it may have {most} together"))
     }
 
-    /// Returns the text of a value and charges steps for it. Throws if the value has no text; `name` is what the error calls the value.
-    /// The call context must not be borrowed, because a getter of the program may run.
+    /// Returns the text of a value and charges steps for it. Throws if the value has no text; `name` is what
+    /// the error calls the value. The call context must not be borrowed, because a getter of the program may
+    /// run.
     fn to_text<'js>(
         &self,
         ctx: &Ctx<'js>,
@@ -377,7 +387,8 @@ impl Host {
         let written = Writer::new(class_of).text(value);
         // A refused value is charged like the longest allowed text.
         self.charge_for_text(ctx, written.as_ref().map_or(MAX_TEXT_BYTES, |text| text.len()))?;
-        // The closure would name another field that shares a list or an object. That is only checked for fields, so it is never called.
+        // The closure would name another field that shares a list or an object. That is only checked for
+        // fields, so it is never called.
         written.map_err(|refusal| match refusal.sentence(&name(), |_| String::new()) {
             Ok(sentence) => complain(ctx, &self.output, shortened(&sentence, 250)),
             Err(thrown) => thrown,

@@ -63,7 +63,8 @@ pub(super) struct Engine {
 
 impl Drop for Engine {
     fn drop(&mut self) {
-        // The engine's own functions hold the call context, which would otherwise keep the cached values until it is too late.
+        // The engine's own functions hold the call context, which would otherwise keep the cached values
+        // until it is too late.
         self.context.with(|_| self.call_context.borrow_mut().cache = Cache::default());
     }
 }
@@ -83,8 +84,8 @@ impl From<rquickjs::Error> for Stopped {
 }
 
 impl Engine {
-    /// Creates an engine for the protocol `code` on so many nodes. Runs the code outside of its handlers within `steps`, and then freezes
-    /// all that it has declared, so that handlers cannot hide state there.
+    /// Creates an engine for the protocol `code` on so many nodes. Runs the code outside of its handlers
+    /// within `steps`, and then freezes all that it has declared, so that handlers cannot hide state there.
     pub(super) fn load(code: &str, nodes: u16, steps: u64) -> Result<Engine, ProtocolError> {
         let first = CallContext::of_numbered_nodes(nodes);
         let engine = Engine::load_into(first.clone(), code, steps);
@@ -103,7 +104,8 @@ impl Engine {
         engine
     }
 
-    /// Returns the number of nodes that a protocol gives to `cluster(…)` when it is loaded for `nodes`, whatever happens after that call.
+    /// Returns the number of nodes that a protocol gives to `cluster(…)` when it is loaded for `nodes`,
+    /// whatever happens after that call.
     pub(super) fn declared_nodes(code: &str, nodes: u16, steps: u64) -> Option<u16> {
         let call_context = CallContext::of_numbered_nodes(nodes);
         if code.contains("cluster") {
@@ -120,7 +122,8 @@ impl Engine {
         let nodes = call_context.borrow().names.len() as u16;
         // Setting up an engine can fail only for lack of memory, so any error there is reported as that.
         let out_of_memory = |_| of_limit(Limit::Memory, None);
-        // Our own setup has no limit on steps; `refuel` sets it below. The limit on output is only for MapReduce.
+        // Our own setup has no limit on steps; `refuel` sets it below. The limit on output is only for
+        // MapReduce.
         let meter = Rc::new(Meter::new(Limits { steps: u64::MAX, memory: MEMORY, output: 0 }));
         let context = engine(&meter).map_err(out_of_memory)?;
         // An error in an asynchronous function would otherwise vanish in its promise.
@@ -147,7 +150,8 @@ impl Engine {
                     Persistent::save(&ctx, describe_exception.clone()),
                 ))
             });
-            // `blamed` is the line that a check after loading has found, such as that of a variable outside of the handlers.
+            // `blamed` is the line that a check after loading has found, such as that of a variable outside
+            // of the handlers.
             value_or_error(&ctx, loaded, &describe_exception, &output, code)
                 .map_err(|error| ProtocolError { line: error.line.or(call_context.borrow().blamed), ..error })
         })?;
@@ -169,18 +173,21 @@ impl Engine {
         Ok(engine)
     }
 
-    /// Returns true if this engine has loaded exactly this `code` for this number of nodes, so that it can be used again.
+    /// Returns true if this engine has loaded exactly this `code` for this number of nodes, so that it can be
+    /// used again.
     pub(super) fn runs(&self, code: &str, nodes: u16) -> bool {
         self.nodes == nodes && is_same_text(&self.code, code)
     }
 
-    /// Returns true if the engine must not be used again, because a task has exceeded a limit or left a promise behind.
+    /// Returns true if the engine must not be used again, because a task has exceeded a limit or left a
+    /// promise behind.
     pub(super) fn is_spent(&self) -> bool {
         self.output.meter.exceeded().is_some() || self.used_promises.get()
     }
 
-    /// Does a task within so many steps: returns what the protocol declares, calls a handler, checks properties, labels a node, or looks up a
-    /// part of a value. The error is the protocol's error, with its line if that is known.
+    /// Does a task within so many steps: returns what the protocol declares, calls a handler, checks
+    /// properties, labels a node, or looks up a part of a value. The error is the protocol's error, with its
+    /// line if that is known.
     pub(super) fn run(&self, task: &Task, steps: u64) -> Result<Answer, ProtocolError> {
         let line = if let Task::Handle(call) = task { self.line_of(call.handler) } else { None };
         let answer = self.context.with(|ctx| {
@@ -208,7 +215,8 @@ impl Engine {
                     // Parses the text, and `at` returns the text of the part at this path of keys.
                     let text = read(&ctx, text)
                         .and_then(|value| self.call_driver::<String>(&ctx, "at", (value, path.clone())));
-                    // The value is typed by a person and is no part of the protocol, so the error gets no line and no `SyntaxError:`.
+                    // The value is typed by a person and is no part of the protocol, so the error gets no
+                    // line and no `SyntaxError:`.
                     let without_class = |error: ProtocolError| {
                         ProtocolError::new(None, error.message.trim_start_matches("SyntaxError: "))
                     };
@@ -244,8 +252,8 @@ impl Engine {
         reply
     }
 
-    /// Calls a handler, and returns its changed fields and its effects, or its error. If a field cannot be stored as text, the call is
-    /// repeated to learn the last line that touched the field.
+    /// Calls a handler, and returns its changed fields and its effects, or its error. If a field cannot be
+    /// stored as text, the call is repeated to learn the last line that touched the field.
     fn handle(&self, ctx: &Ctx<'_>, call: &Call, steps: u64) -> Result<Reaction, ProtocolError> {
         match self.call_handler_once(ctx, call, false) {
             Ok(reaction) => self.value_or_error(ctx, Ok(reaction)),
@@ -265,8 +273,8 @@ impl Engine {
         }
     }
 
-    /// Calls a handler once, for `handle`, and converts the fields that it has read or set to texts, to find those that changed. With
-    /// `records_lines`, the line of each access is remembered.
+    /// Calls a handler once, for `handle`, and converts the fields that it has read or set to texts, to find
+    /// those that changed. With `records_lines`, the line of each access is remembered.
     fn call_handler_once(
         &self,
         ctx: &Ctx<'_>,
@@ -319,8 +327,9 @@ impl Engine {
         })
     }
 
-    /// Evaluates a condition on the states in the call context, and returns whether it holds and which fields it read. A property that
-    /// throws does not hold. One that exceeds a limit ends the task, because the engine is then spent.
+    /// Evaluates a condition on the states in the call context, and returns whether it holds and which fields
+    /// it read. A property that throws does not hold. One that exceeds a limit ends the task, because the
+    /// engine is then spent.
     fn check(&self, ctx: &Ctx<'_>, condition: Condition, steps: u64) -> Result<Evaluation, ProtocolError> {
         self.output.meter.refuel(steps);
         let unknown = || ProtocolError::new(None, "the protocol has no such property");
@@ -329,7 +338,8 @@ impl Engine {
         let holds = self.value_or_error(ctx, holds);
         let holds = holds.map_err(|error| ProtocolError { line: error.line.or(Some(line)), ..error });
         let mut call_context = self.call_context.borrow_mut();
-        // A property's only effects are notes. The last note is kept as the reason if the property does not hold.
+        // A property's only effects are notes. The last note is kept as the reason if the property does not
+        // hold.
         let note = if let Some(HandlerEffect::Note(note)) = call_context.effects.pop() {
             Some(note.to_string())
         } else {
@@ -370,8 +380,8 @@ impl Engine {
         (call_context.asked, call_context.surroundings) = (asked.clone(), surroundings.clone());
     }
 
-    /// Prepares the call context for a task and returns it: sets `states`, the texts of the nodes' fields, and clears the last task's reads
-    /// and effects.
+    /// Prepares the call context for a task and returns it: sets `states`, the texts of the nodes' fields,
+    /// and clears the last task's reads and effects.
     fn prepare_context(&self, states: &[Rc<str>]) -> std::cell::RefMut<'_, CallContext> {
         let mut call_context = self.call_context.borrow_mut();
         call_context.node = None;
@@ -408,7 +418,8 @@ impl Engine {
         self.call_context.borrow().outline.handlers.get(usize::from(handler)).map(|handler| handler.line)
     }
 
-    /// Returns an error in `line` if the program waits for a promise, or has rejected one. The engine is then marked as spent.
+    /// Returns an error in `line` if the program waits for a promise, or has rejected one. The engine is then
+    /// marked as spent.
     fn check_no_promises(&self, line: Option<u32>) -> Result<(), ProtocolError> {
         self.used_promises.set(self.used_promises.get() || self.context.runtime().is_job_pending());
         match self.used_promises.get() {
@@ -421,7 +432,8 @@ impl Engine {
     }
 }
 
-/// Defines the API, runs the protocol's code outside of its handlers, and freezes what that has declared. Returns the functions of api.js.
+/// Defines the API, runs the protocol's code outside of its handlers, and freezes what that has declared.
+/// Returns the functions of api.js.
 fn run_top_level<'js>(
     ctx: &Ctx<'js>,
     code: &str,
@@ -457,8 +469,9 @@ fn run_top_level<'js>(
     Ok(driver)
 }
 
-/// Returns the value of a call into the protocol, or an error if it threw or exceeded a limit. `describe_exception` is a JavaScript
-/// function that gives an exception's text and stack trace, and `code` is the protocol's source.
+/// Returns the value of a call into the protocol, or an error if it threw or exceeded a limit.
+/// `describe_exception` is a JavaScript function that gives an exception's text and stack trace, and `code`
+/// is the protocol's source.
 fn value_or_error<'js, T>(
     ctx: &Ctx<'js>,
     result: rquickjs::Result<T>,
@@ -474,7 +487,8 @@ fn value_or_error<'js, T>(
     match output.meter.exceeded() {
         Some(limit) => {
             let line = result.err().and_then(|error| error.line);
-            // The engine knows no line for an empty loop such as `while (true) {}`, so the source is searched for one.
+            // The engine knows no line for an empty loop such as `while (true) {}`, so the source is searched
+            // for one.
             Err(of_limit(limit, empty_loop(code, line).filter(|_| limit == Limit::Steps).or(line)))
         }
         None => result,

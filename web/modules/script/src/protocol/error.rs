@@ -8,8 +8,8 @@ use crate::meter::Limit;
 use crate::output::Output;
 use crate::unsupported;
 
-/// Returns the error of a protocol that exceeded a limit in this line, if the line is known. It is portable if it happens on every
-/// machine, which is not so for memory and stack.
+/// Returns the error of a protocol that exceeded a limit in this line, if the line is known. It is portable
+/// if it happens on every machine, which is not so for memory and stack.
 pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> ProtocolError {
     let (message, is_portable) = match limit {
         Limit::Memory => ("it used too much memory: keep less at once", false),
@@ -24,12 +24,14 @@ pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> ProtocolError {
     ProtocolError { line, message: message.into(), is_portable }
 }
 
-/// Returns the line of the first empty loop, such as `while (true) {}` or `for (;;);`, from the line `from` on or, without `from`, in all
-/// of `code`; none if there is none. It is the line to blame when a protocol runs for too long.
+/// Returns the line of the first empty loop, such as `while (true) {}` or `for (;;);`, from the line `from`
+/// on or, without `from`, in all of `code`; none if there is none. It is the line to blame when a protocol
+/// runs for too long.
 ///
 /// The engine knows lines only for calls and operators. It blames a loop without any on the statement before.
 pub(super) fn empty_loop(code: &str, from: Option<u32>) -> Option<u32> {
-    // `Some(true)` if the text after `while` or `for` is a head without calls or operators other than `!`, and then an empty body.
+    // `Some(true)` if the text after `while` or `for` is a head without calls or operators other than `!`,
+    // and then an empty body.
     let is_empty_loop = |rest: &str| {
         let (head, body) = rest.trim_start().strip_prefix('(')?.split_once(')')?;
         let is_plain = head.chars().all(|letter| letter.is_alphanumeric() || " ;!".contains(letter));
@@ -41,8 +43,8 @@ pub(super) fn empty_loop(code: &str, from: Option<u32>) -> Option<u32> {
     loops.map(|(at, _)| code[..at].matches('\n').count() as u32 + 1).filter(|&line| Some(line) >= from).min()
 }
 
-/// Returns the error for an exception, from its text and its stack trace. `output` tells whether this crate threw it; such a message
-/// needs no further explanation.
+/// Returns the error for an exception, from its text and its stack trace. `output` tells whether this crate
+/// threw it; such a message needs no further explanation.
 pub(super) fn of_thrown(output: &Output, text: &str, stack: &str) -> ProtocolError {
     // The text has the form `TypeError: message`. A message of this crate is shown without the class.
     let our_message =
@@ -55,8 +57,8 @@ pub(super) fn of_thrown(output: &Output, text: &str, stack: &str) -> ProtocolErr
     ProtocolError::new(position(stack).map(|(line, _)| line), shortened(&message, MAX_MESSAGE_BYTES))
 }
 
-/// Returns advice for the JavaScript error `text`, if the protocol tried to change a constant or used something that is missing here, such
-/// as `Date`; otherwise none.
+/// Returns advice for the JavaScript error `text`, if the protocol tried to change a constant or used
+/// something that is missing here, such as `Date`; otherwise none.
 fn explain(text: &str) -> Option<&'static str> {
     let is_frozen = ["is read-only", "not extensible", "not configurable", "could not delete"];
     if text.starts_with("TypeError: ") && is_frozen.iter().any(|words| text.contains(words)) {
@@ -75,7 +77,8 @@ fn explain(text: &str) -> Option<&'static str> {
         "crypto" => "random(6) gives one of 0 to 5",
         "fetch" | "XMLHttpRequest" | "WebSocket" => "nodes reach only each other, with send(…)",
         "localStorage" | "sessionStorage" | "indexedDB" => "disk({…}) keeps what must survive a crash",
-        // Other names of browsers and Node.js get general advice, because the texts of `reason` are about MapReduce.
+        // Other names of browsers and Node.js get general advice, because the texts of `reason` are about
+        // MapReduce.
         _ => unsupported::reason(name)
             .map(|_| "a protocol is one text, and has only the language and its own words")?,
     })

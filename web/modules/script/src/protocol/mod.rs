@@ -1,10 +1,12 @@
 //! Runs protocols that users write: the interpreter of `splitbrain::addons::workshop::scripted`.
 //!
-//! A new engine takes two milliseconds, and a search calls handlers millions of times. So each protocol keeps one engine. No state lives
-//! in it: a field is made from its text when a handler first reads it, and is written as text again when the handler ends.
+//! A new engine takes two milliseconds, and a search calls handlers millions of times. So each protocol keeps
+//! one engine. No state lives in it: a field is made from its text when a handler first reads it, and is
+//! written as text again when the handler ends.
 //!
-//! `api.js` and `additions.js` have the protocol API, and `call_context` the Rust functions behind it. `read` and `write` convert between
-//! values and texts, `cache` saves them most of the work for long fields, and `error` turns errors into sentences.
+//! `api.js` and `additions.js` have the protocol API, and `call_context` the Rust functions behind it. `read`
+//! and `write` convert between values and texts, `cache` saves them most of the work for long fields, and
+//! `error` turns errors into sentences.
 
 mod cache;
 mod call_context;
@@ -30,8 +32,9 @@ const MAX_ENGINES: usize = 4;
 /// The steps that a task may take in a new engine. They take some tens of milliseconds.
 const STEPS: u64 = 1_000_000;
 
-/// The steps that a task may take in an engine that was used before. Such an engine counts in large units, and begins a task in the middle
-/// of one. With this margin, whatever passes here would also pass in a new engine.
+/// The steps that a task may take in an engine that was used before. Such an engine counts in large units,
+/// and begins a task in the middle of one. With this margin, whatever passes here would also pass in a new
+/// engine.
 const STEPS_WHEN_USED: u64 = 900_000;
 
 /// The interpreter of protocols.
@@ -55,8 +58,8 @@ impl Interpreter for Protocols {
 }
 
 impl Protocols {
-    /// Calls `work` with the engine that is kept for a protocol, and with its limit of steps. Uses a new engine if there is none, or if
-    /// the kept one exceeds a limit or is left with a promise.
+    /// Calls `work` with the engine that is kept for a protocol, and with its limit of steps. Uses a new
+    /// engine if there is none, or if the kept one exceeds a limit or is left with a promise.
     fn with_engine<T>(
         &self,
         code: &str,
@@ -71,7 +74,8 @@ impl Protocols {
             }
             engines.remove(index);
         }
-        // Only a new engine decides that a limit is exceeded, so that the verdict does not depend on what ran before.
+        // Only a new engine decides that a limit is exceeded, so that the verdict does not depend on what ran
+        // before.
         let engine = Engine::load(code, nodes, STEPS)?;
         let answer = work(&engine, STEPS);
         if !engine.is_spent() {

@@ -52,8 +52,8 @@ impl<'a, 'js> Reader<'a, 'js> {
         })
     }
 
-    /// Reads a list after its opening bracket. A comma without an element before it is a hole, as in `[1, , 3]`. `depth` is the nesting
-    /// left for its elements.
+    /// Reads a list after its opening bracket. A comma without an element before it is a hole, as in
+    /// `[1, , 3]`. `depth` is the nesting left for its elements.
     fn list(&mut self, depth: u32) -> Result<Value<'js>> {
         let list = Array::new(self.ctx.clone())?;
         let (mut length, mut ends_with_hole) = (0, false);
@@ -112,7 +112,8 @@ impl<'a, 'js> Reader<'a, 'js> {
         }
     }
 
-    /// Reads what follows a backslash, and returns the character that it stands for; none for an unknown escape.
+    /// Reads what follows a backslash, and returns the character that it stands for; none for an unknown
+    /// escape.
     fn escape_sequence(&mut self) -> Option<char> {
         let (letter, length) = match self.rest.chars().next()? {
             'n' => ('\n', 1),
@@ -135,7 +136,8 @@ impl<'a, 'js> Reader<'a, 'js> {
         word
     }
 
-    /// Skips white space, and then consumes the ASCII character `letter` if it comes next. Returns true if it did.
+    /// Skips white space, and then consumes the ASCII character `letter` if it comes next. Returns true if it
+    /// did.
     fn consume(&mut self, letter: char) -> bool {
         self.rest = self.rest.trim_ascii_start();
         let is_next = self.rest.bytes().next().map(char::from) == Some(letter);
@@ -156,7 +158,8 @@ impl<'a, 'js> Reader<'a, 'js> {
     }
 }
 
-/// Returns true if a word that Rust parses as a float is a number in JavaScript too. Words such as `inf` are not.
+/// Returns true if a word that Rust parses as a float is a number in JavaScript too. Words such as `inf` are
+/// not.
 fn is_number(word: &str) -> bool {
     matches!(word, "NaN" | "Infinity" | "-Infinity") || word.ends_with(|last: char| last.is_ascii_digit())
 }

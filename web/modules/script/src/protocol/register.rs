@@ -1,10 +1,12 @@
-//! Checks the requests of a protocol's client as the history of registers, and explains an answer that is not linearizable.
+//! Checks the requests of a protocol's client as the history of registers, and explains an answer that is not
+//! linearizable.
 
 use rquickjs::{Ctx, FromJs, Object, Result, Value};
 use splitbrain::addons::workshop::scripted::Data;
 use splitbrain::check::linearizable::{self, Call, Checker, Operation, Reply, Verdict};
 
-/// The checker's steps for a verdict. They bound its memory too; a limit in bytes would differ between machines.
+/// The checker's steps for a verdict. They bound its memory too; a limit in bytes would differ between
+/// machines.
 const MAX_STEPS: u64 = 500_000;
 
 /// The most values that are tried in place of a wrong answer, and the most of them that are named.
@@ -118,7 +120,8 @@ fn explain(requests: &[Request], blamed: &Request, initial: &str) -> String {
     }
 }
 
-/// Returns those of the `candidates` for the answer to `blamed` with which the history up to `ended` is linearizable.
+/// Returns those of the `candidates` for the answer to `blamed` with which the history up to `ended` is
+/// linearizable.
 fn possible_answers<'a>(
     others: &[&Request],
     blamed: &Request,
@@ -152,7 +155,8 @@ fn reply(call: &Call, answer: &str) -> Reply {
     }
 }
 
-/// The end mark keeps `1` from being the beginning of `12`, which the checker would have to consider for appends.
+/// The end mark keeps `1` from being the beginning of `12`, which the checker would have to consider for
+/// appends.
 fn value(text: &str) -> linearizable::Value {
     Some(format!("{text}\n").into())
 }

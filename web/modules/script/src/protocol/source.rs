@@ -6,7 +6,8 @@ use crate::sandbox::script;
 
 /// Returns true if a protocol, which must compile, may call `now()`.
 ///
-/// The word is common in comments and texts. So it gets a character that is illegal anywhere else, and the parser decides.
+/// The word is common in comments and texts. So it gets a character that is illegal anywhere else, and the
+/// parser decides.
 pub(super) fn reads_clock(ctx: &Ctx<'_>, code: &str) -> bool {
     let mut marked = code.to_string();
     for (at, word) in code.rmatch_indices("now") {
@@ -24,10 +25,11 @@ pub(super) fn reads_clock(ctx: &Ctx<'_>, code: &str) -> bool {
     code.contains("globalThis") || marked.len() > code.len() && !compiles()
 }
 
-/// Returns the source of a JavaScript function that lists the names which a protocol declares outside of its handlers.
+/// Returns the source of a JavaScript function that lists the names which a protocol declares outside of its
+/// handlers.
 ///
-/// JavaScript cannot list what `const` and `let` have declared. So the function tries each word of the text, and passes on its value and
-/// a function that assigns to it.
+/// JavaScript cannot list what `const` and `let` have declared. So the function tries each word of the text,
+/// and passes on its value and a function that assigns to it.
 pub(super) fn constants_lister(code: &str) -> String {
     const RESERVED: &str = "__proto__ arguments await break case catch class const continue debugger default delete do else enum eval export \
         extends false finally for function if implements import in instanceof interface let new null package private protected public \
@@ -37,7 +39,8 @@ pub(super) fn constants_lister(code: &str) -> String {
         name.starts_with(|first: char| !first.is_numeric())
             && !RESERVED.split_whitespace().any(|word| word == *name)
     });
-    // Some letters and digits of Unicode cannot be part of a name. Names with others than these are left to the trial run.
+    // Some letters and digits of Unicode cannot be part of a name. Names with others than these are left to
+    // the trial run.
     names.retain(|name| {
         name.chars().all(|letter| letter.is_ascii() || letter.is_alphabetic() && ('À'..'ӿ').contains(&letter))
     });

@@ -1,9 +1,10 @@
 //! Keeps the place at which a handler runs out of steps the same from release to release.
 //!
-//! QuickJS counts calls and jumps, and reports a tick after each 10,000 since the engine was made. A handler ends at a tick, so every
-//! earlier step decides which line of an endless loop is blamed, and that line is part of a saved run's fingerprint. So the set-up
-//! of later additions is hidden here. What api.js, state.js and seal.js do for a released protocol must keep its calls and jumps;
-//! `tests/engine/protocols/released.rs` measures them.
+//! QuickJS counts calls and jumps, and reports a tick after each 10,000 since the engine was made. A handler
+//! ends at a tick, so every earlier step decides which line of an endless loop is blamed, and that line is
+//! part of a saved run's fingerprint. So the set-up of later additions is hidden here. What api.js, state.js
+//! and seal.js do for a released protocol must keep its calls and jumps; `tests/engine/protocols/released.rs`
+//! measures them.
 
 use rquickjs::{Function, Result, Value};
 
@@ -13,7 +14,8 @@ use crate::meter::Meter;
 /// The steps that loading takes outside of [`uncounted`], beyond those of release 1.0.0.
 pub(super) const ADDED_STEPS: u64 = 12;
 
-/// Does `work` within `limit` steps. Then sets the engine's count back to what it was, and by `further` steps more.
+/// Does `work` within `limit` steps. Then sets the engine's count back to what it was, and by `further` steps
+/// more.
 pub(super) fn uncounted<T>(
     meter: &Meter,
     swap_debt: &Function<'_>,
@@ -32,7 +34,8 @@ pub(super) fn uncounted<T>(
     Ok(result)
 }
 
-/// Takes steps until the next tick, and returns their number. QuickJS has no other way to read or set its count.
+/// Takes steps until the next tick, and returns their number. QuickJS has no other way to read or set its
+/// count.
 fn run_to_tick(meter: &Meter, nothing: &Function<'_>) -> Result<u64> {
     meter.refuel(u64::MAX);
     let mut steps = 0;

@@ -1,6 +1,7 @@
 //! Writes a value as text, as a program would write it, and refuses what a text cannot hold.
 //!
-//! Unlike JSON the text keeps `undefined`, `NaN`, `Infinity`, `-0` and the holes of a list, so `read` gives the same value back.
+//! Unlike JSON the text keeps `undefined`, `NaN`, `Infinity`, `-0` and the holes of a list, so `read` gives
+//! the same value back.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -13,7 +14,8 @@ use super::cache::identity;
 /// The deepest nesting of lists and objects.
 pub(super) const MAX_DEPTH: u32 = 32;
 
-/// The most bytes of a node's state, and of a message. Every change of a state is kept for going back in time.
+/// The most bytes of a node's state, and of a message. Every change of a state is kept for going back in
+/// time.
 pub(super) const MAX_TEXT_BYTES: usize = 64 << 10;
 
 /// Why a value has no text.
@@ -29,7 +31,8 @@ pub(super) enum Refusal {
 }
 
 impl From<rquickjs::Error> for Refusal {
-    /// Treats a text that is no valid Unicode as a value that cannot be written, and any other error as the program's exception.
+    /// Treats a text that is no valid Unicode as a value that cannot be written, and any other error as the
+    /// program's exception.
     fn from(error: rquickjs::Error) -> Refusal {
         match error {
             rquickjs::Error::Utf8(_) => {
@@ -54,7 +57,8 @@ pub(super) struct Writer<'js> {
 }
 
 impl<'js> Writer<'js> {
-    /// Creates a writer. `class_of` is the JavaScript function that names the class of an object that is not plain.
+    /// Creates a writer. `class_of` is the JavaScript function that names the class of an object that is not
+    /// plain.
     pub(super) fn new(class_of: Function<'js>) -> Writer<'js> {
         // A function's prototype is `Function.prototype`, whose prototype is `Object.prototype`.
         let object_prototype = class_of.get_prototype().and_then(|function| function.get_prototype());
@@ -78,8 +82,9 @@ impl<'js> Writer<'js> {
         Ok(&self.text)
     }
 
-    /// Returns the text of `value`, which the field numbered `field` holds. Refuses a list or an object that this writer has already seen
-    /// in a field, unless it is frozen: read back from text, it would be two separate ones.
+    /// Returns the text of `value`, which the field numbered `field` holds. Refuses a list or an object that
+    /// this writer has already seen in a field, unless it is frozen: read back from text, it would be two
+    /// separate ones.
     pub(super) fn field(&mut self, field: u8, value: &Value<'js>) -> Result<Rc<str>, Refusal> {
         self.fields.get_or_insert_default().0 = field;
         self.text(value)
@@ -118,7 +123,8 @@ impl<'js> Writer<'js> {
         if self.text.len() > MAX_TEXT_BYTES { Err(Refusal::TooLarge) } else { Ok(()) }
     }
 
-    /// Appends a list with its holes. Refuses one that has a key which is no index. `depth` is the nesting left for its elements.
+    /// Appends a list with its holes. Refuses one that has a key which is no index. `depth` is the nesting
+    /// left for its elements.
     fn write_list(&mut self, list: &Object<'js>, depth: u32) -> Result<(), Refusal> {
         self.check_not_shared(list, "list")?;
         let length: u32 = list.get::<_, f64>(rquickjs::atom::PredefinedAtom::Length)? as u32;
@@ -205,8 +211,9 @@ impl<'js> Writer<'js> {
         Ok(())
     }
 
-    /// Records that the current field holds this list or object, and refuses one that was seen before, unless it is frozen. Does nothing
-    /// for a value that is no field, such as a message. `what` is `list` or `object`, for the error.
+    /// Records that the current field holds this list or object, and refuses one that was seen before, unless
+    /// it is frozen. Does nothing for a value that is no field, such as a message. `what` is `list` or
+    /// `object`, for the error.
     fn check_not_shared(&mut self, object: &Object<'js>, what: &'static str) -> Result<(), Refusal> {
         let Some((field, seen)) = &mut self.fields else { return Ok(()) };
         let Some((_, first)) = seen.insert(identity(object), (object.clone(), *field)) else { return Ok(()) };
@@ -216,8 +223,8 @@ impl<'js> Writer<'js> {
 }
 
 impl Refusal {
-    /// Explains to the author why the value called `name` cannot be written. `field` gives the name of a field from its number. If the
-    /// program threw, returns that error instead.
+    /// Explains to the author why the value called `name` cannot be written. `field` gives the name of a
+    /// field from its number. If the program threw, returns that error instead.
     pub(super) fn sentence(
         self,
         name: &str,

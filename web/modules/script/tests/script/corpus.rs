@@ -1,8 +1,9 @@
 //! Programs whose answers are the same on every machine and every target.
 //!
-//! `corpus.json` has the programs, `corpus.golden` a fingerprint of each answer, as JSON. Here they are compared natively; the
-//! module as WebAssembly is compared by `wasm.test.mjs`. `GOLDEN=write cargo test --workspace --test script corpus::` writes the
-//! fingerprints anew, and the answers themselves to the target folder, to be looked at.
+//! `corpus.json` has the programs, `corpus.golden` a fingerprint of each answer, as JSON. Here they are
+//! compared natively; the module as WebAssembly is compared by `wasm.test.mjs`.
+//! `GOLDEN=write cargo test --workspace --test script corpus::` writes the fingerprints anew, and the answers
+//! themselves to the target folder, to be looked at.
 
 use std::fmt::Write as _;
 use std::{env, fs};

@@ -10,7 +10,8 @@ impl Servers {
         let outlets = self.own_outlets(surveys);
         let mut writers = self.unnamed.clone();
         writers.extend(surveys.values().flat_map(|survey| &survey.whos));
-        // The strongest evidence comes first: what a server says of itself, its address in a list of members, a label that is an id.
+        // The strongest evidence comes first: what a server says of itself, its address in a list of members,
+        // a label that is an id.
         self.add_ids(
             outlets.iter().filter_map(|(server, survey)| Some((only(&survey.ids)?, *server))).collect(),
         );
@@ -46,7 +47,8 @@ impl Servers {
         self.loose.extend(self.twins.values().map(|twin| twin.id).filter(|id| !self.unnamed.contains(id)));
     }
 
-    /// Matches the names by which leaders are announced with the servers. A new leader logs its own announcement.
+    /// Matches the names by which leaders are announced with the servers. A new leader logs its own
+    /// announcement.
     pub(super) fn find_announced(&mut self, surveys: &Surveys) {
         let outlets = self.own_outlets(surveys).into_iter();
         let own =
@@ -71,7 +73,8 @@ impl Servers {
         self.aliases.values().any(|&known| known == server)
     }
 
-    /// Returns the server at a member's address. Returns none once the address has changed hands, since the list may be older than that.
+    /// Returns the server at a member's address. Returns none once the address has changed hands, since the
+    /// list may be older than that.
     fn first_holder(&self, member: &Member) -> Option<Name> {
         let Some(holders) = self.holders.get(&member.address) else { return Some(member.address) };
         let first = holders.first().filter(|first| !first.has_moved)?.server;
@@ -97,7 +100,8 @@ impl Servers {
         );
     }
 
-    /// Handles the members at whose address no server writes. The address goes to the id's server, or else stands for the member.
+    /// Handles the members at whose address no server writes. The address goes to the id's server, or else
+    /// stands for the member.
     fn add_addresses(&mut self, members: &[Member], writers: &BTreeSet<Name>) {
         let mut ids: BTreeMap<Name, BTreeSet<Name>> = BTreeMap::new();
         for member in members.iter().filter(|member| !writers.contains(&member.address)) {
@@ -109,7 +113,8 @@ impl Servers {
         }
     }
 
-    /// Takes `node2.log` for the server that others call `2` or `node2:8300`, if all servers that they name are found in this way.
+    /// Takes `node2.log` for the server that others call `2` or `node2:8300`, if all servers that they name
+    /// are found in this way.
     fn join_unnamed(&mut self, strangers: &BTreeSet<Name>, names: &Names) {
         let mut keys: BTreeMap<&str, Vec<Name>> = BTreeMap::new();
         for &label in &self.unnamed {

@@ -35,8 +35,8 @@ impl Servers {
         while self.spread_clusters(files) {}
     }
 
-    /// Puts each server that names no cluster into that of a server with which it holds elections. Returns true if there was one.
-    /// In a part of its own, its wins would not be compared with theirs.
+    /// Puts each server that names no cluster into that of a server with which it holds elections. Returns
+    /// true if there was one. In a part of its own, its wins would not be compared with theirs.
     fn spread_clusters(&mut self, files: &[File]) -> bool {
         let known = self.clusters.len();
         for (index, file) in files.iter().enumerate() {

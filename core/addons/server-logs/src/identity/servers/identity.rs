@@ -66,7 +66,8 @@ impl Servers {
         }
     }
 
-    /// Shows a server by the last name that it states. One that has only an address or a long id is shown by its label, if others have their own.
+    /// Shows a server by the last name that it states. One that has only an address or a long id is shown by
+    /// its label, if others have their own.
     pub(super) fn find_titles(&mut self, files: &[File], surveys: &Surveys, names: &Names) {
         let mut told = self.told(files, Field::Name);
         told.retain(|(server, ..)| !self.guessed.contains_key(server));

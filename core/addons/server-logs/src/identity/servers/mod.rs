@@ -1,8 +1,9 @@
 //! Decides who wrote each line, and which names are those of one server.
 //!
-//! No single clue is an identity. A server can change its address, two servers can have one id, and one file can have the lines of many.
-//! So each outlet is surveyed first (`survey`). That gives its writer (`writers`), then the names that others use for the writer
-//! (`aliases`), and its cluster (`clusters`). `identity` reports the result.
+//! No single clue is an identity. A server can change its address, two servers can have one id, and one file
+//! can have the lines of many. So each outlet is surveyed first (`survey`). That gives its writer
+//! (`writers`), then the names that others use for the writer (`aliases`), and its cluster (`clusters`).
+//! `identity` reports the result.
 
 mod survey;
 mod writers;
@@ -22,7 +23,8 @@ pub(crate) use clusters::Cluster;
 /// A file's index, and the container or machine that a line of it names.
 pub(crate) type Outlet = (usize, Option<Name>);
 
-/// A server is known by the name in its own lines. If those have none, or none that is its own for good, it is known by its outlet's label.
+/// A server is known by the name in its own lines. If those have none, or none that is its own for good, it
+/// is known by its outlet's label.
 #[derive(Default)]
 pub(crate) struct Servers {
     /// An outlet into which several servers write at once has no entry.
@@ -37,7 +39,8 @@ pub(crate) struct Servers {
     pub(crate) unnamed: BTreeSet<Name>,
     /// The servers that may really be several, each with the reason.
     pub(crate) guessed: BTreeMap<Name, String>,
-    /// The servers under whose name a term is won twice, with that term. They lost their state, or are several with one id.
+    /// The servers under whose name a term is won twice, with that term. They lost their state, or are
+    /// several with one id.
     second_wins: BTreeMap<Name, u64>,
     /// The servers that call themselves by the same name as another.
     pub(crate) twins: BTreeMap<Name, Twin>,
@@ -161,7 +164,8 @@ impl Servers {
     }
 }
 
-/// Keeps the pairs whose two names are in no other pair. An address that two servers had in turn must not make them one.
+/// Keeps the pairs whose two names are in no other pair. An address that two servers had in turn must not
+/// make them one.
 fn one_to_one(pairs: impl Iterator<Item = (Name, Name)>) -> BTreeMap<Name, Name> {
     let pairs: BTreeSet<(Name, Name)> = pairs.filter(|(left, right)| left != right).collect();
     let mut uses: BTreeMap<Name, u32> = BTreeMap::new();

@@ -34,7 +34,8 @@ pub(super) struct Survey {
     /// The ids, and the names for people, that the writer states as its own.
     pub(super) ids: BTreeSet<Name>,
     pub(super) titles: BTreeSet<Name>,
-    /// Ids of another kind that it states together with its first, as NATS does with its name and a hash of it.
+    /// Ids of another kind that it states together with its first, as NATS does with its name and a hash of
+    /// it.
     pub(super) synonyms: BTreeSet<Name>,
     /// The pattern and the time of its first id.
     first_id: Option<(u32, i64)>,
@@ -91,7 +92,8 @@ pub(super) fn surveys(files: &[File], addresses: &BTreeMap<Name, Name>, names: &
     surveys
 }
 
-/// Gives one label to outlets that state the same id one after the other. A restarted container often gets a new name.
+/// Gives one label to outlets that state the same id one after the other. A restarted container often gets a
+/// new name.
 fn join_successors(surveys: &mut Surveys) {
     let mut by_time: Vec<&mut Survey> = surveys.values_mut().collect();
     by_time.sort_by_key(|survey| survey.span);
@@ -192,7 +194,8 @@ impl Survey {
     }
 }
 
-/// Returns the turns of some outlets in order, if the writer's name changes, and only at starts. One process wrote at a time then.
+/// Returns the turns of some outlets in order, if the writer's name changes, and only at starts. One process
+/// wrote at a time then.
 pub(super) fn succession<'a>(surveys: impl Iterator<Item = &'a Survey>) -> Option<Vec<Turn>> {
     let mut turns: Vec<Turn> = surveys.flat_map(|survey| &survey.turns).copied().collect();
     if turns.len() >= MAX_TURNS {
@@ -209,7 +212,8 @@ pub(super) fn succession<'a>(surveys: impl Iterator<Item = &'a Survey>) -> Optio
     (turns.len() > 1 && turns.windows(2).all(follows)).then_some(turns)
 }
 
-/// Returns true if two exports can give one line these two times: they may round it, and write it in different time zones.
+/// Returns true if two exports can give one line these two times: they may round it, and write it in
+/// different time zones.
 pub(super) fn is_same_instant(one: i64, other: i64) -> bool {
     let unit = [SECOND, 1000].into_iter().find(|unit| one % unit == 0 || other % unit == 0).unwrap_or(1);
     let distance = (one - other).rem_euclid(ZONE_STEP);
@@ -220,7 +224,8 @@ pub(super) fn only(names: &BTreeSet<Name>) -> Option<Name> {
     names.first().copied().filter(|_| names.len() == 1)
 }
 
-/// Returns for each file the name of a server that only the file names. Rotated files get the same, and files of the same name do not.
+/// Returns for each file the name of a server that only the file names. Rotated files get the same, and files
+/// of the same name do not.
 fn labels(files: &[File]) -> Vec<String> {
     let paths: Vec<&str> = files.iter().map(|file| stem(&file.name)).collect();
     let base = |path: &'_ str| path.rsplit(['/', '\\']).next().unwrap_or_default().to_owned();

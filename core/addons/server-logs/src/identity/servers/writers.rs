@@ -72,7 +72,8 @@ impl Servers {
         let all = union(family, |survey| &survey.whos);
         self.unnamed.extend(all.is_empty().then_some(label));
         for &(outlet, survey) in family {
-            // A rotated file may lack the server's name. It then takes the name from the other files of that server.
+            // A rotated file may lack the server's name. It then takes the name from the other files of that
+            // server.
             let whos = if survey.whos.is_empty() { &all } else { &survey.whos };
             let writer = if whos.len() <= 1 {
                 Some(Writer::One(only(whos).unwrap_or(label)))
@@ -83,7 +84,8 @@ impl Servers {
         }
     }
 
-    /// Tells servers apart that call themselves by the same name, as all etcd members do that start with the default settings.
+    /// Tells servers apart that call themselves by the same name, as all etcd members do that start with the
+    /// default settings.
     fn split_twins<'a>(&mut self, outlets: impl Iterator<Item = (Outlet, &'a Survey)>, names: &Names) {
         let mut claims: BTreeMap<Name, Family> = BTreeMap::new();
         for (outlet, survey) in outlets.filter(|(_, survey)| survey.is_exact && survey.whos.len() <= 1) {
@@ -98,7 +100,8 @@ impl Servers {
                 let share_a_win = others().any(|other| win_one_term(one, other));
                 if share_a_win || others().any(|other| one.overlaps(other) && are_named_apart(one, other)) {
                     let new = Twin { id, place: one.first_place, is_apart: false };
-                    // Members of one cluster can all have an address such as 127.0.0.1. Their wins must still be compared.
+                    // Members of one cluster can all have an address such as 127.0.0.1. Their wins must still
+                    // be compared.
                     self.twins.entry(one.label).or_insert(new).is_apart |=
                         share_a_win && !names.is_address(id);
                 }
@@ -142,7 +145,8 @@ fn doubt(family: &Family, is_alone: bool, names: &Names) -> Option<String> {
 
 /// Returns true if both outlets win one term, and are not two exports of one log.
 fn win_one_term(one: &Survey, other: &Survey) -> bool {
-    // Raft's own lines may have only whole seconds, so two wins can have the same time. The lines of the start are more exact.
+    // Raft's own lines may have only whole seconds, so two wins can have the same time. The lines of the
+    // start are more exact.
     let start_apart = one.joined.zip(other.joined).is_some_and(|((mine, at), (theirs, other_at))| {
         mine == theirs && !is_same_instant(at, other_at) && (at - other_at).abs() < MAX_START_GAP
     });

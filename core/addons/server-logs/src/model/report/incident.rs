@@ -73,7 +73,8 @@ crossing! {
     "LogMoment"
     /// The time of a line.
     pub struct Moment {
-        /// Such as `06:04:50.123`, with the date if the part covers several days. Without time stamps, such as `line 12`.
+        /// Such as `06:04:50.123`, with the date if the part covers several days. Without time stamps, such
+        /// as `line 12`.
         pub text: String,
         /// The time in the diagram: microseconds since the part's first fact.
         pub at: u64,
@@ -129,7 +130,8 @@ crossing! {
         pub servers: Vec<String>,
         /// The first line that shows it.
         pub from: LogMoment,
-        /// The last sign of the old leader, if no line tells when it failed. The outage began between this and `from`.
+        /// The last sign of the old leader, if no line tells when it failed. The outage began between this
+        /// and `from`.
         pub earliest: Option<LogMoment>,
         /// The line that ends it. `None` if the logs end first.
         pub to: Option<LogMoment>,
@@ -156,7 +158,8 @@ crossing! {
         pub least: u64,
         /// `None` if its beginning or its end is outside the logs.
         pub most: Option<u64>,
-        /// An estimate, if the leader failed without a line: `least` and the election timeout in which its followers waited.
+        /// An estimate, if the leader failed without a line: `least` and the election timeout in which its
+        /// followers waited.
         pub likely: Option<u64>,
     }
 

@@ -142,7 +142,8 @@ crossing! {
         pub outcome: LogOutcome,
         /// How much was seen, what was violated, or why there is no verdict.
         pub sentence: String,
-        /// What violates the property. If the outcome is unknown: what looks like a violation, and may have another cause.
+        /// What violates the property. If the outcome is unknown: what looks like a violation, and may have
+        /// another cause.
         pub findings: Vec<LogFinding>,
     }
 

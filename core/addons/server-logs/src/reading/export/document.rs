@@ -1,4 +1,5 @@
-//! JSON that is not one record on each line: arrays, pretty-printed objects, and the answers of Loki and CloudWatch.
+//! JSON that is not one record on each line: arrays, pretty-printed objects, and the answers of Loki and
+//! CloudWatch.
 
 use super::Record;
 use crate::reading::fields::{Fields, Key};
@@ -81,7 +82,8 @@ fn walk(
     at + usize::from(text[at..].starts_with('}'))
 }
 
-/// Returns true for an array that is one record: Loki's `["time", "line"]`, or CloudWatch's `[{"field": …, "value": …}, …]`.
+/// Returns true for an array that is one record: Loki's `["time", "line"]`, or CloudWatch's
+/// `[{"field": …, "value": …}, …]`.
 fn is_row(text: &str, start: usize) -> bool {
     let first = skip(text, start + 1);
     text[first..].starts_with('"')

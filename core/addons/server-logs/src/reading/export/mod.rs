@@ -1,4 +1,5 @@
-//! How a file holds its records: as lines, as the rows of a CSV table, or in a JSON document, and in which direction.
+//! How a file holds its records: as lines, as the rows of a CSV table, or in a JSON document, and in which
+//! direction.
 
 mod csv;
 mod document;

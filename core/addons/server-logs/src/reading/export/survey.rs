@@ -1,4 +1,5 @@
-//! Reads a sample of a file's records, to learn which labels tell its servers apart and in which direction its time runs.
+//! Reads a sample of a file's records, to learn which labels tell its servers apart and in which direction
+//! its time runs.
 
 use super::Layout;
 use crate::reading::fields::Values;

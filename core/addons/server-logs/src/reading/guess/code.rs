@@ -1,4 +1,5 @@
-//! Finds the names of threads, classes and source files in a sentence. `[n1-LeaderElection3]` says who logs, and not what happened.
+//! Finds the names of threads, classes and source files in a sentence. `[n1-LeaderElection3]` says who logs,
+//! and not what happened.
 
 use crate::model::report::Piece;
 
@@ -48,7 +49,8 @@ fn is_thread(run: &str, has_level: bool) -> bool {
         })
 }
 
-/// Returns true for `impl.LeaderElection`, `raft.server.timeout`, `n1@group-FollowerState` and `leader_election.cc:215`.
+/// Returns true for `impl.LeaderElection`, `raft.server.timeout`, `n1@group-FollowerState` and
+/// `leader_election.cc:215`.
 fn is_qualified(run: &str) -> bool {
     let dots = || run.as_bytes().windows(3).filter(|three| three[0].is_ascii_lowercase() && three[1] == b'.');
     let is_path = dots().filter(|three| three[2].is_ascii_alphabetic()).count() > 1

@@ -1,4 +1,5 @@
-//! The signs that a guess is wrong. A wrong `leads` or `votes` makes a healthy cluster look broken, so a draft leaves such a guess out.
+//! The signs that a guess is wrong. A wrong `leads` or `votes` makes a healthy cluster look broken, so a
+//! draft leaves such a guess out.
 
 use super::has_phrase;
 use super::hint::{Hint, is_server_word};
@@ -100,7 +101,8 @@ impl Guessed<'_> {
             && rest.count() <= MAX_START_WORDS + usize::from(self.marks(Field::Term))
     }
 
-    /// Returns true if an unmarked slot seems to be another server. What follows a win, such as its voters, does not count.
+    /// Returns true if an unmarked slot seems to be another server. What follows a win, such as its voters,
+    /// does not count.
     fn names_another(&self) -> bool {
         self.slots().any(|(index, hint, field)| {
             let before: Vec<String> =

@@ -1,4 +1,5 @@
-//! Guesses what a sentence means and what its slots are, from the words that programs commonly use. A person accepts or corrects each guess.
+//! Guesses what a sentence means and what its slots are, from the words that programs commonly use. A person
+//! accepts or corrects each guess.
 
 mod code;
 mod hint;
@@ -11,7 +12,8 @@ use code::Prose;
 use doubt::Guessed;
 use hint::{Hint, hint};
 
-/// Each meaning, with the phrases of which a sentence must have one. A word that ends in `*` may go on. The first row that fits decides.
+/// Each meaning, with the phrases of which a sentence must have one. A word that ends in `*` may go on. The
+/// first row that fits decides.
 const PHRASES: [(Option<Meaning>, &str); 21] = [
     (Some(Meaning::Test), "=== run|new test|begin* test|start* test|test start*|test begin*"),
     // The role after a change counts, whatever role or reason the line names besides.
@@ -129,7 +131,8 @@ pub(crate) fn guess(pieces: &[Piece]) -> Guess {
     }
 }
 
-/// Returns the words of a text in small letters. `currentTerm` is two words, an arrow is `to` or `from`, and a flag of 0 is `no`.
+/// Returns the words of a text in small letters. `currentTerm` is two words, an arrow is `to` or `from`, and
+/// a flag of 0 is `no`.
 fn words(text: &str) -> Vec<String> {
     let (mut spaced, mut last) = (String::new(), ' ');
     for letter in
@@ -158,7 +161,8 @@ fn hints(pieces: &[Piece], prose: &Prose, meaning: Option<Meaning>) -> Vec<Hint>
     let mut writer = None;
     let of_slot = |index: usize| {
         let (hint, value) = (hint(pieces, index, meaning, prose.in_thread[index]), &pieces[index].text);
-        // A message often names its sender again. That is not the other server, though a server can vote for itself.
+        // A message often names its sender again. That is not the other server, though a server can vote for
+        // itself.
         let may_repeat = matches!((hint, meaning), (Hint::Server, _) | (Hint::Other, Some(Meaning::Asks)));
         if may_repeat && writer == Some(value) {
             return Hint::Repeated;

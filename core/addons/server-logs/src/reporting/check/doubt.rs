@@ -6,7 +6,8 @@ use crate::model::fact::{Fact, Kind, Part};
 /// No cluster goes through its terms faster than one in so many microseconds.
 const MIN_TERM_DURATION: u64 = 50_000;
 
-/// If so many lines tell of the terms before some term, a second rise to that term would not have left no line at all.
+/// If so many lines tell of the terms before some term, a second rise to that term would not have left no
+/// line at all.
 const LINES_OF_A_RISE: usize = 7;
 
 /// So many facts around a contradiction are looked at.

@@ -55,7 +55,8 @@ impl EvidenceBySubject {
 struct Record<'a> {
     part: &'a Part,
     doubt: Option<Doubt>,
-    /// For a server and a term that it won, the earlier term in which it last stood or whose vote it last counted.
+    /// For a server and a term that it won, the earlier term in which it last stood or whose vote it last
+    /// counted.
     late_wins: BTreeMap<(u32, u64), u64>,
     /// Each start, as the server and the fact's index.
     starts: BTreeSet<(u32, usize)>,
@@ -144,8 +145,9 @@ fn leads(fact: &Fact) -> bool {
     fact.role == Some(Role::Leader) && (fact.is_current || fact.kind == Kind::Leads)
 }
 
-/// Returns the votes that a fact tells, each as the voter and the candidate. A server that leads has voted for itself. One that stands
-/// may not have: it may only ask for pre-votes, or write the line before it raises its term.
+/// Returns the votes that a fact tells, each as the voter and the candidate. A server that leads has voted
+/// for itself. One that stands may not have: it may only ask for pre-votes, or write the line before it
+/// raises its term.
 fn votes_in(fact: &Fact) -> impl Iterator<Item = (u32, u32)> {
     let told = fact.other.and_then(|other| match fact.kind {
         Kind::Votes => Some((fact.server, other)),
@@ -198,7 +200,8 @@ impl<'a> Record<'a> {
 
     fn doubt_of(&self, earlier: Evidence, later: Evidence) -> Option<Doubt> {
         let (first, second) = (&self.part.facts[earlier.fact], &self.part.facts[later.fact]);
-        // One line knows a server by its file and the other by its id, or one by its address and the other by its id.
+        // One line knows a server by its file and the other by its id, or one by its address and the other by
+        // its id.
         let is_unnamed = [first, second].iter().any(|fact| self.part.unnamed[fact.server as usize]);
         let is_mixed = is_unnamed && first.kind != second.kind && first.other.or(second.other).is_some();
         let is_address = |evidence: Evidence| self.part.server(evidence.server).contains(':');
@@ -217,7 +220,8 @@ impl<'a> Record<'a> {
             .or_else(|| of_two_tests(self.part, [earlier.fact, later.fact]))
     }
 
-    /// Returns true if a server of the later evidence had an empty disk between the two lines. In a test that is a bug itself.
+    /// Returns true if a server of the later evidence had an empty disk between the two lines. In a test that
+    /// is a bug itself.
     fn has_begun_anew(&self, earlier: Evidence, later: Evidence) -> bool {
         let was_blank =
             |server: u32| self.blanks.range((server, earlier.fact)..(server, later.fact)).next().is_some();
@@ -263,7 +267,8 @@ impl<'a> Record<'a> {
             None if self.has_restarted(voter, earlier, later) => {
                 (sentence + ", before and after a restart", VOTE_NOT_SAVED)
             }
-            // A server that has voted for another is no candidate in that term, so the votes by which it leads are older.
+            // A server that has voted for another is no candidate in that term, so the votes by which it
+            // leads are older.
             None if win.is_some() && later.server == voter => (sentence, LATE_VOTES),
             None => (sentence, TWO_VOTES),
         }

@@ -1,8 +1,8 @@
 //! Checks the facts of all parts against four properties of Raft.
 //!
-//! A property is violated only by lines that contradict each other. A line that is missing proves nothing, and neither does the order
-//! between the lines of two servers. A contradiction that can have a harmless cause is a finding with a [`Doubt`], and the answer is then
-//! "cannot tell".
+//! A property is violated only by lines that contradict each other. A line that is missing proves nothing,
+//! and neither does the order between the lines of two servers. A contradiction that can have a harmless
+//! cause is a finding with a [`Doubt`], and the answer is then "cannot tell".
 
 mod monotonic;
 mod elections;
@@ -143,7 +143,8 @@ impl Check {
     }
 }
 
-/// Returns the verdicts, and for each part whether a property is violated in it. `guessed` says why the writer of some lines is not known.
+/// Returns the verdicts, and for each part whether a property is violated in it. `guessed` says why the
+/// writer of some lines is not known.
 pub(crate) fn check_parts(
     parts: &[Part],
     guessed: Option<&str>,

@@ -8,7 +8,8 @@ use crate::model::fact::{Fact, Kind, Part, Role};
 /// No server restarts in fewer microseconds.
 pub(super) const MIN_RESTART_TIME: u64 = 1_000_000;
 
-/// The servers of one test that tell their terms within so many microseconds of a fall do so in the same test.
+/// The servers of one test that tell their terms within so many microseconds of a fall do so in the same
+/// test.
 const SAME_MOMENT: u64 = 100_000;
 
 pub(super) const TERM_NOT_SAVED: Cause = Cause {
@@ -162,7 +163,8 @@ fn check_commits(part: &Part, doubt: Option<Doubt>, check: &mut Check) {
         let before = &part.facts[earlier];
         check.seen += 1;
         if let Some(high) = before.commit.get().filter(|&high| high > commit) {
-            // The line of a restart may be lost. But a server that restarts does not lead the same term again.
+            // The line of a restart may be lost. But a server that restarts does not lead the same term
+            // again.
             let leads =
                 |fact: &Fact| fact.term.filter(|_| fact.role == Some(Role::Leader) && fact.is_current);
             let stayed_up = leads(fact).is_some() && leads(fact) == leads(before);

@@ -232,7 +232,8 @@ impl<'a> Evidence<'a> {
             fact.server == first.server && (is_received || fact.detail == Some(Detail::HigherTerm))
         })?;
         let fact = self.part.fact(line);
-        // A peer's first campaign comes from missed heartbeats. With stamps in whole seconds, a paused leader seems to answer it at once.
+        // A peer's first campaign comes from missed heartbeats. With stamps in whole seconds, a paused leader
+        // seems to answer it at once.
         let has_timed_out =
             |earlier: &Fact| earlier.kind == Kind::TimesOut && Some(earlier.server) == fact.other;
         if fact.message_term.get() == fact.term.map(|term| term + 1)
@@ -286,7 +287,8 @@ impl<'a> Evidence<'a> {
         Some(Explanation { reason, basis: Inferred, sentence, facts: vec![campaign] })
     }
 
-    /// Finds the server that campaigned in vain most often. A round has failed if a line says so, or if the next one follows.
+    /// Finds the server that campaigned in vain most often. A round has failed if a line says so, or if the
+    /// next one follows.
     fn failed_rounds(&self) -> Option<Explanation> {
         let (mut running, mut failed) = (BTreeMap::new(), BTreeMap::<_, Vec<u32>>::new());
         for index in self.during() {
@@ -356,7 +358,8 @@ impl<'a> Evidence<'a> {
         })
     }
 
-    /// Returns the name of the leader that was lost. A single server may have had another than the last known one, unless it names it.
+    /// Returns the name of the leader that was lost. A single server may have had another than the last known
+    /// one, unless it names it.
     fn lost_leader(&self) -> Option<&str> {
         let named =
             self.at_onset(0).map(|index| self.part.fact(index)).find(|fact| names_a_loss(self.part, fact));

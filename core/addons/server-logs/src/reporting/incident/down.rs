@@ -1,4 +1,5 @@
-//! The servers that are down when the logs end. A killed server logs nothing, so the evidence is in the logs of its peers.
+//! The servers that are down when the logs end. A killed server logs nothing, so the evidence is in the logs
+//! of its peers.
 
 use super::SECOND;
 use super::timeline::Timeline;

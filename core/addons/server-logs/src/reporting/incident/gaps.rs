@@ -1,4 +1,5 @@
-//! Finds the periods without a leader, and decides whether the lines show one of the cluster or only of a server.
+//! Finds the periods without a leader, and decides whether the lines show one of the cluster or only of a
+//! server.
 
 use super::SECOND;
 use super::down::Down;
@@ -7,7 +8,8 @@ use super::timeline::Timeline;
 use crate::model::fact::{Kind, Message, Part};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The followers of a failed leader notice it within so much time, and a warning that is older did not cause an election.
+/// The followers of a failed leader notice it within so much time, and a warning that is older did not cause
+/// an election.
 pub(super) const MAX_DETECTION: u64 = 15 * SECOND;
 
 /// How long before an outage its warnings are collected.
@@ -128,7 +130,8 @@ fn of_server(timeline: &Timeline, stretch: &Stretch, search: &Search) -> Gap {
     // A leader that is gone explains a search only while it is news.
     let reach = if stretch.leader == Some(search.server) { 0 } else { MAX_DETECTION };
     let is_recent = |exit: u32| part.between(exit, from) <= reach;
-    // A follower of hashicorp/raft does not log that it found a leader after its start. Its timeout would name that leader.
+    // A follower of hashicorp/raft does not log that it found a leader after its start. Its timeout would
+    // name that leader.
     let is_fresh = |&start: &u32| {
         let is_sure = part.fact(start).term.is_some()
             || part.fact(from).kind == Kind::TimesOut
@@ -166,7 +169,8 @@ fn goes_on(timeline: &Timeline, stretch: &Stretch, search: &Search) -> bool {
         && part.between(search.last, part.facts.len() as u32 - 1) <= MAX_SILENCE
 }
 
-/// Returns the period at the end of a stretch, if the lines show that the old leader was gone and leave no room for another.
+/// Returns the period at the end of a stretch, if the lines show that the old leader was gone and leave no
+/// room for another.
 fn of_cluster(timeline: &Timeline, stretch: &Stretch) -> Option<Gap> {
     let part = timeline.part;
     let latest = stretch.searches.iter().map(|search| search.last).max();
@@ -266,7 +270,8 @@ fn beginning(timeline: &Timeline, stretch: &Stretch, searches: &[&Search]) -> Op
     };
     let resigned =
         stretch.exit.filter(|&exit| !matches!(part.fact(exit).kind, Kind::Starts | Kind::Recovers));
-    // A leader that hears of the election only from its successor's heartbeat was lost before it stepped down.
+    // A leader that hears of the election only from its successor's heartbeat was lost before it stepped
+    // down.
     let is_late = |exit: u32| {
         let before = timeline.own(leader, stretch.facts.start..exit).last().map(|&index| part.fact(index));
         before.is_some_and(|fact| fact.kind == Kind::Receives && fact.message == Some(Message::Append))

@@ -1,4 +1,5 @@
-//! The length of an outage: what the lines prove, and an estimate for the time in which nobody had noticed it.
+//! The length of an outage: what the lines prove, and an estimate for the time in which nobody had noticed
+//! it.
 
 use super::gaps::{Gap, MAX_DETECTION, Onset};
 use super::reasons::Reason;
@@ -8,7 +9,8 @@ use super::{Analysis, SECOND};
 use crate::model::fact::{Kind, Part};
 use crate::model::report::Length;
 
-/// Returns the median time between two campaigns of a server in one outage, or else the program's fixed timeout.
+/// Returns the median time between two campaigns of a server in one outage, or else the program's fixed
+/// timeout.
 pub(super) fn election_timeout(part: &Part) -> Option<u64> {
     let (mut last, mut waits) = (vec![None; part.servers.len()], Vec::new());
     for fact in part.facts.iter().filter(|fact| fact.role.is_some() && fact.kind != Kind::State) {

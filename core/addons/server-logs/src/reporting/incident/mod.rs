@@ -1,8 +1,9 @@
 //! Tells when a part had no leader, and why.
 //!
-//! The leaders (`timeline`) cut the facts into stretches. In each, some servers search for a leader (`stretch`). That is an outage of the
-//! cluster only if the lines leave no room for a leader elsewhere (`gaps`). The lines around it give its cause (`causes`). Each fact is
-//! visited a fixed number of times, and the size of the report is bounded.
+//! The leaders (`timeline`) cut the facts into stretches. In each, some servers search for a leader
+//! (`stretch`). That is an outage of the cluster only if the lines leave no room for a leader elsewhere
+//! (`gaps`). The lines around it give its cause (`causes`). Each fact is visited a fixed number of times, and
+//! the size of the report is bounded.
 
 mod timeline;
 mod stretch;

@@ -6,8 +6,8 @@ use crate::model::fact::{Fact, Kind, Message, Part, Role};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A server without a leader campaigns once in each election timeout, which is at most 20 s by default (TiKV).
-/// After a longer silence it may have had a leader: many programs do not log that they found one.
+/// A server without a leader campaigns once in each election timeout, which is at most 20 s by default
+/// (TiKV). After a longer silence it may have had a leader: many programs do not log that they found one.
 pub(super) const MAX_SILENCE: u64 = 30 * SECOND;
 
 /// The same limit for a server that logs no campaigns, as in NATS.
@@ -196,7 +196,8 @@ impl<'a> Stretch<'a> {
         }
     }
 
-    /// Returns true for a complaint just after the server found a leader: a request that had waited for one has failed.
+    /// Returns true for a complaint just after the server found a leader: a request that had waited for one
+    /// has failed.
     fn is_echo(&self, index: u32) -> bool {
         let fact = self.part.fact(index);
         let found = self.views.get(&fact.server).and_then(|view| view.found);
@@ -207,7 +208,8 @@ impl<'a> Stretch<'a> {
 }
 
 impl Search {
-    /// Returns true if the server rested as a follower before this campaign, and the term may have had a leader.
+    /// Returns true if the server rested as a follower before this campaign, and the term may have had a
+    /// leader.
     fn may_have_followed(&self, part: &Part, campaign: u32) -> bool {
         let (last, term) = (part.fact(self.last), part.fact(campaign).term);
         let is_retry = matches!(last.kind, Kind::ProbeFails | Kind::LosesQuorum)

@@ -107,7 +107,8 @@ impl<'a> Timeline<'a> {
         own.iter().copied().rfind(|&index| !self.part.fact(index).kind.is_warning())
     }
 
-    /// Returns true for an election without the usual timeout or pre-vote, as after a transfer that only the old leader logs.
+    /// Returns true for an election without the usual timeout or pre-vote, as after a transfer that only the
+    /// old leader logs.
     pub(super) fn is_sudden(&self, fact: u32) -> bool {
         let is_timer = |index| matches!(self.part.fact(index).kind, Kind::TimesOut | Kind::Probes);
         self.shows_timers
@@ -145,7 +146,8 @@ impl<'a> Timeline<'a> {
             let is_stale = match term {
                 Some(_) => is_repeated || term < last.term,
                 None if leader == fact.server => role_before == Some(Role::Leader),
-                // A follower's news can be old. If the leader's own log covers this time, it tells of the win.
+                // A follower's news can be old. If the leader's own log covers this time, it tells of the
+                // win.
                 None => roles[leader as usize].is_some() && !self.own(leader, index..u32::MAX).is_empty(),
             };
             if is_same {

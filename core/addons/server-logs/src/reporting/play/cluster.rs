@@ -1,7 +1,7 @@
 //! Writes the actions of a story, and keeps track of the state in which they leave our servers.
 //!
-//! No timer runs out by itself, a message takes 10 ms and a write 1 ms. So it is known when each message is on its way. After each
-//! method here, only the messages that it has held are still on their way.
+//! No timer runs out by itself, a message takes 10 ms and a write 1 ms. So it is known when each message is
+//! on its way. After each method here, only the messages that it has held are still on their way.
 
 use super::election::{Election, Server};
 use std::collections::BTreeSet;
@@ -89,7 +89,8 @@ impl Cluster {
         }
     }
 
-    /// Plays an election in our `term`, which is higher than that of any server. All who vote in it must be running.
+    /// Plays an election in our `term`, which is higher than that of any server. All who vote in it must be
+    /// running.
     pub(super) fn elect(&mut self, election: &Election, term: u64, held: &Held) {
         let candidates = election.candidates();
         for &candidate in &candidates {
@@ -133,7 +134,8 @@ impl Cluster {
         }
     }
 
-    /// Lets the votes for a candidate arrive, unless they would elect a server that the log does not name as the leader.
+    /// Lets the votes for a candidate arrive, unless they would elect a server that the log does not name as
+    /// the leader.
     fn steer_votes(&mut self, election: &Election, candidate: Server, held: &Held) {
         let must_not_win =
             election.leader != Some(candidate) && election.has_majority(candidate, self.size());
@@ -159,7 +161,8 @@ impl Cluster {
         self.servers[leader].followers.get_or_insert_default().extend(followers);
     }
 
-    /// Makes a leader step down, because it has no election timer. It does so when no majority has answered since it last looked.
+    /// Makes a leader step down, because it has no election timer. It does so when no majority has answered
+    /// since it last looked.
     fn step_down(&mut self, server: Server) {
         let Some(followers) = self.servers[server].followers.take() else { return };
         let has_majority = followers.len() + 1 > self.size() / 2;

@@ -28,7 +28,8 @@ pub(super) enum DivergenceKind {
 }
 
 impl Divergence {
-    /// Returns what the fact at `index` contradicts among the facts before it; none if that is not about terms, votes or leaders.
+    /// Returns what the fact at `index` contradicts among the facts before it; none if that is not about
+    /// terms, votes or leaders.
     pub(super) fn at(facts: &[Fact], index: usize) -> Option<Divergence> {
         let (before, fact) = (&facts[..index], &facts[index]);
         let (server, term, what) = fallen_term(before, fact)
@@ -80,8 +81,8 @@ impl Divergence {
     }
 }
 
-/// Finds a leader before the fact `end` that counted late votes, and cannot have had a majority without them. If it can have had one that
-/// the logs do not show, lines may be missing, and there is only a remark.
+/// Finds a leader before the fact `end` that counted late votes, and cannot have had a majority without them.
+/// If it can have had one that the logs do not show, lines may be missing, and there is only a remark.
 pub(super) fn by_late_votes(
     part: &Part,
     end: usize,

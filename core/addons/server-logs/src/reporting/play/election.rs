@@ -10,7 +10,8 @@ pub(super) type Server = usize;
 #[derive(Default)]
 pub(super) struct Elections(BTreeMap<u64, Election>);
 
-/// What is known of the election in one term. It never contradicts itself: a server has one vote, and a candidate's goes to itself.
+/// What is known of the election in one term. It never contradicts itself: a server has one vote, and a
+/// candidate's goes to itself.
 pub(super) struct Election {
     pub(super) term: u64,
     /// The index of the first fact that tells of this election.
@@ -23,7 +24,8 @@ pub(super) struct Election {
 }
 
 impl Elections {
-    /// Collects the elections. If facts contradict each other, the more certain one counts, and then the earlier one.
+    /// Collects the elections. If facts contradict each other, the more certain one counts, and then the
+    /// earlier one.
     pub(super) fn of(facts: &[Fact]) -> Elections {
         let mut elections = Elections::default();
         for inferred in [false, true] {
@@ -77,7 +79,8 @@ impl Elections {
 }
 
 impl Election {
-    /// Records a vote, and the candidate's vote for itself. Returns false and records nothing if one of the two has voted otherwise.
+    /// Records a vote, and the candidate's vote for itself. Returns false and records nothing if one of the
+    /// two has voted otherwise.
     pub(super) fn add_vote(&mut self, voter: Server, candidate: Server) -> bool {
         let fits = [voter, candidate]
             .iter()
@@ -125,7 +128,8 @@ impl Election {
         self.voters(candidate).len() + 1 > size / 2
     }
 
-    /// Returns true if `candidate` has a majority of `size` servers once all whose vote is not known vote for it.
+    /// Returns true if `candidate` has a majority of `size` servers once all whose vote is not known vote for
+    /// it.
     pub(super) fn can_win(&self, candidate: Server, size: usize) -> bool {
         size - self.votes.values().filter(|&&given| given != candidate).count() > size / 2
     }

@@ -1,9 +1,11 @@
 //! Writes the elections of a log as a story that our Raft plays. `docs/scenarios.md` has the language.
 //!
-//! The story goes term by term, and not by the clock. A correct server's term never falls, so this order keeps what each server did in
-//! its order, however wrong the clocks of the files are. Entries are not played: logs in use tell too little of them.
+//! The story goes term by term, and not by the clock. A correct server's term never falls, so this order
+//! keeps what each server did in its order, however wrong the clocks of the files are. Entries are not
+//! played: logs in use tell too little of them.
 //!
-//! The story ends at the first line at which the servers did what our Raft would not, and shows what ours does.
+//! The story ends at the first line at which the servers did what our Raft would not, and shows what ours
+//! does.
 
 mod election;
 mod outage;
@@ -18,7 +20,8 @@ use election::{Election, Elections};
 use serde::Serialize;
 use story::Story;
 
-/// A story has at most this many elections, so that it ends before the longest election timer runs out by itself.
+/// A story has at most this many elections, so that it ends before the longest election timer runs out by
+/// itself.
 const MAX_ELECTIONS: usize = 60;
 /// More remarks than these are only counted.
 const MAX_REMARKS: usize = 8;
@@ -100,8 +103,8 @@ pub fn play(part: &Part, report: &Report) -> Result<Play, String> {
     Ok(Play { story: story.end(end), elections: count, stop, remarks })
 }
 
-/// Finds the line at which the story stops. The checker has already told bugs from gaps, so only its certain violations are considered, and
-/// leaders by late votes. Findings that the story does not show get a remark.
+/// Finds the line at which the story stops. The checker has already told bugs from gaps, so only its certain
+/// violations are considered, and leaders by late votes. Findings that the story does not show get a remark.
 fn first_divergence(
     part: &Part,
     report: &Report,
@@ -143,7 +146,8 @@ fn first_recovery(part: &Part) -> Option<usize> {
     part.facts.iter().position(|fact| fact.kind == Kind::Recovers)
 }
 
-/// Returns the number of facts to play. A recovered server wins without the old members, whose votes the story would have to invent.
+/// Returns the number of facts to play. A recovered server wins without the old members, whose votes the
+/// story would have to invent.
 fn end_before_recovery(part: &Part, report: &Report, remarks: &mut Vec<String>) -> usize {
     let Some(index) = first_recovery(part) else { return part.facts.len() };
     let Fact { server, place, .. } = part.facts[index];
@@ -163,7 +167,8 @@ fn end_before_recovery(part: &Part, report: &Report, remarks: &mut Vec<String>) 
     part.facts.len()
 }
 
-/// Returns the elections of the story in the order of their terms: the last ones up to the divergence, or else the first ones.
+/// Returns the elections of the story in the order of their terms: the last ones up to the divergence, or
+/// else the first ones.
 fn elections_to_play(
     facts: &[Fact],
     divergence: Option<&Divergence>,

@@ -1,11 +1,13 @@
 //! The moments at which servers went down and came up again.
 //!
-//! A server that is killed writes no line about it. So its crash is placed after the last fact before its restart.
+//! A server that is killed writes no line about it. So its crash is placed after the last fact before its
+//! restart.
 
 use super::election::Server;
 use crate::model::fact::{Fact, Kind};
 
-/// A server that starts tells its saved state this many microseconds before the line that says that it starts, at most.
+/// A server that starts tells its saved state this many microseconds before the line that says that it
+/// starts, at most.
 const START_UP: u64 = 1_000_000;
 
 /// A server goes down or comes up.
@@ -17,13 +19,15 @@ pub(super) struct Change {
     pub(super) is_up: bool,
 }
 
-/// Returns all crashes and restarts in order. A start before which a server has written nothing is no restart.
+/// Returns all crashes and restarts in order. A start before which a server has written nothing is no
+/// restart.
 pub(super) fn changes(facts: &[Fact], size: usize) -> Vec<Change> {
     let mut changes = Vec::new();
     // For each server, the indexes of its facts since it started.
     let mut lives = vec![Vec::new(); size];
     for (index, fact) in facts.iter().enumerate() {
-        // A server warns while it shuts down, and is recovered before it starts. Neither shows that it takes part in elections.
+        // A server warns while it shuts down, and is recovered before it starts. Neither shows that it takes
+        // part in elections.
         if fact.kind.is_circumstance() {
             continue;
         }

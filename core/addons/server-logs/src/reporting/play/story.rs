@@ -9,7 +9,8 @@ use crate::model::report::Report;
 use splitbrain::base::join_with_and;
 use std::collections::{BTreeSet, VecDeque};
 
-/// If the next election of the log is at most this many terms later, our servers skip as many. Otherwise ours is the next term.
+/// If the next election of the log is at most this many terms later, our servers skip as many. Otherwise ours
+/// is the next term.
 const MAX_TERM_GAP: u64 = 3;
 /// A name from the logs is cut after this many characters.
 const MAX_NAME_CHARS: usize = 80;
@@ -95,8 +96,8 @@ impl<'a> Story<'a> {
         self.cluster.text
     }
 
-    /// Adds the votes that the leader needs and the log does not tell, and returns their voters. If too few servers are left for that,
-    /// the election is played without its leader.
+    /// Adds the votes that the leader needs and the log does not tell, and returns their voters. If too few
+    /// servers are left for that, the election is played without its leader.
     fn complete_majority(
         &self,
         election: &mut Election,
@@ -128,7 +129,8 @@ impl<'a> Story<'a> {
         free
     }
 
-    /// Returns the messages of an election that the divergence needs: the challenger's requests that will be refused, and the late votes.
+    /// Returns the messages of an election that the divergence needs: the challenger's requests that will be
+    /// refused, and the late votes.
     fn messages_to_hold(&self, election: &Election, challenger: Option<Server>) -> Held {
         let Some(divergence) = self.divergence else { return Held::default() };
         let is_asked = |voter: Server| match divergence.what {
@@ -199,7 +201,8 @@ impl<'a> Story<'a> {
         self.say(&ending);
     }
 
-    /// Plays the crashes and restarts that come before the fact at `index`. Several of one server are played as one.
+    /// Plays the crashes and restarts that come before the fact at `index`. Several of one server are played
+    /// as one.
     fn play_changes_before(&mut self, index: usize) {
         let (mut crashed, mut started) = (BTreeSet::new(), BTreeSet::new());
         let due = self.changes.partition_point(|change| change.after < index);
@@ -234,7 +237,8 @@ impl<'a> Story<'a> {
         }
     }
 
-    /// Describes an election. Of a server that stands alone again and again, only the first two tries are told.
+    /// Describes an election. Of a server that stands alone again and again, only the first two tries are
+    /// told.
     fn narrate(&mut self, election: &Election, assumed: &[Server]) {
         let alone = election.candidates().pop().filter(|_| election.votes.len() == 1);
         let tries =

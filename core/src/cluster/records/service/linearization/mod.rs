@@ -1,11 +1,14 @@
-//! Gives each operation of a client a linearization point: a moment between its call and its return at which it took effect.
+//! Gives each operation of a client a linearization point: a moment between its call and its return at which
+//! it took effect.
 //!
-//! One plain store executes the committed commands in the order of the log, each once. A write takes effect when that store executes it.
-//! An operation that changes nothing, such as a get, takes effect at a moment when the store would have given its answer. As long as
-//! every answer has such a moment, the points prove that the history is linearizable. An answer without one proves nothing yet, because
-//! another order than the log's may explain it. Only then is there a search.
+//! One plain store executes the committed commands in the order of the log, each once. A write takes effect
+//! when that store executes it. An operation that changes nothing, such as a get, takes effect at a moment
+//! when the store would have given its answer. As long as every answer has such a moment, the points prove
+//! that the history is linearizable. An answer without one proves nothing yet, because another order than the
+//! log's may explain it. Only then is there a search.
 //!
-//! Of a concurrent load only a sample is kept. The checker of the service compares all other answers with the same order.
+//! Of a concurrent load only a sample is kept. The checker of the service compares all other answers with the
+//! same order.
 
 mod ring;
 
@@ -95,7 +98,8 @@ pub struct Linearization {
     executed: Tree<Session, u64>,
     applied: Index,
     last_order: u64,
-    /// The time from the first call to the latest call or return of the operations that are not kept, because they are not followed.
+    /// The time from the first call to the latest call or return of the operations that are not kept, because
+    /// they are not followed.
     sampled: Option<(Time, Time)>,
     /// The keys that those operations write.
     sampled_keys: Tree<Text, ()>,
@@ -109,13 +113,16 @@ struct Client {
     intervals: Ring<Interval, KEPT>,
     /// True if its first operations are no longer kept.
     is_truncated: bool,
-    /// True if one of those is a write without a clear answer. It may take effect at any time, so no search can do without it.
+    /// True if one of those is a write without a clear answer. It may take effect at any time, so no search
+    /// can do without it.
     lacks_open_write: bool,
-    /// The points at which its pending operation may have taken effect without changing the store, by the fingerprint of the reply.
+    /// The points at which its pending operation may have taken effect without changing the store, by the
+    /// fingerprint of the reply.
     candidates: Tree<u64, (Basis, Point)>,
 }
 
-/// The reason for a possible point. Each gives a valid order, and a later one is easier to understand in the picture.
+/// The reason for a possible point. Each gives a valid order, and a later one is easier to understand in the
+/// picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Basis {
     KeyHadValue,
@@ -160,8 +167,8 @@ impl Linearization {
         &self.verdict
     }
 
-    /// Returns the operations that overlap the time from `from` to `to`, in the order of their calls, and true if these are all. Of more
-    /// than `limit`, it returns those that are pending or ended last.
+    /// Returns the operations that overlap the time from `from` to `to`, in the order of their calls, and
+    /// true if these are all. Of more than `limit`, it returns those that are pending or ended last.
     pub fn between(&self, from: Time, to: Time, limit: usize) -> (Vec<&Interval>, bool) {
         let mut found = Vec::new();
         let mut is_complete = self.sampled.is_none_or(|(first, last)| to < first || last < from);
@@ -190,8 +197,8 @@ impl Linearization {
         self.clients.iter().find_map(|(_, client)| client.intervals.iter().find(is_it))
     }
 
-    /// Records a step with its `events`. `log` is the longest log that any server has applied. If the checker of the service has
-    /// found a wrong answer in this step, `wrong_call` is the moment of its call.
+    /// Records a step with its `events`. `log` is the longest log that any server has applied. If the checker
+    /// of the service has found a wrong answer in this step, `wrong_call` is the moment of its call.
     pub(crate) fn observe(
         &mut self,
         config: &Config,
@@ -270,12 +277,14 @@ impl Linearization {
         self.offer_read(session.caller(), Basis::KeyHadValue, now);
     }
 
-    /// Executes a committed command. With versions a repeated command is executed again, and its version makes the store refuse it.
+    /// Executes a committed command. With versions a repeated command is executed again, and its version
+    /// makes the store refuse it.
     fn execute(&mut self, command: &Command, service: Service, now: StepTime) {
         let Command { session, ref op, .. } = *command;
         let client = self.clients.get(&session.caller());
         let owner = client.and_then(|client| client.owner_of(command));
-        // Its operation is no longer kept, and may have been refused long ago. So the command must not explain any answer.
+        // Its operation is no longer kept, and may have been refused long ago. So the command must not
+        // explain any answer.
         if client.is_some() && owner.is_none() {
             return;
         }
@@ -362,7 +371,8 @@ impl Linearization {
 
     /// Updates the verdict after an unexplained answer.
     fn search(&mut self, config: &Config, unexplained: Rc<Interval>) {
-        // The writes of replicated coordinators are not in this history. A put that is done fits at the end of any order.
+        // The writes of replicated coordinators are not in this history. A put that is done fits at the end
+        // of any order.
         let is_worth_it = (config.workers == 0 || config.coordinator == Coordination::Plain)
             && !matches!(
                 (&unexplained.op, &unexplained.returned),
@@ -413,8 +423,8 @@ impl Client {
         self.intervals.last_mut().filter(|latest| latest.end().is_none())
     }
 
-    /// Returns the operation for which a command was sent, with its position. With the rule `retry-keeps-number` off, a retry has a higher
-    /// number.
+    /// Returns the operation for which a command was sent, with its position. With the rule
+    /// `retry-keeps-number` off, a retry has a higher number.
     fn owner_of(&self, command: &Command) -> Option<(usize, &Interval)> {
         self.intervals.iter().enumerate().rfind(|(_, one)| {
             one.session == command.session && one.number <= command.number && one.op == command.op

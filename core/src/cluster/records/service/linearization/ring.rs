@@ -6,7 +6,8 @@ use alloc::vec::Vec;
 /// The number of items in a block.
 const BLOCK: usize = 32;
 
-/// The last `KEPT` items that were pushed. Clones share them in blocks, so a checkpoint copies few pointers, and a push seldom allocates.
+/// The last `KEPT` items that were pushed. Clones share them in blocks, so a checkpoint copies few pointers,
+/// and a push seldom allocates.
 #[derive(Clone, Debug)]
 pub(super) struct Ring<T, const KEPT: usize> {
     blocks: Vec<Rc<Vec<T>>>,

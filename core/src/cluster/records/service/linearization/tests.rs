@@ -48,7 +48,8 @@ impl History {
         }
     }
 
-    /// Commits two concurrent appends to the value `old`, and reads them in the other order. That is linearizable.
+    /// Commits two concurrent appends to the value `old`, and reads them in the other order. That is
+    /// linearizable.
     fn read_appends_in_other_order(&mut self, old: &str) {
         let append = |value: &str| Op::Append { key: "x".into(), value: value.into() };
         for command in [self.call(0, append("a")), self.call(2, append("b"))] {

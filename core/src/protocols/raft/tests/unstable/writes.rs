@@ -1,4 +1,5 @@
-//! Tests of batching and of the leader's parallel write (dissertation §10.2), and of the sizes of messages and writes.
+//! Tests of batching and of the leader's parallel write (dissertation §10.2), and of the sizes of messages
+//! and writes.
 
 use super::*;
 use crate::node::{Content as _, Message as _};

@@ -1,5 +1,5 @@
-//! A guest: a user's own Raft, which runs as the servers. It is a WebAssembly module of its own, which the page runs beside this
-//! one. This module gets it as an object that starts, feeds and copies processes.
+//! A guest: a user's own Raft, which runs as the servers. It is a WebAssembly module of its own, which the
+//! page runs beside this one. This module gets it as an object that starts, feeds and copies processes.
 
 use splitbrain::addons::go::machines::{Instance, Machine, Program, Saved};
 use splitbrain::base::time::Time;
@@ -64,7 +64,8 @@ extern "C" {
     #[wasm_bindgen(method, getter)]
     fn service(this: &GuestProgram) -> Option<String>;
 
-    /// Returns and clears the limit at which the host has stopped a process. Fails if the program has no such method.
+    /// Returns and clears the limit at which the host has stopped a process. Fails if the program has no such
+    /// method.
     #[wasm_bindgen(method, catch, js_name = takeLimit)]
     fn take_limit(this: &GuestProgram) -> Result<Option<GuestLimit>, JsValue>;
 
@@ -98,7 +99,8 @@ thread_local! {
     static PROGRAM: RefCell<Option<(String, GuestProgram)>> = const { RefCell::new(None) };
 }
 
-/// Registers the user's Raft program for later runs. `hash` is the hash of its file, by which saved runs refer to it.
+/// Registers the user's Raft program for later runs. `hash` is the hash of its file, by which saved runs
+/// refer to it.
 #[wasm_bindgen(js_name = setGuestProgram)]
 pub fn set_guest_program(hash: String, program: GuestProgram) {
     PROGRAM.set(Some((hash, program)));
@@ -106,7 +108,8 @@ pub fn set_guest_program(hash: String, program: GuestProgram) {
     splitbrain_web::set_guest(guests(true));
 }
 
-/// Returns a runner for the registered program; none if there is none. With `rewinds`, it caches states so that runs can go back fast.
+/// Returns a runner for the registered program; none if there is none. With `rewinds`, it caches states so
+/// that runs can go back fast.
 pub(crate) fn guests(rewinds: bool) -> Option<Guests> {
     let registered = PROGRAM.with_borrow(Option::clone);
     registered.map(|(hash, program)| {
@@ -114,8 +117,8 @@ pub(crate) fn guests(rewinds: bool) -> Option<Guests> {
     })
 }
 
-/// Returns what a new run needs to use the registered program: its entry for the configuration (`name` and the file's hash), and a runner
-/// for runs that only go forward.
+/// Returns what a new run needs to use the registered program: its entry for the configuration (`name` and
+/// the file's hash), and a runner for runs that only go forward.
 ///
 /// # Errors
 /// If no program is set.
@@ -126,7 +129,8 @@ pub(crate) fn named_guest(name: String) -> Result<(config::Program, Guests), JsE
     Ok((config::Program { name, hash: guests.program().to_owned() }, guests))
 }
 
-/// Returns the variant of the key/value service that the registered program is; none if it is only a Raft, or if there is no program.
+/// Returns the variant of the key/value service that the registered program is; none if it is only a Raft, or
+/// if there is no program.
 pub(crate) fn service_form() -> Option<ServiceVariant> {
     match PROGRAM.with_borrow(Option::clone)?.1.service()?.as_str() {
         "sessions" => Some(ServiceVariant::Sessions),

@@ -30,15 +30,16 @@ struct Printed<'a> {
     text: &'a str,
 }
 
-/// Returns the state and the goroutine stacks of the user's program on the server `node`; null if it is down or runs our Raft.
-/// The run does not change.
+/// Returns the state and the goroutine stacks of the user's program on the server `node`; null if it is down
+/// or runs our Raft. The run does not change.
 ///
 /// # Errors
 /// None that a caller could cause.
 #[wasm_bindgen(unchecked_return_type = "Inside | null")]
 pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
     let world = run.run().timeline().world();
-    // A guest is the user's program on a server. `tell` returns two texts: its state and its goroutines' stacks.
+    // A guest is the user's program on a server. `tell` returns two texts: its state and its goroutines'
+    // stacks.
     let dump = guest(world, NodeId(node)).map(|guest| guest.tell(world.now()));
     to_js(&dump.as_ref().map(|[state, goroutines]| Inside {
         state,
@@ -47,8 +48,8 @@ pub fn inside(run: &Playground, node: u16) -> Result<JsValue, JsError> {
     }))
 }
 
-/// Returns the latest texts that the user's program on the server `node` has printed up to this moment, oldest first, also if the server is
-/// down.
+/// Returns the latest texts that the user's program on the server `node` has printed up to this moment,
+/// oldest first, also if the server is down.
 ///
 /// # Errors
 /// None that a caller could cause.

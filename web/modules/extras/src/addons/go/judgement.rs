@@ -15,7 +15,8 @@ use wasm_bindgen::{JsError, JsValue};
 /// What a run says about a user's program.
 #[derive(Serialize, Tsify)]
 struct Judgement {
-    /// A skipped run has reached a limit of the simulator. "unlucky" does not occur, because such a run is repeated.
+    /// A skipped run has reached a limit of the simulator. "unlucky" does not occur, because such a run is
+    /// repeated.
     #[tsify(type = r#""passed" | "failed" | "unlucky" | "skipped""#)]
     verdict: &'static str,
     /// Null if the run passed.
@@ -40,7 +41,8 @@ struct RunFinding {
     at: u64,
     /// The property that a checker found violated; null for any other cause.
     rule: Option<BrokenRule>,
-    /// Set if only a run with the course's conditions has failed, which cannot be saved: what the servers printed in it.
+    /// Set if only a run with the course's conditions has failed, which cannot be saved: what the servers
+    /// printed in it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     trace: Option<Vec<String>>,
@@ -75,11 +77,13 @@ impl Judgement {
     }
 }
 
-/// Runs the test called `name` on the program that was passed to `setGuestProgram`, with this seed and with the conditions that the course
-/// had in `year`. A test that fails runs again as the course has it, to find its class. `program` is the program's name for messages.
+/// Runs the test called `name` on the program that was passed to `setGuestProgram`, with this seed and with
+/// the conditions that the course had in `year`. A test that fails runs again as the course has it, to find
+/// its class. `program` is the program's name for messages.
 ///
 /// # Errors
-/// If no program was set, if the test does not exist, or if the seed is not a whole number from 0 to 2^53 - 1.
+/// If no program was set, if the test does not exist, or if the seed is not a whole number from 0 to
+/// 2^53 - 1.
 #[wasm_bindgen(js_name = judgeTest, unchecked_return_type = "Judgement")]
 pub fn judge_test(name: &str, seed: f64, program: String, year: u32) -> Result<JsValue, JsError> {
     let (program, year) = (named_guest(program)?, u16::try_from(year).unwrap_or(u16::MAX));
@@ -87,7 +91,8 @@ pub fn judge_test(name: &str, seed: f64, program: String, year: u32) -> Result<J
     to_js(&Judgement::of(judgement.map_err(|why| Code::InvalidArgument.error(why))?)?)
 }
 
-/// Like `trial`, but returns the class and the cause of a failure. The course has no such test, so the class is never `course`.
+/// Like `trial`, but returns the class and the cause of a failure. The course has no such test, so the class
+/// is never `course`.
 ///
 /// # Errors
 /// If no program was set, or if the seed is not a whole number from 0 to 2^53 - 1.

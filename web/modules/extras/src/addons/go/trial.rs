@@ -1,4 +1,5 @@
-//! Runs of a user's program under faults that a seed draws, with an adversary that strikes at the worst moments.
+//! Runs of a user's program under faults that a seed draws, with an adversary that strikes at the worst
+//! moments.
 
 use crate::addons::go::guest::{named_guest, service_form, take_limit};
 use crate::mit::script_of;
@@ -24,13 +25,15 @@ const LATE_VOTES: Profile = Profile {
 /// Like [`RAFT`], but the faults always stop, so that progress is checked.
 const CALMS: Profile = Profile { name: "calms", calm: 1_000, ..RAFT };
 
-/// What a run tests: random faults drawn from a profile, or a *drill*, a scripted test of a situation that random faults rarely reach.
+/// What a run tests: random faults drawn from a profile, or a *drill*, a scripted test of a situation that
+/// random faults rarely reach.
 enum Source {
     Faults(&'static Profile),
     Drill(&'static Test),
 }
 
-/// The seed modulo the length of this list chooses what a run tests. Elections need little time, so more seeds are about them.
+/// The seed modulo the length of this list chooses what a run tests. Elections need little time, so more
+/// seeds are about them.
 const SOURCES: [Source; 12] = [
     Source::Faults(&VOTES),
     Source::Drill(&drills::FIGURE_8),

@@ -1,4 +1,5 @@
-//! Recognises the history of a counter. Its calls have the names of a set's, so the parser's own error would name the wrong cause.
+//! Recognises the history of a counter. Its calls have the names of a set's, so the parser's own error would
+//! name the wrong cause.
 
 use splitbrain::addons::histories::{File, Options};
 use splitbrain::check::linearizable::{Call, Model, Reply};

@@ -1,5 +1,5 @@
-//! Histories of operations, read from a file or taken from a run. They can be checked for linearizability and written in
-//! several formats.
+//! Histories of operations, read from a file or taken from a run. They can be checked for linearizability and
+//! written in several formats.
 
 mod of_run;
 mod record;
@@ -127,7 +127,8 @@ struct JudgedHistory {
     model: &'static str,
     /// What was assumed or passed over when the file was read. Show it with the verdict.
     notes: Vec<String>,
-    /// An assumption on which a “no” may rest. It is removed by this `initial`, or by `nilIsUnknown` if that is null.
+    /// An assumption on which a “no” may rest. It is removed by this `initial`, or by `nilIsUnknown` if that
+    /// is null.
     doubt: Option<HistoryDoubt>,
     /// Set if the search reached its limit of memory. If it is stuck, more steps do not help.
     shortage: Option<MemoryShortage>,
@@ -200,8 +201,8 @@ struct HistoryFailure {
 
 #[wasm_bindgen]
 impl History {
-    /// Reads a history of a `model` in Jepsen's EDN format, as lines of JSON with one operation each, or from the HTML page that the tester
-    /// of MIT's course writes. Such a page names its model itself.
+    /// Reads a history of a `model` in Jepsen's EDN format, as lines of JSON with one operation each, or from
+    /// the HTML page that the tester of MIT's course writes. Such a page names its model itself.
     ///
     /// # Errors
     /// If the text is not a history. The error gives line, column, what was expected and what was found.
@@ -216,8 +217,8 @@ impl History {
         )
     }
 
-    /// Reads the bytes of a history file in any known format and encoding. With `own`, a user's model in JavaScript, it is checked against that
-    /// model.
+    /// Reads the bytes of a history file in any known format and encoding. With `own`, a user's model in
+    /// JavaScript, it is checked against that model.
     ///
     /// # Errors
     /// If the file is not a history, or an option does not fit it.
@@ -238,7 +239,8 @@ impl History {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "HistoryOperation[]")]
     pub fn operations(&self) -> Result<JsValue, JsError> {
-        // Only the page of one of MIT's tests has a record. It also lists operations that could not be parsed.
+        // Only the page of one of MIT's tests has a record. It also lists operations that could not be
+        // parsed.
         if let Some(record) = &self.file.record {
             return to_js(&crate::addons::histories::record::operations(
                 record,
@@ -249,8 +251,8 @@ impl History {
         to_js(&self.file.history.operations.iter().enumerate().map(drawn).collect::<Vec<_>>())
     }
 
-    /// If the history was read from the page of one of MIT's tests, returns what that has besides its operations: the test's name, its
-    /// clients and its notes. Null for any other history.
+    /// If the history was read from the page of one of MIT's tests, returns what that has besides its
+    /// operations: the test's name, its clients and its notes. Null for any other history.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -260,8 +262,8 @@ impl History {
         to_js(&drawn_record(record, self.file.model))
     }
 
-    /// Checks if the history is linearizable, in at most `steps` steps, and returns the verdict on the whole and on each key. Calls
-    /// `progress` now and then.
+    /// Checks if the history is linearizable, in at most `steps` steps, and returns the verdict on the whole
+    /// and on each key. Calls `progress` now and then.
     ///
     /// # Errors
     /// If an operation of a test is not understood, or any exception that `progress` throws.
@@ -284,7 +286,8 @@ impl History {
         Ok(to_js(&answer)?)
     }
 
-    /// Names the bug in the history of one of MIT's tests. Null for any other history, or if `steps` steps find no wrong answer.
+    /// Names the bug in the history of one of MIT's tests. Null for any other history, or if `steps` steps
+    /// find no wrong answer.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -324,8 +327,8 @@ impl History {
         })?)
     }
 
-    /// Returns the history as Jepsen's EDN, as lines of JSON, or as the data for Porcupine's visualization. The last format
-    /// includes the result of a check in at most `steps` steps.
+    /// Returns the history as Jepsen's EDN, as lines of JSON, or as the data for Porcupine's visualization.
+    /// The last format includes the result of a check in at most `steps` steps.
     ///
     /// # Errors
     /// If the format does not exist, or any exception that `progress` throws.
@@ -347,13 +350,15 @@ impl History {
 }
 
 impl History {
-    /// Creates the history of a simulated run. `origins` gives each operation's session, number and moments in that run.
+    /// Creates the history of a simulated run. `origins` gives each operation's session, number and moments
+    /// in that run.
     pub(crate) fn with_origins(model: Model, operations: Vec<Operation>, origins: Vec<Origin>) -> History {
         let file = File::of(model, histories::History { operations, lines: Vec::new() });
         History { file, origins: Some(origins), own: None, memory: MEMORY }
     }
 
-    /// Parses a history file with the user's `options`. A user's model `own` replaces the model that the options name.
+    /// Parses a history file with the user's `options`. A user's model `own` replaces the model that the
+    /// options name.
     fn parse_file(bytes: &[u8], options: HistoryOptions, own: Option<OwnModel>) -> Result<History, JsError> {
         let HistoryOptions { model, initial, nil_is_unknown, key, memory } = options;
         if memory > Some(MAX_MEMORY_MIB) {
@@ -370,11 +375,13 @@ impl History {
         Ok(History { file, origins: None, own: own.map(Scripted::new), memory: memory.unwrap_or(MEMORY) })
     }
 
-    /// Checks the history for linearizability in at most `steps` steps, and returns the checker, which holds the verdict. Calls `progress`
-    /// after each slice of steps. Fails if the file cannot be checked, or if `progress` or the user's model throws. To stop the check early,
-    /// the page terminates the worker that runs it.
+    /// Checks the history for linearizability in at most `steps` steps, and returns the checker, which holds
+    /// the verdict. Calls `progress` after each slice of steps. Fails if the file cannot be checked, or if
+    /// `progress` or the user's model throws. To stop the check early, the page terminates the worker that
+    /// runs it.
     fn run_checker(&self, steps: f64, progress: &Function) -> Result<Checker<'_>, JsValue> {
-        // An obstacle is that a file is empty or has operations that are not understood. The history of a run comes from no file.
+        // An obstacle is that a file is empty or has operations that are not understood. The history of a run
+        // comes from no file.
         if let Some(why) = self.file.obstacle().filter(|_| self.origins.is_none()) {
             return Err(Code::InvalidFile.error(why).into());
         }
@@ -384,11 +391,13 @@ impl History {
             .map_or_else(|| self.file.checker(), |own| Checker::with(&self.file.history.operations, own));
         // Limits the memory of the search, converted from MiB to bytes.
         let mut judge = judge.within(self.memory << 20);
-        // A value that is not a number becomes zero, and a value that is too large becomes the largest possible number.
+        // A value that is not a number becomes zero, and a value that is too large becomes the largest
+        // possible number.
         let most_steps = steps as u64;
         loop {
             let is_over = judge.advance(STEPS_PER_REPORT.min(most_steps.saturating_sub(judge.steps())));
-            // The user's model stores an exception instead of throwing it through the search. It is raised here.
+            // The user's model stores an exception instead of throwing it through the search. It is raised
+            // here.
             self.own.iter().try_for_each(Scripted::check)?;
             if is_over || judge.steps() >= most_steps {
                 return Ok(judge);
@@ -460,7 +469,8 @@ fn model_named(name: &str) -> Result<Model, JsError> {
     histories::model_named(name).ok_or_else(unknown)
 }
 
-/// Returns the checker's verdict as the word that the page expects: `yes` (linearizable), `no` or `undecided`.
+/// Returns the checker's verdict as the word that the page expects: `yes` (linearizable), `no` or
+/// `undecided`.
 fn verdict_word(judge: &Checker<'_>) -> &'static str {
     match judge.is_linearizable() {
         Some(true) => "yes",
@@ -469,8 +479,8 @@ fn verdict_word(judge: &Checker<'_>) -> &'static str {
     }
 }
 
-/// Converts the verdict on one key for the page: its linearization or, if there is none, the longest partial ones and the operation to
-/// blame.
+/// Converts the verdict on one key for the page: its linearization or, if there is none, the longest partial
+/// ones and the operation to blame.
 fn judged_key(judge: &Checker<'_>, part: &splitbrain::check::linearizable::Part) -> JudgedKey {
     let mut key = JudgedKey {
         key: part.key.as_ref().map(|key| abbreviate(key.as_str())),
@@ -502,7 +512,8 @@ fn judged_key(judge: &Checker<'_>, part: &splitbrain::check::linearizable::Part)
     key
 }
 
-/// Formats the values that the checked object (a register, a queue and so on) holds, separated by spaces and shortened for display.
+/// Formats the values that the checked object (a register, a queue and so on) holds, separated by spaces and
+/// shortened for display.
 fn format_values(held: &[Value]) -> String {
     // Formats one value, so that a missing value and an empty text can be seen.
     let format_value = |value: &Value| match value {

@@ -1,4 +1,5 @@
-//! The history of a run. A run keeps only its latest operations, so it is replayed from the beginning to record all of them.
+//! The history of a run. A run keeps only its latest operations, so it is replayed from the beginning to
+//! record all of them.
 
 use crate::addons::histories::{History, Origin};
 use crate::saved_run::read;
@@ -20,9 +21,10 @@ const STEPS_PER_REPORT: u64 = 20_000;
 
 #[wasm_bindgen]
 impl History {
-    /// Returns all operations that clients called in a run, up to the moment at which it was saved. If the saved run contains only the
-    /// hash of a text, the text is taken from `texts`. Programs that users have written run only if `programs` is true. `progress` gets the
-    /// number of steps taken as its first argument, and the number of all steps as both others.
+    /// Returns all operations that clients called in a run, up to the moment at which it was saved. If the
+    /// saved run contains only the hash of a text, the text is taken from `texts`. Programs that users have
+    /// written run only if `programs` is true. `progress` gets the number of steps taken as its first
+    /// argument, and the number of all steps as both others.
     ///
     /// # Errors
     /// If the text is not a saved run, or any exception that `progress` throws.
@@ -34,7 +36,8 @@ impl History {
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<History, JsValue> {
         let mut script = read(script, &texts, programs)?;
-        // A user's program in Go is not a part of the script. This run only goes forward, so it need not be able to rewind.
+        // A user's program in Go is not a part of the script. This run only goes forward, so it need not be
+        // able to rewind.
         script.config.guests =
             script.config.program.as_ref().and_then(|_| crate::addons::go::guest::guests(false));
         let saved = script.saved;
@@ -74,7 +77,8 @@ impl History {
     }
 }
 
-/// Every operation of every client. The records of a run have only the latest ones, and only a sample of a concurrent load.
+/// Every operation of every client. The records of a run have only the latest ones, and only a sample of a
+/// concurrent load.
 #[derive(Default)]
 struct Calls {
     all: Vec<Call>,

@@ -27,7 +27,8 @@ extern "C" {
     /// Returns the model's state before the first operation, as text.
     #[wasm_bindgen(method, catch)]
     fn initial(this: &OwnModel) -> Result<String, JsValue>;
-    /// Returns the state after `operation`, which is given as JSON; none if its answer is impossible in `state`.
+    /// Returns the state after `operation`, which is given as JSON; none if its answer is impossible in
+    /// `state`.
     #[wasm_bindgen(method, catch)]
     fn step(this: &OwnModel, state: &str, operation: &str) -> Result<Option<String>, JsValue>;
     /// Returns true if `operation`, which is given as JSON, never changes the state.
@@ -65,9 +66,9 @@ impl Scripted {
         self.error.borrow().clone().map_or(Ok(()), Err)
     }
 
-    /// Asks the user's model about `operation` in `state`, through a cache: `call_model` makes the real call, with the operation as
-    /// JSON. If the model throws, the exception is stored for `check`, and this call and all later ones return none. Also returns none for
-    /// an operation that belongs to a built-in model.
+    /// Asks the user's model about `operation` in `state`, through a cache: `call_model` makes the real call,
+    /// with the operation as JSON. If the model throws, the exception is stored for `check`, and this call
+    /// and all later ones return none. Also returns none for an operation that belongs to a built-in model.
     fn ask_cached(
         &self,
         state: &str,
@@ -103,7 +104,8 @@ impl Scripted {
 impl Specification for Scripted {
     type State = String;
 
-    /// Returns the model's initial state. If the model throws, stores the exception and returns an empty text.
+    /// Returns the model's initial state. If the model throws, stores the exception and returns an empty
+    /// text.
     fn initial(&self) -> String {
         self.model.initial().map_err(|error| self.error.replace(Some(error))).unwrap_or_default()
     }

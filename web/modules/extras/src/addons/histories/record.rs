@@ -1,4 +1,5 @@
-//! The record of a test for the page: its operations with their times, and what the tester and the student wrote into it.
+//! The record of a test for the page: its operations with their times, and what the tester and the student
+//! wrote into it.
 
 use crate::addons::histories::HistoryOperation;
 use serde::Serialize;
@@ -28,22 +29,24 @@ export interface TestNote {
 /// What the record of a test has besides its operations.
 #[derive(Serialize, Tsify)]
 pub(crate) struct TestRecord<'a> {
-    /// The test's function in the course's code, such as `TestReElection3A`; null if the record does not name it.
+    /// The test's function in the course's code, such as `TestReElection3A`; null if the record does not name
+    /// it.
     test: Option<&'a str>,
     /// The numbers of the clients. The process of an operation is a place in this list.
     clients: Vec<f64>,
     /// In the order of their beginnings.
     #[tsify(type = "TestNote[]")]
     notes: Vec<Note>,
-    /// `exact`: microseconds since the earliest moment. `estimated`: the same, but those of notes are estimated from the operations
-    /// before and after them. `order`: they only give the order.
+    /// `exact`: microseconds since the earliest moment. `estimated`: the same, but those of notes are
+    /// estimated from the operations before and after them. `order`: they only give the order.
     #[tsify(type = r#""exact" | "estimated" | "order""#)]
     times: Times,
     #[tsify(type = "HistoryModel")]
     model: &'static str,
 }
 
-/// Returns the divisor that converts a record's times to the page's microseconds; 1 if the times only give an order.
+/// Returns the divisor that converts a record's times to the page's microseconds; 1 if the times only give an
+/// order.
 fn time_divisor(record: &Record) -> u64 {
     // A record's real times are in nanoseconds.
     if record.times == Times::Order { 1 } else { 1_000 }
@@ -67,8 +70,8 @@ pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
     }
 }
 
-/// Converts a record's operations for the page. `understood` has their parsed forms, in the same order. An operation without a parsed form
-/// shows the test's own description.
+/// Converts a record's operations for the page. `understood` has their parsed forms, in the same order. An
+/// operation without a parsed form shows the test's own description.
 pub(crate) fn operations(record: &Record, understood: &[Operation]) -> Vec<HistoryOperation> {
     let time_divisor = time_divisor(record);
     // Converts the operation at the index `place` for the page.

@@ -1,4 +1,5 @@
-//! The logs of other people's Raft servers: read, put in order, checked, and matched against log patterns. The facts cross as columns of numbers.
+//! The logs of other people's Raft servers: read, put in order, checked, and matched against log patterns.
+//! The facts cross as columns of numbers.
 
 pub mod play;
 
@@ -82,7 +83,8 @@ impl ServerLogs {
         self.logs.set_patterns(lesson).map_err(|why| Code::InvalidFile.error(why))
     }
 
-    /// Reads about so many bytes more. Returns the share that is done, which is 1 only when all is read and checked.
+    /// Reads about so many bytes more. Returns the share that is done, which is 1 only when all is read and
+    /// checked.
     #[expect(clippy::float_arithmetic, reason = "the share only moves a progress bar")]
     pub fn advance(&mut self, bytes: f64) -> f64 {
         if !self.logs.advance(bytes as usize) {
@@ -173,7 +175,8 @@ impl ServerLogs {
         self.logs.lines(file, from as u32, count as u32).into_iter().map(String::from).collect()
     }
 
-    /// Returns the different sentences of the logs, from which patterns can be made. Their order does not depend on the patterns.
+    /// Returns the different sentences of the logs, from which patterns can be made. Their order does not
+    /// depend on the patterns.
     ///
     /// # Errors
     /// None that a caller could cause.

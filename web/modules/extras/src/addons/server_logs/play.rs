@@ -10,8 +10,8 @@ use wasm_bindgen::{JsError, JsValue};
 
 #[wasm_bindgen]
 impl ServerLogs {
-    /// Writes the elections of the chosen part as a story, and runs it. The story ends at the first line at which the servers did what our
-    /// Raft would not.
+    /// Writes the elections of the chosen part as a story, and runs it. The story ends at the first line at
+    /// which the servers did what our Raft would not.
     ///
     /// # Errors
     /// If the logs name more servers than a cluster can have.

@@ -29,7 +29,8 @@ impl Inspector {
         })
     }
 
-    /// Lists the properties of a plain object, or the elements of a list without holes and other keys; none for anything else.
+    /// Lists the properties of a plain object, or the elements of a list without holes and other keys; none
+    /// for anything else.
     #[inline]
     pub(super) fn open<'a, 'js>(&self, object: &'a Object<'js>) -> Option<Properties<'a, 'js>> {
         let class = class(object);
@@ -93,7 +94,8 @@ impl<'js> Properties<'_, 'js> {
         unsafe { owned(ctx, qjs::JS_AtomToValue(ctx.as_raw().as_ptr(), self.key_id(index))).ok() }
     }
 
-    /// Returns none for an accessor, and for a property that is not enumerable. The inner option is none if the value is `known`.
+    /// Returns none for an accessor, and for a property that is not enumerable. The inner option is none if
+    /// the value is `known`.
     #[inline]
     pub(super) fn value(&mut self, index: usize, known: Option<&Value<'js>>) -> Option<Option<Value<'js>>> {
         let (value, flags) = self.descriptor(index, known)?;
@@ -105,7 +107,8 @@ impl<'js> Properties<'_, 'js> {
     fn descriptor(&self, index: usize, known: Option<&Value<'js>>) -> Option<(Option<Value<'js>>, u32)> {
         let (ctx, mut descriptor) = (self.object.ctx(), MaybeUninit::uninit());
         let raw = ctx.as_raw().as_ptr();
-        // SAFETY: with the result 1 the descriptor is filled, and we own its values. Those that it does not use are `undefined`.
+        // SAFETY: with the result 1 the descriptor is filled, and we own its values. Those that it does not
+        // use are `undefined`.
         unsafe {
             if qjs::JS_GetOwnProperty(raw, descriptor.as_mut_ptr(), self.object.as_raw(), self.key_id(index))
                 != 1

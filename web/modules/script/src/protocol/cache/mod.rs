@@ -1,7 +1,9 @@
-//! Keeps the values of long fields between the calls of handlers, so that a handler that appends to a log neither parses nor formats it.
+//! Keeps the values of long fields between the calls of handlers, so that a handler that appends to a log
+//! neither parses nor formats it.
 //!
-//! A value is used again only for the very text that was made of it. The cache runs no JavaScript and takes no step, and leaves every
-//! unusual value and every error to the [`Writer`]. So a call gives the same answer with a cache that is full, stale or empty.
+//! A value is used again only for the very text that was made of it. The cache runs no JavaScript and takes
+//! no step, and leaves every unusual value and every error to the [`Writer`]. So a call gives the same answer
+//! with a cache that is full, stale or empty.
 
 mod inspect;
 mod snapshot;
@@ -34,7 +36,8 @@ pub(super) struct Cache {
 struct Kept {
     text: Rc<str>,
     snapshot: Persistent<Snapshot<'static>>,
-    /// True if a handler has got the value. If that handler has failed, the value may differ from the snapshot.
+    /// True if a handler has got the value. If that handler has failed, the value may differ from the
+    /// snapshot.
     is_lent: bool,
 }
 

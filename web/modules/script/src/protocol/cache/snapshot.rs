@@ -19,8 +19,8 @@ pub(super) struct Snapshot<'js> {
     /// The key under which an object holds the value.
     key: Option<Key<'js>>,
     parts: Vec<Snapshot<'js>>,
-    /// True for a list or an object that the cache has made, and that is as unrestricted as a parsed one. One that the program has made
-    /// may be a constant of the program too, so the next handler gets a copy.
+    /// True for a list or an object that the cache has made, and that is as unrestricted as a parsed one. One
+    /// that the program has made may be a constant of the program too, so the next handler gets a copy.
     is_private: bool,
     /// True if this is, or holds, a list or an object that is not private.
     needs_copies: bool,
@@ -168,7 +168,8 @@ impl<'a, 'js> Capture<'a, 'js> {
     }
 }
 
-/// Returns the part for `value` at `index`, and drops the parts that seem to be removed before it. A wrong guess only costs time.
+/// Returns the part for `value` at `index`, and drops the parts that seem to be removed before it. A wrong
+/// guess only costs time.
 fn align<'a, 'js>(
     parts: &'a mut Vec<Snapshot<'js>>,
     index: usize,

@@ -8,7 +8,7 @@ import keyValue from "../../docs/key-value.md?raw";
 import mapreduce from "../../docs/mapreduce.md?raw";
 import playground from "../../docs/playground.md?raw";
 import raft from "../../docs/raft.md?raw";
-import { GROUPS, type Group, NODES, OMITTED, type Setting } from "../src/features/run/setup/settings.js";
+import { type Group, groupOf, type Setting, withDefaults } from "../src/features/run/setup/settings.js";
 import { commandsOf, type Service } from "../src/model/console-command.js";
 import { PLACES } from "../src/model/places.js";
 
@@ -41,7 +41,9 @@ const SERVICE_CHECKS = ["same-state", "exactly-once", "fresh-reads", "one-lock-h
 const run = Playground.open({ judged: LIVENESS });
 const [rules, checks] = [run.rules(), run.checks()];
 run.free();
-const defaults: Config = { ...OMITTED, ...Playground.defaultConfig() };
+const fields = Playground.formFields();
+const defaults = withDefaults(Playground.defaultConfig(), fields);
+const { servers, spares, clients } = groupOf(fields, "nodes");
 
 const code = (text: string) => `\`${text}\``;
 
@@ -52,14 +54,14 @@ function table(heads: readonly string[], rows: readonly (readonly string[])[]): 
 
 function settingRow(name: keyof Config, { label, title = "", choices, unit, empty }: Setting): string[] {
   const number = (value: number) => (unit && value > 0 ? span(value) : value.toLocaleString("en"));
-  const names: Readonly<Record<string, string>> | undefined = choices;
   const value = defaults[name];
   const [least = 0, most] = LIMITS[name] ?? [];
-  const allowed = names
-    ? Object.values(names).join("; ")
+  const allowed = choices
+    ? Object.values(choices).join("; ")
     : `${number(least)} ${most === undefined ? "or more" : `to ${number(most)}`}`;
-  const usual = value == null ? empty : (names?.[String(value)] ?? [value].flat().map(Number).map(number).join(" to "));
-  expect(names ?? LIMITS[name], `the limits of ${name}`).toBeDefined();
+  const usual =
+    value == null ? empty : (choices?.[String(value)] ?? [value].flat().map(Number).map(number).join(" to "));
+  expect(choices ?? LIMITS[name], `the limits of ${name}`).toBeDefined();
   expect(usual, `the default of ${name}`).toBeDefined();
   return [label, code(name), String(usual), allowed, title];
 }
@@ -67,7 +69,7 @@ function settingRow(name: keyof Config, { label, title = "", choices, unit, empt
 const settingsTable = (group: Group) =>
   table(
     ["setting", "in `Config`", "default", "values", "notes"],
-    Object.entries(group).map(([name, setting]) => settingRow(name as keyof Config, setting as Setting)),
+    Object.entries(group).map(([name, setting]) => settingRow(name as keyof Config, setting)),
   );
 
 const rulesTable = (protocol: string) =>
@@ -105,13 +107,12 @@ const TABLES: Readonly<Record<string, () => string>> = {
       Object.values(PLACES).map(({ name, address, about }) => [name, address ? code(address) : "none", about]),
     ),
   commands: commandsTable,
-  "raft settings": () =>
-    settingsTable({ servers: NODES.servers, spares: NODES.spares, ...GROUPS.Raft, ...GROUPS["Network and disks"] }),
+  "raft settings": () => settingsTable({ servers, spares, ...groupOf(fields, "raft"), ...groupOf(fields, "network") }),
   "raft rules": () => rulesTable("Raft"),
   "raft invariants": () =>
     checksTable((name, citation) => citation.startsWith("Raft") && ![...SERVICE_CHECKS, ...LIVENESS].includes(name)),
   "raft liveness": () => checksTable((name) => LIVENESS.includes(name)),
-  "service settings": () => settingsTable({ clients: NODES.clients, ...GROUPS["Key/value service"] }),
+  "service settings": () => settingsTable({ clients, ...groupOf(fields, "service") }),
   "service rules": () => rulesTable("Key/value service"),
   "service invariants": () => checksTable((name) => SERVICE_CHECKS.includes(name)),
   "mapreduce rules": () => rulesTable("MapReduce"),

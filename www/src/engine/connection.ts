@@ -219,6 +219,7 @@ export class Connection {
   // Opening runs
 
   readonly start = (changes?: Partial<Config>) => this.#loader.start(changes);
+  readonly settings = () => this.#loader.settings();
   readonly defaults = () => this.#loader.defaults();
   readonly open = (config: Config) => this.#loader.open(config);
   readonly openAside = (config: Config) => this.#loader.openAside(config);

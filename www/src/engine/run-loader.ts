@@ -15,7 +15,7 @@ import type { ActiveStory, StoryGuard } from "./story-guard.js";
 import { textsIn } from "./texts.js";
 import type { ViewStore } from "./view-store.js";
 import { Cancelled, type EngineLost } from "./watchdog.js";
-import type { Answer } from "./worker/contract.js";
+import type { Answer, EngineSettings } from "./worker/contract.js";
 
 /** The real time that a newly opened protocol may replay before anything of it is shown. */
 const FIRST_SEEK_BUDGET_MS = 100;
@@ -29,7 +29,7 @@ export class RunLoader {
   left: readonly SuspendedRun[] = [];
   /** Whether the run is the visitor's own: begun or brought by them, or changed in free play. */
   isOwnRun = false;
-  #defaults: Config | null = null;
+  #settings: EngineSettings | null = null;
 
   constructor(
     private readonly queue: CallQueue,
@@ -51,10 +51,14 @@ export class RunLoader {
     });
   }
 
-  /** Returns the default configuration of a run. The engine is asked only once. */
+  /** Returns the defaults of a new run and the fields of its form. The engine is asked only once. */
+  async settings(): Promise<EngineSettings> {
+    this.#settings ??= await this.queue.engine.call((host) => host.settings(), LONG_CALL_MS);
+    return this.#settings;
+  }
+
   async defaults(): Promise<Config> {
-    this.#defaults ??= await this.queue.engine.call((host) => host.defaults(), LONG_CALL_MS);
-    return this.#defaults;
+    return (await this.settings()).defaults;
   }
 
   /** Opens a new run. A protocol in the configuration runs without a question. Throws if the engine refuses the configuration. */

@@ -1,7 +1,7 @@
 // The contract between the page and a worker: all that the page may ask, and what comes back. The other files of this folder run in the
 // worker, and the page imports none of them.
 
-import type { Ahead, Config, Frame, MachineQuery, Mark, Micros, OperationId, ToldStep } from "splitbrain";
+import type { Ahead, Config, FormField, Frame, MachineQuery, Mark, Micros, OperationId, ToldStep } from "splitbrain";
 import type * as exported from "splitbrain/extras";
 import type * as player from "splitbrain/internal/player";
 import type { View } from "../../model/view.js";
@@ -10,6 +10,14 @@ import type { additions } from "./extras.js";
 export type { WorkerHost } from "./worker.js";
 
 // ── The run that is shown ──────────────────────────────────────────────────────────────────────────────────────────
+
+/** What the engine says about the settings of a new run. */
+export interface EngineSettings {
+  /** The default configuration, with snapshots switched on. */
+  defaults: Config;
+  /** The fields of the form. */
+  fields: FormField[];
+}
 
 /** An input file of a job. */
 export interface Text {

@@ -4,7 +4,7 @@ import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
 import type { Config, DecodedText, Micros, NodeId, Playground, Preset, PresetName } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
-import { type Answer, type Ask, needsExtras, type PythonFiles, type Text } from "./contract.js";
+import { type Answer, type Ask, type EngineSettings, needsExtras, type PythonFiles, type Text } from "./contract.js";
 import { loadGuest } from "./guest.js";
 import { JobHost } from "./jobs.js";
 import { allowPrograms, type ExtrasModule, guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
@@ -39,10 +39,10 @@ export class Host {
   /** Answers questions about the job of the open run. */
   readonly jobs = new JobHost() as JobHost & ProxyMarked;
 
-  /** Returns the default configuration of a new run, with snapshots switched on. */
-  async defaults(): Promise<Config> {
+  async settings(): Promise<EngineSettings> {
     const { Playground } = await loadEngine();
-    return { ...Playground.defaultConfig(), maxRaftState: SNAPSHOT_NEAR };
+    const defaults = { ...Playground.defaultConfig(), maxRaftState: SNAPSHOT_NEAR };
+    return { defaults, fields: Playground.formFields() };
   }
 
   async preset(name: PresetName): Promise<Preset> {

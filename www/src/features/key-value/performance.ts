@@ -13,7 +13,7 @@ import "../../ui/model-limits.js";
 import { Panel } from "../../ui/panel.js";
 import "../run/setup/deployment.js";
 import { beforePaint } from "../../engine/clock.js";
-import { GROUPS } from "../run/setup/settings.js";
+import { type Group, groupOf } from "../run/setup/settings.js";
 
 /**
  * The load of a client without concurrent requests. Its values are as large as in the measurements of the dissertation
@@ -87,6 +87,8 @@ export class Performance extends Panel {
   /** Whether a demonstration keeps the clients quiet. */
   @property({ attribute: false }) isSuspended = false;
   @state() private isOpen = false;
+  /** The labels of the switches, which the engine has. */
+  @state() private raftSettings: Group = {};
   #changed: Promise<void> = Promise.resolve();
 
   /** The client that keeps the requests open. The first one stays free for the console. */
@@ -128,7 +130,9 @@ export class Performance extends Panel {
   }
 
   #drawSwitch(name: "batching" | "parallelWrite") {
-    const { title, label } = GROUPS.Raft[name];
+    const setting = this.raftSettings[name];
+    if (!setting) return nothing;
+    const { title = nothing, label } = setting;
     return html`<label class="switch" title=${title}><input type="checkbox" role="switch" .checked=${live(this.view.config[name] ?? false)}
       @change=${(event: Event) => this.#restart({ [name]: isChecked(event) })} />${label}</label>`;
   }
@@ -152,6 +156,9 @@ export class Performance extends Panel {
 
   async #onToggle({ newState }: ToggleEvent) {
     this.isOpen = newState === "open";
+    const settings = await this.connection.settings().catch(this.connection.showError);
+    if (settings) this.raftSettings = groupOf(settings.fields, "raft");
+
     // The elements inside get their height when they have drawn themselves.
     await beforePaint();
     if (this.isOpen) this.scrollIntoView({ block: "nearest" });

@@ -1,4 +1,5 @@
-// The list that chooses where a cluster runs, with the round trips between its regions. The engine has the figures of each preset.
+// The list that chooses where a cluster runs, with the round trips between its regions. The engine has the figures
+// of each preset.
 
 import { span } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -14,6 +15,10 @@ const NAMES: Readonly<Record<PresetName, string>> = {
   "three-regions": "three regions",
   "five-regions": "five regions",
 };
+
+const TITLE =
+  "Sets the delays of the network and the disks, the bandwidth and the election timeout. " +
+  "The slow network lets you watch each message";
 
 @customElement("sb-deployment")
 export class Deployment extends Connected {
@@ -50,7 +55,7 @@ export class Deployment extends Connected {
 
   @property({ attribute: false }) config!: Config;
   @property({ attribute: false }) choose!: (change: Partial<Config>) => void;
-  /** By their labels. */
+  /** The presets, by their labels. */
   @state() private presets = new Map<string, Preset>();
 
   protected override async firstUpdated() {
@@ -66,10 +71,15 @@ export class Deployment extends Connected {
   override render() {
     const { topology } = this.config;
     const [current] = [...this.presets].find(([, preset]) => keyOf(preset) === keyOf(this.config)) ?? [];
-    return html`<label class="small" title="Sets the delays of the network and the disks, the bandwidth and the election timeout. The slow network lets you watch each message">Deployment
+    const isCustom = current === undefined && this.presets.size > 0;
+    const options = [...this.presets.keys()].map(
+      (label) => html`<option .selected=${live(label === current)}>${label}</option>`,
+    );
+
+    return html`<label class="small" title=${TITLE}>Deployment
         <select aria-label="Deployment" @change=${this.#onChange}>
-          ${current || this.presets.size === 0 ? nothing : html`<option selected disabled>custom</option>`}
-          ${[...this.presets.keys()].map((label) => html`<option .selected=${live(label === current)}>${label}</option>`)}
+          ${isCustom ? html`<option selected disabled>custom</option>` : nothing}
+          ${options}
         </select></label>
       ${hasRegions(topology) ? drawRoundTrips(topology, current !== undefined) : nothing}`;
   }
@@ -78,17 +88,18 @@ export class Deployment extends Connected {
     const preset = this.presets.get(textOf(event)) as Preset;
     const { program, others, servers } = this.config;
     const { topology = null } = preset;
-    const regions = hasRegions(topology) && servers > 0 && !others?.replica ? topology.sites.length : 0;
-    this.choose({
-      ...preset,
-      // Each region gets a server.
-      servers: Math.max(servers, regions),
-      // The engine does not know the sizes of these nodes' messages.
-      ...(Boolean(program || others?.replica) && {
-        bandwidth: null,
-        topology: topology && { ...topology, bandwidth: null },
-      }),
-    });
+    const isSharded = Boolean(others?.replica);
+
+    // Each region gets a server.
+    const regions = hasRegions(topology) && servers > 0 && !isSharded ? topology.sites.length : 0;
+    const change: Partial<Config> = { ...preset, servers: Math.max(servers, regions) };
+
+    // The engine does not know the sizes of the messages of a guest or a sharded service.
+    if (program || isSharded) {
+      change.bandwidth = null;
+      change.topology = topology && { ...topology, bandwidth: null };
+    }
+    this.choose(change);
   }
 }
 
@@ -99,12 +110,14 @@ const keyOf = ({ latency, topology }: Partial<Preset>): string =>
 
 /** Draws each pair of sites once. */
 function drawRoundTrips({ sites, roundTrips }: Topology, isPreset: boolean) {
-  return html`<table><caption class="soft">${isPreset ? "Median round trips, as published for Azure" : "Round trips"}</caption>
-    <thead><tr><td></td>${sites.slice(0, -1).map((site) => html`<th scope="col">${site}</th>`)}</tr></thead>
-    <tbody>${roundTrips
-      .slice(1)
-      .map(
-        (row, i) =>
-          html`<tr><th scope="row">${sites[i + 1]}</th>${row.slice(0, i + 1).map((time) => html`<td class="number">${span(time)}</td>`)}</tr>`,
-      )}</tbody></table>`;
+  const caption = isPreset ? "Median round trips, as published for Azure" : "Round trips";
+  const heads = sites.slice(0, -1).map((site) => html`<th scope="col">${site}</th>`);
+  const drawCell = (time: number) => html`<td class="number">${span(time)}</td>`;
+  const drawRow = (times: readonly number[], index: number) =>
+    html`<tr><th scope="row">${sites[index]}</th>${times.slice(0, index).map(drawCell)}</tr>`;
+
+  // The first site has no earlier one, and so no row.
+  return html`<table><caption class="soft">${caption}</caption>
+    <thead><tr><td></td>${heads}</tr></thead>
+    <tbody>${roundTrips.map(drawRow).slice(1)}</tbody></table>`;
 }

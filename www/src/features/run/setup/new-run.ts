@@ -2,7 +2,7 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { Config } from "splitbrain";
+import type { Config, FormField } from "splitbrain";
 import { DEFAULT_GUEST_OPTIONS } from "../../../engine/guest.js";
 import type { System } from "../../../model/fault-table.js";
 import { Dialog } from "../../../ui/dialog.js";
@@ -10,13 +10,14 @@ import { textOf } from "../../../ui/dom/dom.js";
 import "./deployment.js";
 import {
   FIRST_GROUP,
-  GROUPS,
   type Group,
   type GroupName,
-  NODES,
-  OMITTED,
+  groupOf,
+  HEADINGS,
   type Setting,
   SHARD_NODES,
+  settingOf,
+  withDefaults,
 } from "./settings.js";
 
 /**
@@ -24,21 +25,20 @@ import {
  * and with its user's Raft, if any. Other settings are not copied: the new run would inherit a switched-off rule unseen. Nothing is copied
  * from a test's run.
  */
-function initialConfig(defaults: Config, last: Config | null): Config {
-  const base: Config = { ...OMITTED, ...structuredClone(defaults) };
+function initialConfig(fields: readonly FormField[], defaults: Config, last: Config | null): Config {
+  const base = withDefaults(structuredClone(defaults), fields);
   if (!last || last.protocol || last.host === "tester") return base;
   if (Boolean(last.others?.replica) !== Boolean(base.others?.replica)) return base;
   // A number above the form's maximum is not copied.
-  const copied = [NODES, ...Object.values(GROUPS)]
-    .flatMap((settings: Group) => Object.entries(settings))
-    .filter(([name, { max }]) => {
-      const value = last[name as keyof Config];
-      return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
-    });
+  const copied = fields.filter((field) => {
+    const value = last[field.name];
+    const { max } = settingOf(field);
+    return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
+  });
   const ownRaft = last.program
     ? { program: last.program, host: last.host, seating: last.seating?.service ? last.seating : DEFAULT_GUEST_OPTIONS }
     : {};
-  const names = [...copied.map(([name]) => name), ...(last.others?.replica ? ["others"] : [])];
+  const names = [...copied.map(({ name }) => name), ...(last.others?.replica ? ["others"] : [])];
   // The form does not show the places of single nodes, and these may not exist in the new run.
   const { bandwidth = null, diskBandwidth = null, topology = null } = last;
   const deployment = { bandwidth, diskBandwidth, topology: topology && { ...topology, placement: {} } };
@@ -81,6 +81,7 @@ export class NewRun extends Dialog {
   /** The settings in which the place's usual run differs from the engine's defaults. */
   @property({ attribute: false }) usual: Partial<Config> = {};
   @state() private config: Config | null = null;
+  #fields: readonly FormField[] = [];
 
   override show() {
     super.show();
@@ -89,8 +90,10 @@ export class NewRun extends Dialog {
 
   /** Fills the form with the place's usual settings, or with those of the run `last`. */
   async #fillForm(last: Config | null) {
-    const defaults = await this.connection.defaults().catch(this.connection.showError);
-    if (defaults) this.config = initialConfig({ ...defaults, ...this.usual }, last);
+    const settings = await this.connection.settings().catch(this.connection.showError);
+    if (!settings) return;
+    this.#fields = settings.fields;
+    this.config = initialConfig(settings.fields, { ...settings.defaults, ...this.usual }, last);
   }
 
   /** Draws the form: the nodes, the settings of the place's system, the other settings folded away, and the buttons. */
@@ -100,13 +103,13 @@ export class NewRun extends Dialog {
     const isSharded = Boolean(config.others?.replica);
     const first = FIRST_GROUP[this.system];
     // A sharded service has a key/value service of its own, and no workers.
-    const others = (Object.keys(GROUPS) as GroupName[]).filter(
-      (name) => name !== first && (!isSharded || name === "Network and disks"),
+    const others = (Object.keys(HEADINGS) as GroupName[]).filter(
+      (name) => name !== first && (!isSharded || name === "network"),
     );
     return html`
       <form @submit=${this.#submit}>
         <fieldset class="fields nodes"><legend>${isSharded ? "Sharded service" : "Nodes"}</legend>
-          ${isSharded ? this.#drawShardNodes(config) : this.#drawSettings(NODES)}</fieldset>
+          ${isSharded ? this.#drawShardNodes(config) : this.#drawSettings(groupOf(this.#fields, "nodes"))}</fieldset>
         <sb-deployment .connection=${this.connection} .config=${config} .choose=${(change: Partial<Config>) => this.#set(change)}></sb-deployment>
         ${this.#drawGroup(first, config)}
         <details><summary>More settings</summary>${others.map((name) => this.#drawGroup(name, config))}</details>
@@ -127,13 +130,14 @@ export class NewRun extends Dialog {
       const set = (value: number | null) => this.#set({ others: { ...others, [kind]: value ?? 0 } });
       return html`<label title=${setting.title ?? nothing}>${setting.label}${this.#numberField(setting, setting.label, others[kind], set)}</label>`;
     });
-    return html`${fields}${this.#drawSettings({ seed: NODES.seed })}`;
+    const { seed } = groupOf(this.#fields, "nodes");
+    return html`${fields}${this.#drawSettings({ seed })}`;
   }
 
   #drawGroup(name: GroupName, { workers }: Config) {
     // A group that disappeared would move the button that is being clicked.
-    return html`<fieldset class="fields" ?disabled=${name === "MapReduce" && workers === 0}>
-      <legend>${name}</legend>${this.#drawSettings(GROUPS[name])}</fieldset>`;
+    return html`<fieldset class="fields" ?disabled=${name === "mapreduce" && workers === 0}>
+      <legend>${HEADINGS[name]}</legend>${this.#drawSettings(groupOf(this.#fields, name))}</fieldset>`;
   }
 
   #drawSettings(group: Group) {

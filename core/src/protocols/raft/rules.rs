@@ -102,7 +102,7 @@ crate::base::rules::rules! {
     ReadNeedsOwnRound "read-needs-own-round" Safety "§8"
         "Replies to a round of heartbeats that began before a read arrived do not count for that read.";
     PreVoteAcrossTerms "pre-vote-across-terms" Liveness "dissertation §9.6"
-        "A pre-vote reply is processed whatever its term, so a server that is behind learns the term_changed term.";
+        "A pre-vote reply is processed whatever its term, so a server that is behind learns the newer term.";
     MembersAfterSnapshot "members-after-snapshot" Safety "§7"
         "After a snapshot the members are the snapshot's until the next change, even if the discarded log had a change.";
     BatchesMoveOn "batches-move-on" Liveness "§5.3"

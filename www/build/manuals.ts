@@ -48,7 +48,7 @@ interface Group {
 }
 
 /** Reads the groups of manuals from the README's table, so that the site and the README have one list. */
-export function manualGroups(): Group[] {
+function manualGroups(): Group[] {
   const readme = readFileSync(from("../../README.md"), "utf8");
   const table = readme.slice(readme.indexOf("## Manuals"));
 

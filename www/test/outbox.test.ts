@@ -20,10 +20,10 @@ test.each([
     get view() {
       return { opened: 1, config: run.config(), frame: run.frame(), operations: run.operationsWith(9, {}) };
     },
-    get recorded() {
-      return run.script();
+    async act(action: Action) {
+      run.act(action);
+      return true;
     },
-    act: async (action: Action) => void run.act(action),
   });
   run.runUntil(1_000_000, 10_000);
   const client = run.frame().nodes.find(({ name }) => /^[CU]1$/.test(name))?.id ?? 0;
@@ -39,4 +39,21 @@ test.each([
       .map((way) => `${way.text}: ${way.returned?.kind}`)
       .reverse(),
   ).toEqual(transcript);
+});
+
+test.each([
+  ["a lesson's task", () => Promise.resolve(false)],
+  ["the engine", () => Promise.reject(new Error("refused"))],
+])("an operation that %s refuses is dropped, with the later ones of its client", async (_, act) => {
+  const run = Playground.open(PLACES.kv.config);
+  const outbox = new Outbox({ view: { opened: 1, config: run.config(), frame: run.frame(), operations: [] }, act });
+  const client = run.frame().nodes.findIndex(({ name }) => name === "C1");
+
+  const isSent = await outbox.send([
+    { client, operation: { do: "get", key: "x" } },
+    { client, operation: { do: "get", key: "y" } },
+  ]);
+  expect(isSent).toBe(false);
+  expect(outbox.unsent).toEqual([]);
+  expect(outbox.lastSent).toBeNull();
 });

@@ -55,7 +55,7 @@ async function linesOfDraft(connection: Connection): Promise<string[]> {
   return lines.filter(Boolean).sort();
 }
 
-function crash(connection: Connection, worker: string): Promise<void> {
+function crash(connection: Connection, worker: string): Promise<boolean> {
   const node = viewOf(connection).frame.nodes.findIndex(({ name }) => name === worker);
   return connection.act({ do: "crash", node });
 }

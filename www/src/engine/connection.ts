@@ -254,10 +254,13 @@ export class Connection {
 
   // Changing the run
 
-  /** Applies actions at the moment shown. A notice shows an error, or why the open task does not allow them. */
-  act(...actions: Action[]): Promise<void> {
+  /**
+   * Applies actions at the moment shown. Returns false if the open task does not allow them, and rejects if the engine
+   * refuses them. In both cases a notice says why.
+   */
+  act(...actions: Action[]): Promise<boolean> {
     const fitted = this.#stories.fit(actions);
-    return this.#stories.allows(fitted) ? this.enact(...fitted) : Promise.resolve();
+    return this.#stories.allows(fitted) ? this.enact(...fitted) : Promise.resolve(false);
   }
 
   readonly enact = (...actions: Action[]) => this.#acting().enact(actions, () => this.acted(actions));

@@ -27,13 +27,14 @@ export class RunEditor {
     private readonly stories: StoryGuard,
   ) {}
 
-  /** Applies actions at the moment shown, whether or not a story's task allows them. */
-  enact(actions: readonly Action[], done: () => void): Promise<void> {
+  /** Applies actions at the moment shown, whether or not a story's task allows them. Returns true, or rejects. */
+  enact(actions: readonly Action[], done: () => void): Promise<boolean> {
     const label = actions.map(describe).join(", ");
     return this.queue.exclusive(label, async () => {
       await this.#applyActions(actions);
       this.stories.record(actions);
       done();
+      return true;
     });
   }
 

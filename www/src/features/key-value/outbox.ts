@@ -10,8 +10,7 @@ type RunView = Pick<View, "opened" | "config" | "frame" | "operations">;
 /** What the outbox needs of a `Connection`. */
 interface Run {
   readonly view: RunView | null;
-  readonly recorded: string | null;
-  act(action: Action): Promise<void>;
+  act(action: Action): Promise<boolean>;
   say?(text: string): void;
 }
 
@@ -108,16 +107,9 @@ export class Outbox {
    * Gives an operation to a client. Returns false if the engine or a lesson's task refused it. A notice then says why.
    */
   async #act(client: NodeId, operation: Operation): Promise<boolean> {
-    const before = this.run.recorded;
-    try {
-      await this.run.act({ ...operation, client });
-    } catch {
-      return false;
-    }
-
-    // `act` also resolves if a lesson's task refuses the action. Only the unchanged saved run shows that.
-    const { view, recorded } = this.run;
-    if (!view || recorded === before) return false;
+    const isApplied = await this.run.act({ ...operation, client }).catch(() => false);
+    const { view } = this.run;
+    if (!isApplied || !view) return false;
 
     this.lastSent = { sender: nodeOf(view.frame, client), moment: view.frame.moment, opened: view.opened };
     return true;

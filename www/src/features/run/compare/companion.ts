@@ -50,7 +50,8 @@ export class Companion extends Connection {
   };
 
   /** Ignores the actions and calls `onRefused`, because the second run is read-only. */
-  override async act(..._: Action[]): Promise<void> {
+  override async act(..._: Action[]): Promise<boolean> {
     this.#onRefused();
+    return false;
   }
 }

@@ -166,7 +166,7 @@ impl About {
 
 /// The part of the language reference that lists a setting's line.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Section {
+pub(crate) enum Section {
     /// The nodes, the network and the protocols.
     Cluster,
     /// The rules that are off and the properties that are checked.

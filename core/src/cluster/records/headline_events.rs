@@ -96,7 +96,7 @@ pub struct News {
     pub(crate) rivals: Option<(Term, Vec<NodeId>)>,
     /// True once a node was crashed. The hints then stop suggesting it.
     pub(crate) has_crash: bool,
-    /// The same for a reply that was dropped.
+    /// True once a reply was dropped. The hints then stop suggesting it.
     pub(crate) has_dropped_reply: bool,
 }
 

@@ -35,7 +35,7 @@ use focus::Focus;
 /// few bugs need many operations and faults at once, and show there first.
 const BETWEEN_RANDOM_RUNS: u32 = 300;
 
-/// The same for the random runs that aim at a rule which is off.
+/// After so many runs of its own the search tries a random run that aims at a rule which is off.
 const BETWEEN_AIMED_RUNS: u32 = 10;
 
 /// No run gets more actions than this.

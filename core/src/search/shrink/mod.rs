@@ -27,7 +27,7 @@ use edits::Edit;
 /// For each round, the number of other seeds with which a candidate is tried.
 const SEEDS: &[u64] = &[0, 3, 12, 40];
 
-/// The same for a protocol in JavaScript, whose steps take about ten times as long.
+/// The numbers of other seeds for a protocol in JavaScript, whose steps take about ten times as long.
 const FEWER_SEEDS: &[u64] = &[0, 2, 6];
 
 /// Repeats a saved run's actions, at the same times, in the cluster `config`, and returns the new saved run.

@@ -32,9 +32,11 @@ impl StateMachine {
     /// is true if a client waits for this replica's answer, which matters only while the rule
     /// `sessions-on-every-replica` is off.
     pub fn apply(&mut self, command: &Command, awaited: bool, service: Service, rules: Rules) -> Executed {
+        // Versions are an extension, which needs no sessions.
         if service == Service::Versions {
             return Executed::Now(self.apply_versioned(&command.op, rules));
         }
+
         if rules.has(Rule::DuplicateDetection)
             && let Some(executed) = self.find_duplicate(command, rules)
         {

@@ -1,5 +1,5 @@
-//! MapReduce as the paper describes it (Dean and Ghemawat, 2004) and as MIT's first lab builds it. Processes
-//! communicate only by messages over an unreliable network.
+//! MapReduce as MIT's first lab builds it, and on request as its paper describes it (Dean and Ghemawat,
+//! 2004). Processes communicate only by messages over an unreliable network.
 //!
 //! A [`job`] is a program, some inputs and a number of reduce tasks. Its [`program`] has two functions: *map*
 //! turns an input into pairs of a key and a value, and *reduce* turns all values of one key into a line of
@@ -53,6 +53,10 @@
 //!
 //! A single coordinator loses its job when it crashes. The folder `coordinator/standby` is an extension in
 //! which another coordinator takes over, from the [`replicated_state`] of the job.
+//!
+//! Settings that are newer than the first release exist only under `--cfg splitbrain_unstable`, the *switch*,
+//! so that released programs keep compiling. The page and our tests are built with it. Without it, a file
+//! `NAME_nop.rs` takes the place of the module `NAME`; a reader can skip those files.
 
 pub mod job;
 pub mod coordinator;

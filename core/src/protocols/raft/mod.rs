@@ -19,6 +19,10 @@
 //! The arguments and results of the RPCs are the variants of [`Message`]. A condition `self.obeys(Rule::…)`
 //! is true unless a user has switched that rule off.
 //!
+//! Settings that are newer than the first release exist only under `--cfg splitbrain_unstable`, the *switch*,
+//! so that released programs keep compiling. The page and our tests are built with it. Without it, a file
+//! `NAME_nop.rs` takes the place of the module `NAME`; a reader can skip those files.
+//!
 //! # One server
 //!
 //! A cluster of servers keeps one log of commands. Each server executes the commands in the log's order on

@@ -28,6 +28,8 @@ pub(super) struct AppendEntriesArgs<C: Command> {
     pub(super) term: Term,
     pub(super) prev_log_index: Index,
     pub(super) prev_log_term: Term,
+    /// The leader's log up to the last entry sent, shared and not copied. Figure 2's `entries[]` is the part
+    /// after `prev_log_index`.
     pub(super) entries: Log<C>,
     pub(super) leader_commit: Index,
     pub(super) round: u64,
@@ -144,22 +146,20 @@ impl<C: Command> Raft<C> {
         // `chain` is a hash of all entries, so this pair changes whenever the log does.
         let before = (log.last_index(), log.chain());
 
-        if prev_index > log.last_index() {
-            // Without the consistency check, entries can arrive although earlier ones are missing. A log has
-            // no gaps, so these entries get lower indexes here than on the leader.
-            for link in entries.range(prev_index, entries.last_index()) {
-                log.push(link.entry.clone());
-            }
-        } else {
+        if prev_index <= log.last_index() {
             let last_kept = match first_conflict(log, entries, prev_index) {
-                _ if !only_on_conflict => prev_index,
                 Some(conflict) => conflict - 1,
                 None => log.last_index(),
             };
-            log.truncate(last_kept);
-            // `entries` is the leader's log up to the last entry sent. `extend` adds only the entries after
-            // this log's end.
+            log.truncate(if only_on_conflict { last_kept } else { prev_index });
+            // `extend` adds only the entries after this log's end.
             log.extend(entries);
+        } else {
+            // Only without the consistency check can entries arrive although earlier ones are missing. A log
+            // has no gaps, so these entries get lower indexes here than on the leader.
+            for link in entries.range(prev_index, entries.last_index()) {
+                log.push(link.entry.clone());
+            }
         }
         let log_changed = before != (log.last_index(), log.chain());
 

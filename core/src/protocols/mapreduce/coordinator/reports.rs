@@ -74,6 +74,8 @@ impl Coordinator {
                     // The report is late and need not be recorded. `complete_task` notes it as late.
                     self.complete_task(at, worker, task, attempt, counters, out);
                 } else if !self.replication.is_recording_completion(task) {
+                    // The usual case. A single coordinator calls `complete_task` for this event at once. One
+                    // with a standby does so when the event is stored.
                     let counters = counters.clone();
                     self.propose(at, Event::Completed { worker, call, task, attempt, counters }, out);
                 }

@@ -251,7 +251,8 @@ impl TaskTable {
         let Some((_, id, attempt)) = self.deadlines.pop_front() else { return false };
         if let Some(run) = self.running_attempt(id, attempt) {
             self.timed_out.insert((id, attempt), run.worker);
-            self.view.reissued += u32::from(self.end_attempt(id, attempt));
+            let became_idle = self.end_attempt(id, attempt);
+            self.view.reissued += u32::from(became_idle);
             return true;
         }
         while self

@@ -159,8 +159,9 @@ impl Store {
         FileOutcome::Chunk { bytes, of: stored.chunks() }
     }
 
-    /// The atomic rename (§3.3): renames all the files or none. If the request is repeated, the old names are
-    /// gone and the new names exist, so the store answers that it is done.
+    /// The atomic rename (§3.3): renames all the files or none. If the temporary files are gone and the final
+    /// ones exist, an earlier copy of this request or another attempt has made them, so the store answers
+    /// that it is done.
     fn rename(&mut self, moves: &[Move], out: &mut impl Outbox<Store>) -> FileOutcome {
         let files = &self.view.files;
         // True if the file to rename exists and has the length that the request names.

@@ -7,15 +7,15 @@ mod reports;
 mod shards;
 mod transactions;
 mod versions;
-#[cfg_attr(not(splitbrain_unstable), path = "newer_nop.rs")]
-mod newer;
+#[cfg_attr(not(splitbrain_unstable), path = "unstable_nop.rs")]
+mod unstable;
 
 pub use jobs::{JOBS, STANDBYS, STRAGGLERS};
 pub use members::{ENDINGS, HASTY_CHANGES, MEMBERS};
-pub use newer::*;
 pub use reports::{BATCHES, FORGETFUL, LATE_LOOKS, OLD_MEMBERS, SLOW_DISKS, STRANDED};
 pub use shards::SHARDS;
 pub use transactions::TRANSACTIONS;
+pub use unstable::*;
 pub use versions::{LOCKS, VERSIONS};
 
 use super::kind::Kind;

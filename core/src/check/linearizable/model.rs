@@ -156,9 +156,9 @@ impl Object for Cell {
     }
 
     /// Replaces the value by `Unseen` if no remaining operation reads or compares a text that begins with it.
-    fn seen_by(self, questions: &PendingReads) -> Self {
+    fn seen_by(self, pending_reads: &PendingReads) -> Self {
         match &self {
-            Cell::Holds(Some(held)) if !held.is_empty() && !questions.are_left(held) => Cell::Unseen,
+            Cell::Holds(Some(held)) if !held.is_empty() && !pending_reads.are_left(held) => Cell::Unseen,
             _ => self,
         }
     }

@@ -47,16 +47,16 @@ impl PendingReads {
             Call::Append(more) => !longest.iter().any(|text| text.as_str().contains(more.as_str())),
             _ => false,
         };
-        let mut questions = PendingReads {
+        let mut pending_reads = PendingReads {
             counts: vec![0; texts.len() + 1],
             is_unread_append: history.iter().map(is_unread_append).collect(),
             only_reads: !history.iter().any(|operation| matches!(operation.call, Call::CompareAndSet(..))),
             text_index: Vec::new(),
             texts,
         };
-        text_index.iter().flatten().for_each(|&index| questions.change_count(index, Change::Increment));
-        questions.text_index = text_index;
-        questions
+        text_index.iter().flatten().for_each(|&index| pending_reads.change_count(index, Change::Increment));
+        pending_reads.text_index = text_index;
+        pending_reads
     }
 
     /// Records that the operation with this index was executed (`done` is true) or undone (`done` is false).

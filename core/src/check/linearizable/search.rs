@@ -53,7 +53,7 @@ pub(super) struct Search<'a, S> {
     /// The operations that the frames may execute next, one frame after the other.
     candidates: Vec<u32>,
     memo: Memo<S>,
-    questions: PendingReads,
+    pending_reads: PendingReads,
     /// The furthest point that the search reached before it had to go back.
     furthest: Option<Furthest>,
     /// The first state, until the search begins.
@@ -131,7 +131,7 @@ impl<'a, S: Object> Search<'a, S> {
             frames: Vec::new(),
             candidates: Vec::new(),
             memo: Memo::new(),
-            questions: PendingReads::new(&ops),
+            pending_reads: PendingReads::new(&ops),
             furthest: None,
             initial: Some(initial),
             until: u64::MAX,
@@ -187,9 +187,9 @@ impl<S: Object> Advance for Search<'_, S> {
             let state = frame.state.step(operation);
             // `op` counts as executed for a moment, so that only the other operations decide whether the new
             // value can be observed.
-            self.questions.executed(op, true);
-            let state = state.map(|state| state.seen_by(&self.questions));
-            self.questions.executed(op, false);
+            self.pending_reads.executed(op, true);
+            let state = state.map(|state| state.seen_by(&self.pending_reads));
+            self.pending_reads.executed(op, false);
             let Some(state) = state.filter(|state| S::PASSES == 1 || pass(operation, state) == current_pass)
             else {
                 continue;
@@ -231,7 +231,7 @@ impl<S: Object> Search<'_, S> {
             };
             self.candidates.truncate(first_candidate);
             self.execute(op);
-            state = state.seen_by(&self.questions);
+            state = state.seen_by(&self.pending_reads);
         };
         let first_remaining = self.next[self.ops.len()];
         let words = self.executed_bits.get(words_between(first_remaining, self.highest)).unwrap_or_default();
@@ -271,14 +271,14 @@ impl<S: Object> Search<'_, S> {
         if state.only_looked(operation) {
             return after().is_some_and(|after| after == *state);
         }
-        let is_value_irrelevant = state.is_unseen() && self.questions.only_read();
+        let is_value_irrelevant = state.is_unseen() && self.pending_reads.only_read();
         // True if `op` is a write or a delete whose result no remaining operation can observe.
         let writes_unobserved_value = || {
             operation.call.replaces()
-                && after().is_some_and(|after| after.seen_by(&self.questions).is_unseen())
+                && after().is_some_and(|after| after.seen_by(&self.pending_reads).is_unseen())
         };
         // `never_show` is true for an append whose text is part of no value that any operation reads.
-        is_value_irrelevant && (self.questions.never_show(op) || writes_unobserved_value())
+        is_value_irrelevant && (self.pending_reads.never_show(op) || writes_unobserved_value())
     }
 
     /// Detects a dead end at the state `unseen`, whose value no remaining operation can observe. Returns the
@@ -340,7 +340,7 @@ impl<S: Object> Search<'_, S> {
         self.next[previous as usize] = next;
         self.previous[next as usize] = previous;
         self.executed_bits[op as usize / 64] |= 1 << (op % 64);
-        self.questions.executed(op, true);
+        self.pending_reads.executed(op, true);
         self.hash = self.hash.wrapping_add(op_hash(op));
         self.trail.push((op, self.highest));
         self.highest = self.highest.max(op);
@@ -355,7 +355,7 @@ impl<S: Object> Search<'_, S> {
             self.next[previous as usize] = op;
             self.previous[next as usize] = op;
             self.executed_bits[op as usize / 64] &= !(1 << (op % 64));
-            self.questions.executed(op, false);
+            self.pending_reads.executed(op, false);
             self.hash = self.hash.wrapping_sub(op_hash(op));
             self.highest = highest;
             self.unexplained += usize::from(self.ops[op as usize].is_answered_by(self.until));

@@ -26,9 +26,6 @@ const MAX_ENTRIES: usize = 20;
 fn sources() -> Vec<(String, String)> {
     let is_code =
         |name: &str| [".rs", ".ts", ".js", ".mjs", ".go", ".py", ".sh"].iter().any(|end| name.ends_with(end));
-    let is_released = |name: &str| {
-        name.strip_prefix("tests/released/").is_some_and(|rest| rest.starts_with(char::is_numeric))
-    };
 
     ["core", "web", "tests", "www", "tools"]
         .into_iter()
@@ -36,6 +33,13 @@ fn sources() -> Vec<(String, String)> {
         .filter(|(name, _)| is_code(name) && !is_released(name))
         .filter_map(|(name, path)| Some((name, text(&path)?)))
         .collect()
+}
+
+/// Returns true for a file of a release, whose folder has the name of its commit.
+fn is_released(name: &str) -> bool {
+    let Some(inside) = name.strip_prefix("tests/released/") else { return false };
+    let Some((folder, _)) = inside.split_once('/') else { return false };
+    folder.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The tests of MIT's course on distributed systems: the list of all tests, and running one of them.
 
-use crate::addons::go::guest::named_guest;
+use crate::addons::go::guest::{named_guest, service_form};
 use crate::{seed_of, to_js};
 use serde::Serialize;
 use splitbrain_mit::{self as mit, Figures, Options, Outcome, Report, Verdict};
@@ -84,11 +84,7 @@ pub fn tests() -> Result<JsValue, JsError> {
 /// None that a caller could cause.
 #[wasm_bindgen(js_name = serviceTests, unchecked_return_type = "LabTest[]")]
 pub fn service_tests() -> Result<JsValue, JsError> {
-    list(
-        crate::addons::go::guest::service_form()
-            .into_iter()
-            .flat_map(mit::own_service::ServiceVariant::tests),
-    )
+    list(service_form().into_iter().flat_map(mit::own_service::ServiceVariant::tests))
 }
 
 fn list(tests: impl Iterator<Item = &'static mit::Test>) -> Result<JsValue, JsError> {

@@ -242,10 +242,7 @@ impl History {
         // Only the page of one of MIT's tests has a record. It also lists operations that could not be
         // parsed.
         if let Some(record) = &self.file.record {
-            return to_js(&crate::addons::histories::record::operations(
-                record,
-                &self.file.history.operations,
-            ));
+            return to_js(&record::operations(record, &self.file.history.operations));
         }
         let drawn = |(place, operation): (usize, &Operation)| self.operation_for_page(place, operation);
         to_js(&self.file.history.operations.iter().enumerate().map(drawn).collect::<Vec<_>>())

@@ -1,6 +1,7 @@
 //! The history of a run. A run keeps only its latest operations, so it is replayed from the beginning to
 //! record all of them.
 
+use crate::addons::go::guest::guests;
 use crate::addons::histories::{History, Origin};
 use crate::saved_run::read;
 use js_sys::Function;
@@ -38,8 +39,7 @@ impl History {
         let mut script = read(script, &texts, programs)?;
         // A user's program in Go is not a part of the script. This run only goes forward, so it need not be
         // able to rewind.
-        script.config.guests =
-            script.config.program.as_ref().and_then(|_| crate::addons::go::guest::guests(false));
+        script.config.guests = script.config.program.as_ref().and_then(|_| guests(false));
         let saved = script.saved;
         let mut timeline =
             Timeline::from_saved_run(script).map_err(|why| Code::InvalidSavedRun.error(why))?;

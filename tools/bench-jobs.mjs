@@ -1,5 +1,6 @@
-// Measures the CPU time of a word count on the simulated cluster, as a multiple of a plain loop in JavaScript over the same texts. A job's
-// time includes its comparison with the sequential run. All threads of the process count, so compiling the WebAssembly counts too.
+// Measures the CPU time of a word count on the simulated cluster, as a multiple of a plain loop in JavaScript over the
+// same texts. A job's time includes its comparison with the sequential run. All threads of the process count, so
+// compiling the WebAssembly counts too.
 //
 //   node tools/bench-jobs.mjs
 

@@ -1,5 +1,5 @@
-// Measures the CPU time of `splitbrain test` on our labs in Go, with all tests and one seed. All threads of the command count, and Go's
-// compiler does not.
+// Measures the CPU time of `splitbrain test` on our labs in Go, with all tests and one seed. All threads of the command
+// count, and Go's compiler does not.
 //
 //   node tools/bench-labs.mjs
 

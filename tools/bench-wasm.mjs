@@ -36,7 +36,10 @@ async function open() {
   return {
     run: (work, argument) => page.evaluate(work, argument),
     measure,
-    /** The most steps a second in `ROUNDS` samples of `work`, which returns its number of steps. `prepare` comes before each, unmeasured. */
+    /**
+     * The most steps a second in `ROUNDS` samples of `work`, which returns its number of steps. `prepare` comes before
+     * each, unmeasured.
+     */
     async bestRate(work, argument, prepare = () => {}) {
       const rates = [];
       for (let round = 0; round < ROUNDS; round++) {
@@ -171,7 +174,10 @@ async function words() {
   tell({ name: "word count over 20 MB, built in, with its texts crossing as JSON", value: spent, unit: "s" });
 }
 
-/** Steps a second of Paxos in JavaScript with its properties, under faults; and the cost of a step that calls a handler at 2 KB of state. */
+/**
+ * Steps a second of Paxos in JavaScript with its properties, under faults; and the cost of a step that calls a handler
+ * at 2 KB of state.
+ */
 async function protocols() {
   const page = await open();
   await page.run(async () => {

@@ -1,7 +1,8 @@
 // Measures the first visit to the page. It opens the built page in a real browser with a simulated connection, adds up
-// the JavaScript and WebAssembly that are loaded until the page shows a leader, and measures the time until then. It fails
-// if the files are too large, or if a request goes to another origin. The time is only printed, because it depends on the
-// machine. What the page fetches afterwards, for its other panels and for use without a network, delays nobody.
+// the JavaScript and WebAssembly that are loaded until the page shows a leader, and measures the time until then. It
+// fails if the files are too large, or if a request goes to another origin. The time is only printed, because it
+// depends on the machine. What the page fetches afterwards, for its other panels and for use without a network, delays
+// nobody.
 //
 //   CHROME=/path/to/chromium node tools/first-load.mjs [--json]
 

@@ -1,13 +1,16 @@
-// Measures what a frame of the page costs while five servers serve three busy clients, in the places Raft and Key/value, and while
-// 32 workers run a job of 1,000 maps and 32 reduces. The figure is CPU time of the main thread, so other work on the machine hardly
-// changes it. At 60 frames a second, a frame has 16.7 ms.
+// Measures what a frame of the page costs while five servers serve three busy clients, in the places Raft and
+// Key/value, and while 32 workers run a job of 1,000 maps and 32 reduces. The figure is CPU time of the main thread, so
+// other work on the machine hardly changes it. At 60 frames a second, a frame has 16.7 ms.
 //
 //   CHROME=/path/to/chromium node tools/frame-cost.mjs [--json] ['#PLACE']
 
 import { chromium } from "playwright-core";
 import { serve } from "./serve.mjs";
 
-/** Frames that are played before the measurement, so that the code is compiled and the logs are full; and frames that are measured. */
+/**
+ * Frames that are played before the measurement, so that the code is compiled and the logs are full; and frames that
+ * are measured.
+ */
 const WARM_UP = 200;
 const FRAMES = 400;
 /** The microseconds between two operations of a client. */
@@ -62,7 +65,9 @@ async function play({ connection }, frames) {
   }
 }
 
-/** Returns the milliseconds of one frame: in all, and in style and layout. The frame rate holds only on an idle machine. */
+/**
+ * Returns the milliseconds of one frame: in all, and in style and layout. The frame rate holds only on an idle machine.
+ */
 async function measure({ place, start, phase }) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
   const page = await context.newPage();

@@ -1,5 +1,6 @@
-// npm runs this as `prepare`: when somebody installs Splitbrain from git, and after each `npm install` here. Only the first needs something done:
-// in npm's own copy of the repository, the package is built and unpacked in place, so that npm takes the same files as from `make package`.
+// npm runs this as `prepare`: when somebody installs Splitbrain from git, and after each `npm install` here. Only the
+// first needs something done: in npm's own copy of the repository, the package is built and unpacked in place, so that
+// npm takes the same files as from `make package`.
 
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";

@@ -2,11 +2,11 @@
 //
 //   node tools/serve.mjs www/dist
 //
-// PORT=8080 and HOST=127.0.0.1, unless the environment says otherwise. PORT=0 takes any free port, and with HOST=0.0.0.0
-// other machines can open the page too.
+// PORT=8080 and HOST=127.0.0.1, unless the environment says otherwise. PORT=0 takes any free port, and with
+// HOST=0.0.0.0 other machines can open the page too.
 //
-// This server uses no package. It names the type of WebAssembly files, so that browsers compile them while they load, and
-// a page that asks for trust should have few dependencies. The command `splitbrain play` contains it.
+// This server uses no package. It names the type of WebAssembly files, so that browsers compile them while they load,
+// and a page that asks for trust should have few dependencies. The command `splitbrain play` contains it.
 
 import { createReadStream, realpathSync } from "node:fs";
 import { realpath, stat } from "node:fs/promises";
@@ -82,7 +82,8 @@ export function addressesOf({ address, port }, cards = networkInterfaces()) {
  * @returns {Promise<{ address: string, others: string[], close: () => Promise<void> }>}
  */
 export function serve(folder, port, host = "127.0.0.1") {
-  // `realpath` in `find` asks the system, and only `native` does so too. Windows then corrects the case and expands short names.
+  // `realpath` in `find` asks the system, and only `native` does so too. Windows then corrects the case and expands
+  // short names.
   const root = realpathSync.native(resolve(folder));
   const server = createServer(async (request, response) => {
     const say = (status, headers = {}) => {
@@ -126,7 +127,8 @@ export function serve(folder, port, host = "127.0.0.1") {
 }
 
 /**
- * Serves the page, and returns the lines that say where it is. If it cannot be served, the error says why, and what to type.
+ * Serves the page, and returns the lines that say where it is. If it cannot be served, the error says why, and what to
+ * type.
  * @param {string} folder
  * @param {string} port
  * @param {string} host an IP address of this machine, or `localhost`

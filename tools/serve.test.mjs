@@ -87,7 +87,8 @@ test("nothing outside the folder is served", async () => {
     assert.equal(await statusOf(path), 404, path);
 });
 
-// Node's own resolution of paths differs from the system's here, as it does on Windows for short names and the case of a drive.
+// Node's own resolution of paths differs from the system's here, as it does on Windows for short names and the case of
+// a drive.
 test("the folder is the one that the system finds", async (t) => {
   symlinkSync(join(house, "site/assets"), join(house, "assets"));
   symlinkSync("assets/..", join(house, "alias"));

@@ -6,8 +6,8 @@ import { WITHOUT_PYTHON } from "./build/python.js";
 
 const from = (path: string) => join(import.meta.dirname, path);
 
-// The element for others, into the npm package: `element/` for pages and bundlers; with `--mode widget` one file that holds all it needs, for
-// notebooks and for bundlers that copy no files.
+// The element for others, into the npm package: `element/` for pages and bundlers; with `--mode widget` one file that
+// holds all it needs, for notebooks and for bundlers that copy no files.
 export default defineConfig(({ mode }) => {
   const isWidget = mode === "widget";
   return {

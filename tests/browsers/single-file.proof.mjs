@@ -1,5 +1,5 @@
-// The HTML file that Share saves plays from disk in Chromium, Firefox and WebKit, after its site is gone. Files and screenshots go to
-// target/browsers.
+// The HTML file that Share saves plays from disk in Chromium, Firefox and WebKit, after its site is gone. Files and
+// screenshots go to target/browsers.
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";

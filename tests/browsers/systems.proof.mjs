@@ -1,5 +1,5 @@
-// Raft, the key/value service and MapReduce work in Chromium, Firefox and WebKit, and take the same steps there. Each browser makes its
-// runs by clicks and keys, and the next one replays them. Screenshots go to target/browsers.
+// Raft, the key/value service and MapReduce work in Chromium, Firefox and WebKit, and take the same steps there. Each
+// browser makes its runs by clicks and keys, and the next one replays them. Screenshots go to target/browsers.
 
 import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";

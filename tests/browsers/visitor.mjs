@@ -6,7 +6,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 const TIMEOUT = 120_000;
 
 /**
- * Runs in the page. Returns the middle and the content of the first element that is drawn and matches, also in shadow roots.
+ * Runs in the page. Returns the middle and the content of the first element that is drawn and matches, also in shadow
+ * roots.
  * @param {string} selector
  * @param {string} pattern a regular expression for the element's value or text
  */

@@ -1,4 +1,5 @@
-// The example programs with their inputs, and the lines that the engine gives for them when it is called as the page calls it.
+// The example programs with their inputs, and the lines that the engine gives for them when it is called as the page
+// calls it.
 
 import { readFileSync } from "node:fs";
 import { runnerImport } from "vite";

@@ -1,4 +1,5 @@
-// Files as people really have them: each gets the right result with a note, or an error with its line. Each kind has two cases or more.
+// Files as people really have them: each gets the right result with a note, or an error with its line. Each kind has
+// two cases or more.
 
 import assert from "node:assert/strict";
 import { truncateSync } from "node:fs";

@@ -61,7 +61,10 @@ function compare(one, other) {
   );
 }
 
-/** Returns a step as code. Its map picks pairs from a table by a hash of the line, so any wrong byte changes the next step. */
+/**
+ * Returns a step as code. Its map picks pairs from a table by a hash of the line, so any wrong byte changes the next
+ * step.
+ */
 function stepOf({ below, pick, list }) {
   const element = () => (below(5) ? pick([...SCALARS, "\t\n"]) : list(2, () => pick(SCALARS)).slice(below(2)));
   const key = below(3) ? () => (below(9) ? list(3, element) : null) : () => String(pick(SCALARS));

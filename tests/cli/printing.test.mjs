@@ -1,4 +1,5 @@
-// Text from users' files stays text, and a failure of the environment is one sentence with the exit code for a usage error.
+// Text from users' files stays text, and a failure of the environment is one sentence with the exit code for a usage
+// error.
 
 import assert from "node:assert/strict";
 import { chmodSync, existsSync, mkdirSync } from "node:fs";
@@ -101,7 +102,8 @@ test("an output that takes nothing is an error, and a closed pipe is none", { sk
   assert.equal(folder.run("exec 3> >(:); wait $!; splitbrain check escape-a.jsonl >&3", 1).all, "");
 });
 
-// Node reserves 10 GB of addresses for each instance of WebAssembly on x64. The larger limits let the first instances start.
+// Node reserves 10 GB of addresses for each instance of WebAssembly on x64. The larger limits let the first instances
+// start.
 test("too little memory is no verdict", { skip: LINUX.skip || process.arch !== "x64" }, () => {
   for (const [gigabytes, words, exitCode] of [
     [8, "check good.jsonl", 3],

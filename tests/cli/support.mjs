@@ -12,7 +12,10 @@ import { count } from "../support/count.mjs";
 /** The milliseconds after which a command is taken to hang. */
 const HANG = 300_000;
 
-/** Defines `splitbrain` in bash. Each start writes a byte to descriptor 4, a pipe, which a test's `ulimit -f` does not limit. */
+/**
+ * Defines `splitbrain` in bash. Each start writes a byte to descriptor 4, a pipe, which a test's `ulimit -f` does not
+ * limit.
+ */
 const PRELUDE = 'set -o pipefail; splitbrain() { printf . >&4; $AS "$NODE" $NODE_FLAGS "$COMMAND" "$@" 4>&-; }';
 
 /** A submission that gets no verdict. It gets all the files of a student, and takes no time. */

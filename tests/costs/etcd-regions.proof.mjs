@@ -1,4 +1,5 @@
-// Three real etcd servers behind the delays of three regions answer as fast as the simulated ones. docs/costs.md has the figures.
+// Three real etcd servers behind the delays of three regions answer as fast as the simulated ones. docs/costs.md has
+// the figures.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

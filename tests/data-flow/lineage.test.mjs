@@ -23,7 +23,10 @@ const words = (text) => text.match(/\p{L}+/gu) ?? [];
 const sum = (_, values) => values.reduce((total, value) => total + value, 0);
 const distinct = (values) => [...new Set(values)].sort();
 
-/** A user's program with spaces and quotes in its keys, lists and number-like texts as values, and a `partition` of its own. */
+/**
+ * A user's program with spaces and quotes in its keys, lists and number-like texts as values, and a `partition` of its
+ * own.
+ */
 const OWN = `
 const map = (place, text, emit) => {
   for (const line of text.split("\\n")) {
@@ -96,7 +99,10 @@ function expectedKeys(job, { map }) {
   return keys;
 }
 
-/** Runs a job to its end while messages are lost, workers crash and lose their disks, and a replicated coordinator is replaced. */
+/**
+ * Runs a job to its end while messages are lost, workers crash and lose their disks, and a replicated coordinator is
+ * replaced.
+ */
 function runUnderFaults(job, config, draw) {
   const lab = new Lab({ ...job, inputs: INPUTS, reduceTasks: REDUCES }, { loss: 30, duplication: 50, ...config });
   const crash = (node, wipes) => {

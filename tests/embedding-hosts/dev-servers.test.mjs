@@ -1,5 +1,5 @@
-// The element under the development servers of Astro and Vite 6, without configuration. Both bundle it into a cache, away from its files.
-// tests/embedding has the current Vite.
+// The element under the development servers of Astro and Vite 6, without configuration. Both bundle it into a cache,
+// away from its files. tests/embedding has the current Vite.
 
 import assert from "node:assert/strict";
 import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";

@@ -8,7 +8,10 @@ import { whenOver } from "../embedding/support/reader.mjs";
 
 export const example = (name) => fileURLToPath(new URL(name, import.meta.url));
 
-/** Starts a server in `folder`, and returns the address that it prints. The folder is also the home, so no settings of the user apply. */
+/**
+ * Starts a server in `folder`, and returns the address that it prints. The folder is also the home, so no settings of
+ * the user apply.
+ */
 export function startServer(program, words, folder, variables = {}) {
   const env = { PATH: process.env.PATH, HOME: folder, NO_COLOR: "1", ...variables };
   const server = spawn(program, words, { cwd: folder, env });

@@ -1,4 +1,5 @@
-// What the element promises to the author of a page: it keeps to its room, follows text wherever that stands, and tells stories of the author's own.
+// What the element promises to the author of a page: it keeps to its room, follows text wherever that stands, and tells
+// stories of the author's own.
 
 import assert from "node:assert/strict";
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";

@@ -2,8 +2,8 @@
 //
 //   node tests/go/build.mjs [name]...     those that `make test` and the page need, if none is named
 //
-// Only what is older than its sources, or was built by another version of Go, is built. `go build -overlay` adds and replaces files for
-// the compiler alone, so no file is copied into the sources.
+// Only what is older than its sources, or was built by another version of Go, is built. `go build -overlay` adds and
+// replaces files for the compiler alone, so no file is copied into the sources.
 
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
@@ -40,7 +40,10 @@ const edited = ({ file, find, replace, more = [] }) =>
     readFileSync(join(source, file), "utf8"),
   );
 
-/** Lets `make` write the file `name` of target/go, and returns its path. The file appears whole, since proofs build side by side. */
+/**
+ * Lets `make` write the file `name` of target/go, and returns its path. The file appears whole, since proofs build side
+ * by side.
+ */
 function made(name, make) {
   const temporary = join(out, `${name}.${process.pid}`);
   make(temporary);

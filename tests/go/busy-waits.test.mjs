@@ -1,4 +1,5 @@
-// Loops that wait without blocking, in the tests of a folder, in guests and in MapReduce. It needs the programs of build.mjs.
+// Loops that wait without blocking, in the tests of a folder, in guests and in MapReduce. It needs the programs of
+// build.mjs.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -59,7 +60,10 @@ test("a test whose loop never ends fails by its own condition, and the failure n
   );
 });
 
-/** Judges a version of our Raft or service by the first test that `choose` accepts. `place` is the file and line of its loop. */
+/**
+ * Judges a version of our Raft or service by the first test that `choose` accepts. `place` is the file and line of its
+ * loop.
+ */
 function judge(name, tests, choose) {
   const program = seat(name);
   const judgement = judgeTest(tests().find(choose).name, 1, "raft.wasm", 2024);

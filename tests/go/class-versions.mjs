@@ -1,4 +1,5 @@
-// Versions of our Raft and our service whose classes depend on the test, the year and the network. programs.mjs explains the fields.
+// Versions of our Raft and our service whose classes depend on the test, the year and the network. programs.mjs
+// explains the fields.
 
 /** @type {Record<string, import("./programs.mjs").Version>} */
 export const versions = {

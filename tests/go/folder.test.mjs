@@ -1,5 +1,5 @@
-// How `splitbrain test` builds a folder: what it leaves out, and whose fault it is if the folder does not build. The labs are tiny, because
-// each build takes a second.
+// How `splitbrain test` builds a folder: what it leaves out, and whose fault it is if the folder does not build. The
+// labs are tiny, because each build takes a second.
 
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
@@ -59,7 +59,10 @@ test("a module that the lab needs comes with the command that fetches it", () =>
   assert.match(stderr, /in the folder src:\n {2}go mod download example\.com\/absent@v1\.2\.3\n$/);
 });
 
-/** Asserts that neither `test` nor `grade` blames the student ann of the class in `folder`, and that both give this reason. */
+/**
+ * Asserts that neither `test` nor `grade` blames the student ann of the class in `folder`, and that both give this
+ * reason.
+ */
 function assertNoVerdict(folder, reason, environment) {
   const command = commandIn(folder, environment);
   const tested = command("test class/ann/src/raft");

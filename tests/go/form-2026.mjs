@@ -1,5 +1,6 @@
-// Our lock and our sharded service in the form of 2026, whose tester starts each server as a process, and broken versions of them.
-// A version is a folder as a student has it: the packages of src that both forms share, the files of 2026 over them, and edits.
+// Our lock and our sharded service in the form of 2026, whose tester starts each server as a process, and broken
+// versions of them. A version is a folder as a student has it: the packages of src that both forms share, the files of
+// 2026 over them, and edits.
 //
 //   node tests/go/form-2026.mjs [name]     writes the version, and prints the path of its folder src
 
@@ -45,7 +46,8 @@ func NewServer(tc *tester.TesterClnt, ends []*labrpc.ClientEnd, gid tester.Tgid,
 const lock = { folder: "kvsrv1/lock", file: "kvsrv1/lock/lock.go" };
 
 /**
- * The test in `folder` whose title matches `test` must fail with this `cause`, and a reason that matches `says`. programs.mjs explains the other fields.
+ * The test in `folder` whose title matches `test` must fail with this `cause`, and a reason that matches `says`.
+ * programs.mjs explains the other fields.
  * @type {Record<string, import("./programs.mjs").Version & { test: string, cause: string, says: RegExp }>}
  */
 export const bugs = {

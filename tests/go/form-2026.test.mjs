@@ -1,4 +1,5 @@
-// The lock of 2026 under the tests in its folder. proofs/form-2026.mjs has the sharded service too, all bugs, and 20 seeds.
+// The lock of 2026 under the tests in its folder. proofs/form-2026.mjs has the sharded service too, all bugs, and 20
+// seeds.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

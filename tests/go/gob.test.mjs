@@ -1,4 +1,5 @@
-// The faster encoding/gob with which the command builds. versions.proof.mjs tries it with every version of Go, and on damaged streams.
+// The faster encoding/gob with which the command builds. versions.proof.mjs tries it with every version of Go, and on
+// damaged streams.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

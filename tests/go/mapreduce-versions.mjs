@@ -33,7 +33,10 @@ export const correct = {
   },
 };
 
-/** A version that is right, but whose coordinator looks at its tasks again and again, and whose workers wait by looking at the clock. */
+/**
+ * A version that is right, but whose coordinator looks at its tasks again and again, and whose workers wait by looking
+ * at the clock.
+ */
 export const loops = {
   "mr-busy": {
     edits: [

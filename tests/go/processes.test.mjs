@@ -1,4 +1,5 @@
-// Tests that start their servers as processes, as the course's do since 2026, run by the command. The program is in tests/go/processes.
+// Tests that start their servers as processes, as the course's do since 2026, run by the command. The program is in
+// tests/go/processes.
 
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";

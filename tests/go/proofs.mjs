@@ -1,9 +1,10 @@
-// Runs the proofs in the folder `proofs`, which take longer than a test may. A proof that has passed is not run again until the engine or a
-// source changes, so this goes on where it was cut off.
+// Runs the proofs in the folder `proofs`, which take longer than a test may. A proof that has passed is not run again
+// until the engine or a source changes, so this goes on where it was cut off.
 //
 //   CHROME=… node tests/go/proofs.mjs [part]... [--shard i/n] [--match REGEXP]
 //
-// A part is a file of that folder, without its ending. A shard is every nth claim, for i from 1 to n. Parts and shards can run side by side.
+// A part is a file of that folder, without its ending. A shard is every nth claim, for i from 1 to n. Parts and shards
+// can run side by side.
 
 import { createHash } from "node:crypto";
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";

@@ -1,4 +1,5 @@
-// Builds and briefly runs our labs through the command, with one Go of each minor version. It installs those that are missing.
+// Builds and briefly runs our labs through the command, with one Go of each minor version. It installs those that are
+// missing.
 //
 //   node --test tests/go/versions.proof.mjs
 

@@ -1,4 +1,5 @@
-// `splitbrain test` with the folder of a lab, and with --watch. It needs the page in web/pkg/page, and the browser that CHROME names.
+// `splitbrain test` with the folder of a lab, and with --watch. It needs the page in web/pkg/page, and the browser that
+// CHROME names.
 
 import assert from "node:assert/strict";
 import { appendFileSync, existsSync, writeFileSync } from "node:fs";

@@ -1,4 +1,5 @@
-// Real clusters go through five faults, and their logs must tell what their status told. `RECORD=1` replaces the recordings.
+// Real clusters go through five faults, and their logs must tell what their status told. `RECORD=1` replaces the
+// recordings.
 
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";

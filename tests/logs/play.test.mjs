@@ -1,4 +1,5 @@
-// Our Raft plays the elections of logs. `play()` has run each story, so a story that does not hold is an exception here.
+// Our Raft plays the elections of logs. `play()` has run each story, so a story that does not hold is an exception
+// here.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

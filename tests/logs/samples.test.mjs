@@ -4,7 +4,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dice, leaders, read, SAMPLES, sample, verdicts, where, withLines } from "./support/logs.mjs";
 
-/** Who led which term in each part. For Consul, Nomad, `etcd-plain` and `etcd-pre-vote`, the servers' status said so. */
+/**
+ * Who led which term in each part. For Consul, Nomad, `etcd-plain` and `etcd-pre-vote`, the servers' status said so.
+ */
 const LEADERS = {
   "ccf-trace": [["trace.ndjson 1"]],
   consul: [["s3.log 2", "s2.log 4", "s1.log 6"]],
@@ -35,9 +37,9 @@ for (const name of SAMPLES)
   });
 
 /**
- * Changes that break a property: the sample, the line, its old and new text, and the property with the outcome that it then has.
- * The outcome is unknown where an emptied disk or a restart could explain the change, or where it rests on a vote that a
- * candidate counted. The line must be named all the same.
+ * Changes that break a property: the sample, the line, its old and new text, and the property with the outcome that it
+ * then has. The outcome is unknown where an emptied disk or a restart could explain the change, or where it rests on a
+ * vote that a candidate counted. The line must be named all the same.
  */
 const CHANGES = [
   ["etcd-zap", "s3.log:75", "leader at term 3", "leader at term 4", "election-safety broken"],
@@ -70,7 +72,10 @@ const CHANGES = [
   ["own-words", "test.log:*leader of term 2", "peer 0", "peer 1", "single-vote broken"],
 ];
 
-/** Returns the file and the number of the line `s1.log:12`, or of the first line that has some words: `s1.log:*some words`. */
+/**
+ * Returns the file and the number of the line `s1.log:12`, or of the first line that has some words:
+ * `s1.log:*some words`.
+ */
 function find(files, place) {
   const [, file, number, words] = /^(.*?):(?:(\d+)|\*(.*))$/.exec(place);
   return [file, Number(number ?? files[file].split("\n").findIndex((line) => line.includes(words)) + 1)];

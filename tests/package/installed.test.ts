@@ -1,4 +1,5 @@
-// What a user has after `npm install` in an empty folder: from the tarball, or with PROOFS=1 from the last commit of the repository.
+// What a user has after `npm install` in an empty folder: from the tarball, or with PROOFS=1 from the last commit of
+// the repository.
 
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,5 @@
-// A protocol's assumptions: faults against them are marked, the searches obey them, and a table says which ones are needed.
+// A protocol's assumptions: faults against them are marked, the searches obey them, and a table says which ones are
+// needed.
 
 import { text as readAll } from "node:stream/consumers";
 import { expect } from "vitest";

@@ -90,7 +90,8 @@ test("two-phase commit and Raft go on beside each other by one clock", async ({ 
   const { page } = lab;
   await lab.openStory("Participants that must wait for the manager");
   await lab.view("Compare");
-  // Raft stands there where its leader has just crashed. A majority elects another one, and the participants still wait.
+  // Raft stands there where its leader has just crashed. A majority elects another one, and the participants still
+  // wait.
   const raft = page.getByRole("group", { name: "A crashed leader is replaced" });
   await raft.getByRole("button", { name: "S3, crashed" }).waitFor();
   const [blocked = "", crashed = ""] = await clocks(page);

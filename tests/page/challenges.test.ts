@@ -1,4 +1,5 @@
-// A challenge in the workshop: judging, a failed run on the stage, and the progress. www/test/challenges.test.ts tests the exams.
+// A challenge in the workshop: judging, a failed run on the stage, and the progress. www/test/challenges.test.ts tests
+// the exams.
 
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";

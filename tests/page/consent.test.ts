@@ -1,4 +1,5 @@
-// To agree to a run's code is to agree to that run's. www/test/opening-runs.test.ts has more ways in which another run does not open.
+// To agree to a run's code is to agree to that run's. www/test/opening-runs.test.ts has more ways in which another run
+// does not open.
 
 import { expect, inject } from "vitest";
 import { encoded } from "./support/code.js";

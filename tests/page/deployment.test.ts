@@ -10,15 +10,17 @@ import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
-/** Stands for the service worker of the releases up to 1.0: it keeps a copy's files in the cache that all copies share. */
+/**
+ * Stands for the service worker of the releases up to 1.0: it keeps a copy's files in the cache that all copies share.
+ */
 const releasedWorker = (files: string[]) => `
   oninstall = (event) => event.waitUntil(caches.open("splitbrain").then((cache) => cache.addAll(${JSON.stringify(files)})));
   onactivate = (event) => event.waitUntil(clients.claim());
   onfetch = (event) => event.respondWith(fetch(event.request));`;
 
 /**
- * A visitor at a host that serves the site in every folder, such as `a/`. Each `build` has its number in the hashes of its files, and the
- * host has only the current one.
+ * A visitor at a host that serves the site in every folder, such as `a/`. Each `build` has its number in the hashes of
+ * its files, and the host has only the current one.
  */
 async function hosted() {
   const site = { build: 1, hasReleasedWorker: false };
@@ -88,7 +90,8 @@ async function update(page: Page) {
     const { installing, active } = await navigator.serviceWorker.ready;
     return !installing && active?.state === "activated";
   };
-  // `until` would advance the page's clock. The page would then import its remaining code through the worker that is being replaced.
+  // `until` would advance the page's clock. The page would then import its remaining code through the worker that is
+  // being replaced.
   await expect.poll(() => page.evaluate(isInstalled)).toBe(true);
 }
 

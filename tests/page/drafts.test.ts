@@ -1,4 +1,5 @@
-// Nothing that is typed into an editor is lost without a warning: not by a reload, a second tab, full storage, or another text.
+// Nothing that is typed into an editor is lost without a warning: not by a reload, a second tab, full storage, or
+// another text.
 
 import { text as readAll } from "node:stream/consumers";
 import type { Locator, Page } from "playwright-core";

@@ -1,4 +1,5 @@
-// Visits every place, view, lesson and challenge by its address, at several sizes. The addresses come from the page's own tables.
+// Visits every place, view, lesson and challenge by its address, at several sizes. The addresses come from the page's
+// own tables.
 
 import type { Locator, Page } from "playwright-core";
 import { expect, inject } from "vitest";
@@ -89,7 +90,8 @@ async function tour(page: Page, addresses: readonly string[]): Promise<string[]>
   const seen = new Set<string>();
   for (const address of addresses) {
     const scene = await open(page, address);
-    // Several addresses lead to the usual view of a place: its own, that view's, and that of a view which the place lacks.
+    // Several addresses lead to the usual view of a place: its own, that view's, and that of a view which the place
+    // lacks.
     const route = routeOf(address);
     const shown = [route?.place, route?.link, scene].join();
     if (seen.has(shown)) continue;

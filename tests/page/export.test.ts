@@ -30,7 +30,10 @@ async function figureOf(arrive: Arrive, size: Size, story: string, options: Reco
   return page.locator("split-brain");
 }
 
-/** Compares a file's last frame with the screen in small squares. `wrong` is the share of those with content that differ. */
+/**
+ * Compares a file's last frame with the screen in small squares. `wrong` is the share of those with content that
+ * differ.
+ */
 async function compare(figure: Locator, format: "png" | "gif"): Promise<{ frames: number; wrong: number }> {
   const screenshot = await figure.locator(".stage [inert] > *").first().screenshot({ animations: "disabled" });
   return figure.evaluate(

@@ -1,5 +1,5 @@
-// Everything that can be done to a cluster, from the page: with a mouse, with keys alone, and with a finger. Each action is known
-// by the sentence that the page then tells.
+// Everything that can be done to a cluster, from the page: with a mouse, with keys alone, and with a finger. Each
+// action is known by the sentence that the page then tells.
 
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";

@@ -1,4 +1,5 @@
-// Users' files in the page: what is too large is not read, all text is decoded alike, and what a reader has assumed is shown.
+// Users' files in the page: what is too large is not read, all text is decoded alike, and what a reader has assumed is
+// shown.
 
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";

@@ -1,5 +1,5 @@
-// The engine that shows the cluster also runs jobs, so the first job of a long run starts at once: no other engine is fetched, and
-// nothing of the run is replayed.
+// The engine that shows the cluster also runs jobs, so the first job of a long run starts at once: no other engine is
+// fetched, and nothing of the run is replayed.
 
 import { expect } from "vitest";
 import { decoded } from "./support/code.js";

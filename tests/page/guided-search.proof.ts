@@ -1,5 +1,5 @@
-// Every safety rule of Raft and of the service, switched off in the page: how long the search takes to find what breaks.
-// The rules that came with the museum of real bugs are searched for in tests/engine/museum.rs.
+// Every safety rule of Raft and of the service, switched off in the page: how long the search takes to find what
+// breaks. The rules that came with the museum of real bugs are searched for in tests/engine/museum.rs.
 
 import { expect } from "vitest";
 import { searchWithout } from "./support/guided-search.js";

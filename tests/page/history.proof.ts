@@ -49,7 +49,8 @@ test("a history of twenty thousand operations is dragged, zoomed and walked thro
       for (let i = 0; i < 12; i++) await page.mouse.wheel(60, 0);
     });
   };
-  // Only what is in sight is drawn, so that the length of a history does not matter. What is below 50 milliseconds feels immediate.
+  // Only what is in sight is drawn, so that the length of a history does not matter. What is below 50 milliseconds
+  // feels immediate.
   const usual = await walk(200);
   expect(await walk(20_000)).toBeLessThan(5 * Math.max(usual, 50));
   await chart.press("End");

@@ -1,5 +1,5 @@
-// Programs that mean no good: one for each way in which such a program ends. `make proofs` runs all of them in the page, and the tests
-// of the interpreter run all of them without it.
+// Programs that mean no good: one for each way in which such a program ends. `make proofs` runs all of them in the
+// page, and the tests of the interpreter run all of them without it.
 
 import { expect } from "vitest";
 import { hostile, runHostile } from "./support/hostile.js";

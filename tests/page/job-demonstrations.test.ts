@@ -1,4 +1,5 @@
-// The demonstrations, the fault bar and the timeline of a job. www/test/job-demonstrations.test.ts stages every demonstration.
+// The demonstrations, the fault bar and the timeline of a job. www/test/job-demonstrations.test.ts stages every
+// demonstration.
 
 import { expect } from "vitest";
 import { atJobs } from "./support/job.js";

@@ -1,4 +1,5 @@
-// The main paths through the page, which `make test` runs. They need neither Go nor the published modules. The other files have the details.
+// The main paths through the page, which `make test` runs. They need neither Go nor the published modules. The other
+// files have the details.
 
 import type { Flow } from "splitbrain/extras";
 import { expect, inject } from "vitest";

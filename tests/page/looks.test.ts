@@ -93,7 +93,8 @@ for (const size of EVERY_SIZE) {
       nameless: new Set<string>(),
       small: new Set<string>(),
     };
-    // A theme changes only colours, and both sizes have the same ones. The proofs do not rely on that, and check everything in both.
+    // A theme changes only colours, and both sizes have the same ones. The proofs do not rely on that, and check
+    // everything in both.
     const proofs = inject("proofs");
     const themes = size === "desk" || proofs ? (["light", "dark"] as const) : (["light"] as const);
     const states: string[] = [];

@@ -68,7 +68,8 @@ test("after the first visit the page works without a network", async ({ arrive }
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
   });
-  // The service worker handles the pages that open after it is active. Nothing on the page is touched before the network goes.
+  // The service worker handles the pages that open after it is active. Nothing on the page is touched before the
+  // network goes.
   await page.reload();
   await Lab.at(page);
   await page.context().setOffline(true);

@@ -6,8 +6,9 @@ import { test } from "./support/visit.js";
 const [SLOW, CALM, QUICK, REAL] = [1 / 50, 1 / 10, 1 / 5, 1];
 
 /**
- * Notes in each frame the speed that Auto shows, as a part of real time, the moment, and the labels of the nodes. The page does that
- * itself, because a phase can be over between two looks from outside. Returns a function that reads the notes.
+ * Notes in each frame the speed that Auto shows, as a part of real time, the moment, and the labels of the nodes. The
+ * page does that itself, because a phase can be over between two looks from outside. Returns a function that reads the
+ * notes.
  */
 async function watch(lab: Lab) {
   const parts = [lab.page.locator("sb-time-bar .speed"), lab.page.getByRole("slider", { name: "Time" })];

@@ -77,7 +77,8 @@ for (const [title, key] of cases<[string, string]>(
     expect(said.findIndex((one) => one.includes(words("question")))).toBeGreaterThan(0);
     expect(said.filter((one) => one.includes(words("question"))).length).toBeGreaterThan(1);
     expect(said.slice(-2).join()).toContain(words("take"));
-    // The story about entries shows the logs with their terms, and says what was replaced. The one about a job has none.
+    // The story about entries shows the logs with their terms, and says what was replaced. The one about a job has
+    // none.
     const isAboutLogs = key === "ArrowRight";
     expect(/\b1\sx=1\b/.test(logs.join())).toBe(isAboutLogs);
     expect(/Entry \d of term 1 is gone from S\d.*of term \d took its place/.test(logs.join())).toBe(isAboutLogs);

@@ -1,4 +1,5 @@
-// A cluster whose nodes run a user's protocol, in the parts of the page that any cluster has: stage, inspector, panels, diagram and searches.
+// A cluster whose nodes run a user's protocol, in the parts of the page that any cluster has: stage, inspector, panels,
+// diagram and searches.
 
 import { text } from "node:stream/consumers";
 import type { Page } from "playwright-core";

@@ -1,4 +1,5 @@
-// For each example protocol, by real clicks: its first change breaks the claim that it names, the search finds that, and the run is small.
+// For each example protocol, by real clicks: its first change breaks the claim that it names, the search finds that,
+// and the run is small.
 
 import { expect } from "vitest";
 import shelf from "../../core/example-protocols/index.json";

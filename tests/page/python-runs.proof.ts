@@ -1,4 +1,5 @@
-// A job in Python in the parts of the page that have workers of their own. Each has to start Python, which takes seconds.
+// A job in Python in the parts of the page that have workers of their own. Each has to start Python, which takes
+// seconds.
 
 import { expect } from "vitest";
 import { atJobs } from "./support/job.js";

@@ -130,7 +130,8 @@ test("a program reaches neither the network nor the page's storage", async ({ ar
   });
   expect(await traces()).toEqual({ isConnected: false, hasMarker: true });
 
-  // JavaScript in the engine's worker can do both, so the test would have noticed. This one request may leave the origin.
+  // JavaScript in the engine's worker can do both, so the test would have noticed. This one request may leave the
+  // origin.
   page.context().removeAllListeners("request");
   await page.workers()[0]?.evaluate(script);
   expect(await traces()).toEqual({ isConnected: true, hasMarker: false });

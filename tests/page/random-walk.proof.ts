@@ -1,5 +1,6 @@
-// A seeded random walk over whatever controls the page shows. `visit.ts` fails it on any page error. `WALK_SEED` and `WALK_CLICKS` choose
-// another walk. The seed fixes the choices but not the page's timing, so an error is printed with the clicks that led to it.
+// A seeded random walk over whatever controls the page shows. `visit.ts` fails it on any page error. `WALK_SEED` and
+// `WALK_CLICKS` choose another walk. The seed fixes the choices but not the page's timing, so an error is printed with
+// the clicks that led to it.
 
 import { assert, expect } from "vitest";
 import { test } from "./support/visit.js";
@@ -16,7 +17,10 @@ const WINDOWS = [
 ];
 const TEXTS = ["put x 1", 'SET "a b" c; get x', "crash s2", "3", "", "S1: 1 1 2", "'"];
 
-/** Runs in the page. Returns a control that a pointer can reach, with the point to click. Both arguments are from 0 to 1. */
+/**
+ * Runs in the page. Returns a control that a pointer can reach, with the point to click. Both arguments are from 0
+ * to 1.
+ */
 function pick([which, where]: [number, number]) {
   const CONTROLS = `button, a[href], summary, select, input, textarea, canvas,
     [role=button], [role=option], [role=tab], [role=radio], [role=slider], [role^=menuitem]`;

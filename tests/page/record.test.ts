@@ -1,4 +1,5 @@
-// The record of a test of the course, `porcupine-*.html`, in the place Histories. The pages here are small and invented.
+// The record of a test of the course, `porcupine-*.html`, in the place Histories. The pages here are small and
+// invented.
 
 import type { Page } from "playwright-core";
 import { expect } from "vitest";

@@ -14,7 +14,10 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const IDS = ["f4a4c2d19b0e7a31", "5cae0b77d2c4e618", "71a8e93f60b5d2c4"];
 
-/** Writes the logs of three etcd servers that elect one leader after the other, so that every line is a fact. Returns their paths. */
+/**
+ * Writes the logs of three etcd servers that elect one leader after the other, so that every line is a fact. Returns
+ * their paths.
+ */
 function elections(megabytes: number): string[] {
   const logs: string[][] = IDS.map(() => []);
   for (let [term, size] = [1, 0]; size < megabytes * 1e6; term++) {

@@ -5,7 +5,9 @@ import { Lab } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
 import { type Arrive, test } from "./support/visit.js";
 
-/** Opens a lesson on a laptop, gives the first answer to its first question, which is wrong, and waits for the verdict. */
+/**
+ * Opens a lesson on a laptop, gives the first answer to its first question, which is wrong, and waits for the verdict.
+ */
 async function guessWrong(arrive: Arrive, name: string) {
   const lab = new Lab(await arrive({ size: "laptop", hash: `#story=${name}` }));
   const question = lab.story.getByRole("group", { name: "Question" });

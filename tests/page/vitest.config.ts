@@ -2,8 +2,8 @@ import { defineConfig } from "vitest/config";
 
 const proofs = Boolean(process.env.PROOFS);
 
-// One browser and one server for all files. A test has a context of its own, so that nothing of another's is left in it;
-// the limits are for a busy machine, since every wait ends as soon as the page shows what it waits for.
+// One browser and one server for all files. A test has a context of its own, so that nothing of another's is left in
+// it; the limits are for a busy machine, since every wait ends as soon as the page shows what it waits for.
 export default defineConfig({
   test: {
     include: proofs ? ["*.test.ts", "*.proof.ts"] : ["*.test.ts"],

@@ -1,4 +1,5 @@
-// Each example protocol keeps its properties on many seeds under faults, and Chrome takes the same steps as the native engine.
+// Each example protocol keeps its properties on many seeds under faults, and Chrome takes the same steps as the native
+// engine.
 //
 //   RUNNER=target/release/runner SEEDS=1000 CHROME=/path/to/chromium node --test tests/protocols
 

@@ -13,7 +13,10 @@ const site = await serve(join(ROOT, "www/dist"), 0);
 const browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--disable-gpu"] });
 afterAll(() => Promise.all([browser.close(), site.close()]));
 
-/** Opens a new browser profile in which a release has stored `stored`. The site also has the files of the release's programs/. */
+/**
+ * Opens a new browser profile in which a release has stored `stored`. The site also has the files of the release's
+ * programs/.
+ */
 async function visit(
   release: Release,
   stored: Record<string, string>,

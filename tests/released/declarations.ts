@@ -1,5 +1,5 @@
-// Compares two versions of a .d.ts file. Each is taken apart into statements about one place, such as `Config.seed is number`.
-// README.md says which differences count.
+// Compares two versions of a .d.ts file. Each is taken apart into statements about one place, such as
+// `Config.seed is number`. README.md says which differences count.
 
 import { type ESTree, parseSync } from "vite";
 
@@ -20,7 +20,10 @@ class Declarations {
   /** The new names whose definitions are being read. A type may contain itself. */
   readonly #unfolding = new Set<string>();
 
-  /** A type whose name the `earlier` version lacks is read as if its definition stood in its place, since that is the same to a program. */
+  /**
+   * A type whose name the `earlier` version lacks is read as if its definition stood in its place, since that is the
+   * same to a program.
+   */
   constructor(
     readonly source: string,
     readonly earlier?: Declarations,
@@ -105,7 +108,10 @@ class Declarations {
   }
 }
 
-/** Release 1.0 wrote the fields of `Fault` with aliases that have Rust's names. This puts their definitions in their place. */
+/**
+ * Release 1.0 wrote the fields of `Fault` with aliases that have Rust's names. This puts their definitions in their
+ * place.
+ */
 const withoutRustAliases = (source: string): string =>
   source.replace(/^export type Fault =.*?;$/ms, (fault) =>
     fault

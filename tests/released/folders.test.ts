@@ -15,7 +15,9 @@ function splitbrain(cwd: string, words: string, exitCode: number, PATH = process
   return stderr + stdout;
 }
 
-/** The options with which the class was graded. One submission is no program, so the exit code for the whole class is 1. */
+/**
+ * The options with which the class was graded. One submission is no program, so the exit code for the whole class is 1.
+ */
 const GRADE = "grade class --rubric rubric.json --year 2024 --seeds 2-2 --jobs 1";
 
 function gradingOf({ unpack }: Release): string {
@@ -24,7 +26,9 @@ function gradingOf({ unpack }: Release): string {
   return folder;
 }
 
-/** Expects the points of the release's grading of the whole class in the folder `results`, and every file that it had. */
+/**
+ * Expects the points of the release's grading of the whole class in the folder `results`, and every file that it had.
+ */
 function expectResults(cwd: string, results: string, { files, json, path, text }: Release): void {
   const read = (name: string) => readFileSync(join(cwd, results, name), "utf8");
   const rowsOf = (table: string) => table.split("\r\n").map((row) => row.split(","));
@@ -90,7 +94,10 @@ stillOpens(
   having("failures/kvraft.failed"),
 );
 
-/** Returns a folder with the release's programs and logs, and with what `job`, `search` and `check --report` wrote of them. */
+/**
+ * Returns a folder with the release's programs and logs, and with what `job`, `search` and `check --report` wrote of
+ * them.
+ */
 function resultsOf({ unpack }: Release): string {
   const folder = scratch();
   for (const name of ["programs", "logs", "folders"]) unpack(name, folder);

@@ -1,12 +1,13 @@
-// The labs in Go of a user, for the tests of the command. Nothing is compiled: a stand-in for Go gives the program that a release built.
+// The labs in Go of a user, for the tests of the command. Nothing is compiled: a stand-in for Go gives the program that
+// a release built.
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { RELEASES, type Release } from "./promise.js";
 
 /**
- * Writes the programs of a release and of those before it into a folder, and a lab in src/kvraft. Returns a PATH whose `go` builds
- * kvraft.wasm from that lab.
+ * Writes the programs of a release and of those before it into a folder, and a lab in src/kvraft. Returns a PATH whose
+ * `go` builds kvraft.wasm from that lab.
  */
 export function addLabs(folder: string, release: Release): string {
   const write = (name: string, content: string | Uint8Array) => {

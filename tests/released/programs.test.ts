@@ -53,7 +53,10 @@ keepsWorking("a program in TypeScript compiles, and prints what it printed", ({ 
 /** The examples of the story language, by the titles of its parts. */
 const partsOf = (language: Record<string, string[]>) => (title: string) => some(language[title] ?? []);
 
-/** The lines need not make sense together. They are read in order, so a complaint about a line after them shows that all were understood. */
+/**
+ * The lines need not make sense together. They are read in order, so a complaint about a line after them shows that all
+ * were understood.
+ */
 async function expectUnderstood(lines: readonly string[], code?: string): Promise<void> {
   await Promise.all([init(), initScript()]);
   setProtocolInterpreter(runProtocol);

@@ -72,7 +72,9 @@ const promised =
 export const keepsWorking = promised("programs keep working", "Keep the old name or form beside the new one.");
 export const stillOpens = promised("what people stored opens, whole", "Read the old form too, or migrate it.");
 
-/** Runs a program and returns its output. If it ends with another code than `expected`, the error has all that it wrote. */
+/**
+ * Runs a program and returns its output. If it ends with another code than `expected`, the error has all that it wrote.
+ */
 export function run([program = "", ...words]: readonly string[], cwd = ROOT, expected = 0): string {
   const { error, status, stdout, stderr } = spawnSync(program, words, { cwd, encoding: "utf8" });
   if (status !== expected) throw new Error(`${program} ended with ${error ?? status}:\n${stdout}${stderr}`);

@@ -28,7 +28,10 @@ interface Links {
   readonly stories: string[];
 }
 
-/** Stories that go another way because a mistake was corrected, with their new fingerprints. The story and the changelog must say so. */
+/**
+ * Stories that go another way because a mistake was corrected, with their new fingerprints. The story and the changelog
+ * must say so.
+ */
 const CORRECTED: Record<string, Record<string, string>> = {
   "37cb9c0": {
     "raft/heartbeat-check": "911dc0a4c423a055",
@@ -115,7 +118,10 @@ stillOpens(
   some(RELEASES.filter(({ files }) => files("runs", ".json").some((file) => file.startsWith("shelf-")))),
 );
 
-/** Returns each fact as its line, server, kind, term and other server, each verdict with the lines that it names, and the outages. */
+/**
+ * Returns each fact as its line, server, kind, term and other server, each verdict with the lines that it names, and
+ * the outages.
+ */
 function resultOf(logs: labs.ServerLogs) {
   const { servers, verdicts, incident } = logs.report();
   const { line, server, kind, kinds, term, other } = logs.facts();

@@ -19,7 +19,10 @@ const SETTINGS = [
   "spark.driver.bindAddress=127.0.0.1",
 ];
 
-/** Each is a program with its options, its inputs, and options that only Spark needs. Spark must write the files of `job`. */
+/**
+ * Each is a program with its options, its inputs, and options that only Spark needs. Spark must write the files of
+ * `job`.
+ */
 const LIKE_JOB = {
   partition: ["shares.js", "neighbours.txt"],
   folder: ["inverted-index", "books"],

@@ -6,7 +6,10 @@ import { count } from "./count.mjs";
 
 export const COMMAND = fileURLToPath(new URL("../../web/pkg/cli/splitbrain.js", import.meta.url));
 
-/** Stops Node from optimising WebAssembly. In a run of a few seconds, optimising takes more CPU time than it saves: up to half of it. */
+/**
+ * Stops Node from optimising WebAssembly. In a run of a few seconds, optimising takes more CPU time than it saves: up
+ * to half of it.
+ */
 export const SHORT_RUN = "--liftoff-only";
 
 /**

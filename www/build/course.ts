@@ -33,7 +33,10 @@ function listed(name: string) {
   };
 }
 
-/** The chapters of the course, all scenarios in the order of `course.txt`, the tutorials, and the template for a bug report. */
+/**
+ * The chapters of the course, all scenarios in the order of `course.txt`, the tutorials, and the template for a bug
+ * report.
+ */
 export function course() {
   const chapters: { system: string; title: string; about: string; lessons: string[] }[] = [];
   const names: string[] = [];

@@ -1,5 +1,6 @@
-// `virtual:files`: where the element finds the files that it fetches when they are first needed. The site has them beside its code, the npm
-// package shares the engine with those who use it alone, and the single file for notebooks holds them.
+// `virtual:files`: where the element finds the files that it fetches when they are first needed. The site has them
+// beside its code, the npm package shares the engine with those who use it alone, and the single file for notebooks
+// holds them.
 
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";

@@ -1,5 +1,5 @@
-// Puts all that the laboratory shows first into one file. Otherwise the code that later files share with it would be split into small
-// files, which compress worse and cost a request each.
+// Puts all that the laboratory shows first into one file. Otherwise the code that later files share with it would be
+// split into small files, which compress worse and cost a request each.
 
 import { join } from "node:path";
 

@@ -12,13 +12,17 @@ const isOfPython = (file?: Rolldown.OutputAsset | Rolldown.OutputChunk): boolean
     ? file.moduleIds.some((id) => id.includes("@lezer/python"))
     : /^(python\/|assets\/python-)/.test(file?.fileName ?? "");
 
-/** The service worker, with the names of all that the build made (but for the texts and the parts of a figure's file, which are kept when first used). */
+/**
+ * The service worker, with the names of all that the build made (but for the texts and the parts of a figure's file,
+ * which are kept when first used).
+ */
 export function offline(): Plugin {
   return {
     name: "offline",
     enforce: "post",
     generateBundle(_options, bundle) {
-      // Only the tutorials cache single stories. The worker's own list, which is a part of the first load, does without their names.
+      // Only the tutorials cache single stories. The worker's own list, which is a part of the first load, does without
+      // their names.
       const stories = Object.values(bundle).flatMap((file) =>
         file.type === "chunk" && file.facadeModuleId?.includes(`${STORIES}/`) ? file.fileName : [],
       );
@@ -38,7 +42,8 @@ export function offline(): Plugin {
         const chunk = bundle[file];
         if (chunk?.type === "chunk") for (const needed of chunk.imports) first.add(needed);
       }
-      // The player, the extras, the interpreter, the manuals and the example in Go are large, and few need them: each is kept when it was used.
+      // The player, the extras, the interpreter, the manuals and the example in Go are large, and few need them: each
+      // is kept when it was used.
       const used = files.filter((file) => /(player|labs|script)_bg.*\.wasm$|^docs\/|^go\/.*\.wasm$/.test(file));
       // Not even the tutorials fetch Python ahead of its use.
       const python = files.filter((file) => isOfPython(bundle[file]));

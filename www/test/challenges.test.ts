@@ -1,4 +1,5 @@
-// The challenges, tested by the real WebAssembly modules. With SEEDS=200 every solution takes each level that many times, which needs minutes.
+// The challenges, tested by the real WebAssembly modules. With SEEDS=200 every solution takes each level that many
+// times, which needs minutes.
 
 import { readFile } from "node:fs/promises";
 import initExtras, * as wasm from "splitbrain/extras";
@@ -40,7 +41,10 @@ function changed(code: string, ...changes: string[]): string {
   return changed(code.replace(from, to), ...more);
 }
 
-/** Returns what the checker says about a level: "passed", the broken rule with its reason, or the goals that were missed. */
+/**
+ * Returns what the checker says about a level: "passed", the broken rule with its reason, or the goals that were
+ * missed.
+ */
 async function said(challenge: Challenge, level: Level, code: string): Promise<string> {
   const verdict = await testLevel(extras, challenge, level, code);
   if (passes(level, verdict)) return "passed";

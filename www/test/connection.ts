@@ -1,5 +1,5 @@
-// The page's `Connection` with the real engine, in Node. The worker's side runs in the same thread, behind a message channel. No
-// animation frame ever comes, so a run moves only when a test moves it.
+// The page's `Connection` with the real engine, in Node. The worker's side runs in the same thread, behind a message
+// channel. No animation frame ever comes, so a run moves only when a test moves it.
 
 import { expose } from "comlink";
 import initEngine, { type Micros } from "splitbrain";

@@ -39,7 +39,10 @@ function listed(rows: readonly Row[]): Events {
   return new Events(columns, WORDS);
 }
 
-/** S1's timer runs out. It asks S2 and S3 for their votes; S2 grants its vote, and S3 is not reached. Then S2's timer runs out. */
+/**
+ * S1's timer runs out. It asks S2 and S3 for their votes; S2 grants its vote, and S3 is not reached. Then S2's timer
+ * runs out.
+ */
 const ELECTION = listed([
   [7, 100, -1, "alarm", 0],
   [7, 100, 7, "lose", 0, [2, 100, 900, 0]],

@@ -44,7 +44,10 @@ function read(listed: Listed, told: engine.Story) {
   return { story, run, card: () => cardOf(story, view()) };
 }
 
-/** Gives the answer `choice` to every question, or skips those without such an answer. Returns the questions that got a verdict. */
+/**
+ * Gives the answer `choice` to every question, or skips those without such an answer. Returns the questions that got a
+ * verdict.
+ */
 function answerAll(listed: Listed, told: engine.Story, choice: number) {
   const { story, run, card } = read(listed, told);
   const judged: engine.Question[] = [];

@@ -13,7 +13,9 @@ const FIRST = SHORT_TEXTS.map(({ name, text }) => ({ name, text }));
 
 beforeAll(() => init({ module_or_path: readFile(new URL("../../web/pkg/labs_bg.wasm", import.meta.url)) }));
 
-/** Plays a word count to its end. Returns the real seconds in all, and those for which `look` has returned each name. */
+/**
+ * Plays a word count to its end. Returns the real seconds in all, and those for which `look` has returned each name.
+ */
 function play(seed: number, inputs: JobInput["inputs"], look: (flow: Flow, run: Playground) => string[] = () => []) {
   const run = Playground.open({ servers: 0, clients: 0, workers: 4, longPoll: true, seed });
   const reader = new JobReader();

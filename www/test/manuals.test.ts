@@ -1,5 +1,5 @@
-// The manuals' tables of places, settings, rules, checks and commands are written from the code's own tables. A table stands between
-// `<!-- table: NAME -->` and `<!-- end -->`. `make manuals` writes them anew.
+// The manuals' tables of places, settings, rules, checks and commands are written from the code's own tables. A table
+// stands between `<!-- table: NAME -->` and `<!-- end -->`. `make manuals` writes them anew.
 
 import { span } from "@splitbrain/shared/format.js";
 import init, { type Config, Playground } from "splitbrain";

@@ -1,4 +1,5 @@
-// What all experiments share: values, statistics, the CSV file, and the work in workers, which are replaced by stand-ins.
+// What all experiments share: values, statistics, the CSV file, and the work in workers, which are replaced by
+// stand-ins.
 
 import { expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";

@@ -1,4 +1,5 @@
-// The page's controls within a task: the page accepts what they send, and the engine's judge counts it as the user would.
+// The page's controls within a task: the page accepts what they send, and the engine's judge counts it as the user
+// would.
 
 import type { Action } from "splitbrain";
 import init, * as engine from "splitbrain/extras";

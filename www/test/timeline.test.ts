@@ -7,7 +7,10 @@ import { MarkIndex } from "../src/model/mark-index.js";
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** Draws the lanes of servers. Returns the heights at which their names are written, and the number of calls to the canvas. */
+/**
+ * Draws the lanes of servers. Returns the heights at which their names are written, and the number of calls to the
+ * canvas.
+ */
 function draw(servers: number, height: number, faultRows = 0, marks: readonly Mark[] = []) {
   const drawn = { names: [] as number[], calls: 0 };
   const nodes = Array.from({ length: servers }, (_, id) => ({ id, name: `S${id + 1}` }) as Node);

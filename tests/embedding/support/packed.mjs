@@ -38,7 +38,10 @@ export function installed(source) {
   return withHome(folder);
 }
 
-/** Returns a new folder with the package, packed as `make package` does and then installed. All tests of one build share that work. */
+/**
+ * Returns a new folder with the package, packed as `make package` does and then installed. All tests of one build share
+ * that work.
+ */
 export function packed() {
   const state = packageState();
   if (!existsSync(join(CACHE, state))) fillCache(state);

@@ -55,7 +55,10 @@ export async function open(address) {
   return { tab, wrong };
 }
 
-/** Reads the story, uses a button, and steers from the text. `shown` is where the cluster is: the page itself, or a frame in it. */
+/**
+ * Reads the story, uses a button, and steers from the text. `shown` is where the cluster is: the page itself, or a
+ * frame in it.
+ */
 export async function read(tab, shown = tab) {
   const story = shown.getByRole("region", { name: "Story" });
   await story.getByText("In term 1 all of them received").waitFor();

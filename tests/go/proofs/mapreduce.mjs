@@ -1,4 +1,5 @@
-// What is claimed of the tests of lab 1: they find each planted bug and name its cause, and they pass a correct MapReduce.
+// What is claimed of the tests of lab 1: they find each planted bug and name its cause, and they pass a correct
+// MapReduce.
 
 import assert from "node:assert/strict";
 import { assertFound, assertPasses, MAPREDUCE_TESTS, read, runMapReduceTest } from "../mapreduce-support.mjs";

@@ -1,4 +1,5 @@
-// What is claimed of the tests of a key/value service as the guest: they find each planted bug, and they pass a correct service.
+// What is claimed of the tests of a key/value service as the guest: they find each planted bug, and they pass a correct
+// service.
 
 import assert from "node:assert/strict";
 import { serviceTests } from "splitbrain/extras";
@@ -6,7 +7,10 @@ import * as hidden from "../hidden-bugs.mjs";
 import { bugs, habits } from "../service-bugs.mjs";
 import { assertFound, assertPasses, assertSurvives, judged, range, seat } from "../support/cluster.mjs";
 
-/** Returns the proof that a correct service passes all of the course's tests, and the faults at the worst moments, with these seeds. */
+/**
+ * Returns the proof that a correct service passes all of the course's tests, and the faults at the worst moments, with
+ * these seeds.
+ */
 const passes = (name, from, to = from) => ({
   claim: `service: ${name} passes everything with ${from === to ? `seed ${from}` : `the seeds ${from} to ${to}`}`,
   run() {

@@ -1,4 +1,5 @@
-// What the tests of `splitbrain grade` and `splitbrain test --watch` share: the command, students' submissions, and the contents of a folder.
+// What the tests of `splitbrain grade` and `splitbrain test --watch` share: the command, students' submissions, and the
+// contents of a folder.
 
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -16,7 +17,10 @@ export const ours = (path) => fileURLToPath(new URL(`../../../${path}`, import.m
 export const go = spawnSync(ours("tools/go.sh"), { encoding: "utf8" }).stdout.trim();
 export const env = { ...process.env, CI: "1", PATH: (go && dirname(go) + delimiter) + process.env.PATH };
 
-/** Returns a function that runs the command in `folder` to its end. Its argument has the words, with spaces between them. */
+/**
+ * Returns a function that runs the command in `folder` to its end. Its argument has the words, with spaces between
+ * them.
+ */
 export const commandIn =
   (folder, environment = env) =>
   (words) => {
@@ -28,7 +32,10 @@ export const commandIn =
     });
   };
 
-/** Starts the command in `folder`. `next` waits for a match in what it has printed since the last match, and `stop` is Ctrl+C. */
+/**
+ * Starts the command in `folder`. `next` waits for a match in what it has printed since the last match, and `stop` is
+ * Ctrl+C.
+ */
 export function started(folder, words) {
   count("command");
   const child = spawn(process.execPath, [COMMAND, ...words.split(" ")], { cwd: folder, env });

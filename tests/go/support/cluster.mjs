@@ -29,7 +29,9 @@ export const programs = join(root, "target/go");
 /** The program that was seated last. To read and compile it again would take a second. */
 let latest = { name: null, program: null };
 
-/** Builds a program of programs.mjs if it is stale, and seats it. The runs from then on are its. Returns the program. */
+/**
+ * Builds a program of programs.mjs if it is stale, and seats it. The runs from then on are its. Returns the program.
+ */
 export function seat(name) {
   if (latest.name !== name) latest = { name, program: Program.read(readFileSync(build(name))) };
   labs.setGuestProgram(name, latest.program);
@@ -74,8 +76,8 @@ export function assertSurvives(name, seeds) {
 }
 
 /**
- * Asserts that the faults of the first `seeds` seeds find a planted bug with a sentence that matches `says`, and that names the line of
- * the edited file which contains `line`. Returns the saved run.
+ * Asserts that the faults of the first `seeds` seeds find a planted bug with a sentence that matches `says`, and that
+ * names the line of the edited file which contains `line`. Returns the saved run.
  */
 export function assertFound(name, { says, file, line }, seeds) {
   seat(name);
@@ -93,7 +95,9 @@ export function assertFound(name, { says, file, line }, seeds) {
   assert.fail(`not in ${seeds} seeds`);
 }
 
-/** Asserts that the faults of 40 seeds find a bug of bugs.mjs, and that the saved run explains it and opens at its step. */
+/**
+ * Asserts that the faults of 40 seeds find a bug of bugs.mjs, and that the saved run explains it and opens at its step.
+ */
 export function assertRaftBugFound(name) {
   const { says = /./, line } = bugs[name];
   seat(name);

@@ -6,7 +6,10 @@ import { scratch } from "../../embedding/support/packed.mjs";
 import { assemble, bugs } from "../form-2026.mjs";
 import { commandIn } from "./class.mjs";
 
-/** Tests a folder of a version. Returns the results of the tests, and a function that runs the command in the same place. */
+/**
+ * Tests a folder of a version. Returns the results of the tests, and a function that runs the command in the same
+ * place.
+ */
 function tested(version, folder, flags) {
   const command = commandIn(dirname(assemble(version, scratch())));
   const { stdout, stderr } = command(`test src/${folder} --json --jobs 1 ${flags}`);

@@ -8,7 +8,8 @@ import { commandIn, repository } from "./class.mjs";
 import { run } from "./own.mjs";
 
 /**
- * Asserts that the command builds with the faster gob, and that this writes the same bytes, reads the same values and gives the same errors.
+ * Asserts that the command builds with the faster gob, and that this writes the same bytes, reads the same values and
+ * gives the same errors.
  * @param {NodeJS.ProcessEnv} env has the Go to use on its PATH
  * @param {string[]} tests those in src/gobs whose outputs are compared
  */

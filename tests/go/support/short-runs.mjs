@@ -1,5 +1,5 @@
-// Imported for its effect: V8 optimises a function of WebAssembly only after it has run for long. Most programs here run for a second or
-// two, and optimising them took a fifth of the time.
+// Imported for its effect: V8 optimises a function of WebAssembly only after it has run for long. Most programs here
+// run for a second or two, and optimising them took a fifth of the time.
 
 import { setFlagsFromString } from "node:v8";
 

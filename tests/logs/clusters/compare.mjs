@@ -17,7 +17,10 @@ const CAUSES = {
   restart: ["shutdown", "transfer"],
 };
 
-/** Fails at a difference. Returns for each outage its fault, its reported cause, and its true and reported lengths in milliseconds. */
+/**
+ * Fails at a difference. Returns for each outage its fault, its reported cause, and its true and reported lengths in
+ * milliseconds.
+ */
 export function compare({ files, truth }, { hasTerms }) {
   const { report, parts } = read(files);
   assert.deepEqual(report.servers, Object.keys(truth.starts));
@@ -57,7 +60,10 @@ export function compare({ files, truth }, { hasTerms }) {
   });
 }
 
-/** Returns the reported leaders, without those from before the cluster was set up, and without those that led too briefly to be asked. */
+/**
+ * Returns the reported leaders, without those from before the cluster was set up, and without those that led too
+ * briefly to be asked.
+ */
 function watchedLeaders({ leaders, outages }, truth) {
   const timeOfDay = (text) => Date.parse(`1970-01-01T${/\d\d:\d\d:[\d.]+/.exec(text)[0]}Z`);
   const age = ({ time }, now) => (timeOfDay(now) - timeOfDay(time.text) + DAY + LATE_LINE) % DAY;

@@ -53,7 +53,8 @@ export const FAULTS = {
 };
 
 /**
- * Returns the logs by their file names, and what the servers' status told from the moment when the cluster was first healthy.
+ * Returns the logs by their file names, and what the servers' status told from the moment when the cluster was first
+ * healthy.
  * @param {System} system
  */
 export const runWithFaults = (system, folder) =>

@@ -1,4 +1,5 @@
-// How to run and ask NATS JetStream. The group that is watched is that of the metadata. A stream adds a second group to the logs.
+// How to run and ask NATS JetStream. The group that is watched is that of the metadata. A stream adds a second group to
+// the logs.
 
 import { writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";

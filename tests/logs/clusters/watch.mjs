@@ -1,12 +1,13 @@
-// Asks each server again and again whether it leads. Leaders and outages are measured from these answers, and never from the logs.
+// Asks each server again and again whether it leads. Leaders and outages are measured from these answers, and never
+// from the logs.
 
 import { setTimeout as sleep } from "node:timers/promises";
 
 const INTERVAL = 100;
 
 /**
- * Starts to ask. `reigns` grows by one whenever a server begins to say that it leads, and has the times of all these answers.
- * `leads` returns the server's reign if its last answer said so.
+ * Starts to ask. `reigns` grows by one whenever a server begins to say that it leads, and has the times of all these
+ * answers. `leads` returns the server's reign if its last answer said so.
  */
 export function watch(system, servers) {
   const reigns = [];
@@ -21,7 +22,8 @@ export function watch(system, servers) {
           reigns.push(reign);
         }
         reign.times.push(Date.now());
-        // A status can have the term of the last entry, which lags at first. A deposed leader can have its successor's term.
+        // A status can have the term of the last entry, which lags at first. A deposed leader can have its successor's
+        // term.
         if (state.term && reign === reigns.at(-1) && !reign.isSettled) reign.term = state.term;
       } else if (state) reign = undefined;
       present.set(server, state && reign);
@@ -37,7 +39,10 @@ export function watch(system, servers) {
   };
 }
 
-/** Returns the leaders, and the time between each two. `fault` is null if a leader was lost unplanned, as on a busy machine. */
+/**
+ * Returns the leaders, and the time between each two. `fault` is null if a leader was lost unplanned, as on a busy
+ * machine.
+ */
 export function truthOf(reigns) {
   const text = (time) => new Date(time).toISOString();
   return {

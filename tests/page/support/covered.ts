@@ -10,7 +10,9 @@ export interface Nodes {
 
 export function coveredNodes(page: Page): Promise<Nodes> {
   return page.evaluate(() => {
-    /** The points on a node that are tested, as fractions of its half width and half height. They lie within a circle. */
+    /**
+     * The points on a node that are tested, as fractions of its half width and half height. They lie within a circle.
+     */
     const POINTS = [0, 0.45, 0.85].flatMap((radius) =>
       Array.from({ length: radius === 0 ? 1 : 12 }, (_, i) => ({
         x: radius * Math.cos((i * Math.PI) / 6),

@@ -1,5 +1,5 @@
-// Holds the clock of the pages under test. Their time passes only while a test waits for something, and a test acts and reads only when
-// nothing is pending. Playwright has no hook for that, so this file wraps its methods.
+// Holds the clock of the pages under test. Their time passes only while a test waits for something, and a test acts and
+// reads only when nothing is pending. Playwright has no hook for that, so this file wraps its methods.
 
 import type { BrowserContext, Locator, Page } from "playwright-core";
 import { FRAME_MS, installClock } from "./test-clock.js";
@@ -8,10 +8,16 @@ import { FRAME_MS, installClock } from "./test-clock.js";
 const TIMEOUT = 60_000;
 /** How long pending work may take on a busy machine, in milliseconds. */
 const MAX_WORK_MS = 120_000;
-/** A wait looks after every frame at first. After each `LOOKS_PER_STRIDE` looks it skips one frame more, up to `MAX_STRIDE`. */
+/**
+ * A wait looks after every frame at first. After each `LOOKS_PER_STRIDE` looks it skips one frame more, up to
+ * `MAX_STRIDE`.
+ */
 const LOOKS_PER_STRIDE = 2;
 const MAX_STRIDE = 8;
-/** The pause between two looks at a page that runs in real time, in milliseconds. A search by role costs the page about 5. */
+/**
+ * The pause between two looks at a page that runs in real time, in milliseconds. A search by role costs the page
+ * about 5.
+ */
 const REAL_PAUSE = 50;
 
 const held = new Set<BrowserContext>();

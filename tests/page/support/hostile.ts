@@ -12,7 +12,10 @@ export const hostile = inject("hostile").map((one) => ({ ...one, ends: one.modul
 /** Browsers report tasks of the page's thread from this length on, in milliseconds. */
 const A_LONG_TASK = 50;
 
-/** Runs these programs. Each must end with a clear error, the page must answer meanwhile, and a good job must run after it. */
+/**
+ * Runs these programs. Each must end with a clear error, the page must answer meanwhile, and a good job must run after
+ * it.
+ */
 export async function runHostile(arrive: Arrive, these: readonly Hostile[]) {
   const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
@@ -44,7 +47,8 @@ export async function runHostile(arrive: Arrive, these: readonly Hostile[]) {
     await goodJob(jobs, `a good job is done after “${name}”`);
     usual = Math.max(usual, await longestTask(page));
   }
-  // Programs run outside the page's thread, so that is never busy for much longer than during good jobs on the same machine.
+  // Programs run outside the page's thread, so that is never busy for much longer than during good jobs on the same
+  // machine.
   expect(worst.ms, `the longest task during “${worst.name}”`).toBeLessThan(5 * usual);
 }
 

@@ -298,7 +298,9 @@ export class Lab {
     return this.page.getByRole("list", { name: "Transcript" });
   }
 
-  /** Waits until a client's newest operation of that text is answered, and returns the answer as the console prints it. */
+  /**
+   * Waits until a client's newest operation of that text is answered, and returns the answer as the console prints it.
+   */
   async replied(client: string, operation: string): Promise<string> {
     const command = this.page.getByText(`${client}> ${operation}`, { exact: true });
     const answer = this.transcript.getByRole("listitem").filter({ has: command }).last().locator(".answer");
@@ -316,7 +318,9 @@ export class Lab {
     await this.page.getByRole("group", { name: "Jump" }).waitFor();
   }
 
-  /** Chooses the kind of event for the jump buttons. A phone has no room for that choice, so there it is made unseen. */
+  /**
+   * Chooses the kind of event for the jump buttons. A phone has no room for that choice, so there it is made unseen.
+   */
   async jumpTo(goal: string) {
     await this.showLanes();
     await this.page.getByRole("combobox", { name: "Jump to", includeHidden: true }).selectOption(goal, { force: true });

@@ -41,7 +41,8 @@ export function misplaced(page: Page): Promise<string[]> {
     const wide = document.documentElement.scrollWidth;
     if (wide > innerWidth) found.push(`the page is ${wide} wide in a window of ${innerWidth}`);
 
-    // Text lies within whatever would cut it off, unless that can be scrolled or says by an ellipsis that there is more.
+    // Text lies within whatever would cut it off, unless that can be scrolled or says by an ellipsis that there is
+    // more.
     const limits = (element: Element, text: Box): string | null => {
       for (const one of [element, ...ancestors(element)]) {
         const style = getComputedStyle(one);
@@ -81,7 +82,8 @@ export function misplaced(page: Page): Promise<string[]> {
       }
     }
 
-    // What may be overlapped by what: an open menu or dialog lies above the page by intent, and so does a header that stays.
+    // What may be overlapped by what: an open menu or dialog lies above the page by intent, and so does a header that
+    // stays.
     const layer = (element: Element) =>
       [element, ...ancestors(element)].find(
         (one) =>

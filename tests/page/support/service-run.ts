@@ -1,4 +1,5 @@
-// Runs of the key/value service, made by the engine in Node. A test opens one by a link, paused at the moment that matters.
+// Runs of the key/value service, made by the engine in Node. A test opens one by a link, paused at the moment that
+// matters.
 
 import init, { type Action, type Config, type Frame, type NodeId, Playground } from "splitbrain";
 import { encoded } from "./code.js";
@@ -58,7 +59,10 @@ export class ServiceRun {
     return this.until(({ nodes }) => !nodes[this.clients[position] as NodeId]?.client?.pending);
   }
 
-  /** Lets C1 append "b" to x. The leader's answer is dropped and the leader is cut off, so the next leader logs the retry again. */
+  /**
+   * Lets C1 append "b" to x. The leader's answer is dropped and the leader is cut off, so the next leader logs the
+   * retry again.
+   */
   loseReply(): this {
     const answerIn = ({ flights }: Frame) => flights.find(({ kind, letter }) => kind === "answer" && letter === "+");
     this.act({ do: "append", client: this.clients[0] as NodeId, key: "x", value: "b" }).until(

@@ -1,5 +1,5 @@
-// The states that the page has only after some clicks: every detail, menu and dialog, a lesson, an election, a partition, a
-// demonstration, and a job half done and done.
+// The states that the page has only after some clicks: every detail, menu and dialog, a lesson, an election, a
+// partition, a demonstration, and a job half done and done.
 
 import { JobPanel } from "./job.js";
 import type { Lab } from "./lab.js";
@@ -15,7 +15,10 @@ const DIALOGS = [
   ["ControlOrMeta+k", "Search or run a command"],
 ] as const;
 
-/** Brings the page from a paused Raft into each state in turn, and calls `look` there. The run is then paused, so that it holds still. */
+/**
+ * Brings the page from a paused Raft into each state in turn, and calls `look` there. The run is then paused, so that
+ * it holds still.
+ */
 export async function everyState(lab: Lab, look: Look): Promise<void> {
   for (const part of [menusAndDialogs, raft, theCourse, keyValue, histories, job]) await part(lab, look);
 }

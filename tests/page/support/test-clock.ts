@@ -1,4 +1,5 @@
-// The clock that a test gives the page in place of www/src/engine/clock.ts. It runs in the page; `holding.ts` drives it from Node.
+// The clock that a test gives the page in place of www/src/engine/clock.ts. It runs in the page; `holding.ts` drives it
+// from Node.
 
 import type { Clock, Timer } from "../../../www/src/engine/clock.js";
 
@@ -17,7 +18,10 @@ declare global {
   var splitbrainClock: TestClock | undefined;
 }
 
-/** The length of a frame in milliseconds. The page counts no frame as longer, so a run needs the fewest frames with this length. */
+/**
+ * The length of a frame in milliseconds. The page counts no frame as longer, so a run needs the fewest frames with this
+ * length.
+ */
 export const FRAME_MS = 100;
 
 /**
@@ -32,7 +36,10 @@ export function installClock({ isHeld, frameMs }: { isHeld: boolean; frameMs: nu
 
   const pending = new Set<{ isLong: () => boolean }>();
   let shortWorkBegun = 0;
-  /** Whether the page has requested a frame in real time. A run that plays begins work in each, and is never idle for long. */
+  /**
+   * Whether the page has requested a frame in real time. A run that plays begins work in each, and is never idle for
+   * long.
+   */
   let isAnimating = false;
   let onWorkEnded: (() => void)[] = [];
 
@@ -140,7 +147,10 @@ export function installClock({ isHeld, frameMs }: { isHeld: boolean; frameMs: nu
     await finishWork(false);
   }
 
-  /** Keeps all of Lit's elements from updating until the returned function is called. Drawing is most of what a frame costs. */
+  /**
+   * Keeps all of Lit's elements from updating until the returned function is called. Drawing is most of what a frame
+   * costs.
+   */
   function postponeDrawing(): () => void {
     let base = globalThis.customElements?.get("sb-workspace")?.prototype;
     while (base && !Object.hasOwn(base, "scheduleUpdate")) base = Object.getPrototypeOf(base);

@@ -1,5 +1,5 @@
-// A visitor with a browser of their own. Whatever a test is about, it fails as well if the page logs an error, breaks its
-// content security policy or asks another origin for anything.
+// A visitor with a browser of their own. Whatever a test is about, it fails as well if the page logs an error, breaks
+// its content security policy or asks another origin for anything.
 
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { test as base, inject } from "vitest";
@@ -37,7 +37,9 @@ export const SIZES = {
   phone: { width: 390, height: 844 },
 } as const;
 export type Size = keyof typeof SIZES;
-/** Returns the cases of a test that repeats one mechanism: `make test-all` runs `always`, and the proofs add `inProofs`. */
+/**
+ * Returns the cases of a test that repeats one mechanism: `make test-all` runs `always`, and the proofs add `inProofs`.
+ */
 export const cases = <const T>(always: readonly T[], inProofs: readonly T[]): T[] => [
   ...always,
   ...(inject("proofs") ? inProofs : []),
@@ -53,7 +55,9 @@ export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
   hash?: string;
   /** An error in the console that belongs to what is tested. */
   excused?: RegExp;
-  /** Whether the page runs on the browser's clock: for a test of motion, or of what happens while a download is stalled. */
+  /**
+   * Whether the page runs on the browser's clock: for a test of motion, or of what happens while a download is stalled.
+   */
   realTime?: boolean;
 }
 
@@ -70,7 +74,9 @@ export type Arrive = (visitor?: Visitor) => Promise<Page>;
 
 export interface Visits {
   arrive: Arrive;
-  /** Closes everything; throws if a page complained of something. With a name, keeps pictures of how the pages looked. */
+  /**
+   * Closes everything; throws if a page complained of something. With a name, keeps pictures of how the pages looked.
+   */
   leave: (failed?: string) => Promise<void>;
 }
 
@@ -82,7 +88,8 @@ export function visits(): Visits {
     count("visit");
     const context = await (await browser()).newContext({
       viewport: SIZES[size],
-      // The service worker would copy the whole page into each new profile. The tests of use without a network allow it.
+      // The service worker would copy the whole page into each new profile. The tests of use without a network allow
+      // it.
       serviceWorkers: "block",
       // The server would compress megabytes of WebAssembly anew for each visit.
       extraHTTPHeaders: { "accept-encoding": "identity" },

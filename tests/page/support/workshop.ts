@@ -63,7 +63,10 @@ export class Workshop extends Lab {
     await this.button(button).first().click();
   }
 
-  /** Searches, and returns the violated properties and the number of actions of the counterexample. Throws if none is found. */
+  /**
+   * Searches, and returns the violated properties and the number of actions of the counterexample. Throws if none is
+   * found.
+   */
   async search(): Promise<{ broken: string[]; acts: number }> {
     await this.button("Find a counterexample").click();
     const end = this.properties.getByText(/^\s*(Found in|No failure|Cannot tell)/).or(this.page.getByRole("alert"));

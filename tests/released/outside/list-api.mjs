@@ -1,9 +1,12 @@
-// Prints a Rust program that compiles only while the crates have all that they have now: node list-api.mjs splitbrain.json splitbrain_course.json
+// Prints a Rust program that compiles only while the crates have all that they have now: node list-api.mjs
+// splitbrain.json splitbrain_course.json
 //
-// The files are rustdoc's JSON. The program names every public path, method and field, matches each exhaustive enum without a wildcard, and
-// destructures each struct with only public fields without `..`. README.md says when to run this.
+// The files are rustdoc's JSON. The program names every public path, method and field, matches each exhaustive enum
+// without a wildcard, and destructures each struct with only public fields without `..`. README.md says when to run
+// this.
 //
-// With the switch, any type may grow. So `--growing` adds the wildcards, and leaves out the types of constants, which can be arrays.
+// With the switch, any type may grow. So `--growing` adds the wildcards, and leaves out the types of constants, which
+// can be arrays.
 
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";

@@ -50,8 +50,8 @@ export function errorLines(error: unknown): string[] {
 }
 
 /**
- * Returns the only file among a command's arguments. Throws `UsageError` if there is none or several. For that message, `what` names the kind
- * of file, and `example` is a valid command.
+ * Returns the only file among a command's arguments. Throws `UsageError` if there is none or several. For that message,
+ * `what` names the kind of file, and `example` is a valid command.
  */
 export function oneFile([file, ...others]: readonly string[], what: string, example: string): string {
   if (file === undefined) throw new UsageError(`Which ${what}? Name its file, as in “splitbrain ${example}”.`);
@@ -71,12 +71,15 @@ export function sleep(milliseconds: number): void {
 }
 
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
-/** For so many milliseconds after a signal, another one is the same request: GNU `timeout` signals its child, and then its whole group. */
+/**
+ * For so many milliseconds after a signal, another one is the same request: GNU `timeout` signals its child, and then
+ * its whole group.
+ */
 const SAME_INTERRUPTION = 2_000;
 
 /**
- * Waits for Ctrl+C, or for the signal with which a CI system stops a job. Returns the exit code that shells expect then. A later signal
- * ends the process at once.
+ * Waits for Ctrl+C, or for the signal with which a CI system stops a job. Returns the exit code that shells expect
+ * then. A later signal ends the process at once.
  */
 export const interruption = (): Promise<number> =>
   new Promise((resolve) => {
@@ -91,8 +94,8 @@ export const interruption = (): Promise<number> =>
   });
 
 /**
- * Runs `work` with a signal that aborts at an interruption. `work` then returns what it has so far, or throws the signal's reason. In both
- * cases the exit code is that of the interruption.
+ * Runs `work` with a signal that aborts at an interruption. `work` then returns what it has so far, or throws the
+ * signal's reason. In both cases the exit code is that of the interruption.
  */
 export async function interruptible(work: (signal: AbortSignal) => Promise<Outcome>): Promise<Outcome> {
   const interrupted = new AbortController();

@@ -1,5 +1,5 @@
-// Loads the engine into this thread. A command that runs it only in workers loads it first too: without enough memory that throws, whereas
-// the start of a thread can abort the process.
+// Loads the engine into this thread. A command that runs it only in workers loads it first too: without enough memory
+// that throws, whereas the start of a thread can abort the process.
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -8,8 +8,8 @@ import { initSync, setInterpreter, setProtocolInterpreter } from "splitbrain/ext
 let isLoaded = false;
 
 /**
- * Loads the engine unless that is done. The package's `init` would also make Node load `fetch`, which costs about 0.1 s and the
- * addresses of one more WebAssembly instance.
+ * Loads the engine unless that is done. The package's `init` would also make Node load `fetch`, which costs about 0.1 s
+ * and the addresses of one more WebAssembly instance.
  */
 export function loadEngine(): void {
   if (!isLoaded) initSync({ module: readFileSync(createRequire(import.meta.url).resolve("splitbrain/labs_bg.wasm")) });

@@ -48,8 +48,8 @@ const EXIT_DELAY = 100;
 /**
  * Ends the process after the standard error has taken these lines and all earlier ones. Only the first call counts.
  *
- * On Node 24, an immediate `process.exit` can hang for ever: it waits for V8's background compiler, which may be waiting for this thread to
- * collect garbage. So the event loop runs on, and usually ends by itself.
+ * On Node 24, an immediate `process.exit` can hang for ever: it waits for V8's background compiler, which may be
+ * waiting for this thread to collect garbage. So the event loop runs on, and usually ends by itself.
  */
 async function exit(code: number, lines: readonly string[] = []): Promise<void> {
   if (process.exitCode !== undefined) return;

@@ -1,4 +1,5 @@
-// Parses the values of the options that several commands have. Each function throws `UsageError` for a value that is not allowed.
+// Parses the values of the options that several commands have. Each function throws `UsageError` for a value that is
+// not allowed.
 
 import { availableParallelism } from "node:os";
 import { UsageError, wholeNumber } from "./command.js";

@@ -24,8 +24,8 @@ export interface WorkerPool {
 }
 
 /**
- * Sends each request to one of `size` workers, and passes its answer to `onAnswer`. A worker that crashes or hangs is replaced. When the
- * signal aborts or `onAnswer` throws, all workers end, and requests in progress have no answer.
+ * Sends each request to one of `size` workers, and passes its answer to `onAnswer`. A worker that crashes or hangs is
+ * replaced. When the signal aborts or `onAnswer` throws, all workers end, and requests in progress have no answer.
  */
 export async function askAll<Request, Answer extends object>(
   requests: Iterable<Request>,
@@ -57,15 +57,17 @@ export async function askAll<Request, Answer extends object>(
   await Promise.all(Array.from({ length: size }, keepWorkerBusy)).finally(() => finished.abort());
 }
 
-/** Ends a worker. After `signal` has aborted it does not wait: a worker that compiles a program ends only seconds later. */
+/**
+ * Ends a worker. After `signal` has aborted it does not wait: a worker that compiles a program ends only seconds later.
+ */
 export async function endWorker(worker: Worker, signal: AbortSignal | undefined): Promise<void> {
   const ended = worker.terminate();
   if (!signal?.aborted) await ended;
 }
 
 /**
- * Sends a request to a worker and waits at most `timeout` seconds, or until `stop` aborts. Throws `UsageError` if the computer has no memory for
- * the worker.
+ * Sends a request to a worker and waits at most `timeout` seconds, or until `stop` aborts. Throws `UsageError` if the
+ * computer has no memory for the worker.
  */
 export async function ask<Answer extends object>(
   worker: Worker,
@@ -104,7 +106,10 @@ export async function ask<Answer extends object>(
 /** The longest wait of a timer, in milliseconds. A longer one would end at once. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
-/** Returns a signal that aborts after `seconds`. Node 20 can lose the timer of `AbortSignal.timeout` inside `AbortSignal.any`. */
+/**
+ * Returns a signal that aborts after `seconds`. Node 20 can lose the timer of `AbortSignal.timeout` inside
+ * `AbortSignal.any`.
+ */
 export function timeLimit(seconds: number): { signal: AbortSignal; cancel: () => void } {
   const limit = new AbortController();
   const timer = setTimeout(() => limit.abort(), Math.min(seconds * 1000, MAX_TIMER_MS));

@@ -6,7 +6,10 @@
 export const FIRST_YEAR = 2020;
 export const LATEST_YEAR = 2026;
 
-/** The first year of each part or test that the course did not have in 2020. A test is named by its function in the engine. */
+/**
+ * The first year of each part or test that the course did not have in 2020. A test is named by its function in the
+ * engine.
+ */
 const FIRST_YEARS: Readonly<Record<string, number>> = {
   "job-count": 2021,
   "early-exit": 2021,
@@ -20,13 +23,17 @@ const FIRST_YEARS: Readonly<Record<string, number>> = {
   TestSpeed3B: 2021,
 };
 
-/** Returns the first year in which the course had the test or the suite `name`, or the suite at the end of that name. */
+/**
+ * Returns the first year in which the course had the test or the suite `name`, or the suite at the end of that name.
+ */
 export const firstYearOf = (name: string): number => FIRST_YEARS[name] ?? FIRST_YEARS[name.slice(-2)] ?? FIRST_YEAR;
 
 /** Returns true if the course of `year` had the test or the suite `name`. */
 export const existsIn = (name: string, year: number): boolean => firstYearOf(name) <= Math.max(year, FIRST_YEAR);
 
-/** Returns the year until 2023 whose course has exactly these Go tests; undefined if the names do not show one for sure. */
+/**
+ * Returns the year until 2023 whose course has exactly these Go tests; undefined if the names do not show one for sure.
+ */
 export function yearOfTests(names: readonly string[]): number | undefined {
   // These are the last tests of 2020 in Raft and in the service. A file without them is not the course's whole file.
   if (names.includes("TestUnreliableChurn2C")) return Math.max(...names.map(firstYearOf));
@@ -59,7 +66,9 @@ const LABS: Readonly<Record<string, Partial<Record<Years, string>>>> = {
   "5C": { "since-2025": "5C" },
 };
 
-/** Lists the labs of these years in order. `suite` is a lab's name in the engine, and `lab` its number in those years. */
+/**
+ * Lists the labs of these years in order. `suite` is a lab's name in the engine, and `lab` its number in those years.
+ */
 export const labsOf = (years: Years): readonly { readonly suite: string; readonly lab: string }[] =>
   Object.entries(LABS)
     .flatMap(([suite, numbers]) => (numbers[years] === undefined ? [] : [{ suite, lab: numbers[years] }]))

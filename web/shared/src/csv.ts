@@ -2,7 +2,10 @@
 
 export const csvRow = (cells: readonly (string | number)[]): string => `${cells.map(csvCell).join(",")}\r\n`;
 
-/** Formats a cell. A spreadsheet would run a text that begins with = + - or @ as a formula, so such a text gets an apostrophe first. */
+/**
+ * Formats a cell. A spreadsheet would run a text that begins with = + - or @ as a formula, so such a text gets an
+ * apostrophe first.
+ */
 function csvCell(cell: string | number): string {
   if (typeof cell === "number" || /^-\d+(\.\d+)?(e[+-]?\d+)?$/.test(cell)) return String(cell);
   // Where a spreadsheet splits at semicolons, a cell also begins after each of these, and after each line break.

@@ -2,7 +2,8 @@
 
 /**
  * - `course`: a condition that the course's own test has too is not met.
- * - `missed`: the code has a bug, which a condition or a test that we added shows. Another of the course's tests may show it too.
+ * - `missed`: the code has a bug, which a condition or a test that we added shows. Another of the course's tests may
+ *   show it too.
  * - `limit`: the simulator cannot run this. It is never a failure, and never costs points.
  */
 export type FailureClass = "course" | "missed" | "limit";

@@ -1,5 +1,6 @@
-// The link to a failure that `splitbrain test --watch` serves beside the page: `#failure=<hash>/raft.wasm/3B-basic-agreement-1.json`.
-// It holds only names of files in one folder of the page's own server, so it cannot make the page fetch from elsewhere.
+// The link to a failure that `splitbrain test --watch` serves beside the page:
+// `#failure=<hash>/raft.wasm/3B-basic-agreement-1.json`. It holds only names of files in one folder of the page's own
+// server, so it cannot make the page fetch from elsewhere.
 
 /** The beginning of such a link. */
 export const FAILURE = "#failure=";

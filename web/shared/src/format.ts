@@ -34,7 +34,10 @@ export function list(names: readonly string[], word: "and" | "or" = "and"): stri
 /** Returns the text with its first letter in upper case. */
 export const capital = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
-/** The names on screen of the rules and properties whose identifiers do not read well. The identifiers are released, and stay. */
+/**
+ * The names on screen of the rules and properties whose identifiers do not read well. The identifiers are released, and
+ * stay.
+ */
 const TITLES = new Map(
   Object.entries({
     "one-vote-a-term": "One vote per term",
@@ -67,7 +70,9 @@ export const errorText = (error: unknown): string => (error instanceof Error ? e
 export const cut = (text: string, length: number): string =>
   text.length <= length ? text : `${text.slice(0, Math.max(0, length - 1))}…`;
 
-/** Returns evenly spaced round values between `from` and `to` for the ticks of an axis, at most about `most` of them. */
+/**
+ * Returns evenly spaced round values between `from` and `to` for the ticks of an axis, at most about `most` of them.
+ */
 export function ticks(from: number, to: number, most: number): number[] {
   const rough = (to - from) / Math.max(1, most);
   const power = 10 ** Math.floor(Math.log10(Math.max(rough, 1e-9)));
@@ -77,6 +82,8 @@ export function ticks(from: number, to: number, most: number): number[] {
   return out;
 }
 
-/** Formats a tick's time: in milliseconds if the axis ends (`end`, in microseconds) before one second, else in seconds. */
+/**
+ * Formats a tick's time: in milliseconds if the axis ends (`end`, in microseconds) before one second, else in seconds.
+ */
 export const tickLabel = (micros: number, end: number): string =>
   end < 1_000_000 ? `${Math.round(micros / 1000)} ms` : `${trim(micros / 1e6, 3)} s`;

@@ -1,5 +1,5 @@
-// A run as a link: its JSON, deflated, in base64url after `#run=`. A story is its text after `#story=`. A link may be hostile, so its size
-// is checked before and while it is inflated.
+// A run as a link: its JSON, deflated, in base64url after `#run=`. A story is its text after `#story=`. A link may be
+// hostile, so its size is checked before and while it is inflated.
 
 /** The beginning of a URL fragment that holds a run. */
 export const PREFIX = "#run=";
@@ -35,7 +35,9 @@ export async function encode(json: string): Promise<string> {
   return code;
 }
 
-/** Decompresses the base64url text of a link to a saved run. Throws `ShareError` if the text is damaged or too large. */
+/**
+ * Decompresses the base64url text of a link to a saved run. Throws `ShareError` if the text is damaged or too large.
+ */
 export async function decode(code: string): Promise<string> {
   if (code.length > MAX_CODE_LENGTH)
     throw new ShareError("This link is longer than any that this page makes. Ask for the run as a file.");
@@ -49,13 +51,19 @@ export async function decode(code: string): Promise<string> {
   }
 }
 
-/** Returns true if the address is HTTP or HTTPS and not a loopback address, so that other devices may be able to open it. */
+/**
+ * Returns true if the address is HTTP or HTTPS and not a loopback address, so that other devices may be able to open
+ * it.
+ */
 export const isReachable = ({ protocol, hostname }: Pick<Location, "protocol" | "hostname">): boolean =>
   /^https?:$/.test(protocol) && !/^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\]|0\.0\.0\.0)$/.test(hostname);
 
 const damaged = () => new ShareError("This link is damaged: part of it is missing or changed. Copy it again, whole.");
 
-/** Reads a whole stream. Throws the message `tooLargeMessage` after `maxBytes` bytes, because a short code can inflate to gigabytes. */
+/**
+ * Reads a whole stream. Throws the message `tooLargeMessage` after `maxBytes` bytes, because a short code can inflate
+ * to gigabytes.
+ */
 export async function readLimited(
   stream: ReadableStream<Uint8Array>,
   maxBytes: number,

@@ -1,6 +1,10 @@
-// The large files of the site that few elements need. `splitbrain copy` leaves them out, and the page says which flag adds one.
+// The large files of the site that few elements need. `splitbrain copy` leaves them out, and the page says which flag
+// adds one.
 
-/** The two files of Pyodide, which the build checks against its version. A name never gets other contents, so browsers can keep them. */
+/**
+ * The two files of Pyodide, which the build checks against its version. A name never gets other contents, so browsers
+ * can keep them.
+ */
 export const PYTHON_FILES = {
   wasm: "python/pyodide-314.0.8.wasm",
   stdlib: "python/stdlib-314.0.8.zip",

@@ -1,4 +1,5 @@
-// Reads what must be known about a saved run before the engine opens it: the moment to show, its user programs and its input texts.
+// Reads what must be known about a saved run before the engine opens it: the moment to show, its user programs and its
+// input texts.
 
 import type { Config } from "splitbrain";
 import { count, list, seconds } from "./format.js";
@@ -31,8 +32,8 @@ export const configIn = (json: string) => (fieldsOf(json).config ?? {}) as Parti
 export const raftIn = (json: string) => fieldsOf(json).config?.program as { name: string; hash: string } | undefined;
 
 /**
- * The test of a user's MapReduce, by its title, with the seed and the year in which it failed; null if the file is no record of such a
- * failure. Release 86b51139 saved no year.
+ * The test of a user's MapReduce, by its title, with the seed and the year in which it failed; null if the file is no
+ * record of such a failure. Release 86b51139 saved no year.
  */
 export function jobIn(json: string): { name: string; seed: number; year: number | null } | null {
   const { name, seed, year } = fieldsOf(json).job ?? {};
@@ -54,8 +55,8 @@ const MAX_PROGRAMS = 20;
 const TIMES_LISTED = 3;
 
 /**
- * Returns each program in a run once. The whole script is searched, so that no program can run that the user has not seen. A run in which
- * none is found gets no interpreter. Throws an error if there are too many programs.
+ * Returns each program in a run once. The whole script is searched, so that no program can run that the user has not
+ * seen. A run in which none is found gets no interpreter. Throws an error if there are too many programs.
  */
 export function programsIn(json: string, limit = MAX_PROGRAMS): Program[] {
   const found = new Map<string, number[]>();

@@ -56,7 +56,10 @@ export interface Verdict {
   readonly text: string;
 }
 
-/** Returns the verdict of a search that has found nothing. `properties` is the number of properties that the protocol declares. */
+/**
+ * Returns the verdict of a search that has found nothing. `properties` is the number of properties that the protocol
+ * declares.
+ */
 export function verdictWithoutFailure(totals: SearchTotals, properties: number): Verdict {
   const { runs, givenUp, discardedBy, outside } = totals;
   const checked = discardedBy.reduce((left, by) => left - by.count, runs - givenUp);
@@ -70,8 +73,8 @@ export function verdictWithoutFailure(totals: SearchTotals, properties: number):
 }
 
 /**
- * Returns the verdict of a search that has found a counterexample. `dropped` is the id of the assumption that it went without, and
- * `breached` has the ids of those that the shrunk run goes outside of.
+ * Returns the verdict of a search that has found a counterexample. `dropped` is the id of the assumption that it went
+ * without, and `breached` has the ids of those that the shrunk run goes outside of.
  */
 export const verdictOfFailure = (dropped: string | null, breached: readonly string[]): Verdict =>
   dropped !== null && breached.includes(dropped)
@@ -87,7 +90,10 @@ export const faultsTried = (faults: readonly FaultCount[]): string =>
     .map(({ label, count }) => `${label} (${count.toLocaleString("en")})`)
     .join(", ") || "none";
 
-/** Returns a phrase for each reason why faults were not tried: `clock drift and clock offset: the protocol does not read its clock`. */
+/**
+ * Returns a phrase for each reason why faults were not tried:
+ * `clock drift and clock offset: the protocol does not read its clock`.
+ */
 export function faultsNotTried(faults: readonly FaultCount[]): string[] {
   const untried = faults.filter(({ count }) => count === 0);
   const labelsOf = (reason: string | null) =>

@@ -1,4 +1,5 @@
-// The page in a frame: `embed.html#story=raft/election&controls=step,crash&panel=logs` shows one cluster. The page around it can steer it.
+// The page in a frame: `embed.html#story=raft/election&controls=step,crash&panel=logs` shows one cluster. The page
+// around it can steer it.
 
 import type { ClusterEvents } from "splitbrain/element";
 import { OPTION } from "../model/places.js";

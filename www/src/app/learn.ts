@@ -1,4 +1,5 @@
-// The tutorials: pages of ours that use the element as the pages of others do. After the first visit they need no network either.
+// The tutorials: pages of ours that use the element as the pages of others do. After the first visit they need no
+// network either.
 
 import "./splitbrain.js";
 

@@ -23,11 +23,13 @@ document.body.addEventListener("keydown", (event) => {
   if (!page.dispatchEvent(new KeyboardEvent(event.type, event))) event.preventDefault();
 });
 
-// After the first visit the page needs no network. The service worker fetches files too, so it starts only once the first cluster is
-// shown. While developing, a kept file would only mislead.
+// After the first visit the page needs no network. The service worker fetches files too, so it starts only once the
+// first cluster is shown. While developing, a kept file would only mislead.
 if (import.meta.env.PROD && "serviceWorker" in navigator) {
   void page.started.then(() => navigator.serviceWorker.register("./offline.js")).catch(() => {});
-  /** Tells the service worker to cache the files that the first load did not need, such as the editor, for use offline. */
+  /**
+   * Tells the service worker to cache the files that the first load did not need, such as the editor, for use offline.
+   */
   const cacheRemainingFiles = async () => (await navigator.serviceWorker.ready).active?.postMessage("keep the rest");
   // The editor is cached at the first click or key, so that a visit without any costs less.
   for (const touch of ["pointerdown", "keydown"])

@@ -1,5 +1,5 @@
-// The laboratory: the navigation, and below it the place that the address names. A place with a run has a workspace, which is kept, paused,
-// while another place is shown.
+// The laboratory: the navigation, and below it the place that the address names. A place with a run has a workspace,
+// which is kept, paused, while another place is shown.
 
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -90,7 +90,10 @@ export class Page extends LitElement {
     this.workspace?.setShown(false);
   }
 
-  /** Applies the theme of the visitor or else of `host`, and shows the first place. Only the site's own page follows the window's address. */
+  /**
+   * Applies the theme of the visitor or else of `host`, and shows the first place. Only the site's own page follows the
+   * window's address.
+   */
   start(host: Element): void {
     this.theme = storedTheme() ?? themeOf(host.getAttribute("theme"));
     this.started = this.router.start(

@@ -1,4 +1,5 @@
-// The element as an anywidget module, for Jupyter, marimo and MyST. It holds all that it needs, since a notebook has no place for files.
+// The element as an anywidget module, for Jupyter, marimo and MyST. It holds all that it needs, since a notebook has no
+// place for files.
 
 import "./splitbrain.js";
 import type { SplitBrain } from "splitbrain/element";
@@ -37,7 +38,10 @@ export default {
   initialize({ model }) {
     stateOf(model);
   },
-  /** Shows a cluster in `el` that follows the widget's settings, and runs the waiting commands. Returns the clean-up function. */
+  /**
+   * Shows a cluster in `el` that follows the widget's settings, and runs the waiting commands. Returns the clean-up
+   * function.
+   */
   render({ model, el }) {
     const cluster = document.createElement("split-brain");
     /** Copies one setting of the widget to the cluster: the height as a style, any other as an attribute. */

@@ -32,8 +32,8 @@ export class CallQueue {
   ) {}
 
   /**
-   * Runs `task` after all earlier tasks. `label` names it in notices. On an error it shows a notice, replaces the engine if it was lost,
-   * and rejects with `Handled`.
+   * Runs `task` after all earlier tasks. `label` names it in notices. On an error it shows a notice, replaces the
+   * engine if it was lost, and rejects with `Handled`.
    */
   exclusive<T>(label: string, task: () => Promise<T>): Promise<T> {
     this.waiting++;
@@ -70,12 +70,17 @@ export class CallQueue {
     await (await tracked(import("./interpreters.js"))).loadInterpreters(this, codes);
   }
 
-  /** The timeout of a call that advances the run: long if user programs or jobs may run, else undefined for the default. */
+  /**
+   * The timeout of a call that advances the run: long if user programs or jobs may run, else undefined for the default.
+   */
   get timeout(): number | undefined {
     return this.engine.interprets ? LONG_CALL_MS : undefined;
   }
 
-  /** Opens a run with user programs in a new engine, since they may take long or make it trap. If that fails, the old run stays open. */
+  /**
+   * Opens a run with user programs in a new engine, since they may take long or make it trap. If that fails, the old
+   * run stays open.
+   */
   async inFreshEngine<T>(open: () => Promise<T>): Promise<T> {
     const old = this.engine;
     this.engine = this.#newEngine();

@@ -1,5 +1,5 @@
-// The one object through which the page uses the engine. It joins the parts, each of which documents its own methods, and forwards to
-// them. The engine alone decides what happens next.
+// The one object through which the page uses the engine. It joins the parts, each of which documents its own methods,
+// and forwards to them. The engine alone decides what happens next.
 
 import type {
   Action,
@@ -40,7 +40,10 @@ export class Connection {
   logsFrom: number | "latest" = "latest";
   /** The number of log indexes in view. */
   logsCount = WINDOW;
-  /** The number of client operations in the view. They take time to collect, so only a panel that shows them asks for them. */
+  /**
+   * The number of client operations in the view. They take time to collect, so only a panel that shows them asks for
+   * them.
+   */
   operations = 0;
   /** The number of operations that the user asked for and that stay in the view, however many a load has made since. */
   askedOperations = 0;
@@ -56,7 +59,9 @@ export class Connection {
   flow = false;
   /** The view has how clients were served over time, and in total since this time; null for neither. */
   service: Micros | null = null;
-  /** The name of an element in an author's page, which keeps its drafts apart from all others; empty in the laboratory. */
+  /**
+   * The name of an element in an author's page, which keeps its drafts apart from all others; empty in the laboratory.
+   */
   draftScope = "";
   subject: Subject | null = null;
   /** Called after the user has done something to the cluster. */
@@ -163,7 +168,10 @@ export class Connection {
   readonly dismiss = () => this.#notices.dismiss();
   readonly cancel = () => this.#queue.cancel();
 
-  /** Reports that a replay differs from the recorded steps. Also pauses, unless the user has refused to run the run's programs. */
+  /**
+   * Reports that a replay differs from the recorded steps. Also pauses, unless the user has refused to run the run's
+   * programs.
+   */
   #reportMismatch(difference: string): void {
     if (this.programs === "refuse") {
       this.say("This is no longer the run that was recorded, because its code was not run.");
@@ -193,7 +201,10 @@ export class Connection {
   readonly seekWithin: Player["seekWithin"] = (...all) => this.#player.seekWithin(...all);
   readonly runUntil: Player["runUntil"] = (...all) => this.#player.runUntil(...all);
 
-  /** Lets a demonstration's `director` set the pace; null gives it back to the player. `beforeAction` is called whenever anyone acts meanwhile. */
+  /**
+   * Lets a demonstration's `director` set the pace; null gives it back to the player. `beforeAction` is called whenever
+   * anyone acts meanwhile.
+   */
   direct(director: Director | null, beforeAction: () => void = () => {}): void {
     this.#beforeAction = beforeAction;
     this.#player.director = director;
@@ -306,7 +317,9 @@ export class Connection {
     return this.#queue.query("looking ahead", (host) => lookAhead(host.run), LONG_CALL_MS);
   }
 
-  /** Returns the run as JSON, saved at the moment shown. With `branch`, returns that branch, saved at its last moment. */
+  /**
+   * Returns the run as JSON, saved at the moment shown. With `branch`, returns that branch, saved at its last moment.
+   */
   script(branch?: number): Promise<string> {
     const save = (run: Run) => (branch === undefined ? run.script() : run.scriptOf(branch));
     return this.#queue.query("saving the run", (host) => save(host.run), LONG_CALL_MS);

@@ -13,10 +13,10 @@ export class DiagramWorker {
   #module: PlayerModule | null = null;
 
   /**
-   * Replays a run for a limited real time, and returns the diagram's data so far. Call it again until `seen` is not null.
-   * `run` is the run to replay, or null if it has not changed. `to` is the moment at which the replay ends.
-   * In the result, `seen` has the events between `from` and `until` (microseconds), `reached` is the time replayed so far, `outages` are
-   * the times when nodes were down, and `words` are the names of the kinds of event.
+   * Replays a run for a limited real time, and returns the diagram's data so far. Call it again until `seen` is not
+   * null. `run` is the run to replay, or null if it has not changed. `to` is the moment at which the replay ends.
+   * In the result, `seen` has the events between `from` and `until` (microseconds), `reached` is the time replayed so
+   * far, `outages` are the times when nodes were down, and `words` are the names of the kinds of event.
    */
   async look({ run, to, from, until }: { run: SavedRun | null; to: RunPosition; from: number; until: number }) {
     const { extras } = this.#worker;
@@ -49,14 +49,17 @@ export class DiagramWorker {
   }
 
   /**
-   * Describes a step or, with `to`, the undelivered message that the step sent to that node. Returns null if no run is open or there is no
-   * such event.
+   * Describes a step or, with `to`, the undelivered message that the step sent to that node. Returns null if no run is
+   * open or there is no such event.
    */
   async tell(step: number, to: number | null): Promise<DiagramTold | null> {
     return this.#diagram?.tell(step, to) ?? null;
   }
 
-  /** Returns what led to the violation of a protocol's property; null if it has held in the part of the run that is replayed. */
+  /**
+   * Returns what led to the violation of a protocol's property; null if it has held in the part of the run that is
+   * replayed.
+   */
   async causalChain(property: string): Promise<CausalChain | null> {
     return this.#diagram?.causalChain(property) ?? null;
   }

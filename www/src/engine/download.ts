@@ -3,7 +3,10 @@
 import { address, type Name } from "virtual:files";
 import { tracked } from "./clock.js";
 
-/** Returns the error for a file that could not be loaded: one that names it and the fix if the site lacks it, else `otherwise`. */
+/**
+ * Returns the error for a file that could not be loaded: one that names it and the fix if the site lacks it, else
+ * `otherwise`.
+ */
 export const downloadError = async (name: Name, otherwise: Error): Promise<Error> =>
   (await tracked(import("./missing-file.js"))
     .then(({ missingFileError }) => missingFileError(name))

@@ -1,5 +1,5 @@
-// Questions about the latest job at the moment shown, and trials of a program without a cluster. None of them changes the run. An answer
-// is null if there is no job.
+// Questions about the latest job at the moment shown, and trials of a program without a cluster. None of them changes
+// the run. An answer is null if there is no job.
 
 import type { Remote } from "comlink";
 import type { Config, JobInput } from "splitbrain";
@@ -62,7 +62,10 @@ export class JobQueries {
   /** Runs a job outside the cluster as a trial. Returns the problem that would make it fail, if there is one. */
   readonly tryJob = (job: JobInput): Promise<Problem | undefined> =>
     this.#try(job, async (jobs) => (await jobs.findProblem(job)) ?? undefined);
-  /** Returns inputs on which a mapper in Python gives what it gives on whole files, with notes for the user if they are not the job's. */
+  /**
+   * Returns inputs on which a mapper in Python gives what it gives on whole files, with notes for the user if they are
+   * not the job's.
+   */
   readonly checkSplits = (job: JobInput) => this.#try(job, (jobs) => jobs.checkSplits(job));
 
   #try<T>(job: JobInput, call: (jobs: Jobs) => Promise<T>): Promise<T> {

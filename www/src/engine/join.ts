@@ -7,12 +7,15 @@ import type { Answer } from "./worker/contract.js";
 
 export const MAX_STEPS = 1500;
 
-/** Appends new steps to those of the old view, and returns the last `MAX_STEPS`. Old steps of another branch, or before a gap, are dropped. */
+/**
+ * Appends new steps to those of the old view, and returns the last `MAX_STEPS`. Old steps of another branch, or before
+ * a gap, are dropped.
+ */
 export function joinSteps(old: Pick<View, "frame" | "steps"> | null, added: NonNullable<Answer["steps"]>): ToldStep[] {
   const isSameBranch = old !== null && old.frame.moment.branch === added.branch;
   const kept = isSameBranch ? old.steps.filter((step) => step.number <= added.after) : [];
-  // The engine remembers only the last steps of a long way. If some are missing in between, the older ones are dropped: the list must have
-  // no gap.
+  // The engine remembers only the last steps of a long way. If some are missing in between, the older ones are dropped:
+  // the list must have no gap.
   const first = added.list[0]?.number ?? added.after + 1;
   const joined = kept.at(-1)?.number === first - 1 ? [...kept, ...added.list] : added.list;
   return joined.slice(-MAX_STEPS);
@@ -25,7 +28,9 @@ export function joinMarks(old: View | null, added: NonNullable<Answer["marks"]>)
   return [...(old?.marks.slice(0, added.from) ?? []), ...added.list];
 }
 
-/** Applies an update to the flow that the page has. What has not changed keeps its identity, so that panels can skip it. */
+/**
+ * Applies an update to the flow that the page has. What has not changed keeps its identity, so that panels can skip it.
+ */
 export function joinFlow(old: Flow | null, { isWhole, flow }: FlowUpdate): Flow | null {
   if (isWhole || old === null) return isWhole ? flow : null;
   const joinTasks = (all: FlowTask[], changed: FlowTask[]) => {

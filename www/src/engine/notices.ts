@@ -13,8 +13,8 @@ export class Handled extends Error {
 }
 
 /**
- * A failed call ends every `async` function that awaits it, and most of them have nothing to clean up. The user has the notice, so the
- * browser need not report the error again. It still reports all other errors.
+ * A failed call ends every `async` function that awaits it, and most of them have nothing to clean up. The user has the
+ * notice, so the browser need not report the error again. It still reports all other errors.
  */
 export function ignoreHandled(event: PromiseRejectionEvent): void {
   if (event.reason instanceof Handled) event.preventDefault();

@@ -26,12 +26,15 @@ const MIN_STRIDE = 10_000;
 const MAX_STRIDE = 320_000;
 /** Playing to a moment becomes faster and faster. After this much real time it has twice its speed. */
 const TWICE_AS_FAST_MS = 6_000;
-/** Playing stops this many microseconds after a violation of Figure 3, so that the votes in flight arrive and all leaders show. */
+/**
+ * Playing stops this many microseconds after a violation of Figure 3, so that the votes in flight arrive and all
+ * leaders show.
+ */
 const AFTER_VIOLATION = 20_000;
 
 /**
- * Sets the pace while it stages something in the run. It gets a whole view in each animation frame, and returns the virtual microseconds
- * to play, or null to leave the pace to the player.
+ * Sets the pace while it stages something in the run. It gets a whole view in each animation frame, and returns the
+ * virtual microseconds to play, or null to leave the pace to the player.
  */
 export type Director = (view: View) => Micros | null;
 
@@ -75,7 +78,10 @@ export class Player {
     this.changed();
   }
 
-  /** Plays to a moment and pauses there. Playback speeds up over time; `headStartMs` gives that a head start in real milliseconds. */
+  /**
+   * Plays to a moment and pauses there. Playback speeds up over time; `headStartMs` gives that a head start in real
+   * milliseconds.
+   */
   playTo(at: Micros, step?: number, headStartMs = 0): void {
     this.#target = { at, step, since: clock.now() - headStartMs };
     this.play();
@@ -114,7 +120,10 @@ export class Player {
     this.changed();
   }
 
-  /** Switches automatic speed on or off. Automatic speed slows down near notable events. Without it, the current speed is kept. */
+  /**
+   * Switches automatic speed on or off. Automatic speed slows down near notable events. Without it, the current speed
+   * is kept.
+   */
   setAuto(auto: boolean): void {
     this.auto = auto;
     this.changed();
@@ -160,7 +169,8 @@ export class Player {
     }
     const speedUp = target ? 1 + ((at - target.since) / TWICE_AS_FAST_MS) ** 2 : 1;
     const virtualMicros = Math.round(this.#virtualTimeFor(Math.max(1, at - this.#lastTick), this.store.view) * speedUp);
-    // An event that must be shown slowly may come at any time, so automatic speed goes no further than the page has looked ahead.
+    // An event that must be shown slowly may come at any time, so automatic speed goes no further than the page has
+    // looked ahead.
     const limit =
       this.auto && !hasConcurrentRequests(this.store.view.frame)
         ? (this.store.view.ahead?.until ?? this.store.view.now)
@@ -232,7 +242,10 @@ export class Player {
     void this.seek(at, step);
   }
 
-  /** Goes to a moment of this branch. A request without `step` is skipped if a newer request for another time is waiting. */
+  /**
+   * Goes to a moment of this branch. A request without `step` is skipped if a newer request for another time is
+   * waiting.
+   */
   seek(at: Micros, step?: number): Promise<void> {
     this.#seekingTo = at;
     return this.queue.exclusive("seeking", async () => {
@@ -241,7 +254,10 @@ export class Player {
     });
   }
 
-  /** Within a task of the queue: goes to a moment. After 200 ms it shows a progress bar named `label`, and the user can cancel. */
+  /**
+   * Within a task of the queue: goes to a moment. After 200 ms it shows a progress bar named `label`, and the user can
+   * cancel.
+   */
   async seekNow(at: Micros, step: number | undefined, label: string): Promise<void> {
     this.queue.cancelled = false;
     // A jump past a violation must not be pulled back to it.
@@ -278,8 +294,8 @@ export class Player {
   }
 
   /**
-   * Pauses playback, then runs as fast as possible until `goal` holds, for at most `within` microseconds of virtual time. It can be
-   * cancelled. The progress bar shows `label` and the result of `progress`, from 0 to 1.
+   * Pauses playback, then runs as fast as possible until `goal` holds, for at most `within` microseconds of virtual
+   * time. It can be cancelled. The progress bar shows `label` and the result of `progress`, from 0 to 1.
    */
   runUntil(
     label: string,
@@ -329,7 +345,10 @@ export class Player {
     });
   }
 
-  /** Returns true, and records a refresh, if the panels were last refreshed at least `every` ms before the real time `at`. */
+  /**
+   * Returns true, and records a refresh, if the panels were last refreshed at least `every` ms before the real time
+   * `at`.
+   */
   #panelsAreDue(at: number, every = PANELS_EVERY_MS): boolean {
     if (at - this.#panelsRefreshedAt < every) return false;
     this.#panelsRefreshedAt = at;

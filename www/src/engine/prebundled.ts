@@ -1,11 +1,12 @@
-// Finds the package's files under the development server of Vite 7 and earlier, which Astro also uses. That server bundles the element's
-// code into a cache, usually node_modules/.vite/deps, and leaves the worker, the engine and the stories in the package.
+// Finds the package's files under the development server of Vite 7 and earlier, which Astro also uses. That server
+// bundles the element's code into a cache, usually node_modules/.vite/deps, and leaves the worker, the engine and the
+// stories in the package.
 
 type Addresses = Readonly<Record<string, string>>;
 
 /**
- * Returns the addresses of the files in the package, if `expected` points into Vite's cache. Otherwise returns `expected`.
- * `specifier` is the package's export of its engine.
+ * Returns the addresses of the files in the package, if `expected` points into Vite's cache. Otherwise returns
+ * `expected`. `specifier` is the package's export of its engine.
  */
 export async function relocated(expected: Addresses, specifier: string): Promise<Addresses> {
   const worker = new URL(expected.worker ?? "", location.href);
@@ -19,7 +20,10 @@ export async function relocated(expected: Addresses, specifier: string): Promise
   return Object.fromEntries(Object.entries(expected).map(([name, address]) => [name, inPackage(address)]));
 }
 
-/** Asks the server where the engine is. The cache does not tell: in a monorepo and with pnpm, the package is not beside it. */
+/**
+ * Asks the server where the engine is. The cache does not tell: in a monorepo and with pnpm, the package is not beside
+ * it.
+ */
 async function engineAddress(inCache: URL, specifier: string): Promise<URL | null> {
   const client = document.querySelector<HTMLScriptElement>('script[src$="/@vite/client"]');
   const [base] = (client?.src ?? inCache.href).split(/\/(?:@vite|@fs|node_modules)\//);

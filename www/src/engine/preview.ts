@@ -4,7 +4,10 @@ import type { Config } from "splitbrain";
 import type { View } from "../model/view.js";
 import { Connection } from "./connection.js";
 
-/** Returns the first view of a new run for each change of the default configuration. The engine is started only for this. */
+/**
+ * Returns the first view of a new run for each change of the default configuration. The engine is started only for
+ * this.
+ */
 export async function preview(...changes: readonly Partial<Config>[]): Promise<View[]> {
   const connection = new Connection(() => {});
   const views: View[] = [];

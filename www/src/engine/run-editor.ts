@@ -39,8 +39,9 @@ export class RunEditor {
   }
 
   /**
-   * Pauses, then steps until `wanted` returns actions, and applies them if the lesson's task allows it. Returns false if `wanted` returned
-   * none within `maxSteps` steps, or if the user cancelled. `label` names the work in the progress bar.
+   * Pauses, then steps until `wanted` returns actions, and applies them if the lesson's task allows it. Returns false
+   * if `wanted` returned none within `maxSteps` steps, or if the user cancelled. `label` names the work in the progress
+   * bar.
    */
   actWhen(label: string, wanted: (view: View) => Action[] | null, maxSteps: number): Promise<boolean> {
     this.player.pause();
@@ -65,7 +66,9 @@ export class RunEditor {
     });
   }
 
-  /** Has the engine drop the next answer to a client, if the lesson's task allows that. `null` withdraws the request. */
+  /**
+   * Has the engine drop the next answer to a client, if the lesson's task allows that. `null` withdraws the request.
+   */
   dropNextReply(how: ReplyDrop | null): Promise<void> {
     // Which message and which server it will be is not known yet.
     const actions: Action[] = [{ do: "flight", flight: 0, fate: "drop" }];
@@ -74,7 +77,10 @@ export class RunEditor {
     return this.queue.exclusive("dropping the next reply", () => this.#changeRun((run) => run.dropNextReply(how)));
   }
 
-  /** Applies actions in order. The achievements that follow are announced. Without an open story, the run becomes the visitor's own. */
+  /**
+   * Applies actions in order. The achievements that follow are announced. Without an open story, the run becomes the
+   * visitor's own.
+   */
   async #applyActions(actions: readonly Action[]): Promise<void> {
     this.achievementsAfter = Math.min(this.achievementsAfter, this.store.view?.frame.moment.step ?? 0);
     this.demonstrated.forgetAfter(this.store.view?.now ?? 0);
@@ -94,7 +100,10 @@ export class RunEditor {
     });
   }
 
-  /** Makes branch `id` the current one, and goes to the moment at which it forked, or to its end if it is the first branch. */
+  /**
+   * Makes branch `id` the current one, and goes to the moment at which it forked, or to its end if it is the first
+   * branch.
+   */
   switchBranch(id: number): Promise<void> {
     return this.queue.exclusive("switching branches", async () => {
       const target = this.store.view?.branches.find((branch) => branch.id === id);
@@ -106,7 +115,10 @@ export class RunEditor {
     });
   }
 
-  /** Adds the saved run `json` as a branch named `label`, and goes to its saved moment. It must begin like the current run. */
+  /**
+   * Adds the saved run `json` as a branch named `label`, and goes to its saved moment. It must begin like the current
+   * run.
+   */
   branchAs(json: string, label: string): Promise<void> {
     return this.queue.exclusive("starting a branch", async () => {
       this.player.pause();

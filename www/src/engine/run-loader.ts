@@ -1,5 +1,5 @@
-// Opens runs: new ones, saved ones, those of stories, and the last one again after the engine was lost. It remembers the user's own runs
-// that others have replaced.
+// Opens runs: new ones, saved ones, those of stories, and the last one again after the engine was lost. It remembers
+// the user's own runs that others have replaced.
 
 import { errorText, sentence, span } from "@splitbrain/shared/format.js";
 import { codesIn, configIn, failureIn, programsIn, protocolIn, savedMoment } from "@splitbrain/shared/saved-run.js";
@@ -61,7 +61,10 @@ export class RunLoader {
     return (await this.settings()).defaults;
   }
 
-  /** Opens a new run. A protocol in the configuration runs without a question. Throws if the engine refuses the configuration. */
+  /**
+   * Opens a new run. A protocol in the configuration runs without a question. Throws if the engine refuses the
+   * configuration.
+   */
   open(config: Config): Promise<void> {
     return this.queue.exclusive("opening a new run", () => this.#openNew(config));
   }
@@ -80,29 +83,35 @@ export class RunLoader {
       await this.queue.engine.call((host) => host.open(config, this.store.ask(true, null)), LONG_CALL_MS),
       consent,
     );
-    // An ordinary new run discards the previous one. A run of the visitor's own Raft keeps it, so that they can go back.
+    // An ordinary new run discards the previous one. A run of the visitor's own Raft keeps it, so that they can go
+    // back.
     if (keepsPrevious) this.#rememberReplaced(previous);
     this.isOwnRun = true;
     this.stories.story = null;
     this.player.play();
   }
 
-  /** Returns the current run and its moment, so that it can be reopened later; null if it is not the visitor's own run. */
+  /**
+   * Returns the current run and its moment, so that it can be reopened later; null if it is not the visitor's own run.
+   */
   #savedOwnRun(): SuspendedRun | null {
     const { story } = this.stories;
     // The run of a story is not the visitor's. A quiz is only a single question about the visitor's own run.
     return this.isOwnRun && (!story || story.isQuiz) ? this.store.suspend() : null;
   }
 
-  /** Adds `run`, unless it is null, to the runs that the visitor can go back to. Marks the open run as not the visitor's own. */
+  /**
+   * Adds `run`, unless it is null, to the runs that the visitor can go back to. Marks the open run as not the visitor's
+   * own.
+   */
   #rememberReplaced(run: SuspendedRun | null): void {
     if (run) this.left = [...this.left, run].slice(-MAX_REPLACED_RUNS);
     this.isOwnRun = false;
   }
 
   /**
-   * Reopens the last run in `left`, paused at the moment at which it was replaced, and removes it from that list. Does nothing if the list
-   * is empty.
+   * Reopens the last run in `left`, paused at the moment at which it was replaced, and removes it from that list. Does
+   * nothing if the list is empty.
    */
   takeBack(): Promise<void> {
     return this.queue.exclusive("opening your run", async () => {
@@ -125,7 +134,10 @@ export class RunLoader {
     this.changed();
   }
 
-  /** Loads a saved run of the visitor, replays each branch to its end, and goes to the saved moment. The run is then paused. */
+  /**
+   * Loads a saved run of the visitor, replays each branch to its end, and goes to the saved moment. The run is then
+   * paused.
+   */
   async #reopen(run: SuspendedRun): Promise<void> {
     const { script, programs, branches } = run;
     const { replay } = await tracked(import("./replay.js"));
@@ -138,9 +150,9 @@ export class RunLoader {
   }
 
   /**
-   * Opens a saved run, paused at the moment at which it was saved. `how` is the user's choice about user programs in the run:
-   * "run" runs them, and "refuse" opens the run at its beginning without them. With null, a run that has programs waits for
-   * the user's consent.
+   * Opens a saved run, paused at the moment at which it was saved. `how` is the user's choice about user programs in
+   * the run: "run" runs them, and "refuse" opens the run at its beginning without them. With null, a run that has
+   * programs waits for the user's consent.
    */
   openScript(json: string, how: "run" | "refuse" | null = null): Promise<void> {
     return this.queue.exclusive("opening a run", async () => {
@@ -157,7 +169,8 @@ export class RunLoader {
       const saved = consent === "refuse" ? null : savedMoment(json);
       if (saved !== null) await this.player.seekNow(saved.at, saved.step, "Replaying the run");
       this.player.pause();
-      // The page shows a violated property by itself. Any other failure in the saved run, such as a test's timeout, needs a notice.
+      // The page shows a violated property by itself. Any other failure in the saved run, such as a test's timeout,
+      // needs a notice.
       const failure =
         this.store.view?.checks.every(({ holds }) => holds) && !this.notices.notice ? failureIn(json) : null;
       // The headline of a protocol has no place for it.
@@ -167,8 +180,8 @@ export class RunLoader {
   }
 
   /**
-   * Opens a run that a search, a test or a checker has found. The visitor's own run is kept in `left`, so that they can go back to it. A
-   * notice shows any error. `how` is as in `openScript`.
+   * Opens a run that a search, a test or a checker has found. The visitor's own run is kept in `left`, so that they can
+   * go back to it. A notice shows any error. `how` is as in `openScript`.
    */
   async openFound(json: string, how: "run" | null = null): Promise<void> {
     try {
@@ -180,8 +193,9 @@ export class RunLoader {
   }
 
   /**
-   * Opens the run of a protocol that the visitor has written or has agreed to, and goes to the moment `to`. The run goes on playing if it
-   * was. If the visitor's own run had no protocol, it is kept in `left`, so that they can go back to it.
+   * Opens the run of a protocol that the visitor has written or has agreed to, and goes to the moment `to`. The run
+   * goes on playing if it was. If the visitor's own run had no protocol, it is kept in `left`, so that they can go back
+   * to it.
    */
   openProtocol(script: string, to: { at: Micros; step?: number }): Promise<void> {
     return this.queue.exclusive("opening the protocol", async () => {
@@ -195,8 +209,9 @@ export class RunLoader {
   }
 
   /**
-   * Opens a story's run (`script`), paused at the moment `from`. Later steps are not run yet, so the page cannot reveal answers. A protocol
-   * or a module in the saved run runs without the user's consent, because it ran already when the story was loaded.
+   * Opens a story's run (`script`), paused at the moment `from`. Later steps are not run yet, so the page cannot reveal
+   * answers. A protocol or a module in the saved run runs without the user's consent, because it ran already when the
+   * story was loaded.
    */
   openStory(story: ActiveStory, script: string, from: RunPosition): Promise<void> {
     return this.queue.exclusive("opening a story", async () => {
@@ -212,7 +227,10 @@ export class RunLoader {
     });
   }
 
-  /** Loads a saved run and moves it towards `to`, so that its beginning does not flash on the stage. A long run still needs a seek. */
+  /**
+   * Loads a saved run and moves it towards `to`, so that its beginning does not flash on the stage. A long run still
+   * needs a seek.
+   */
   async #loadAt(json: string, consent: Consent, to: { at: Micros; step?: number }, budgetMs: number): Promise<Answer> {
     const loaded = await this.#load(json, consent);
     const moved = await this.queue.engine.call(
@@ -222,7 +240,10 @@ export class RunLoader {
     return { ...loaded, ...moved };
   }
 
-  /** Loads a saved run into the engine, with the input texts of its jobs. `consent` says whether its user programs may run. */
+  /**
+   * Loads a saved run into the engine, with the input texts of its jobs. `consent` says whether its user programs may
+   * run.
+   */
   async #load(json: string, consent: Consent): Promise<Answer> {
     const texts = await textsIn(json);
     const programs = consent === "run";
@@ -234,7 +255,10 @@ export class RunLoader {
     );
   }
 
-  /** Replaces an engine that crashed, hung or was cancelled, and restores the run. `label` names the interrupted work in the notice. */
+  /**
+   * Replaces an engine that crashed, hung or was cancelled, and restores the run. `label` names the interrupted work in
+   * the notice.
+   */
   async recover(label: string, lost: EngineLost): Promise<void> {
     // An engine that was ended for good is not replaced. After `discard`, the next call starts a new worker.
     if (this.queue.engine.isOver) return;

@@ -1,4 +1,5 @@
-// The base of all searches for a counterexample: the loop over time slices, guided search in several workers, and shrinking.
+// The base of all searches for a counterexample: the loop over time slices, guided search in several workers, and
+// shrinking.
 
 import { count } from "@splitbrain/shared/format.js";
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
@@ -41,7 +42,10 @@ export abstract class RunSearch<Result> extends Search {
   #isShrinking = false;
   #searchedKey: string | undefined;
 
-  /** Forgets the search if the open run has another protocol, because a result holds only for the code that was searched. */
+  /**
+   * Forgets the search if the open run has another protocol, because a result holds only for the code that was
+   * searched.
+   */
   follow({ view }: Connection): void {
     const key = protocolKey(view?.config.protocol);
     if (!view || key === this.#searchedKey) return;
@@ -55,7 +59,9 @@ export abstract class RunSearch<Result> extends Search {
     super.cancel();
   }
 
-  /** Stops, and keeps the result so far. The shrinker finishes its slice first, because its worker has the smallest run. */
+  /**
+   * Stops, and keeps the result so far. The shrinker finishes its slice first, because its worker has the smallest run.
+   */
   override cancel(): void {
     if (!this.#isShrinking) super.cancel();
     this.isStopping = this.#isShrinking;
@@ -70,7 +76,10 @@ export abstract class RunSearch<Result> extends Search {
     await this.work(task);
   }
 
-  /** Advances a search of the extras until it is done. `onSlice` records each report, and returns the progress to show, or null to stop. */
+  /**
+   * Advances a search of the extras until it is done. `onSlice` records each report, and returns the progress to show,
+   * or null to stop.
+   */
   protected async advance<Report extends { readonly done: boolean }>(
     search: { advance(milliseconds: number): Promise<Report> },
     onSlice: (report: Report) => Progress | null,
@@ -83,7 +92,10 @@ export abstract class RunSearch<Result> extends Search {
     }
   }
 
-  /** Starts a guided search in each worker, each with its own seed, and adds their reports to `totals`. `progress` returns null to stop. */
+  /**
+   * Starts a guided search in each worker, each with its own seed, and adds their reports to `totals`. `progress`
+   * returns null to stop.
+   */
   protected searchGuided(
     workers: WorkerPool,
     open: (extras: Extras) => Promise<Remote<Playground>>,
@@ -98,14 +110,18 @@ export abstract class RunSearch<Result> extends Search {
         for (const key of ["tried", "givenUp", "discarded"] as const)
           totals[key] = latest.reduce((sum, one) => sum + (one[key] ?? 0), 0);
         totals.faults = latest.reduce<FaultCount[]>((sum, one) => addFaults(sum, one.faults), []);
-        // With `done`, the violation is visible outside the servers. It replaces one that concerns only their internal state.
+        // With `done`, the violation is visible outside the servers. It replaces one that concerns only their internal
+        // state.
         if (done || !totals.found) totals.found = found;
         return progress();
       });
     });
   }
 
-  /** Shrinks a counterexample until no smaller run is left, the user cancels, or `maxMs` have passed. `prefix` begins each progress text. */
+  /**
+   * Shrinks a counterexample until no smaller run is left, the user cancels, or `maxMs` have passed. `prefix` begins
+   * each progress text.
+   */
   protected async shrink(
     extras: Extras,
     { script, property }: Omit<Counterexample, "why">,

@@ -51,8 +51,9 @@ export abstract class Search {
   }
 
   /**
-   * Cancels any running task, and runs `task` on the workers. Never rejects: an error is stored in `problem`, and the result is then
-   * undefined. A task need not check for cancellation: its workers are terminated then, so every call to them throws.
+   * Cancels any running task, and runs `task` on the workers. Never rejects: an error is stored in `problem`, and the
+   * result is then undefined. A task need not check for cancellation: its workers are terminated then, so every call to
+   * them throws.
    */
   protected async work<T>(task: (workers: WorkerPool) => Promise<T>): Promise<T | undefined> {
     if (this.isRunning) this.#endWorkers();

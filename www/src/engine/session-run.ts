@@ -31,7 +31,10 @@ export interface SavedSession {
 const KEY = "splitbrain.run";
 const TOO_LARGE = "too large";
 
-/** Saves a place's run in `sessionStorage` for the next reload. If it does not fit, saves only its current branch, or else "too large". */
+/**
+ * Saves a place's run in `sessionStorage` for the next reload. If it does not fit, saves only its current branch, or
+ * else "too large".
+ */
 export function saveSession(place: RunPlace, session: SavedSession): void {
   const prune = (run: SuspendedRun) => ({ ...run, branches: run.branches?.filter(({ current }) => current) });
   const pruned = { ...session, run: prune(session.run), left: session.left.map(prune), isPruned: true };
@@ -45,7 +48,9 @@ export function saveSession(place: RunPlace, session: SavedSession): void {
   }
 }
 
-/** Returns what `saveSession` saved for a place; "too large" if the run did not fit; null if nothing readable was saved. */
+/**
+ * Returns what `saveSession` saved for a place; "too large" if the run did not fit; null if nothing readable was saved.
+ */
 export function savedSession(place: RunPlace): SavedSession | typeof TOO_LARGE | null {
   try {
     const own = parse(sessionStorage.getItem(`${KEY}/${place}`));

@@ -18,7 +18,9 @@ export interface Listed {
   readonly text: string;
   /** The address of the question that a generated story answers. */
   readonly askedAt?: string;
-  /** If this is set, the story's protocol runs without a question. `code` is a program from outside, and `nodes` run it. */
+  /**
+   * If this is set, the story's protocol runs without a question. `code` is a program from outside, and `nodes` run it.
+   */
   readonly program?: { readonly code?: string; readonly nodes?: number };
 }
 
@@ -47,7 +49,10 @@ export interface Listing {
   readonly template: string;
 }
 
-/** Returns the chapters and all stories. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
+/**
+ * Returns the chapters and all stories. If they cannot be fetched, the error's message is shown to the user, and the
+ * next call tries again.
+ */
 export const listing = once(async () => {
   const response = await download("stories", "the stories");
   return (await response.json()) as Listing;

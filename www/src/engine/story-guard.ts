@@ -21,7 +21,10 @@ interface StoryRules {
   readonly picked: number | null;
   /** Returns the question that waits for an answer. */
   asked(view: View): object | null;
-  /** Submits the picked choice and plays to the next text. Returns false if none follows or the user has changed the run. */
+  /**
+   * Submits the picked choice and plays to the next text. Returns false if none follows or the user has changed the
+   * run.
+   */
   goOn(): boolean;
   /** Returns null unless a task is open. */
   allowed(view: View): TaskRules | null;
@@ -61,12 +64,15 @@ export class StoryGuard {
     return (view && this.story?.allowed(view)?.fit(actions, view.frame)) ?? actions;
   }
 
-  /** Returns true if the story's task, if there is one, allows these actions. Otherwise shows a notice with the reason. */
+  /**
+   * Returns true if the story's task, if there is one, allows these actions. Otherwise shows a notice with the reason.
+   */
   allows(actions: readonly Action[]): boolean {
     const { view } = this.store;
     const allowed = view && this.story?.allowed(view);
     if (!view || !allowed) return true;
-    // In a paused run an action has no visible effect yet. A second click is refused, because it would use up another allowed action.
+    // In a paused run an action has no visible effect yet. A second click is refused, because it would use up another
+    // allowed action.
     const isAgain =
       this.#lastAction.json === JSON.stringify(actions) && this.#lastAction.step === view.frame.moment.step;
     const why = isAgain ? "You have just done this. Press Play to see its effect." : allowed.refusal(actions);

@@ -12,7 +12,10 @@ const EIGHTHS = 8;
 const mobyDick = once(() => fetchTexts("moby-dick", "chapters of Moby Dick"));
 const addresses = once(() => fetchTexts("addresses", "addresses"));
 
-/** Returns the texts in order. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
+/**
+ * Returns the texts in order. If they cannot be fetched, the error's message is shown to the user, and the next call
+ * tries again.
+ */
 export async function bundledTexts(collection: Collection): Promise<Text[]> {
   if (collection === "addresses") return addresses();
   if (collection === "web-log") return (await tracked(import("@splitbrain/shared/jobs/web-log.js"))).webLog();

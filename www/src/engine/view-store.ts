@@ -1,4 +1,5 @@
-// Holds the current `View`. The engine sends only what the view lacks, so this builds each request and merges each answer.
+// Holds the current `View`. The engine sends only what the view lacks, so this builds each request and merges each
+// answer.
 
 import { hasConcurrentRequests, type View } from "../model/view.js";
 import type { Consent } from "./consent.js";
@@ -99,15 +100,17 @@ export class ViewStore {
     this.keep(answer, programs);
   }
 
-  /** Shows the engine's answer. If the run was changed, stores the saved run and the consent `programs` in `restorable`. */
+  /**
+   * Shows the engine's answer. If the run was changed, stores the saved run and the consent `programs` in `restorable`.
+   */
   keep(answer: Answer, programs: Consent = this.programs): void {
     if (answer.changed) this.restorable = { script: answer.changed.script, programs };
     this.take(answer);
   }
 
   /**
-   * Replaces `view` with one made from the engine's answer, and redraws the page. `now`: the time to show, in microseconds. `before`: the
-   * nodes before a single step.
+   * Replaces `view` with one made from the engine's answer, and redraws the page. `now`: the time to show, in
+   * microseconds. `before`: the nodes before a single step.
    */
   take(answer: Answer, now: number = answer.frame.moment.at, before: View["before"] = null): void {
     const old = this.view;

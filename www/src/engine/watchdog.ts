@@ -18,7 +18,10 @@ export class Trapped extends EngineLost {}
 /** The user cancelled a call, and the engine was stopped for that. */
 export class Cancelled extends EngineLost {}
 
-/** The timeout of an ordinary call. Most calls take milliseconds, but a busy machine can keep a worker waiting for seconds. */
+/**
+ * The timeout of an ordinary call. Most calls take milliseconds, but a busy machine can keep a worker waiting for
+ * seconds.
+ */
 const DEFAULT_TIMEOUT_MS = 30_000;
 
 export class Engine {
@@ -38,8 +41,9 @@ export class Engine {
   constructor(private readonly showsProgress?: () => boolean) {}
 
   /**
-   * Runs `useWorker` with a timeout of `timeout` milliseconds. It first starts the worker if needed, and sends it the user's own Raft
-   * (the guest) if that has changed. Rejects with `EngineLost` if the worker must be replaced, else with the engine's own error.
+   * Runs `useWorker` with a timeout of `timeout` milliseconds. It first starts the worker if needed, and sends it the
+   * user's own Raft (the guest) if that has changed. Rejects with `EngineLost` if the worker must be replaced, else
+   * with the engine's own error.
    */
   async call<T>(useWorker: (host: Remote<WorkerHost>) => Promise<T>, timeout: number = DEFAULT_TIMEOUT_MS): Promise<T> {
     if (this.isOver) throw new Cancelled("the cluster was removed");
@@ -126,7 +130,9 @@ export class Engine {
   }
 }
 
-/** Starts a worker from a URL. Browsers refuse a URL of another origin, so that one is imported by a small local script. */
+/**
+ * Starts a worker from a URL. Browsers refuse a URL of another origin, so that one is imported by a small local script.
+ */
 function workerAt(address: string): Worker {
   const options = { type: "module", name: "splitbrain" } as const;
   // A file from disk and a sandboxed frame can start only a classic worker from a blob.

@@ -116,7 +116,10 @@ export function moreNodeButtons(node: Node): ActionButton[] {
   ];
 }
 
-/** Returns the buttons for a message in flight, such as deliver, drop and delay. `now` is the time shown, in microseconds. */
+/**
+ * Returns the buttons for a message in flight, such as deliver, drop and delay. `now` is the time shown, in
+ * microseconds.
+ */
 export function flightButtons(frame: Frame, now: number, flight: Flight): ActionButton[] {
   type Fate = Extract<Action, { do: "flight" }>["fate"];
   /** Returns a button that does each of `fates` to the message, in order. */
@@ -126,8 +129,8 @@ export function flightButtons(frame: Frame, now: number, flight: Flight): Action
     actions: fates.map((fate) => ({ do: "flight", flight: flight.id, fate })),
   });
   const held = flight.arrivesAt === null;
-  // `hurry` is how many microseconds sooner the message arrives: here if it skips half of its remaining path, and in `atArrival` if it
-  // skips to just before its receiver.
+  // `hurry` is how many microseconds sooner the message arrives: here if it skips half of its remaining path, and in
+  // `atArrival` if it skips to just before its receiver.
   const { hurry } = retimed(flight, now, (1 + travelled(flight, now)) / 2);
   const atArrival = retimed(flight, now, HOLD_PART);
   return [

@@ -1,6 +1,9 @@
 // Binary search in sorted lists.
 
-/** The index of the first item for which `isTrue` holds, or the length if there is none. It must hold for all later items too. */
+/**
+ * The index of the first item for which `isTrue` holds, or the length if there is none. It must hold for all later
+ * items too.
+ */
 export function bisect<T>(items: ArrayLike<T>, isTrue: (item: T, index: number) => boolean): number {
   let low = 0;
   let high = items.length;

@@ -1,4 +1,5 @@
-// The offset of the clock of a protocol's node. The engine takes it as a request with a name that no protocol can declare.
+// The offset of the clock of a protocol's node. The engine takes it as a request with a name that no protocol can
+// declare.
 
 import type { Action, Micros, NodeId } from "splitbrain";
 

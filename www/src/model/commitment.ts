@@ -21,7 +21,8 @@ export interface OnItsWay {
 }
 
 /**
- * Returns the replication progress of a leader's first uncommitted entry; null if there is none, or if the node is not a running leader.
+ * Returns the replication progress of a leader's first uncommitted entry; null if there is none, or if the node is not
+ * a running leader.
  */
 export function onItsWay({ id, status, server }: Node, logs: readonly LogRow[], members: Members): OnItsWay | null {
   if (status !== "up" || server?.role !== "leader" || server.lastIndex <= server.commitIndex) return null;
@@ -37,13 +38,16 @@ export function onItsWay({ id, status, server }: Node, logs: readonly LogRow[], 
       of: voters.length,
       needs: Math.floor(voters.length / 2) + 1,
     }));
-  // `logs` has only the entries in view. An entry outside them counts as of the current term, unless it is the last of the log.
+  // `logs` has only the entries in view. An entry outside them counts as of the current term, unless it is the last of
+  // the log.
   const known = logs.find((row) => row.server === id)?.entries.find((entry) => entry.index === index)?.term;
   const term = known ?? (index === server.lastIndex ? server.lastTerm : server.term);
   return { index, held, groups, isOld: term < server.term };
 }
 
-/** Describes how many servers hold an entry: `2 of 5, needs 3`, or `2 of 3 old, 1 of 3 new` while the members change. */
+/**
+ * Describes how many servers hold an entry: `2 of 5, needs 3`, or `2 of 3 old, 1 of 3 new` while the members change.
+ */
 export function inWords({ groups, isOld }: OnItsWay): string {
   const counts = groups.map(({ held, of }) => `${held} of ${of}`);
   if (isOld && groups.every(({ held, needs }) => held >= needs))

@@ -1,5 +1,6 @@
-// The typed line of the key/value console. A service with sessions knows `get x`, `put x 1`, `append x more`, `cas x 1 2` and `delete x`; a
-// service with versions `get x`, `put x 1`, `put x 1 at 0`, `lock l` and `unlock l`. In both `x=1` is short for a put.
+// The typed line of the key/value console. A service with sessions knows `get x`, `put x 1`, `append x more`,
+// `cas x 1 2` and `delete x`; a service with versions `get x`, `put x 1`, `put x 1 at 0`, `lock l` and `unlock l`. In
+// both `x=1` is short for a put.
 
 import { cut, list } from "@splitbrain/shared/format.js";
 import type { Config } from "splitbrain";
@@ -82,7 +83,10 @@ export function warning(operation: Operation, service: Service = "sessions"): st
 /** A put or an append as an assignment: `x=1` or `put x = 1`. So a key with an equals sign needs quotes. */
 const ASSIGNMENT = new RegExp(String.raw`^\s*(?:(put|set|append)\s+)?((?:${QUOTED}|[^\s="'“\\])+)\s*=\s*(?=\S)`, "i");
 
-/** The name of a client or a user at the start of a line, with or without the `>` of a prompt. `c1=5` and `c1 = 5` are puts. */
+/**
+ * The name of a client or a user at the start of a line, with or without the `>` of a prompt. `c1=5` and `c1 = 5` are
+ * puts.
+ */
 const CLIENT_PREFIX = /^\s*([cu]\d+)(?:\s*>\s*|\s+(?![\s=])|\s*$)/i;
 
 /** Without a `client`, the chosen one sends the operation. */
@@ -99,8 +103,8 @@ export type Line =
   | { readonly error: string };
 
 /**
- * Parses a line of the console: `help`, the name of one of the `clients`, or operations with semicolons between them. A name before an
- * operation holds for the rest of the line. One wrong operation makes the whole line an error.
+ * Parses a line of the console: `help`, the name of one of the `clients`, or operations with semicolons between them. A
+ * name before an operation holds for the rest of the line. One wrong operation makes the whole line an error.
  */
 export function parseLine(line: string, clients: readonly string[], service?: Service): Line {
   const commands = splitCommands(line);
@@ -163,7 +167,10 @@ function unknownVerbError(typed: string, service: Service): string {
   return `“${cut(typed, 24)}” is not an operation here. Try ${list(all, "or")}.`;
 }
 
-/** Returns the words of the command that is being typed. The last one is unfinished, and may be empty or lack its closing quote. */
+/**
+ * Returns the words of the command that is being typed. The last one is unfinished, and may be empty or lack its
+ * closing quote.
+ */
 function lastWords(line: string): string[] {
   const words = (text: string, end: string) =>
     text.match(new RegExp(`(?:${QUOTED}|["'“].*|[^${end}])+|(?<=[${end}])$`, "gs")) ?? [""];
@@ -172,7 +179,10 @@ function lastWords(line: string): string[] {
   return all.at(-1) === "" && /\s$/.test(all.at(-2) ?? "") ? all.slice(0, -1) : all;
 }
 
-/** Returns the completions of a line's last word: operation names for the first word, known keys for the second, and otherwise none. */
+/**
+ * Returns the completions of a line's last word: operation names for the first word, known keys for the second, and
+ * otherwise none.
+ */
 export function choicesFor(line: string, keys: readonly string[], service: Service = "sessions"): string[] {
   const verbs = verbsOf(service);
   const [first = "", key, ...more] = lastWords(line);
@@ -182,7 +192,9 @@ export function choicesFor(line: string, keys: readonly string[], service: Servi
   return keys.filter((one) => one.startsWith(key) || quote(one).startsWith(key)).map(quote);
 }
 
-/** Completes the last word as far as all choices agree, as a shell does; a space follows if there is one choice only. */
+/**
+ * Completes the last word as far as all choices agree, as a shell does; a space follows if there is one choice only.
+ */
 export function completed(line: string, choices: readonly string[]): string {
   const [first] = choices;
   if (first === undefined) return line;

@@ -1,4 +1,5 @@
-// The faults that the page offers for a whole run, as one table. The fault bar, its menu and the command palette all list them from here.
+// The faults that the page offers for a whole run, as one table. The fault bar, its menu and the command palette all
+// list them from here.
 
 import type { Action, Frame, Node, NodeId } from "splitbrain";
 import { partOf } from "./members.js";
@@ -102,7 +103,8 @@ function crashAll({ nodes }: Frame): Action[] | null {
 function bridge({ nodes }: Frame): Action[] {
   const ids = nodes.filter(isPeer).map(({ id }) => id);
   const half = Math.ceil(ids.length / 2) - 1;
-  // The server `ids[half]` is in no group, and a partition leaves its links alone. So `heal` first opens links that were cut before.
+  // The server `ids[half]` is in no group, and a partition leaves its links alone. So `heal` first opens links that
+  // were cut before.
   return [{ do: "heal" }, { do: "partition", groups: [ids.slice(0, half), ids.slice(half + 1)] }];
 }
 
@@ -120,7 +122,10 @@ const fault = (
   ...inBar: System[]
 ): Fault => ({ label, hint, applies, effect, inBar });
 
-/** Returns a fault for each of the first nodes of a protocol. They name nodes, because the page knows of no leader there. */
+/**
+ * Returns a fault for each of the first nodes of a protocol. They name nodes, because the page knows of no leader
+ * there.
+ */
 const perNode = (frame: Frame, verb: string, hint: string, action: "crash" | "isolate"): Fault[] =>
   frame.nodes
     .filter(({ kind }) => kind === "node")
@@ -182,7 +187,10 @@ const table = (frame: Frame): Record<string, readonly Fault[]> => ({
   ],
 });
 
-/** Returns the faults that apply to a run. With `system`, returns only those that have a button in that system's fault bar. */
+/**
+ * Returns the faults that apply to a run. With `system`, returns only those that have a button in that system's fault
+ * bar.
+ */
 export function faultsOf({ frame }: Pick<View, "frame">, system?: System): Offer[] {
   return Object.entries(table(frame)).flatMap(([group, faults]) =>
     faults

@@ -1,4 +1,5 @@
-// The values offered for latency, loss, disks and clocks, each with its name. `null` stands for the value of the run's configuration.
+// The values offered for latency, loss, disks and clocks, each with its name. `null` stands for the value of the run's
+// configuration.
 
 import { span } from "@splitbrain/shared/format.js";
 import type { Config, Frame, LinkQuality, NodeId } from "splitbrain";
@@ -59,7 +60,10 @@ export const MEASURES: readonly { readonly measure: Measure; readonly name: stri
   { measure: "reordering", name: "reordered" },
 ];
 
-/** Returns the latency and the fault rates of one direction of a link: the link's own settings, or else those of the configuration. */
+/**
+ * Returns the latency and the fault rates of one direction of a link: the link's own settings, or else those of the
+ * configuration.
+ */
 export function qualityOf(frame: Pick<Frame, "qualities">, config: Config, from: NodeId, to: NodeId): LinkQuality {
   const { latency, loss, duplication, reordering = 0 } = config;
   return (
@@ -75,7 +79,8 @@ export function qualityOf(frame: Pick<Frame, "qualities">, config: Config, from:
 }
 
 /**
- * Returns the choices for a menu, and the index of the current value `current` among them. If `current` is missing, it is appended under `name`.
+ * Returns the choices for a menu, and the index of the current value `current` among them. If `current` is missing, it
+ * is appended under `name`.
  */
 export function offered<T>(
   choices: readonly Choice<T>[],

@@ -23,7 +23,10 @@ export const isDecisive = ({ headlineKind }: View["frame"]): boolean =>
 /** Only this many of the latest marks are searched, because that happens in every frame. */
 const MAX_MARKS = 500;
 
-/** Returns the step of the latest election if it followed the latest fault, so that “Why?” outlasts that election's headline. */
+/**
+ * Returns the step of the latest election if it followed the latest fault, so that “Why?” outlasts that election's
+ * headline.
+ */
 export function electionAfterFault({ marks, frame }: Pick<View, "marks" | "frame">): number | null {
   if (frame.leader === null || frame.job || frame.shards) return null;
   const past = marks
@@ -34,7 +37,10 @@ export function electionAfterFault({ marks, frame }: Pick<View, "marks" | "frame
   return fault && election && election.step > fault.step ? election.step : null;
 }
 
-/** Returns the step that the user has just stepped to (`before` is set), however quiet it is; else the most important recent event. */
+/**
+ * Returns the step that the user has just stepped to (`before` is set), however quiet it is; else the most important
+ * recent event.
+ */
 export function headline({ before, frame, steps }: Pick<View, "before" | "frame" | "steps">): Headline {
   const last = steps.at(-1);
   // The sentence about a decisive step says more than the step's own.

@@ -1,4 +1,5 @@
-// Two example histories of a register: one that is linearizable, and one with a stale read. And an example of a user's own model.
+// Two example histories of a register: one that is linearizable, and one with a stale read. And an example of a user's
+// own model.
 
 export const HEALTHY = `; Three clients of one register. Operations that overlap may take effect in either order.
 {:process 0, :type :invoke, :f :write, :value 1}

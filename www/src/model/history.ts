@@ -1,16 +1,20 @@
-// The client operations of a history: the time that they cover, when each took effect, and what the checker found about each.
+// The client operations of a history: the time that they cover, when each took effect, and what the checker found about
+// each.
 
 import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 
 /**
- * What the checker found about an operation: it has a place in the order of its key; no order explains its answer (`blamed`); it
- * cannot be placed before the blamed one; or it was not looked at.
+ * What the checker found about an operation: it has a place in the order of its key; no order explains its answer
+ * (`blamed`); it cannot be placed before the blamed one; or it was not looked at.
  */
 export type Standing = "placed" | "blamed" | "unplaced" | "open";
 
 type Times = Pick<HistoryOperation, "called" | "returned">;
 
-/** Returns the time span from the first call to the last call or answer. It is at least 1 long, and [0, 1] if there are no operations. */
+/**
+ * Returns the time span from the first call to the last call or answer. It is at least 1 long, and [0, 1] if there are
+ * no operations.
+ */
 export function extentOf(operations: readonly Times[]): [from: number, to: number] {
   let from = Number.POSITIVE_INFINITY;
   let to = Number.NEGATIVE_INFINITY;
@@ -22,8 +26,9 @@ export function extentOf(operations: readonly Times[]): [from: number, to: numbe
 }
 
 /**
- * Returns a possible linearization point (a time) for each operation of `order`, which holds indexes into `operations`. Each point is
- * midway between the latest call so far and the earliest answer to come. An unanswered operation counts as answered at `end`.
+ * Returns a possible linearization point (a time) for each operation of `order`, which holds indexes into `operations`.
+ * Each point is midway between the latest call so far and the earliest answer to come. An unanswered operation counts
+ * as answered at `end`.
  */
 export function pointsOf(order: readonly number[], operations: readonly HistoryOperation[], end: number): number[] {
   const latestCalls: number[] = [];
@@ -68,7 +73,9 @@ export function standingsOf(operations: readonly HistoryOperation[], judged: Jud
   return { numbers, standings };
 }
 
-/** Returns the time window that shows an operation with a margin, within the history's time span from `first` to `last`. */
+/**
+ * Returns the time window that shows an operation with a margin, within the history's time span from `first` to `last`.
+ */
 export function windowAround(operation: HistoryOperation, [first, last]: readonly [number, number]) {
   const end = operation.returned ?? last;
   const length = Math.max(end - operation.called, (last - first) / 400);

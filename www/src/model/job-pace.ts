@@ -1,4 +1,5 @@
-// How fast a MapReduce job plays at automatic speed. A small job is slow while a worker gets on with a task, and quick while all of them wait.
+// How fast a MapReduce job plays at automatic speed. A small job is slow while a worker gets on with a task, and quick
+// while all of them wait.
 
 import type { Frame, Job, Node, NodeId } from "splitbrain";
 import { isClaiming, isInCharge, type View } from "./view.js";

@@ -42,7 +42,10 @@ const ADVICE: Record<NonNullable<Job["failure"]>["kind"], string> = {
   unavailable: "The program was not run. Submit the job again; if that fails too, reload the page.",
 };
 
-/** Returns advice on what to change after a job has failed. `refused` is true if the run was opened without running its code. */
+/**
+ * Returns advice on what to change after a job has failed. `refused` is true if the run was opened without running its
+ * code.
+ */
 export function whatNext({ code, failure }: Job, refused: boolean): string {
   if (code === null || failure === null) return "Change the job and run it again.";
   if (failure.kind === "unavailable" && refused)

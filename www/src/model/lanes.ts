@@ -27,8 +27,8 @@ export function lanesOf(marks: readonly Change[], servers: number): Stretch[][] 
 }
 
 /**
- * Returns a lane for each server: its periods of one role and term, oldest first. `marks` must be sorted by time. Every server starts as a
- * follower in term 0.
+ * Returns a lane for each server: its periods of one role and term, oldest first. `marks` must be sorted by time. Every
+ * server starts as a follower in term 0.
  */
 export function lanes(marks: readonly Change[], servers: number): Stretch[][] {
   const out = Array.from({ length: servers }, newLane);

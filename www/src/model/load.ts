@@ -26,8 +26,8 @@ export function mixOf(clients: readonly Node[]): Mix {
 }
 
 /**
- * Returns `mix` with a setting changed. `cas` and `deletes` are thousandths of the writes: if their sum exceeds 1000, the one that was not
- * changed shrinks.
+ * Returns `mix` with a setting changed. `cas` and `deletes` are thousandths of the writes: if their sum exceeds 1000,
+ * the one that was not changed shrinks.
  */
 export function changed(mix: Mix, change: Partial<Mix>): Mix {
   const next = { ...mix, ...change };
@@ -35,7 +35,10 @@ export function changed(mix: Mix, change: Partial<Mix>): Mix {
   return change.cas === undefined ? { ...next, cas: 1000 - next.deletes } : { ...next, deletes: 1000 - next.cas };
 }
 
-/** Returns the action that puts a client under a load with readable values. The action `load` has the values of released runs. */
+/**
+ * Returns the action that puts a client under a load with readable values. The action `load` has the values of released
+ * runs.
+ */
 export const startLoad = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mix): Action => ({
   do: "request",
   node: node.id,
@@ -43,7 +46,10 @@ export const startLoad = (node: Node, { every, keys, hot, writes, cas, deletes, 
   value: JSON.stringify({ every, keys, writes, hot, cas, deletes, locks }),
 });
 
-/** Returns an action of `startLoad` as the action `load`, whose keys are k0, k1 and so on. Returns any other action unchanged. */
+/**
+ * Returns an action of `startLoad` as the action `load`, whose keys are k0, k1 and so on. Returns any other action
+ * unchanged.
+ */
 export function withPlainLoad(action: Action): Action {
   if (action.do !== "request" || action.what !== "load") return action;
   return { do: "load", client: action.node, ...(JSON.parse(action.value) as Mix) };

@@ -23,7 +23,10 @@ export interface Columns {
   readonly count: number;
 }
 
-/** Chooses what `room` columns show: from the index `from` on, or the end of the logs with a free column for the next entry. */
+/**
+ * Chooses what `room` columns show: from the index `from` on, or the end of the logs with a free column for the next
+ * entry.
+ */
 export function columnsOf(logs: { from: number; longest: number }, room: number, followsEnd: boolean): Columns {
   const fitsWhole = followsEnd ? logs.longest < room : logs.from <= 1;
   if (fitsWhole) return { first: 1, count: room };
@@ -32,8 +35,9 @@ export function columnsOf(logs: { from: number; longest: number }, room: number,
 }
 
 /**
- * The entries that will probably be replaced, as `server:index`. Each is compared with the committed entry at its index; if there is none,
- * with the entry of the most up-to-date log (§5.4.1: the later last term, then the longer log).
+ * The entries that will probably be replaced, as `server:index`. Each is compared with the committed entry at its
+ * index; if there is none, with the entry of the most up-to-date log (§5.4.1: the later last term, then the longer
+ * log).
  */
 export function divergent(rows: readonly LogRow[]): Set<string> {
   const expectedTerms = new Map<number, number>();
@@ -59,10 +63,10 @@ function abbreviateServers(servers: string): string {
 }
 
 /**
- * Abbreviates an operation for a log cell: `put x 1` becomes `x=1`, `append x 1` becomes `x+1`, `get x` becomes `x?`, `cas x 1 2` becomes
- * `x~2`, and `delete x` becomes `x−`. A configuration `members S1 S2 S3` becomes `S123`, and a joint one, `members S1 S2 S3 → S3 S4 S5`,
- * becomes `→S345`. A struct of a user's program loses its braces and its long numbers, which are ids. Other text is unchanged.
- * `wholeKey` is needed for a key with spaces.
+ * Abbreviates an operation for a log cell: `put x 1` becomes `x=1`, `append x 1` becomes `x+1`, `get x` becomes `x?`,
+ * `cas x 1 2` becomes `x~2`, and `delete x` becomes `x−`. A configuration `members S1 S2 S3` becomes `S123`, and a
+ * joint one, `members S1 S2 S3 → S3 S4 S5`, becomes `→S345`. A struct of a user's program loses its braces and its long
+ * numbers, which are ids. Other text is unchanged. `wholeKey` is needed for a key with spaces.
  */
 export function shorthand(text: string, wholeKey?: string | null): string {
   const [verb, ...rest] = text.split(" ");

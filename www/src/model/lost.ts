@@ -6,11 +6,16 @@ import type { Entry, LogRow, Lost, NodeId } from "splitbrain";
 /** A loss is shown for this long after it, in microseconds of the run. */
 const SHOWN_FOR = 3_000_000;
 
-/** Returns the entries that a server's log has lost within `SHOWN_FOR` before `now` (microseconds); null if there are none. */
+/**
+ * Returns the entries that a server's log has lost within `SHOWN_FOR` before `now` (microseconds); null if there are
+ * none.
+ */
 export const lostBy = (row: LogRow, now: number): Lost | null =>
   row.lost && now - row.lost.at <= SHOWN_FOR ? row.lost : null;
 
-/** Says which entries are gone, from which servers, and why. What several servers lost in the same way is one sentence. */
+/**
+ * Says which entries are gone, from which servers, and why. What several servers lost in the same way is one sentence.
+ */
 export function describeLosses(rows: readonly LogRow[], now: number, name: (node: NodeId) => string): string[] {
   const serversBySentence = new Map<string, string[]>();
   for (const row of rows) {
@@ -39,7 +44,10 @@ function entriesInWords(lost: readonly Entry[]): string {
 
 const crashReason = (many: boolean) => `the server crashed before ${many ? "they were" : "it was"} on its disk`;
 
-/** Says why the named leader removed the `lost` entries from the log `row`: it lacks them, or its own entries replaced them. */
+/**
+ * Says why the named leader removed the `lost` entries from the log `row`: it lacks them, or its own entries replaced
+ * them.
+ */
 function replacementReason(row: LogRow, lost: Lost, leader: string): string {
   const lostIndexes = new Set(lost.entries.map(({ index }) => index));
   const [first, ...more] = row.entries.filter(({ index }) => lostIndexes.has(index));

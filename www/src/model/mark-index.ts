@@ -1,4 +1,5 @@
-// The marks of a branch by kind, and as lanes. The index reads each mark once, so drawing and jumping cost no more in a long run.
+// The marks of a branch by kind, and as lanes. The index reads each mark once, so drawing and jumping cost no more in a
+// long run.
 
 import type { Mark } from "splitbrain";
 import { bisect } from "./bisect.js";

@@ -5,7 +5,9 @@ import type { Action, Config, Frame, NodeId } from "splitbrain";
 /** A server's part in the cluster. */
 export type Part = "member" | "joining" | "leaving" | "spare";
 
-/** Returns a server's part: member, joining, leaving or spare. `next` lists the voters after a change that is under way. */
+/**
+ * Returns a server's part: member, joining, leaving or spare. `next` lists the voters after a change that is under way.
+ */
 export function partOf({ members: { voters, next } }: Pick<Frame, "members">, server: NodeId): Part {
   const votesNow = voters.includes(server);
   const votesAfterwards = (next ?? voters).includes(server);
@@ -27,7 +29,10 @@ export const whyNoChange = ({ frame, config }: { frame: Frame; config: Config })
         ? "A reconfiguration is in progress. The next one can begin when it is committed."
         : null;
 
-/** Returns the action that asks the leader to make `voters` the members; none without a leader. `single`: no joint consensus. */
+/**
+ * Returns the action that asks the leader to make `voters` the members; none without a leader. `single`: no joint
+ * consensus.
+ */
 export const changeMembers = ({ leader }: Frame, voters: NodeId[], single: boolean): Action[] =>
   leader === null
     ? []

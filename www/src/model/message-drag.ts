@@ -1,5 +1,5 @@
-// Interprets the drag of a message. Dropped on its path, it arrives sooner or later. Dropped on its receiver, it arrives now. Dropped
-// just before the receiver, it is held. Dropped away from its path, it is lost.
+// Interprets the drag of a message. Dropped on its path, it arrives sooner or later. Dropped on its receiver, it
+// arrives now. Dropped just before the receiver, it is held. Dropped away from its path, it is lost.
 
 import { span } from "@splitbrain/shared/format.js";
 import type { Action, Flight } from "splitbrain";
@@ -28,8 +28,8 @@ export interface Pull {
 }
 
 /**
- * Returns the actions for dragging a message from `drag.from` to `drag.to`, with a description. `now` is the time shown, in
- * microseconds, and `receiver` is the name of the message's receiver.
+ * Returns the actions for dragging a message from `drag.from` to `drag.to`, with a description. `now` is the time
+ * shown, in microseconds, and `receiver` is the name of the message's receiver.
  */
 export function pull(
   flight: Flight,
@@ -57,7 +57,10 @@ export function pull(
   return result(hurry > 0 ? `arrives ${span(hurry)} sooner` : `arrives ${span(delay)} later`, ...fates);
 }
 
-/** Returns how many microseconds sooner or later a message arrives if it is moved to the fraction `part` of its path at `now`. */
+/**
+ * Returns how many microseconds sooner or later a message arrives if it is moved to the fraction `part` of its path at
+ * `now`.
+ */
 export function retimed(flight: Flight, now: number, part: number): { hurry: number; delay: number } {
   const remaining = Math.max(0, (flight.arrivesAt ?? now) - now);
   const newRemaining = Math.round((remaining * (1 - part)) / Math.max(0.02, 1 - travelled(flight, now)));
@@ -69,7 +72,10 @@ export function isAside({ from, to }: Pick<Line, "from" | "to">, point: Point): 
   return Math.abs(side(from, to, point)) > ASIDE * distance(from, to);
 }
 
-/** Projects a point onto a message's path. Returns the fraction travelled (negative behind the sender) and the pixels left. */
+/**
+ * Projects a point onto a message's path. Returns the fraction travelled (negative behind the sender) and the pixels
+ * left.
+ */
 function project({ from, to, insets }: Line, point: Point): { part: number; pixelsLeft: number } {
   const length = distance(from, to) || 1;
   const pixelsAlong = ((point.x - from.x) * (to.x - from.x) + (point.y - from.y) * (to.y - from.y)) / length;

@@ -23,10 +23,16 @@ const MAX_TOLD_ATTEMPTS = 2;
 
 const timeOuts = (path: readonly PathEvent[]): number => path.filter(({ kind }) => kind === "timed-out").length;
 
-/** Returns how often a client has tried an operation. Being redirected to the leader is no failure, so it is no further try. */
+/**
+ * Returns how often a client has tried an operation. Being redirected to the leader is no failure, so it is no further
+ * try.
+ */
 export const triesOf = (way: Way): number => 1 + timeOuts(way.path);
 
-/** Returns the stops of an operation's path, oldest first. It leaves out what the next stop implies. `name` gives a node's name. */
+/**
+ * Returns the stops of an operation's path, oldest first. It leaves out what the next stop implies. `name` gives a
+ * node's name.
+ */
 export function stopsOf(way: Way, name: (node: NodeId) => string): Stop[] {
   const { path } = way;
   const stops: Stop[] = [];
@@ -114,8 +120,8 @@ export type OperationRef =
   | Pick<Logged, "node" | "index" | "term">;
 
 /**
- * Returns true if `reference` refers to the operation whose path through the cluster is `way`. `life` counts the client's boots; a
- * reference without it matches any.
+ * Returns true if `reference` refers to the operation whose path through the cluster is `way`. `life` counts the
+ * client's boots; a reference without it matches any.
  */
 export const isOperation = (way: Way, reference: OperationRef): boolean =>
   "client" in reference
@@ -124,6 +130,9 @@ export const isOperation = (way: Way, reference: OperationRef): boolean =>
         (one) => one.node === reference.node && one.index === reference.index && one.term === reference.term,
       );
 
-/** Returns the operation that `followed` names, or the user's newest one if it is null; undefined if `operations` does not have it. */
+/**
+ * Returns the operation that `followed` names, or the user's newest one if it is null; undefined if `operations` does
+ * not have it.
+ */
 export const followedWay = (operations: readonly Way[], followed: OperationRef | null): Way | undefined =>
   operations.find((way) => (followed ? isOperation(way, followed) : way.asked));

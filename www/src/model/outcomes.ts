@@ -58,16 +58,16 @@ export function violations(runs: readonly Future[]): ViolatedProperty[] {
 }
 
 /**
- * Returns the first sample from which on at least half of the runs fail; null if there is none. `samples` must be in order of time, and
- * `share.seen` is the failing share in thousandths.
+ * Returns the first sample from which on at least half of the runs fail; null if there is none. `samples` must be in
+ * order of time, and `share.seen` is the failing share in thousandths.
  */
 export function decisive<T extends { readonly share: { readonly seen: number } }>(samples: readonly T[]): T | null {
   return samples[samples.findLastIndex(({ share }) => share.seen < 500) + 1] ?? null;
 }
 
 /**
- * Returns the two sampled steps between which the share of failing runs last rises to a half; null if none exist or they are adjacent.
- * `samples` must be sorted by step, and `share.seen` is in thousandths.
+ * Returns the two sampled steps between which the share of failing runs last rises to a half; null if none exist or
+ * they are adjacent. `samples` must be sorted by step, and `share.seen` is in thousandths.
  */
 export function turningPoint(samples: readonly { step: number; share: { seen: number } }[]): [number, number] | null {
   const after = samples.findLastIndex(({ share }) => share.seen < 500) + 1;
@@ -83,7 +83,10 @@ const tally = (all: readonly { readonly seed: number }[]) => ({
   seed: Math.min(...all.map(({ seed }) => seed)),
 });
 
-/** Groups items by the key that `keyOf` gives them. Returns each key with its items, in the order in which the keys first occur. */
+/**
+ * Groups items by the key that `keyOf` gives them. Returns each key with its items, in the order in which the keys
+ * first occur.
+ */
 function grouped<T, K>(all: readonly T[], keyOf: (one: T) => K): [K, T[]][] {
   const groups = new Map<K, T[]>();
   for (const one of all) {

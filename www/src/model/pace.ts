@@ -1,4 +1,5 @@
-// How fast virtual time passes by itself: slowly while something happens that is worth following, and quickly in between.
+// How fast virtual time passes by itself: slowly while something happens that is worth following, and quickly in
+// between.
 
 import type { Frame, Mark, Way } from "splitbrain";
 import { bisect } from "./bisect.js";
@@ -19,7 +20,9 @@ export const QUICK = 1 / 2;
 /** Virtual seconds for each real second while nothing is expected: a heartbeat follows every second. */
 const CALM = 1 / 10;
 
-/** Near a slow stretch the pace is `SLOW` plus the speed that would cover the distance to it in this many real seconds. */
+/**
+ * Near a slow stretch the pace is `SLOW` plus the speed that would cover the distance to it in this many real seconds.
+ */
 const APPROACH = 0.2;
 
 interface Followed {
@@ -31,8 +34,9 @@ interface Followed {
 }
 
 /**
- * An entry is on its way for some 50 milliseconds before it is committed; votes come back some 30 milliseconds after a server stands for
- * election. A duplicate and an installed snapshot are followed for as long as their headline takes to read.
+ * An entry is on its way for some 50 milliseconds before it is committed; votes come back some 30 milliseconds after a
+ * server stands for election. A duplicate and an installed snapshot are followed for as long as their headline takes to
+ * read.
  */
 const FOLLOWED: Partial<Record<Mark["kind"], Followed>> = {
   election: { before: 3_000, after: 28_000, routine: 1_000_000 },
@@ -55,7 +59,9 @@ const RECENT = 1_400_000;
 /** An operation that the user has asked for is followed for at most this long from its call, in microseconds. */
 const ASKED = 80_000;
 
-/** Returns the slow stretches of the recent past, and those that the engine foresees. During a job, commits are routine. */
+/**
+ * Returns the slow stretches of the recent past, and those that the engine foresees. During a job, commits are routine.
+ */
 export function stretchesOf(
   view: Pick<View, "now" | "marks" | "ahead" | "history" | "operations">,
   isJob = false,
@@ -68,7 +74,10 @@ export function stretchesOf(
   ];
 }
 
-/** Returns the time spans to play slowly, around notable events (`marks`) such as elections. `marks` must be sorted by time. */
+/**
+ * Returns the time spans to play slowly, around notable events (`marks`) such as elections. `marks` must be sorted by
+ * time.
+ */
 export function slowStretches(marks: readonly Mark[]): SlowStretch[] {
   const lastAt = new Map<Mark["kind"], number>();
   return marks.flatMap(({ kind, at }) => {
@@ -80,7 +89,10 @@ export function slowStretches(marks: readonly Mark[]): SlowStretch[] {
   });
 }
 
-/** Returns the time spans of the user's own operations. They are followed also among the routine commits of a steady load. */
+/**
+ * Returns the time spans of the user's own operations. They are followed also among the routine commits of a steady
+ * load.
+ */
 export const askedStretches = (operations: readonly Pick<Way, "asked" | "called" | "returned">[]): SlowStretch[] =>
   operations
     .filter(({ asked }) => asked)
@@ -95,12 +107,16 @@ export function nearby(marks: readonly Mark[], now: number): Mark[] {
   return marks.slice(firstAfter(now - RECENT), firstAfter(now));
 }
 
-/** Returns the virtual seconds for each real second while no notable event is near. A cluster that waits for a leader plays faster. */
+/**
+ * Returns the virtual seconds for each real second while no notable event is near. A cluster that waits for a leader
+ * plays faster.
+ */
 export const basePace = ({ nodes, leader }: Pick<Frame, "nodes" | "leader">): number =>
   leader === null && nodes.some(({ kind }) => kind === "server") ? QUICK : CALM;
 
 /**
- * Returns the virtual seconds for each real second at `now`: the nearer a slow stretch is, the slower. `base` is the result of `basePace`.
+ * Returns the virtual seconds for each real second at `now`: the nearer a slow stretch is, the slower. `base` is the
+ * result of `basePace`.
  */
 export function paceAt(now: number, stretches: readonly SlowStretch[], base: number): number {
   let slowest = Number.POSITIVE_INFINITY;
@@ -114,8 +130,8 @@ export function paceAt(now: number, stretches: readonly SlowStretch[], base: num
 }
 
 /**
- * Returns the virtual microseconds to play from `now` in `realMs` real milliseconds. A fast frame stops at the start of the next slow
- * stretch. `base` is the result of `basePace`.
+ * Returns the virtual microseconds to play from `now` in `realMs` real milliseconds. A fast frame stops at the start of
+ * the next slow stretch. `base` is the result of `basePace`.
  */
 export function paced(now: number, realMs: number, stretches: readonly SlowStretch[], base: number): number {
   const atThisPace = paceAt(now, stretches, base) * realMs * 1_000;

@@ -16,7 +16,9 @@ export function split(from: Point, to: Point, servers: readonly Placed[]): [Node
   return left.length > 0 && right.length > 0 ? [left, right] : null;
 }
 
-/** Groups the servers by connectivity. Two servers are in different groups only if their link is cut in both directions. */
+/**
+ * Groups the servers by connectivity. Two servers are in different groups only if their link is cut in both directions.
+ */
 export function groups(frame: Pick<Frame, "nodes" | "links">): NodeId[][] {
   const servers = frame.nodes.filter((node) => node.kind === "server" || node.kind === "node").map((node) => node.id);
   const cut = new Set(frame.links.filter((link) => link.state === "cut").map((link) => `${link.from}>${link.to}`));
@@ -40,7 +42,8 @@ export function groups(frame: Pick<Frame, "nodes" | "links">): NodeId[][] {
 }
 
 /**
- * Returns the ids of the servers whose next neighbour on a ring of `count` servers is in another group. `found` is the result of `groups`.
+ * Returns the ids of the servers whose next neighbour on a ring of `count` servers is in another group. `found` is the
+ * result of `groups`.
  */
 export function gaps(found: readonly (readonly NodeId[])[], count: number): number[] {
   const groupOf = new Map(found.flatMap((group, g) => group.map((id) => [id, g] as const)));
@@ -51,8 +54,9 @@ export function gaps(found: readonly (readonly NodeId[])[], count: number): numb
 }
 
 /**
- * The control point of a quadratic curve that separates two groups on a ring. The curve runs from angle `a` to angle `b` at the distance
- * `endRadius` from the centre, bends around the smaller group, and stays `clearance` away from its servers.
+ * The control point of a quadratic curve that separates two groups on a ring. The curve runs from angle `a` to angle
+ * `b` at the distance `endRadius` from the centre, bends around the smaller group, and stays `clearance` away from its
+ * servers.
  */
 export function bend(
   ring: { centre: Point; r: number },
@@ -66,7 +70,8 @@ export function bend(
   const halfAngle = Math.min(sweep, 2 * Math.PI - sweep) / 2;
   const middleAngle = sweep <= Math.PI ? a + sweep / 2 : b + (2 * Math.PI - sweep) / 2;
   const preferredRadius = ring.r * 0.1 * (1 - (2 * halfAngle) / Math.PI);
-  // The curve's middle lies half-way between the control point and the middle of its two ends, and must stay inside the servers.
+  // The curve's middle lies half-way between the control point and the middle of its two ends, and must stay inside the
+  // servers.
   const maxRadius = 2 * (ring.r - clearance - 8) - endRadius * Math.cos(halfAngle);
   return polar(ring.centre, Math.min(preferredRadius, maxRadius), middleAngle);
 }

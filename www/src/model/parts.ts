@@ -1,6 +1,10 @@
-// Which parts of the page are shown: all of them in the laboratory, and those that an author has chosen for another page.
+// Which parts of the page are shown: all of them in the laboratory, and those that an author has chosen for another
+// page.
 
-/** The panels of an embedded cluster, in the order of their tabs. In the laboratory these names lead to a section or a place. */
+/**
+ * The panels of an embedded cluster, in the order of their tabs. In the laboratory these names lead to a section or a
+ * place.
+ */
 export const TABS = [
   { id: "logs", name: "Logs" },
   { id: "kv", name: "Key/value" },
@@ -48,8 +52,8 @@ export const PANELS = ALL.panels.filter((panel) => panel !== "stories" && panel 
 export const NONE: Parts = { all: false, controls: new Set(), panels: [] };
 
 /**
- * Parses an embedding author's lists of controls and panels, such as `step, crash`. The controls `all` give the whole laboratory. Throws
- * for an unknown name.
+ * Parses an embedding author's lists of controls and panels, such as `step, crash`. The controls `all` give the whole
+ * laboratory. Throws for an unknown name.
  */
 export function partsOf(controls: string | null, panels: string | null): Parts {
   if (controls === "all") return ALL;

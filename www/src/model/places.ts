@@ -107,11 +107,17 @@ export interface Route {
   readonly scene?: Scene;
   /** What a link selects and follows. */
   readonly emphasis?: Emphasis;
-  /** What follows `#learn/`, `#experiment/`, `#raft/logs/`, `#raft/practice/` or `#logs=`, or `example/NAME` after `#mapreduce/`. */
+  /**
+   * What follows `#learn/`, `#experiment/`, `#raft/logs/`, `#raft/practice/` or `#logs=`, or `example/NAME` after
+   * `#mapreduce/`.
+   */
   readonly section?: string;
 }
 
-/** The place of each kind of link. That of a saved run is only a default: `placeFor` knows better once the run is decoded. */
+/**
+ * The place of each kind of link. That of a saved run is only a default: `placeFor` knows better once the run is
+ * decoded.
+ */
 const LINKS: readonly (readonly [string, RunPlace])[] = [
   [PREFIX, "raft"],
   [STORY, "lesson"],
@@ -187,7 +193,10 @@ export function placeFor(script: string, origin?: Origin): RunPlace {
   }
 }
 
-/** Returns the address that opens a saved run as its sender sees it. `code` is the encoded `script`, and `system` what the sender's place shows. */
+/**
+ * Returns the address that opens a saved run as its sender sees it. `code` is the encoded `script`, and `system` what
+ * the sender's place shows.
+ */
 export function sharedAddress(
   script: string,
   code: string,

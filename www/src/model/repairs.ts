@@ -100,7 +100,10 @@ function linksInWords(frame: Frame): string {
   return `Messages are ${fate} on ${count(pairs.size, "link")}`;
 }
 
-/** Describes the faults of the network: the partition, the stopped directions, or the unreliable links. It is empty if there are none. */
+/**
+ * Describes the faults of the network: the partition, the stopped directions, or the unreliable links. It is empty if
+ * there are none.
+ */
 export function networkInWords(frame: Frame): string {
   const sides = groups(frame);
   const names = (ids: readonly NodeId[]) => ids.map((id) => nameIn(frame, id)).join(" ");

@@ -35,7 +35,10 @@ export function hasClients({ clients, others, protocol }: Config): boolean {
 /** Whether a story is about clients, duplicates, reads or snapshots. `panel` is from the story's line of that name. */
 export const isAboutService = (panel: string | null): boolean => panel === "kv" || panel === "history";
 
-/** Returns the system that a run shows in a place. `prefersService` is for a story or an author's page that is about the service. */
+/**
+ * Returns the system that a run shows in a place. `prefersService` is for a story or an author's page that is about the
+ * service.
+ */
 export function systemOf(run: Config, place: RunPlace | null, prefersService: boolean): System {
   if (run.protocol) return "protocol";
   if (run.others?.replica) return "shards";

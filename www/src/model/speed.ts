@@ -35,12 +35,15 @@ export const nearestNotch = (speed: number): number => {
   return NOTCHES.reduce((best, _, n) => (far(n) < far(best) ? n : best), 0);
 };
 
-/** An animation frame counts as at most this much real time, so that a tab that was in the background does not jump ahead. */
+/**
+ * An animation frame counts as at most this much real time, so that a tab that was in the background does not jump
+ * ahead.
+ */
 export const MAX_FRAME_MS = 100;
 
 /**
- * Returns the virtual microseconds that pass in `realMs` real milliseconds at slider position `n`. `realMs` is capped at
- * `MAX_FRAME_MS`.
+ * Returns the virtual microseconds that pass in `realMs` real milliseconds at slider position `n`. `realMs` is capped
+ * at `MAX_FRAME_MS`.
  */
 export const virtualFor = (realMs: number, n: number): number =>
   Math.round(Math.min(Math.max(realMs, 0), MAX_FRAME_MS) * 1000 * speedOf(n));

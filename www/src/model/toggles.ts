@@ -5,15 +5,16 @@ import { stateOf } from "./network.js";
 import { nodeOf, ringOf } from "./view.js";
 
 /**
- * Returns the actions of the keys c (crash or restart), i (isolate or reconnect) and t (fire a timer) for a node. A list is empty if the
- * key does nothing now.
+ * Returns the actions of the keys c (crash or restart), i (isolate or reconnect) and t (fire a timer) for a node. A
+ * list is empty if the key does nothing now.
  */
 export function toggles(frame: Frame, id: NodeId): { crash: Action[]; isolate: Action[]; fire: Action[] } {
   const node = nodeOf(frame, id);
   if (!node) return { crash: [], isolate: [], fire: [] };
   const [timer] = timersOf(node);
   return {
-    // The client of a user's protocol (`caller`) cannot crash, because the properties need all its requests and answers.
+    // The client of a user's protocol (`caller`) cannot crash, because the properties need all its requests and
+    // answers.
     crash: node.kind === "caller" ? [] : [{ do: node.status === "down" ? "restart" : "crash", node: id }],
     isolate: isolated(frame, id) ? openAround(frame, id) : [{ do: "isolate", node: id }],
     fire: timer && node.status === "up" ? [{ do: "fire", node: id, timer: timer.name }] : [],
@@ -35,9 +36,9 @@ export function whyNothing(frame: Frame, id: NodeId, key: keyof ReturnType<typeo
 }
 
 /**
- * Returns the timers of a node that a user can fire, the election timer first. Internal timers are left out: `tick` in the client of a
- * user's protocol (kind `caller`), `wake` in a user's own Raft, and `saved`, the end of a disk write. The nodes of a user's protocol (kind
- * `node`) keep all timers.
+ * Returns the timers of a node that a user can fire, the election timer first. Internal timers are left out: `tick` in
+ * the client of a user's protocol (kind `caller`), `wake` in a user's own Raft, and `saved`, the end of a disk write.
+ * The nodes of a user's protocol (kind `node`) keep all timers.
  */
 export const timersOf = ({ timers, kind }: Node): Node["timers"] =>
   timers

@@ -101,8 +101,8 @@ export const coordinatorRole = ({ coordinator }: Node): string => {
 };
 
 /**
- * Returns true if a MapReduce job was submitted but has not begun, because a coordinator still waits for the job's number (`claiming`). A
- * coordinator that was replaced is ignored.
+ * Returns true if a MapReduce job was submitted but has not begun, because a coordinator still waits for the job's
+ * number (`claiming`). A coordinator that was replaced is ignored.
  */
 export const isClaiming = ({ nodes }: Frame): boolean => {
   /** Whether a coordinator of a later epoch is in charge, and so has replaced the one of `epoch`. */
@@ -121,7 +121,7 @@ export const isInCharge = ({ nodes }: Frame): boolean =>
   nodes.some(({ coordinator }) => coordinator?.seat === "alone" || coordinator?.seat === "in-charge");
 
 /**
- * Returns the number of a task's attempt for display, from 1. A coordinator that takes over continues counting at the next multiple of
- * 100,000; this removes that offset.
+ * Returns the number of a task's attempt for display, from 1. A coordinator that takes over continues counting at the
+ * next multiple of 100,000; this removes that offset.
  */
 export const nth = (attempt: number): number => attempt % 100_000;

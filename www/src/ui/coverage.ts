@@ -1,10 +1,13 @@
-// What a search of a protocol has covered: the faults that it injected, those that it did not, and the runs that it left out.
+// What a search of a protocol has covered: the faults that it injected, those that it did not, and the runs that it
+// left out.
 
 import { sentence } from "@splitbrain/shared/format.js";
 import { type FaultCount, faultsNotTried, faultsTried } from "@splitbrain/shared/search-verdict.js";
 import { css, html, nothing } from "lit";
 
-/** `leftOut` has a phrase for each reason. Draws nothing without `faults`, which only the search of a protocol counts. */
+/**
+ * `leftOut` has a phrase for each reason. Draws nothing without `faults`, which only the search of a protocol counts.
+ */
 export function drawCoverage(faults: readonly FaultCount[], leftOut: readonly string[]) {
   if (faults.length === 0) return nothing;
   const row = (term: string, phrases: readonly string[]) =>

@@ -1,4 +1,5 @@
-// The frame of every dialog: a native <dialog> with a heading and a close button. Enter does what the primary button says.
+// The frame of every dialog: a native <dialog> with a heading and a close button. Enter does what the primary button
+// says.
 
 import { type CSSResultGroup, css, html, type TemplateResult } from "lit";
 import { property, query, state } from "lit/decorators.js";
@@ -74,7 +75,10 @@ export abstract class Dialog extends Connected {
     this.dialog?.close();
   }
 
-  /** Draws Cancel and the primary button `name`, which calls `act`. With an `obstacle` that button is disabled, and its tooltip says why. */
+  /**
+   * Draws Cancel and the primary button `name`, which calls `act`. With an `obstacle` that button is disabled, and its
+   * tooltip says why.
+   */
   protected drawButtons(name: string, title: string, obstacle: string | null, act: () => void) {
     return html`<div class="row end">
       <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
@@ -82,14 +86,17 @@ export abstract class Dialog extends Connected {
     </div>`;
   }
 
-  /** Handles the Enter key by clicking the primary button. A dialog overrides this if its button must not be pressed by accident. */
+  /**
+   * Handles the Enter key by clicking the primary button. A dialog overrides this if its button must not be pressed by
+   * accident.
+   */
   protected enter(): void {
     this.renderRoot.querySelector<HTMLElement>(".inside .primary")?.click();
   }
 
   /**
-   * Handles a key in the dialog: keeps it from the page's shortcuts, and calls `enter` for Enter, unless the focused control uses Enter
-   * itself.
+   * Handles a key in the dialog: keeps it from the page's shortcuts, and calls `enter` for Enter, unless the focused
+   * control uses Enter itself.
    */
   readonly #onKeydown = (event: KeyboardEvent) => {
     event.stopPropagation();

@@ -5,7 +5,10 @@ import { html, nothing } from "lit";
 /** The number of rows on a page. */
 export const ROWS = 25;
 
-/** Draws the buttons that call `turn` with another page of `total` rows, which are called `noun`; nothing if all rows fit on one page. */
+/**
+ * Draws the buttons that call `turn` with another page of `total` rows, which are called `noun`; nothing if all rows
+ * fit on one page.
+ */
 export function drawPager(noun: string, total: number, page: number, turn: (page: number) => void) {
   if (total <= ROWS) return nothing;
   const end = Math.min(total, (page + 1) * ROWS);

@@ -1,4 +1,5 @@
-// The bases of panels, dialogs and cards. Each adds to the one before: the shared styles, the connection to the engine, and the view to draw.
+// The bases of panels, dialogs and cards. Each adds to the one before: the shared styles, the connection to the engine,
+// and the view to draw.
 
 import { type CSSResultGroup, html, LitElement } from "lit";
 import { property } from "lit/decorators.js";
@@ -6,7 +7,10 @@ import type { Connection } from "../engine/connection.js";
 import type { View } from "../model/view.js";
 import { controls } from "./style/controls.js";
 
-/** An element with the styles of the page's controls. The `styles` of a subclass are added to those of its base, and do not replace them. */
+/**
+ * An element with the styles of the page's controls. The `styles` of a subclass are added to those of its base, and do
+ * not replace them.
+ */
 export abstract class Styled extends LitElement {
   static override styles: CSSResultGroup = controls;
 

@@ -1,4 +1,5 @@
-// The visitor's progress through the lessons. It is kept in this browser; without storage it lasts until the page is closed.
+// The visitor's progress through the lessons. It is kept in this browser; without storage it lasts until the page is
+// closed.
 
 import { store, stored } from "./dom/storage.js";
 import { LESSONS_KEY } from "./visitor.js";
@@ -21,7 +22,9 @@ export function progress(): Progress {
   return cached;
 }
 
-/** Returns true if this page is the full application. A cluster that is embedded in an author's page stores no progress. */
+/**
+ * Returns true if this page is the full application. A cluster that is embedded in an author's page stores no progress.
+ */
 export const isLaboratory = () => document.querySelector('split-brain[controls="all"]') !== null;
 
 /** Merges `change` into the progress. Only the full application also writes it to local storage. */
@@ -30,7 +33,10 @@ export function saveProgress(change: Partial<Progress>): void {
   if (isLaboratory()) store(LESSONS_KEY, JSON.stringify({ ...cached, done: [...cached.done] }));
 }
 
-/** Saves that a story is finished. `actions` is the number of actions that solved its task, or null; the lowest number is kept. */
+/**
+ * Saves that a story is finished. `actions` is the number of actions that solved its task, or null; the lowest number
+ * is kept.
+ */
 export function finish(name: string, actions: number | null): void {
   const done = new Map(progress().done);
   const before = done.get(name);

@@ -1,4 +1,5 @@
-// An address as a QR code, for phones that point at the screen. A click makes it as large as the window, and again small.
+// An address as a QR code, for phones that point at the screen. A click makes it as large as the window, and again
+// small.
 
 import { MAX_QR_LENGTH } from "@splitbrain/shared/link.js";
 import { css, html, LitElement, nothing, svg } from "lit";

@@ -1,4 +1,5 @@
-// What the panels of all searches share. `features/run/search/long-wait.ts` is a short example of a search with its panel.
+// What the panels of all searches share. `features/run/search/long-wait.ts` is a short example of a search with its
+// panel.
 
 import { css, html, nothing } from "lit";
 import type { Start } from "../engine/extras.js";

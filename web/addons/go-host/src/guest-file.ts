@@ -26,7 +26,10 @@ export interface Abilities {
   readonly service?: { readonly form: ServiceForm; readonly tests: readonly LabTest[] };
 }
 
-/** Bundles a compiled program with its name and a hash that identifies it: the first 8 bytes of its SHA-256, in hexadecimal. */
+/**
+ * Bundles a compiled program with its name and a hash that identifies it: the first 8 bytes of its SHA-256, in
+ * hexadecimal.
+ */
 export async function guestFile(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<GuestFile> {
   // A page that comes by plain HTTP from another machine has no `crypto.subtle`.
   const hash = crypto.subtle

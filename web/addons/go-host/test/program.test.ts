@@ -46,7 +46,10 @@ function read(answer: Uint8Array): Message[] {
 
 const NOTHING = new Uint8Array();
 
-/** Runs the servers for two virtual seconds, with a command at half time. Returns what each has applied, and all bytes of all answers. */
+/**
+ * Runs the servers for two virtual seconds, with a command at half time. Returns what each has applied, and all bytes
+ * of all answers.
+ */
 function run(seed: number, disturb: (servers: Instance[], turn: number) => void = () => {}) {
   const applied: string[][] = Array.from({ length: SERVERS }, () => []);
   const answers: Uint8Array[] = [];

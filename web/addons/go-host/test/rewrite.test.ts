@@ -1,4 +1,5 @@
-// The host of Go programs, tested with small WebAssembly modules that are made by hand in the form that Go gives to its own.
+// The host of Go programs, tested with small WebAssembly modules that are made by hand in the form that Go gives to its
+// own.
 
 import { expect, test } from "vitest";
 import { Writer } from "../src/runtime/binary.js";

@@ -1,4 +1,5 @@
-// `splitbrain completion`: prints a shell's script for completions. The script holds all words, so a Tab does not start Node.
+// `splitbrain completion`: prints a shell's script for completions. The script holds all words, so a Tab does not start
+// Node.
 
 import type { Arguments } from "../arguments.js";
 import { type Outcome, UsageError } from "../command.js";
@@ -22,8 +23,8 @@ const COMMANDS = COMMAND_NAMES.map((name) => {
 });
 
 /**
- * The completions by a pattern for “command, previous word, current word”, with blanks between them. The first pattern that matches counts. On
- * the first word, the command is empty.
+ * The completions by a pattern for “command, previous word, current word”, with blanks between them. The first pattern
+ * that matches counts. On the first word, the command is empty.
  */
 const RULES: readonly (readonly [pattern: string, completions: Completions])[] = [
   [" * -*", { words: ["--help", "--version"], paths: false }],

@@ -27,7 +27,8 @@ interface Planned {
 export function run({ values, operands }: Arguments<"copy">): Outcome {
   const target = targetIn(operands);
   const parts = Object.keys(OPTIONAL_PARTS) as OptionalPart[];
-  // An upgrade without a flag must not break a site that uses the part. Python's notices keep their name in every version.
+  // An upgrade without a flag must not break a site that uses the part. Python's notices keep their name in every
+  // version.
   const isUsed = (part: OptionalPart) =>
     values[part] || OPTIONAL_PARTS[part].files.some((file) => existsSync(join(target, file)));
   const leftOut = parts.filter((part) => !isUsed(part));
@@ -77,8 +78,8 @@ function targetIn([target, ...others]: readonly string[]): string {
 }
 
 /**
- * Lists what goes into `folder` and its subfolders, from `path` in the built page. Subfolders come first, so that an interrupted upgrade
- * leaves no script whose imports are missing.
+ * Lists what goes into `folder` and its subfolders, from `path` in the built page. Subfolders come first, so that an
+ * interrupted upgrade leaves no script whose imports are missing.
  */
 function planOf(folder: OutputFolder, path: string, leftOut: readonly string[]): Planned[] {
   const pathOf = (name: string) => (path ? `${path}/${name}` : name);

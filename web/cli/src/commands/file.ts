@@ -9,7 +9,10 @@ import { printNote } from "../io/terminal.js";
 import { labIn } from "../labs/repository.js";
 import { HOST_FILE, RAFT } from "../labs/table.js";
 
-/** Writes splitbrain_test.go for the lab in the current folder, or for Raft if that is no lab's folder. Refuses to overwrite a file. */
+/**
+ * Writes splitbrain_test.go for the lab in the current folder, or for Raft if that is no lab's folder. Refuses to
+ * overwrite a file.
+ */
 export function run({ operands }: Arguments<"file">): Outcome {
   // No error: released versions accepted these words.
   if (operands.length > 0)

@@ -4,7 +4,10 @@ import { fstatSync } from "node:fs";
 import { Progress } from "./progress.js";
 import { print, printNote } from "./terminal.js";
 
-/** The milliseconds between two updates of the progress, and between two of its lines in a log, which has the verdicts too. */
+/**
+ * The milliseconds between two updates of the progress, and between two of its lines in a log, which has the verdicts
+ * too.
+ */
 const TICK = 1_000;
 const PAUSE = 30_000;
 

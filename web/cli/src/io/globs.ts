@@ -20,7 +20,10 @@ export function expandPattern(pattern: string): string[] {
   return found.length > 0 ? found : [pattern];
 }
 
-/** Returns the names in a folder that match one segment of a pattern. As in a shell, a wildcard does not match a leading dot. */
+/**
+ * Returns the names in a folder that match one segment of a pattern. As in a shell, a wildcard does not match a leading
+ * dot.
+ */
 function namesLike(segment: string, folder: string): string[] {
   if (!WILDCARD.test(segment)) return [segment];
   const source = segment

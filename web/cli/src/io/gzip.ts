@@ -7,7 +7,10 @@ import { InputError, type Limit, nameOf, readBytes, refuseOversized } from "./in
 const MIN_CHUNK = 1 << 16;
 const MAX_DEFLATE_RATIO = 1_032;
 
-/** Reads a whole file, and unpacks it if it begins as gzip does. The limit also holds for what is unpacked. Throws `UsageError`. */
+/**
+ * Reads a whole file, and unpacks it if it begins as gzip does. The limit also holds for what is unpacked. Throws
+ * `UsageError`.
+ */
 export function readUnpacked(file: string, limit: Limit): Uint8Array<ArrayBuffer> {
   const bytes = readBytes(file, limit);
   if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return bytes;

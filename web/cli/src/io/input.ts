@@ -55,7 +55,9 @@ export function refuseOversized(name: string, size: number, { of, bytes }: Limit
   if (size > bytes) throw new InputError(name, `is too large: ${of} can have at most ${bytes / MIB} MiB.`);
 }
 
-/** Reads a whole file. Throws `UsageError` if it cannot be read or is too large. A pipe is read only up to the limit. */
+/**
+ * Reads a whole file. Throws `UsageError` if it cannot be read or is too large. A pipe is read only up to the limit.
+ */
 export function readBytes(file: string, limit: Limit): Uint8Array<ArrayBuffer> {
   refuseOversized(nameOf(file), sizeOf(file), limit);
   const bytes = readStart(file, limit.bytes + 1);
@@ -63,7 +65,10 @@ export function readBytes(file: string, limit: Limit): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** Reads a text in any encoding that the engine knows, and prints the decoder's note. Throws `UsageError` if it is no text. */
+/**
+ * Reads a text in any encoding that the engine knows, and prints the decoder's note. Throws `UsageError` if it is no
+ * text.
+ */
 export const readText = (file: string): string => decodeText(file, readBytes(file, MAX_TEXT));
 
 /** Decodes the bytes of a file as `readText` does. */
@@ -116,7 +121,10 @@ function open(file: string): number {
   });
 }
 
-/** Returns a file's real path. A file behind /dev/stdin can have none: a shell deletes the file of a here-document at once. */
+/**
+ * Returns a file's real path. A file behind /dev/stdin can have none: a shell deletes the file of a here-document at
+ * once.
+ */
 function realPathOf(file: string): string {
   try {
     return realpathSync.native(file);
@@ -166,7 +174,9 @@ function readSome(descriptor: number, chunk: Uint8Array): number {
   }
 }
 
-/** Joins bytes in a buffer that can be transferred to a worker. A single part, which can be very large, is not copied. */
+/**
+ * Joins bytes in a buffer that can be transferred to a worker. A single part, which can be very large, is not copied.
+ */
 export const joinedOrOnly = (parts: readonly Uint8Array<ArrayBuffer>[]): Uint8Array<ArrayBuffer> =>
   parts.length === 1 && parts[0] ? parts[0] : joined(parts);
 

@@ -1,8 +1,9 @@
-// The one place that writes and removes files outside our temporary folders. It touches only what Splitbrain wrote and nobody has changed:
-// never an input, and nothing through a symbolic link. A file is written whole or not at all, also if the process is killed.
+// The one place that writes and removes files outside our temporary folders. It touches only what Splitbrain wrote and
+// nobody has changed: never an input, and nothing through a symbolic link. A file is written whole or not at all, also
+// if the process is killed.
 //
-// A folder of results has a manifest, a hidden file with the hash of each file that was written there. A single file is recognised by
-// its contents.
+// A folder of results has a manifest, a hidden file with the hash of each file that was written there. A single file is
+// recognised by its contents.
 
 import { createHash, randomBytes } from "node:crypto";
 import {
@@ -53,10 +54,16 @@ export function outputFile(path: string, isOurs: Recogniser): (contents: Content
 export class OutputFolder {
   /** For each name in the manifest, its hashes. There are two while a file is being replaced. */
   #hashes = new Map<string, Set<string>>();
-  /** The lines that the manifest lacks for files which `isUnlisted` has recognised. That can depend on files which are about to go. */
+  /**
+   * The lines that the manifest lacks for files which `isUnlisted` has recognised. That can depend on files which are
+   * about to go.
+   */
   readonly #adopted = new Set<string>();
 
-  /** `isUnlisted` recognises our files that no manifest lists. A folder with a `parent` is named by us, and must not be a link. */
+  /**
+   * `isUnlisted` recognises our files that no manifest lists. A folder with a `parent` is named by us, and must not be
+   * a link.
+   */
   constructor(
     readonly path: string,
     private readonly isUnlisted: Recogniser,
@@ -236,7 +243,9 @@ function holds(condition: () => boolean): boolean {
   }
 }
 
-/** Writes a byte into a folder, and removes it. Permissions alone do not reveal a full disk, nor of anything on Windows. */
+/**
+ * Writes a byte into a folder, and removes it. Permissions alone do not reveal a full disk, nor of anything on Windows.
+ */
 function probe(folder: string): void {
   withTemporary(folder, "\n", () => {});
 }

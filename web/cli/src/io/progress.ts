@@ -11,7 +11,10 @@ export class Progress {
   readonly #timer: NodeJS.Timeout | undefined;
   line = "";
 
-  /** Starts to report progress, with `line` as the first text. Call `end` to stop. With `inLines`, a terminal is treated as a file. */
+  /**
+   * Starts to report progress, with `line` as the first text. Call `end` to stop. With `inLines`, a terminal is treated
+   * as a file.
+   */
   constructor(line: string, { pause = PAUSE, inLines = false } = {}) {
     this.#isTerminal = process.stderr.isTTY && !process.env.CI && !inLines;
     this.#timer = this.#isTerminal ? undefined : setInterval(() => printNote([this.line]), pause);

@@ -1,5 +1,5 @@
-// Recognises Splitbrain's files by their contents: single files, and the files of folders without a manifest. Release 86b51139 and earlier
-// ones wrote no manifest, and some archives drop hidden files.
+// Recognises Splitbrain's files by their contents: single files, and the files of folders without a manifest. Release
+// 86b51139 and earlier ones wrote no manifest, and some archives drop hidden files.
 
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -18,7 +18,10 @@ export const isDrawing: Recogniser = (contents) =>
 export const isGoProgram: Recogniser = (contents) =>
   String(contents.subarray(0, 4)) === "\0asm" && contents.includes("Go build ID:");
 
-/** Adds a comment with a checksum below the title of a story. People edit stories, and an edited one must not be replaced. */
+/**
+ * Adds a comment with a checksum below the title of a story. People edit stories, and an edited one must not be
+ * replaced.
+ */
 export const withChecksum = (story: string): string =>
   story.replace("\n", `\n# Written by splitbrain check, ${hashOf(story).slice(0, 8)}\n`);
 
@@ -37,14 +40,20 @@ export const signedReport = (text: string): string =>
 export const isReport: Recogniser = (contents) =>
   signedReport(String(contents).replace(/\n.*\n$/, "")) === String(contents);
 
-/** Recognises what `splitbrain test` keeps. A program is ours only if a folder was built, which also leaves the list of last failures. */
+/**
+ * Recognises what `splitbrain test` keeps. A program is ours only if a folder was built, which also leaves the list of
+ * last failures.
+ */
 export const isTestOutput: Recogniser = (contents, path) => {
   if (path.endsWith(".failed")) return /^(\[(\{"test":.*\})?\]\n)?$/.test(String(contents));
   if (path.endsWith(".wasm") && !existsSync(path.replace(/wasm$/, "failed"))) return false;
   return isOfFailure(contents, path);
 };
 
-/** Recognises what `splitbrain grade` and `splitbrain merge` write. Feedback and tables must be exactly what their sheets give. */
+/**
+ * Recognises what `splitbrain grade` and `splitbrain merge` write. Feedback and tables must be exactly what their
+ * sheets give.
+ */
 export const isGradingOutput: Recogniser = (contents, path) => {
   const name = basename(path);
   const folder = dirname(path);
@@ -69,13 +78,19 @@ export const isGradingOutput: Recogniser = (contents, path) => {
   );
 };
 
-/** Recognises a results.json for Gradescope that has no score, such as the one that a script writes before it starts the command. */
+/**
+ * Recognises a results.json for Gradescope that has no score, such as the one that a script writes before it starts the
+ * command.
+ */
 export const isEmptyResults: Recogniser = (contents) => {
   const { score, tests } = JSON.parse(String(contents));
   return score === undefined && Array.isArray(tests) && tests.length === 0;
 };
 
-/** Recognises a failed run, its trace, the output and the history of a failed Go test, and the program that a failed run beside it names. */
+/**
+ * Recognises a failed run, its trace, the output and the history of a failed Go test, and the program that a failed run
+ * beside it names.
+ */
 function isOfFailure(contents: Buffer, path: string): boolean {
   if (path.endsWith(".wasm")) {
     const hash = hashOf(contents).slice(0, 16);
@@ -109,7 +124,10 @@ const releasedSheetIn: SheetReader = (gradebook, student) =>
     typeof value === "string" ? value.replaceAll(/[^\P{Cc}\n\t]/gu, "\uFFFD") : value,
   );
 
-/** Returns the lists of sheets that the tables can be of: all, or those in class.txt, since students who have left keep their folders. */
+/**
+ * Returns the lists of sheets that the tables can be of: all, or those in class.txt, since students who have left keep
+ * their folders.
+ */
 function classesIn(gradebook: string, read: SheetReader): Sheet[][] {
   const all = namesIn(join(gradebook, "staff"))
     .filter((student) => existsSync(join(gradebook, "staff", student, "sheet.json")))

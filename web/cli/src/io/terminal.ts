@@ -1,5 +1,5 @@
-// The one place that writes to the standard output and the standard error. It takes lists of lines and escapes each line, so text from a
-// user's file can neither command the terminal nor begin a line of its own.
+// The one place that writes to the standard output and the standard error. It takes lists of lines and escapes each
+// line, so text from a user's file can neither command the terminal nor begin a line of its own.
 
 import { fstatSync, writeFileSync, writeSync } from "node:fs";
 import { isatty } from "node:tty";
@@ -18,7 +18,10 @@ export const escapeLine = (line: string): string =>
 
 const textOf = (lines: readonly string[]): string => lines.map((line) => `${escapeLine(line)}\n`).join("");
 
-/** Prints lines on the standard output. Throws `UsageError` if that fails, unless the reader has closed the pipe, as `head` does. */
+/**
+ * Prints lines on the standard output. Throws `UsageError` if that fails, unless the reader has closed the pipe, as
+ * `head` does.
+ */
 export async function print(lines: readonly string[]): Promise<void> {
   try {
     // On POSIX systems a full disk can take a part of the text, which Node's stream does not notice.
@@ -30,8 +33,8 @@ export async function print(lines: readonly string[]): Promise<void> {
 }
 
 /**
- * Writes data for another program on the standard output, and waits while that program is behind. Only a terminal gets it escaped. Returns
- * false if the reader has closed the pipe. Throws `UsageError` for any other failure.
+ * Writes data for another program on the standard output, and waits while that program is behind. Only a terminal gets
+ * it escaped. Returns false if the reader has closed the pipe. Throws `UsageError` for any other failure.
  */
 export function writeData(text: string): boolean {
   try {

@@ -32,7 +32,10 @@ function isRedirectedTo(path: string): boolean {
   }
 }
 
-/** Replaces each folder by its files at any depth, in the order of their names. It says what it leaves out. Throws `UsageError`. */
+/**
+ * Replaces each folder by its files at any depth, in the order of their names. It says what it leaves out. Throws
+ * `UsageError`.
+ */
 export function inputPaths(operands: readonly string[], outputFolder?: string): string[] {
   const hidden: string[] = [];
   const output = outputFolder !== undefined && isFolder(outputFolder) ? realpathSync(outputFolder) : undefined;

@@ -22,7 +22,9 @@ export interface Problem extends Place {
   readonly record: QuotedRecord | null;
 }
 
-/** Returns the lines of the report. The first begins with `file:line:column`, which editors and terminals can follow. */
+/**
+ * Returns the lines of the report. The first begins with `file:line:column`, which editors and terminals can follow.
+ */
 export function problemLines({ name, code }: ProgramSource, { message, line, column, record }: Problem): string[] {
   const at = code && line && isPython(code) ? placeOf(code, line) : { name, line };
   const place = [at.name, at.line, line && column].filter((part) => part !== null).join(":");

@@ -22,7 +22,9 @@ export interface ProgramSource {
 /** A script may be followed by its arguments, as in Hadoop's `-mapper`. */
 const SCRIPT = /^(.+?\.py)( .*)?$/i;
 
-/** Takes the program from the front of the operands. A program in Python is all the scripts there. Throws `UsageError`. */
+/**
+ * Takes the program from the front of the operands. A program in Python is all the scripts there. Throws `UsageError`.
+ */
 export function programIn(
   operands: readonly string[],
   pattern: string | undefined,
@@ -39,7 +41,8 @@ export function programIn(
 
 /** Finds the program. Throws `UsageError`. */
 function programNamed(word: string, pattern: string | undefined): ProgramSource {
-  // An example wins over a file with its name, which `./name` reaches. The names of the exercises have always meant the file.
+  // An example wins over a file with its name, which `./name` reaches. The names of the exercises have always meant the
+  // file.
   const isFile = Object.hasOwn(EXERCISES, word) && existsSync(word) && statSync(word).isFile();
   const example = isFile ? null : (exampleNamed(word) ?? null);
   if (example?.name === "grep" && !pattern) throw new UsageError("What should grep look for? Add --pattern <text>.");

@@ -20,7 +20,10 @@ export interface AvailableTests {
   readonly year?: number | undefined;
 }
 
-/** Returns the program's own Go tests if `own` is true, and ours otherwise. Throws `UnsuitableProgram` if these cannot run. */
+/**
+ * Returns the program's own Go tests if `own` is true, and ours otherwise. Throws `UnsuitableProgram` if these cannot
+ * run.
+ */
 export const availableTests = (program: Program, own: boolean): AvailableTests =>
   own ? { ours: [], lacks: null, own: goTestNames(program) } : { ...ourTests(program), own: [], year: yearOf(program) };
 

@@ -26,12 +26,17 @@ export class BuildError extends UsageError {
   }
 }
 
-/** What Go says if this computer lacks something. The compiler “could not import” a package whose file in Go's cache is damaged. */
+/**
+ * What Go says if this computer lacks something. The compiler “could not import” a package whose file in Go's cache is
+ * damaged.
+ */
 const LACKING =
   /requires go1?\b|signal: |no space left|permission denied|out of memory|cannot allocate|could not import/;
 const LINUX = { GOOS: "linux", GOARCH: "amd64" };
 
-/** Returns the names of the files in Go's errors. An error begins with a location, as in `./raft.go:12:3: undefined: x`. */
+/**
+ * Returns the names of the files in Go's errors. An error begins with a location, as in `./raft.go:12:3: undefined: x`.
+ */
 export const filesIn = (errors: string): string[] =>
   [...errors.matchAll(/^\s*(\S+\.(?:go|mod)):\d+/gm)].map(([, path = ""]) => basename(path));
 
@@ -42,7 +47,9 @@ export function linesOf(errors: string): string[] {
   return telling.length > 0 ? telling : lines;
 }
 
-/** Turns the errors of a build for WebAssembly into a `BuildError`. It may build again, without our files or for Linux. */
+/**
+ * Turns the errors of a build for WebAssembly into a `BuildError`. It may build again, without our files or for Linux.
+ */
 export async function errorOf(errors: string, recipe: Recipe, signal: AbortSignal): Promise<BuildError> {
   const lines = linesOf(errors);
   if (lacksModule(errors)) {
@@ -77,7 +84,9 @@ const limit = (why: string, lines: readonly string[]): BuildError =>
 const notTested = (why: string, lines: readonly string[], cause?: string): BuildError =>
   new BuildError([`The lab was not tested, because ${why}`, ...lines], "setup", cause);
 
-/** Returns true if an error is in a file outside the student's repository, such as one of Go's library or of a module. */
+/**
+ * Returns true if an error is in a file outside the student's repository, such as one of Go's library or of a module.
+ */
 function isOutside(errors: string, { folder, repository }: Recipe): boolean {
   const top = repository ?? moduleOf(folder) ?? dirname(folder);
   // An indented line only adds to the error above it.
@@ -85,7 +94,10 @@ function isOutside(errors: string, { folder, repository }: Recipe): boolean {
   return paths.some((path) => !path.startsWith(join(top, sep)));
 }
 
-/** Returns the error for code that builds on no platform. An error in one of the staff's files is not the student's for certain. */
+/**
+ * Returns the error for code that builds on no platform. An error in one of the staff's files is not the student's for
+ * certain.
+ */
 function compileError(errors: string, recipe: Recipe): BuildError {
   const { replaced = {} } = recipe;
   const ofStaff = Object.keys(replaced).flatMap((path) => (replaced[path] === "" ? [] : [basename(path)]));
@@ -94,14 +106,20 @@ function compileError(errors: string, recipe: Recipe): BuildError {
   return isInCode ? new BuildError(linesOf(errors), "code", "does not compile") : new BuildError(linesOf(errors));
 }
 
-/** Returns a line for each file that uses cgo. Such a file is not compiled for Linux, because that would start a C compiler on it. */
+/**
+ * Returns a line for each file that uses cgo. Such a file is not compiled for Linux, because that would start a C
+ * compiler on it.
+ */
 async function filesWithCgo(recipe: Recipe, signal: AbortSignal): Promise<string[]> {
   const platform = { ...LINUX, CGO_ENABLED: "1" };
   const lines = await listPackages({ ...recipe, platform }, '{{range .CgoFiles}}cgo {{.}}{{"\\n"}}{{end}}', signal);
   return [...new Set(lines)].flatMap((line) => (line.startsWith("cgo ") ? [`${line.slice(4)}: import "C"`] : []));
 }
 
-/** Returns true if the code has other files for Linux, or imports a package of Go's library whose declarations differ there. */
+/**
+ * Returns true if the code has other files for Linux, or imports a package of Go's library whose declarations differ
+ * there.
+ */
 async function dependsOnPlatform(recipe: Recipe, signal: AbortSignal): Promise<boolean> {
   const template = "{{.ImportPath}} {{.GoFiles}} {{.SFiles}} {{.Imports}}";
   const here = await listPackages(recipe, template, signal);

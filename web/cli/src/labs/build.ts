@@ -32,7 +32,10 @@ interface Blocking {
 /** The names of the course's test files, in all years. Any other test file is the student's addition. */
 const COURSE_TEST_FILE = /^(test|mr|kvsrv|lock|raft|rsm|kvraft|shardkv)_test\.go$/;
 
-/** Builds the folder with its tests, and returns the program. The same sources and the same Go give the same bytes. Throws `BuildError`. */
+/**
+ * Builds the folder with its tests, and returns the program. The same sources and the same Go give the same bytes.
+ * Throws `BuildError`.
+ */
 export async function build(recipe: Recipe, signal: AbortSignal): Promise<Built> {
   const { folder, hostFiles } = recipe;
   if (goFilesIn(folder).length === 0) throw new BuildError([`The folder ${basename(folder)} has no Go files.`]);
@@ -51,7 +54,10 @@ export async function build(recipe: Recipe, signal: AbortSignal): Promise<Built>
   throw new BuildError([`The folder ${basename(folder)} has no Go tests to run.${advice}`]);
 }
 
-/** Returns the folders that the build reads, without Go's own library: the lab's, that of go.mod, and those of imported packages. */
+/**
+ * Returns the folders that the build reads, without Go's own library: the lab's, that of go.mod, and those of imported
+ * packages.
+ */
 export async function foldersOf(recipe: Recipe, signal: AbortSignal): Promise<string[]> {
   const { folder, repository } = recipe;
   const listedFor = async (one: Recipe) => (await listPackages(one, "{{.Dir}}", signal)).filter(isAbsolute);
@@ -71,7 +77,9 @@ async function forOurTests(recipe: Recipe, signal: AbortSignal): Promise<Attempt
   return whole.errors === null ? whole : lean;
 }
 
-/** Builds with the folder's test files, and with our extra test if the recipe has one and the folder's tester fits it. */
+/**
+ * Builds with the folder's test files, and with our extra test if the recipe has one and the folder's tester fits it.
+ */
 async function withExtraTest(recipe: Recipe, signal: AbortSignal): Promise<Attempt> {
   const attempt = await forTestsInFolder(recipe, signal);
   const { [EXTRA_TEST_FILE]: extra, ...hostFiles } = recipe.hostFiles;
@@ -82,7 +90,10 @@ async function withExtraTest(recipe: Recipe, signal: AbortSignal): Promise<Attem
   return { ...plain, notes: [...plain.notes, note] };
 }
 
-/** Builds with the folder's test files. Beside the course's tests, a file that the student has added is left out if it does not build. */
+/**
+ * Builds with the folder's test files. Beside the course's tests, a file that the student has added is left out if it
+ * does not build.
+ */
 async function forTestsInFolder(recipe: Recipe, signal: AbortSignal): Promise<Attempt> {
   const attempt = await withNeededModules(recipe, signal);
   const { errors } = attempt;
@@ -99,7 +110,10 @@ async function forTestsInFolder(recipe: Recipe, signal: AbortSignal): Promise<At
   return { ...next, notes: [...blocking.map(noteOn), ...next.notes] };
 }
 
-/** Returns those of the `added` test files that import a package or a module that does not build. Go's errors do not name such a file. */
+/**
+ * Returns those of the `added` test files that import a package or a module that does not build. Go's errors do not
+ * name such a file.
+ */
 async function withBrokenImports(recipe: Recipe, added: readonly string[], signal: AbortSignal): Promise<Blocking[]> {
   const errorsWithout = async (names: readonly string[]) =>
     (await withNeededModules(without(recipe, names), signal)).errors;

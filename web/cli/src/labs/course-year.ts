@@ -9,7 +9,8 @@ import { goFilesIn } from "./repository.js";
 export function yearOfFolder(folder: string): number | undefined {
   const lab = resolve(folder);
   const beside = (name: string) => join(dirname(lab), name);
-  // A repository can hold the folders of several years. Those of the labs since 2025 end in 1, and MapReduce's has one name in all years.
+  // A repository can hold the folders of several years. Those of the labs since 2025 end in 1, and MapReduce's has one
+  // name in all years.
   const isOld = /[/\\](raft|kvraft)$/.test(lab);
   if (!isOld && testNamesIn(beside("raft1")).includes(RAFT_SINCE_2024))
     return codeIn(beside("tester1"), /\.go$/).includes("func runDaemon(") ? LATEST_YEAR : 2025;

@@ -12,7 +12,8 @@ const SETTINGS = {
   GOVCS: "*:off",
   GOTOOLCHAIN: "local",
   GOWORK: "off",
-  // This replaces the user's flags: with -mod=mod, Go would edit go.mod. To stamp a version, Go would start git in the repository.
+  // This replaces the user's flags: with -mod=mod, Go would edit go.mod. To stamp a version, Go would start git in the
+  // repository.
   GOFLAGS: "-buildvcs=false",
 };
 
@@ -29,7 +30,10 @@ export interface GoOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Runs `go` with the arguments `args`. When the signal aborts, it ends Go and its compilers, and throws the signal's reason. */
+/**
+ * Runs `go` with the arguments `args`. When the signal aborts, it ends Go and its compilers, and throws the signal's
+ * reason.
+ */
 export async function go(
   args: readonly string[],
   { folder, settings, signal }: GoOptions,
@@ -62,7 +66,9 @@ export async function go(
   return { succeeded: exitCode === 0, output: output.trimEnd() };
 }
 
-/** Returns the errors with which Go fails to build a part of its own library that every test needs; null if it succeeds. */
+/**
+ * Returns the errors with which Go fails to build a part of its own library that every test needs; null if it succeeds.
+ */
 export async function errorsOfGo(folder: string, signal: AbortSignal): Promise<string | null> {
   // Without modules, the lab's go.mod has no part in this.
   const options = { folder, settings: { GO111MODULE: "off" }, signal };

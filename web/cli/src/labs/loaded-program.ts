@@ -9,7 +9,8 @@ import type { AvailableTests } from "./available-tests.js";
 
 const WORKER = new URL("./worker.js", import.meta.url);
 
-// Node 20 optimises a function of WebAssembly so early that compiling takes a fifth of the time of a Raft's tests. Later versions wait longer.
+// Node 20 optimises a function of WebAssembly so early that compiling takes a fifth of the time of a Raft's tests.
+// Later versions wait longer.
 if (process.versions.node.startsWith("20.")) setFlagsFromString("--wasm-tiering-budget=13000000");
 
 export interface LoadOptions {
@@ -29,8 +30,8 @@ export interface LoadedProgram {
 }
 
 /**
- * Reads the program `file`, and passes it to `use`. Throws `UnsuitableProgram` if it cannot be tested, and the signal's reason
- * if that aborts before `use` begins.
+ * Reads the program `file`, and passes it to `use`. Throws `UnsuitableProgram` if it cannot be tested, and the signal's
+ * reason if that aborts before `use` begins.
  */
 export async function withLoadedProgram<Value>(
   file: GuestFile,

@@ -1,5 +1,6 @@
-// The labs of 2020 have local imports, such as "../labrpc". Go refuses these inside a GOPATH, and outside one it writes the path of the
-// repository into the program, whose bytes then differ between computers. So the build reads copies that import "labrpc" instead.
+// The labs of 2020 have local imports, such as "../labrpc". Go refuses these inside a GOPATH, and outside one it writes
+// the path of the repository into the program, whose bytes then differ between computers. So the build reads copies
+// that import "labrpc" instead.
 
 import { readFileSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
@@ -11,8 +12,9 @@ const IMPORT = /^([ \t]*(?:import[ \t]*\(?[ \t]*)?(?:[\w.]+[ \t]+)?)"([^"\n]+)"/
 const DECLARATION = /^(?:func|type|var|const)\b|$(?![\s\S])/m;
 
 /**
- * Returns the text without local imports of each file that has some, by its path. It looks at the package in `folder`, which is directly
- * below `src`, and at all that this imports. `replaced` names for a path the file to read instead; an empty string removes the file.
+ * Returns the text without local imports of each file that has some, by its path. It looks at the package in `folder`,
+ * which is directly below `src`, and at all that this imports. `replaced` names for a path the file to read instead; an
+ * empty string removes the file.
  */
 export function withoutLocalImports(folder: string, replaced: Readonly<Record<string, string>>): Map<string, string> {
   const src = dirname(folder);

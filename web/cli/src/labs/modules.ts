@@ -1,4 +1,5 @@
-// Finds out which of the modules in go.mod a lab needs. Splitbrain downloads nothing, so a module that is only listed must not matter.
+// Finds out which of the modules in go.mod a lab needs. Splitbrain downloads nothing, so a module that is only listed
+// must not matter.
 
 import { readFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
@@ -15,7 +16,9 @@ export const lacksModule = (errors: string): boolean =>
 /** Removes Go's own advice on a module from its errors, since it may name a module that the lab does not need. */
 export const withoutAdvice = (errors: string): string => errors.replaceAll(/; to add\b.*\r?\n\tgo .*/g, "");
 
-/** Returns the recipe with a go.mod that requires only what the lab imports, and the modules that it no longer requires. */
+/**
+ * Returns the recipe with a go.mod that requires only what the lab imports, and the modules that it no longer requires.
+ */
 export async function withoutUnusedModules(
   recipe: Recipe,
   signal: AbortSignal,

@@ -42,7 +42,9 @@ export function packageIn(folder: string): string | undefined {
   return undefined;
 }
 
-/** Returns the lab in a folder, by the folder's name or else by its Go package; undefined if it is none of the course's. */
+/**
+ * Returns the lab in a folder, by the folder's name or else by its Go package; undefined if it is none of the course's.
+ */
 export function labIn(folder: string): Lab | undefined {
   const path = realpathSync(folder).replaceAll(sep, "/");
   const byFolder = LABS.find(({ folders }) => folders.some((name) => path.endsWith(`/${name}`)));
@@ -52,8 +54,8 @@ export function labIn(folder: string): Lab | undefined {
 }
 
 /**
- * Finds a lab in a repository: below `src`, at the top, or below `src` in one more folder, as archives have it. If the repository has the
- * folders of several years, that of `year` is taken.
+ * Finds a lab in a repository: below `src`, at the top, or below `src` in one more folder, as archives have it. If the
+ * repository has the folders of several years, that of `year` is taken.
  */
 export function locateLab(lab: Lab, repository: string, year: number): LabLocation | undefined {
   const roots = ["src", "", ...namesIn(repository).map((name) => join(name, "src"))];
@@ -64,13 +66,19 @@ export function locateLab(lab: Lab, repository: string, year: number): LabLocati
     .find(({ folder }) => goFilesIn(folder).length > 0);
 }
 
-/** Returns the nearest folder with a go.mod, from `folder` up to `top` or the root of the disk; undefined if there is none. */
+/**
+ * Returns the nearest folder with a go.mod, from `folder` up to `top` or the root of the disk; undefined if there is
+ * none.
+ */
 export function moduleOf(folder: string, top?: string): string | undefined {
   if (existsSync(join(folder, "go.mod"))) return folder;
   return folder === top || dirname(folder) === folder ? undefined : moduleOf(dirname(folder), top);
 }
 
-/** Returns the paths, with slashes and sorted, of all files below `folder` that a Go build can read. Links to folders are not followed. */
+/**
+ * Returns the paths, with slashes and sorted, of all files below `folder` that a Go build can read. Links to folders
+ * are not followed.
+ */
 export function sourcesIn(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true })
     .filter(({ name }) => !name.startsWith("."))

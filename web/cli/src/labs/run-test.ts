@@ -17,7 +17,9 @@ export interface Failure {
   readonly why: string;
   /** The virtual time in seconds; null if it is not known. */
   readonly at: number | null;
-  /** What is kept of the run, with the ending of the file's name: a run that the page opens, or the program's output. */
+  /**
+   * What is kept of the run, with the ending of the file's name: a run that the page opens, or the program's output.
+   */
   readonly kept: { readonly ending: "json" | "txt"; readonly text: string } | null;
   /** The history that a Go test has written, as JSON that `splitbrain check` and the page read. */
   readonly history?: string | null;
@@ -27,7 +29,10 @@ export interface Failure {
 
 export interface Result {
   readonly verdict: "passed" | "failed" | "skipped";
-  /** What the course's tester prints: seconds, servers, requests, bytes, and commands. Of other tests there are only the seconds. */
+  /**
+   * What the course's tester prints: seconds, servers, requests, bytes, and commands. Of other tests there are only the
+   * seconds.
+   */
   readonly figures: readonly number[];
   readonly failure: Failure | null;
   /** What the student should know although it fails no test, such as the line of a busy wait. */
@@ -46,7 +51,9 @@ export interface Result {
 const UNDER_FAULTS = 20;
 const SECOND = 1_000_000;
 
-/** Runs one test with one seed on the student's program. `file` is the program's file name, and `hash` that file's hash. */
+/**
+ * Runs one test with one seed on the student's program. `file` is the program's file name, and `hash` that file's hash.
+ */
 export function runTest({ test, seed }: Run, program: Program, file: string, hash: string): Result {
   const runners: Record<Test["kind"], () => Result> = {
     course: () => runCourseTest(test, seed, file),

@@ -1,5 +1,6 @@
-// Since 2026 the course's tester starts each server as a process, and calls it through a Unix socket. Go for WebAssembly has neither. So
-// the build links the servers' main files into the program of the tests, and gives the tester our packages for processes and sockets.
+// Since 2026 the course's tester starts each server as a process, and calls it through a Unix socket. Go for
+// WebAssembly has neither. So the build links the servers' main files into the program of the tests, and gives the
+// tester our packages for processes and sockets.
 
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -15,8 +16,9 @@ const COURSE_MODULE = '"6.5840/';
 const EXEC_IMPORT = /^([ \t]*(?:import[ \t]+)?)"os\/exec"/m;
 
 /**
- * Returns the files that let the tests in `folder` start their servers, by their paths; none if these tests start no server. `module` is
- * the folder of go.mod. `replaced` names for a path the file to read instead; an empty string removes the file.
+ * Returns the files that let the tests in `folder` start their servers, by their paths; none if these tests start no
+ * server. `module` is the folder of go.mod. `replaced` names for a path the file to read instead; an empty string
+ * removes the file.
  */
 export function filesForServers(folder: string, module: string, replaced: Replaced): Map<string, string> {
   const tester = join(module, "tester1");
@@ -42,7 +44,10 @@ export function filesForServers(folder: string, module: string, replaced: Replac
 
 type Server = readonly [name: string, code: string];
 
-/** Returns the servers that the lab or a package that it imports names. The others may belong to labs that do not compile yet. */
+/**
+ * Returns the servers that the lab or a package that it imports names. The others may belong to labs that do not
+ * compile yet.
+ */
 function serversOf(folder: string, module: string, moduleName: string, replaced: Replaced): Server[] {
   const own = [...sourcesOf(folder, replaced).values()].join("\n");
   const imported = [...own.matchAll(/"([^"\s]+)"/g)].flatMap(([, path = ""]) =>
@@ -66,7 +71,10 @@ function sourcesOf(folder: string, replaced: Replaced): Map<string, string> {
 const asPackage = (code: string): string =>
   `${code.replace(/^\/\/(go:build| \+build) .*/gm, "").replace(/^package main\b/m, "package server")}\nfunc SplitbrainMain() { main() }\n`;
 
-/** Returns the test file that turns a process into a server. Only an external test package may import the servers, which import the lab. */
+/**
+ * Returns the test file that turns a process into a server. Only an external test package may import the servers, which
+ * import the lab.
+ */
 const entryFile = (folder: string, moduleName: string, servers: readonly Server[]): string =>
   [
     `package ${packageIn(folder) ?? testPackageIn(folder)}_test`,

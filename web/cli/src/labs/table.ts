@@ -1,4 +1,5 @@
-// The labs of MIT's course 6.5840. Students know a part by a name that depends on the year, such as 3A; the engine's suite for it does not.
+// The labs of MIT's course 6.5840. Students know a part by a name that depends on the year, such as 3A; the engine's
+// suite for it does not.
 
 import { existsIn, labsOf, type Years, yearsWith } from "@splitbrain/shared/course-years.js";
 import { serviceFile } from "../../../addons/go-host/go/compose.mjs";
@@ -98,7 +99,10 @@ export const SUITES: readonly string[] = LABS.flatMap(({ suites }) => suites);
 /** Returns the span of years, with the same numbers of labs, that `year` belongs to. */
 export const yearsOf = (year: number): Years => (year < 2024 ? "until-2023" : year === 2024 ? "in-2024" : "since-2025");
 
-/** Returns the name of a suite's part in `year`: `2A` is `3A` from 2024 on. A part that `year` did not have gets its latest name. */
+/**
+ * Returns the name of a suite's part in `year`: `2A` is `3A` from 2024 on. A part that `year` did not have gets its
+ * latest name.
+ */
 export const partOf = (suite: string, year: number): string =>
   labsOf(yearsWith(suite, yearsOf(year))).find((known) => known.suite === suite)?.lab ?? suite;
 

@@ -30,8 +30,8 @@ export interface Run {
 const FAULTS: Test = { kind: "faults", name: "faults", title: "Faults at the worst moments", isExtra: true };
 
 /**
- * The suites that random faults follow. Before Raft's persistence a server cannot survive a crash, so such faults would always fail.
- * A replicated service is also asked for snapshots then, so it gets them with its part on snapshots.
+ * The suites that random faults follow. Before Raft's persistence a server cannot survive a crash, so such faults would
+ * always fail. A replicated service is also asked for snapshots then, so it gets them with its part on snapshots.
  */
 const SURVIVE_CRASHES = ["2C", "2", "3B", "4C"];
 
@@ -63,7 +63,8 @@ type NamedTest = LabTest & { readonly title: string; readonly goName: string };
 
 /** Returns the tests of all years that the selection names, with their names in its year. */
 function matching(known: readonly LabTest[], { labs, run, year, adversary }: TestSelection): NamedTest[] {
-  // `suite` is the engine's name for a test's lab, and `function` the test's name in Go. Both names of a test contain the suite.
+  // `suite` is the engine's name for a test's lab, and `function` the test's name in Go. Both names of a test contain
+  // the suite.
   const inYear = (name: string, suite: string) => name.replace(new RegExp(`${suite}\\b`), partOf(suite, year));
   return (
     known
@@ -75,7 +76,10 @@ function matching(known: readonly LabTest[], { labs, run, year, adversary }: Tes
   );
 }
 
-/** Leaves out the tests of later years, unless the selection asks for them: by naming their part, or by naming no other test. */
+/**
+ * Leaves out the tests of later years, unless the selection asks for them: by naming their part, or by naming no other
+ * test.
+ */
 function ofYear(tests: readonly NamedTest[], { parts, year, foundYear = year }: TestSelection): readonly NamedTest[] {
   const yearOfPart = (suite: string) => (parts ? Math.max(foundYear, firstYearOf(suite)) : foundYear);
   const existing = tests.filter((test) => existsIn(test.function, yearOfPart(test.suite)));
@@ -83,8 +87,8 @@ function ofYear(tests: readonly NamedTest[], { parts, year, foundYear = year }: 
 }
 
 /**
- * Returns the sentences that say which year's tests run, and which do not. `isGuess` is true if the year is only the default, because
- * neither the user nor the files have named one.
+ * Returns the sentences that say which year's tests run, and which do not. `isGuess` is true if the year is only the
+ * default, because neither the user nor the files have named one.
  */
 export function notesOn({ ours, lacks }: AvailableTests, selection: TestSelection, isGuess = false): string[] {
   const year = selection.foundYear ?? selection.year;
@@ -111,8 +115,8 @@ export function notesOn({ ours, lacks }: AvailableTests, selection: TestSelectio
 }
 
 /**
- * Returns the chosen ones among the program's own Go tests. The name of a test ends in its part, such as `3A`. A test without a part runs
- * only if no part is named, or all of Raft's are.
+ * Returns the chosen ones among the program's own Go tests. The name of a test ends in its part, such as `3A`. A test
+ * without a part runs only if no part is named, or all of Raft's are.
  */
 export function ownTests(names: readonly string[], { parts, run, adversary }: TestSelection): Test[] {
   // Raft's parts were 2A to 2D until 2023, and are 3A to 3D since. Either name chooses both.

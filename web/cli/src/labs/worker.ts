@@ -1,5 +1,5 @@
-// A worker: it holds one program, and answers one request after another. A request is a run to perform, or the question which tests the
-// program can take.
+// A worker: it holds one program, and answers one request after another. A request is a run to perform, or the question
+// which tests the program can take.
 
 import { parentPort, workerData } from "node:worker_threads";
 import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
@@ -23,7 +23,8 @@ console.error = (line: unknown) => {
   firstConsoleError ??= String(line);
 };
 
-// Each simulated process is an instance. The layers between here and there would report its lack of memory as a crash of the program.
+// Each simulated process is an instance. The layers between here and there would report its lack of memory as a crash
+// of the program.
 WebAssembly.Instance = new Proxy(WebAssembly.Instance, {
   construct(Instance, [module, imports]) {
     try {

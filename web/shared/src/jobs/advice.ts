@@ -1,4 +1,5 @@
-// Finds what in an input could make a job's output surprising. It only advises: the input and the options stay as they are.
+// Finds what in an input could make a job's output surprising. It only advises: the input and the options stay as they
+// are.
 
 import { bytes, count, cut } from "../format.js";
 import { isBuiltIn } from "./programs.js";
@@ -56,7 +57,10 @@ export const isNumeric = (cell = "") => /^\s*[-+$€£]?\.?\d[\d.,:/ eET%+Z-]*$/
 
 export const hasTableName = ({ name }: InputFile) => /\.(csv|tsv)(\.gz)?$/i.test(name);
 
-/** Returns the first rows of a file if most have the same number of columns. A quoted cell keeps only its letters and digits. */
+/**
+ * Returns the first rows of a file if most have the same number of columns. A quoted cell keeps only its letters and
+ * digits.
+ */
 export function tableIn({ text }: InputFile) {
   const head = text.slice(0, HEAD_LENGTH);
   const unquoted = head.replace(QUOTED, (cell) => cell.replace(/[^\p{L}\d.]/gu, ""));

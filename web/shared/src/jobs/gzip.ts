@@ -1,4 +1,5 @@
-// Inflates gzip in constant memory. `DecompressionStream` will not do: it refuses a file with several members, as `cat a.gz b.gz` makes.
+// Inflates gzip in constant memory. `DecompressionStream` will not do: it refuses a file with several members, as
+// `cat a.gz b.gz` makes.
 
 import { Gunzip } from "fflate";
 import { joined } from "../bytes.js";
@@ -9,7 +10,9 @@ const SLICE_BYTES = 8 << 10;
 const TRAILER_BYTES = 8;
 /** The header and an empty block, which stand before any trailer. */
 const MIN_MEMBER_BYTES = 12;
-/** The trailer of a member is checked when the header of the next has been read, which may have 64 KB of extra fields. */
+/**
+ * The trailer of a member is checked when the header of the next has been read, which may have 64 KB of extra fields.
+ */
 const KEPT_SLICES = 10;
 
 export class DamagedGzip extends Error {
@@ -42,7 +45,10 @@ export async function* gunzipped(stream: ReadableStream<Uint8Array>): AsyncGener
   }
 }
 
-/** Adds the check of each member's trailer, which fflate leaves out. Without it a damaged file would give a wrong text in silence. */
+/**
+ * Adds the check of each member's trailer, which fflate leaves out. Without it a damaged file would give a wrong text
+ * in silence.
+ */
 class Inflater {
   readonly #gunzip = new Gunzip((content) => {
     this.#crc = crc32(content, this.#crc);

@@ -32,7 +32,10 @@ export function refusal(bytes: number, limit = MAX_PAGE_BYTES): string | null {
   return `The input has ${actual}, and a job here takes at most ${size(limit)}. ${wayOut(limit)}`;
 }
 
-/** Returns the sizes from which `Playground.taskTimeout` chooses a timeout. A character counts as a byte, so that no text is copied. */
+/**
+ * Returns the sizes from which `Playground.taskTimeout` chooses a timeout. A character counts as a byte, so that no
+ * text is copied.
+ */
 export const splitSizes = ({ inputs }: Pick<JobInput, "inputs">): number[] => inputs.map(({ text }) => text.length);
 
 /** Returns how long a task runs before an idle worker makes a backup attempt. */
@@ -43,7 +46,10 @@ export interface Plan {
   readonly combine: boolean;
 }
 
-/** Completes the options that the user has not set. The combiner of a user's own JavaScript stays off, because a wrong one changes the output. */
+/**
+ * Completes the options that the user has not set. The combiner of a user's own JavaScript stays off, because a wrong
+ * one changes the output.
+ */
 export function planFor(
   files: readonly InputFile[],
   options: SplitOptions & Partial<Plan> & { readonly code?: string | null },

@@ -1,4 +1,5 @@
-// The programs that users can choose. A program from the paper is built into the engine, and its JavaScript gives the same output.
+// The programs that users can choose. A program from the paper is built into the engine, and its JavaScript gives the
+// same output.
 
 /// <reference types="vite/client" />
 
@@ -217,7 +218,8 @@ export function appOf(example: Example, options: { pattern?: string; records?: R
   const { pattern = DEFAULT_PATTERN, records = example.records } = options;
   if (example.name === "grep" && pattern === "") throw new Error("Grep needs a text to look for.");
   const code = codeOf(example, pattern);
-  // A built-in program for whole files lists the keys of its records, and those of lines have a number, which the JavaScript cuts off.
+  // A built-in program for whole files lists the keys of its records, and those of lines have a number, which the
+  // JavaScript cuts off.
   const differs = example.records === "whole" && records === "lines";
   if (code !== null && (!isBuiltIn(example) || differs)) return { module: { code } };
   return example.name === "grep" ? { grep: { pattern: likeInput(pattern) } } : (example.name as JobInput["app"]);

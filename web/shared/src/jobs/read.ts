@@ -115,7 +115,10 @@ function tooLargeText({ size }: Source, room: number, maxBytes: number): string 
   return `${has}, and a job here takes at most ${bytes(maxBytes)}.${others} ${wayOut(maxBytes)}`;
 }
 
-/** Returns a name that the engine accepts and that no other file has, because a program tells files apart by their names. */
+/**
+ * Returns a name that the engine accepts and that no other file has, because a program tells files apart by their
+ * names.
+ */
 function freeName(wanted: string, names: ReadonlySet<string>): string {
   const characters = [...wanted.replace(/[\r\n]/g, " ")];
   const fits = () => new TextEncoder().encode(characters.join("")).length <= MAX_NAME_BYTES;

@@ -1,4 +1,5 @@
-// The inputs that users can choose. The small ones travel in a link, and the large ones are bundled: a link has only their hashes.
+// The inputs that users can choose. The small ones travel in a link, and the large ones are bundled: a link has only
+// their hashes.
 
 import { EXERCISES, type Exercise } from "./exercises.js";
 import { type InputFile, inputFile } from "./splits.js";

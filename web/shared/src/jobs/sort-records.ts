@@ -8,7 +8,10 @@ const RECORD_LENGTH = 99;
 const FIRST_PRINTABLE = 33;
 const PRINTABLES = 94;
 
-/** Returns records of a random key and their own number. Saved runs name these files by their hashes, so the result must never change. */
+/**
+ * Returns records of a random key and their own number. Saved runs name these files by their hashes, so the result must
+ * never change.
+ */
 export function sortRecords(): { name: string; text: string }[] {
   let state = 1;
   const randomCharacter = () => {

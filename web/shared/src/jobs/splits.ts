@@ -54,7 +54,9 @@ export function inputsOf(files: readonly InputFile[], options: SplitOptions): Te
   });
 }
 
-/** Cuts a file into splits of about equal size. Each cut is at the end of a line, so a long line makes its split larger. */
+/**
+ * Cuts a file into splits of about equal size. Each cut is at the end of a line, so a long line makes its split larger.
+ */
 function splitsOf({ name, text, bytes }: InputFile, splitBytes: number, skipHeader: boolean): Text[] {
   const length = Math.ceil(text.length / Math.max(1, Math.ceil(bytes / splitBytes)));
   const lineEnd = (from: number) => text.indexOf("\n", from) + 1 || text.length;

@@ -1,4 +1,5 @@
-// A made-up log of a web proxy. A link to a run has only the hashes of these files, so their names and contents must never change.
+// A made-up log of a web proxy. A link to a run has only the hashes of these files, so their names and contents must
+// never change.
 
 const FILES = 6;
 const LINES = 400;

@@ -11,8 +11,8 @@ import { downloaded, type Host, loadProtocol, open } from "./opening.js";
 import { checkPicture, showPicture } from "./picture.js";
 
 /**
- * Runs a command: one of `COMMON_COMMANDS`, `JOB_COMMANDS` or `PROGRAM_COMMANDS`, or an action such as `crash leader`, after which the run
- * plays. Throws a helpful error for a wrong command.
+ * Runs a command: one of `COMMON_COMMANDS`, `JOB_COMMANDS` or `PROGRAM_COMMANDS`, or an action such as `crash leader`,
+ * after which the run plays. Throws a helpful error for a wrong command.
  */
 export async function command(host: Host, text: string): Promise<void> {
   const { connection, workspace } = host;
@@ -80,10 +80,13 @@ async function loadJobs(connection: Connection) {
   return downloaded(tracked(import("./jobs.js")));
 }
 
-/** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */
+/**
+ * Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all
+ * commands.
+ */
 async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
-  // `acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run has user
-  // code that may run, that worker first needs its interpreter.
+  // `acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run
+  // has user code that may run, that worker first needs its interpreter.
   if (connection.programs === "run") await allowProgramsIn(extras, await connection.script());
   try {
     return await moduleFor(connection.view?.config).acts(

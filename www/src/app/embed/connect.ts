@@ -29,7 +29,9 @@ class Frame extends EventTarget implements Cluster {
     this.#post({ splitbrain: "hello" });
   }
 
-  /** Sends a command such as `crash leader` to the iframe, and waits until it is done. Rejects with the iframe's error. */
+  /**
+   * Sends a command such as `crash leader` to the iframe, and waits until it is done. Rejects with the iframe's error.
+   */
   async do(command: string): Promise<void> {
     // A frame that loads lazily does so now.
     this.#frame.loading = "eager";

@@ -1,4 +1,5 @@
-// Where the clusters of a page are, and which of them a text means. Hosts put either into shadow roots, which `querySelectorAll` does not enter.
+// Where the clusters of a page are, and which of them a text means. Hosts put either into shadow roots, which
+// `querySelectorAll` does not enter.
 
 import type { SplitBrain } from "./split-brain.js";
 
@@ -28,7 +29,10 @@ const allClusters = () => [...((customElements.get("split-brain") as typeof Spli
 export const clusterById = (id: string): Element | null =>
   allClusters().find((cluster) => cluster.id === id) ?? document.getElementById(id);
 
-/** Returns the cluster in the closest ancestor of `from` that has one. Of several, the last before `from` wins, else the first. */
+/**
+ * Returns the cluster in the closest ancestor of `from` that has one. Of several, the last before `from` wins, else the
+ * first.
+ */
 export function nearest(from: Element): Element | null {
   const ancestors = pathFromRoot(from).slice(0, -1).reverse() as (Element | Document | ShadowRoot)[];
   for (const ancestor of ancestors) {

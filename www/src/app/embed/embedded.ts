@@ -1,4 +1,5 @@
-// A cluster as a part of the author's page: it takes commands one after the other, pauses while it is out of view, and reports events.
+// A cluster as a part of the author's page: it takes commands one after the other, pauses while it is out of view, and
+// reports events.
 
 import { customElement } from "lit/decorators.js";
 import type { ClusterEvents } from "splitbrain/element";
@@ -13,8 +14,8 @@ import { chooseControls, downloaded, type Host, open } from "./opening.js";
 import { checkPicture, choicesOf, showPicture } from "./picture.js";
 
 /**
- * Creates the workspace of an author's element, and opens what the element names. `emit` emits an event of the cluster on the element, and
- * `states` are its custom states, on which its default height depends.
+ * Creates the workspace of an author's element, and opens what the element names. `emit` emits an event of the cluster
+ * on the element, and `states` are its custom states, on which its default height depends.
  */
 export function embed(element: Element, emit: Emit, states: CustomStateSet): Embedded {
   const embedded = new Embedded(element, new EmbeddedWorkspace(), emit, states);
@@ -23,7 +24,10 @@ export function embed(element: Element, emit: Emit, states: CustomStateSet): Emb
   return embedded;
 }
 
-/** Shows the picture that the element's attribute names. For an unknown name a notice says so, and the usual picture is shown. */
+/**
+ * Shows the picture that the element's attribute names. For an unknown name a notice says so, and the usual picture is
+ * shown.
+ */
 function choosePicture(host: Host): void {
   const { workspace, element } = host;
   try {
@@ -90,8 +94,8 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
   /** Emits an event for each change since the last call, such as a new leader or a commit. */
   changed(): void {
     this.#report(this.beat);
-    // The attributes do not reveal that an author's own story has a job. The element never shrinks again, so that the text below it
-    // moves at most once.
+    // The attributes do not reveal that an author's own story has a job. The element never shrinks again, so that the
+    // text below it moves at most once.
     if (this.workspace.scenes.isAboutJob) this.#states.add("tall");
   }
 
@@ -105,7 +109,10 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
     if (name === "select" || name === "follow") this.schedule(() => this.#applyChoices());
   }
 
-  /** Runs a command such as `beat 3` or `crash leader` after all earlier ones. On an error it shows a notice and rejects. */
+  /**
+   * Runs a command such as `beat 3` or `crash leader` after all earlier ones. On an error it shows a notice and
+   * rejects.
+   */
   do(command: string): Promise<void> {
     return this.#enqueue(() => this.run(command));
   }
@@ -135,7 +142,10 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
     return turn;
   }
 
-  /** Runs `work` now, then pauses or resumes the cluster as its visibility requires. An error is shown to the reader and thrown again. */
+  /**
+   * Runs `work` now, then pauses or resumes the cluster as its visibility requires. An error is shown to the reader and
+   * thrown again.
+   */
   async #runNow(work: () => Promise<void>): Promise<void> {
     const { connection } = this;
     const wasPlaying = connection.playsOn;
@@ -150,8 +160,8 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
   }
 
   /**
-   * Records whether the cluster is far outside the viewport. Once earlier commands are done, pauses it if it is, and resumes it if it is
-   * back.
+   * Records whether the cluster is far outside the viewport. Once earlier commands are done, pauses it if it is, and
+   * resumes it if it is back.
    */
   rest(away: boolean): void {
     this.#isOffScreen = away;
@@ -175,8 +185,8 @@ type Beat = ClusterEvents["beat"]["detail"] | null;
 export type Emit = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
 
 /**
- * Returns a function to call after each change of the cluster. It emits, through `emit`, each event whose detail has changed since the last
- * call.
+ * Returns a function to call after each change of the cluster. It emits, through `emit`, each event whose detail has
+ * changed since the last call.
  */
 function reporter(connection: Connection, emit: Emit): (beat: Beat) => void {
   const lastDetails = new Map<keyof ClusterEvents, string>();

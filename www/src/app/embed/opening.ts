@@ -1,4 +1,5 @@
-// What an author's element opens: its story, its protocol, or both. The code for protocols is fetched only if it has one.
+// What an author's element opens: its story, its protocol, or both. The code for protocols is fetched only if it has
+// one.
 
 import { STORY } from "@splitbrain/shared/link.js";
 import { tracked } from "../../engine/clock.js";
@@ -22,10 +23,15 @@ export function protocolOf(element: Element): string {
   return element.getAttribute("protocol") || (text ? `${text}\n` : "");
 }
 
-/** Whether the element's programs may come from a stranger, as in the address of a frame. They then run only after a click. */
+/**
+ * Whether the element's programs may come from a stranger, as in the address of a frame. They then run only after a
+ * click.
+ */
 export const needsConsent = (element: Element): boolean => element.hasAttribute("confirm");
 
-/** Sets the page's controls to the usual ones for a protocol, if the element has a protocol and no attribute `controls`. */
+/**
+ * Sets the page's controls to the usual ones for a protocol, if the element has a protocol and no attribute `controls`.
+ */
 export function chooseControls(workspace: Workspace, element: Element): void {
   if (protocolOf(element) && !element.hasAttribute("controls"))
     workspace.parts = { ...workspace.parts, controls: new Set(["editor", "claims", "step", "break"]) };
@@ -38,7 +44,10 @@ export const downloaded = <T>(module: Promise<T>): Promise<T> =>
 /** Imports the module that opens a protocol and runs its commands. */
 export const loadProtocol = () => downloaded(tracked(import("./protocol.js")));
 
-/** Opens the run or the story in the URL fragment `address`, which may be empty, with the element's protocol. Throws if that fails. */
+/**
+ * Opens the run or the story in the URL fragment `address`, which may be empty, with the element's protocol. Throws if
+ * that fails.
+ */
 export async function open(host: Host, address: string): Promise<void> {
   const link = routeOf(address)?.link ?? address;
   const { element, workspace, connection } = host;
@@ -57,8 +66,8 @@ export async function open(host: Host, address: string): Promise<void> {
 }
 
 /**
- * Returns the name under which the reader's drafts are kept. It is made of the page's address and the element's name, so the author can add other elements
- * and edit the program. Elements with the same name are counted.
+ * Returns the name under which the reader's drafts are kept. It is made of the page's address and the element's name,
+ * so the author can add other elements and edit the program. Elements with the same name are counted.
  */
 function draftScopeOf(element: Element): string {
   const name = nameOf(element);
@@ -68,7 +77,8 @@ function draftScopeOf(element: Element): string {
 }
 
 /**
- * Returns the element's id, protocol and story as one string. A text of several lines gives its first line, or nothing if there is an id.
+ * Returns the element's id, protocol and story as one string. A text of several lines gives its first line, or nothing
+ * if there is an id.
  */
 function nameOf(element: Element): string {
   const shorten = (text: string) => (text.includes("\n") && element.id ? "" : text.trim().split("\n", 1)[0]);

@@ -6,7 +6,10 @@ import { routeOf } from "../../model/places.js";
 import type { Workspace } from "../workspace.js";
 import type { Host } from "./opening.js";
 
-/** Returns the element's attributes `picture`, `select` and `follow`, or else what its link says. It leaves out what neither has. */
+/**
+ * Returns the element's attributes `picture`, `select` and `follow`, or else what its link says. It leaves out what
+ * neither has.
+ */
 export function choicesOf({ element, workspace }: Host): Emphasis & { readonly picture?: string } {
   const route = routeOf(workspace.link);
   const choices = {

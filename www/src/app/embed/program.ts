@@ -14,14 +14,15 @@ const CHANGE = new RegExp(`^${QUOTED}\\s+to\\s+${QUOTED}$`);
 const SHOW = new RegExp(`^${QUOTED}$`);
 
 /**
- * Runs the command `word` (find, show, change, restore or rerun) with its arguments `rest`. Throws if it is wrong or no protocol runs. It
- * acts on the workshop, which holds the editor's `text` and the original program (`source`).
+ * Runs the command `word` (find, show, change, restore or rerun) with its arguments `rest`. Throws if it is wrong or no
+ * protocol runs. It acts on the workshop, which holds the editor's `text` and the original program (`source`).
  */
 export async function steerProgram(host: Host, word: string, rest: string): Promise<void> {
   const { connection, workspace } = host;
   const workshop = workshopOf(connection);
   if (!connection.view?.config.protocol) throw new Error(`“${word}” needs a protocol, and this cluster runs none.`);
-  // The workshop takes over the protocol of a story or a link a moment after it is open. `working.whole` is the full code that it has.
+  // The workshop takes over the protocol of a story or a link a moment after it is open. `working.whole` is the full
+  // code that it has.
   await waitUntil(workshop, () => workshop.working.whole === (connection.view?.config.protocol?.script.code ?? ""));
   const { source, text } = workshop;
   if (!source) return;
@@ -40,12 +41,14 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
     }
     case "change": {
       const [from = "", to = ""] = quotedArguments(rest, CHANGE, `change "acceptor = disk" to "acceptor = memory"`);
-      // `source.changes` are the edits that come with the protocol. Any other edit would run a stranger's code without consent.
+      // `source.changes` are the edits that come with the protocol. Any other edit would run a stranger's code without
+      // consent.
       if (needsConsent(host.element) && !source.changes.some((known) => known.from === from && known.to === to))
         throw new Error(
           "This cluster asks before it runs code, so a command can make only the changes of “Change one thing”.",
         );
-      // `toggled` returns the text with the change, and its line. `isMade` is true if the editor's text has the change already.
+      // `toggled` returns the text with the change, and its line. `isMade` is true if the editor's text has the change
+      // already.
       const next = toggled(source.code, text, { from, to });
       if (!next) throw new Error(whyUnchanged(text, from, source.code));
       if (!next.isMade) {
@@ -67,7 +70,10 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
   connection.play();
 }
 
-/** Returns the texts in quotes that follow a command's word. Throws an error with the `example` if they do not have the `form`. */
+/**
+ * Returns the texts in quotes that follow a command's word. Throws an error with the `example` if they do not have the
+ * `form`.
+ */
 function quotedArguments(rest: string, form: RegExp, example: string): string[] {
   try {
     const quoted = form.exec(rest)?.slice(1) ?? [];
@@ -89,12 +95,16 @@ function whyUnchanged(text: string, from: string, original: string): string {
 
 /** Waits until the stage runs the editor's new text. Throws if it cannot run. */
 async function waitUntilRun(workshop: Workshop): Promise<void> {
-  // The workshop tries each new text, and `isPending` is true until it has. An error in "loading" means that the text cannot run.
+  // The workshop tries each new text, and `isPending` is true until it has. An error in "loading" means that the text
+  // cannot run.
   await waitUntil(workshop, () => !workshop.isPending);
   if (workshop.mistake?.where === "loading") throw refusal(workshop.mistake);
 }
 
-/** Resolves as soon as `condition` returns true. It is asked at once and after each change of the workshop, with no timeout. */
+/**
+ * Resolves as soon as `condition` returns true. It is asked at once and after each change of the workshop, with no
+ * timeout.
+ */
 function waitUntil(workshop: Workshop, condition: () => boolean): Promise<void> {
   return new Promise((done) => {
     if (condition()) return done();

@@ -25,7 +25,10 @@ interface NamedProtocol extends Omit<Source, "key"> {
   readonly note?: string;
 }
 
-/** Opens the element's protocol, or the story in the URL fragment `link` with that protocol. Throws an error that says what is wrong. */
+/**
+ * Opens the element's protocol, or the story in the URL fragment `link` with that protocol. Throws an error that says
+ * what is wrong.
+ */
 export async function openProtocol(host: Host, link: string): Promise<void> {
   const { element, connection } = host;
   const given = await loadNamedProtocol(element);
@@ -49,8 +52,8 @@ export async function openProtocol(host: Host, link: string): Promise<void> {
 }
 
 /**
- * Opens the story in the URL fragment `link`. `given` is the element's own protocol, or null. If the story has a protocol, the editor gets
- * that one with the story's changes, or the reader's version of it.
+ * Opens the story in the URL fragment `link`. `given` is the element's own protocol, or null. If the story has a
+ * protocol, the editor gets that one with the story's changes, or the reader's version of it.
  */
 async function openStory(host: Host, link: string, given: NamedProtocol | null): Promise<void> {
   const { element, connection } = host;
@@ -75,14 +78,18 @@ async function openStory(host: Host, link: string, given: NamedProtocol | null):
   });
 }
 
-/** Calls `run` at once if the code needs no consent. Otherwise asks the reader and returns at once: the dialog calls `run` on a yes. */
+/**
+ * Calls `run` at once if the code needs no consent. Otherwise asks the reader and returns at once: the dialog calls
+ * `run` on a yes.
+ */
 async function withConsent(
   { element, connection }: Host,
   { code, nodes, isOurs }: Pick<NamedProtocol, "code" | "nodes" | "isOurs">,
   run: () => Promise<void>,
 ): Promise<void> {
   if (isOurs || !needsConsent(element)) return run();
-  // The dialog reads `json` only to find the protocol. `times` says when MapReduce jobs are submitted, so it is empty here.
+  // The dialog reads `json` only to find the protocol. `times` says when MapReduce jobs are submitted, so it is empty
+  // here.
   const json = JSON.stringify({ config: configOf(code, nodes) });
   connection.askConsent({ json, programs: [{ code, times: [] }], open: run });
 }

@@ -12,8 +12,8 @@ export const CLICKED = "a, button, input, select, summary, [role=button]";
 export const TEXT = `[data-splitbrain]:not(${CLICKED})`;
 
 /**
- * Text takes effect when it has passed a line of the window, in per cent from the top. Usually that is the first of these, a little below the
- * middle, where a reader's eyes are. The others are for text that scrolls under its cluster.
+ * Text takes effect when it has passed a line of the window, in per cent from the top. Usually that is the first of
+ * these, a little below the middle, where a reader's eyes are. The others are for text that scrolls under its cluster.
  */
 const READING_LINES = [55, 65, 75, 85, 95];
 /** The least distance between a cluster and the reading line below it, in per cent of the window. */
@@ -91,7 +91,9 @@ export class Reading {
     this.#notePassed(new Map(texts.map(({ target, isIntersecting }) => [target, isIntersecting])));
   }
 
-  /** Records for each text whether the reader has passed it, and runs the resulting commands on the affected clusters. */
+  /**
+   * Records for each text whether the reader has passed it, and runs the resulting commands on the affected clusters.
+   */
   #notePassed(texts: ReadonlyMap<Element, boolean>) {
     const changed = new Set<Element | null>();
     for (const [text, isPassed] of texts) {
@@ -115,7 +117,8 @@ export class Reading {
     this.#latest.set(cluster, text);
     // A reader who jumps to the end of a page has not read what lies between.
     if (!text.closest(SLIDES) && text.getBoundingClientRect().bottom < -window.innerHeight) return;
-    // Commands before the last positioning one (`open`, `beat` and so on) no longer matter. Most of the others run only once.
+    // Commands before the last positioning one (`open`, `beat` and so on) no longer matter. Most of the others run only
+    // once.
     const from = passed.findLastIndex(([, { command }]) => POSITIONING.test(command));
     for (const [one, order] of passed.slice(Math.max(0, from))) {
       if (this.#done.has(one) && !(one === text && REPEATED.test(order.command))) continue;

@@ -11,7 +11,10 @@ import type { Page } from "../page.js";
 import { ATTRIBUTES } from "./attributes.js";
 import type { Embedded } from "./embedded.js";
 
-/** A cluster that was removed for this many milliseconds is ended. Notebooks remove what is scrolled away, and put it back later. */
+/**
+ * A cluster that was removed for this many milliseconds is ended. Notebooks remove what is scrolled away, and put it
+ * back later.
+ */
 const END_AFTER_MS = 30_000;
 /** How near the window a cluster is started, and how far away it is paused. */
 const NEAR = "300px";
@@ -54,7 +57,8 @@ const SERVERS = 5;
 const figureQueues: Promise<void>[] = Array(4).fill(Promise.resolve());
 
 /**
- * Creates the placeholder for a cluster that has not started: a drawing of servers, and the content that the author put into the element.
+ * Creates the placeholder for a cluster that has not started: a drawing of servers, and the content that the author put
+ * into the element.
  */
 function stillPicture(): HTMLElement {
   const box = document.createElement("div");
@@ -76,7 +80,10 @@ export class SplitBrain extends HTMLElement implements Cluster {
   /** Called when another one comes into the page, perhaps with more text around it. */
   static joined: () => void = () => {};
 
-  /** Set by Share on its preview, whose code the user has accepted. Attributes may come from a stranger, so this is not one. */
+  /**
+   * Set by Share on its preview, whose code the user has accepted. Attributes may come from a stranger, so this is not
+   * one.
+   */
   isTrusted = false;
 
   readonly #root = this.attachShadow({ mode: "open" });
@@ -98,7 +105,10 @@ export class SplitBrain extends HTMLElement implements Cluster {
     this.#root.append(stillPicture());
   }
 
-  /** Registers the element and cancels its pending end. The full application starts at once; a cluster starts near the viewport. */
+  /**
+   * Registers the element and cancels its pending end. The full application starts at once; a cluster starts near the
+   * viewport.
+   */
   connectedCallback() {
     clock.cancel(this.#endTimer);
     SplitBrain.connected.add(this);
@@ -110,7 +120,10 @@ export class SplitBrain extends HTMLElement implements Cluster {
     else this.#viewportObserver.observe(this);
   }
 
-  /** Ends the cluster and shows the still picture again, unless the element returns to the page within `END_AFTER_MS` milliseconds. */
+  /**
+   * Ends the cluster and shows the still picture again, unless the element returns to the page within `END_AFTER_MS`
+   * milliseconds.
+   */
   disconnectedCallback() {
     this.#viewportObserver.disconnect();
     SplitBrain.connected.delete(this);
@@ -126,7 +139,10 @@ export class SplitBrain extends HTMLElement implements Cluster {
     this.#root.replaceChildren(stillPicture());
   }
 
-  /** Passes a changed attribute on to the running page. Before the start there is nothing to do: the page reads them all then. */
+  /**
+   * Passes a changed attribute on to the running page. Before the start there is nothing to do: the page reads them all
+   * then.
+   */
   attributeChangedCallback(name: string, before: string | null, now: string | null) {
     if (name === "figure" && this.#embedded && (before === null) !== (now === null)) {
       this.#end();
@@ -144,7 +160,10 @@ export class SplitBrain extends HTMLElement implements Cluster {
     else this.removeAttribute("picture");
   }
 
-  /** Starts the cluster if needed, and runs a command such as `crash leader`. With `controls="all"` the command is ignored. */
+  /**
+   * Starts the cluster if needed, and runs a command such as `crash leader`. With `controls="all"` the command is
+   * ignored.
+   */
   async do(command: string): Promise<void> {
     await this.start();
     await this.#embedded?.do(command);

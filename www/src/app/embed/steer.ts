@@ -1,4 +1,5 @@
-// Binds the commands in an author's text. One runs when the reader reaches its text; links and buttons wait for a click.
+// Binds the commands in an author's text. One runs when the reader reaches its text; links and buttons wait for a
+// click.
 
 import { connect } from "./connect.js";
 import { clusterById, FRAMES, nearest } from "./element-lookup.js";
@@ -7,7 +8,10 @@ import type { SplitBrain } from "./split-brain.js";
 
 const LINK = "#splitbrain:";
 
-/** Parses a command and finds its cluster: the one named by id, as in `#east crash leader`, or the one nearest to `from`. */
+/**
+ * Parses a command and finds its cluster: the one named by id, as in `#east crash leader`, or the one nearest to
+ * `from`.
+ */
 function parseOrder(text: string, from: Element): BoundCommand {
   const [, id, command = text] = /^#(\S+)\s+(.*)$/.exec(text) ?? [];
   return { command, cluster: id ? clusterById(id) : nearest(from) };
@@ -26,18 +30,27 @@ async function runCommand({ command, cluster }: BoundCommand): Promise<void> {
 
 const reading = new Reading((text) => parseOrder(text.getAttribute("data-splitbrain") ?? "", text), runCommand);
 
-/** Makes the `data-splitbrain` commands under `root` run when the reader scrolls to them, and connects the cluster iframes there. */
+/**
+ * Makes the `data-splitbrain` commands under `root` run when the reader scrolls to them, and connects the cluster
+ * iframes there.
+ */
 export function steer(root: ParentNode): void {
   for (const text of root.querySelectorAll(TEXT)) reading.follow(text);
   // A connected frame is as high as what it shows. That must not change first when the reader clicks.
   for (const frame of root.querySelectorAll<HTMLIFrameElement>(FRAMES)) connect(frame);
 }
 
-/** Returns an address without the endings that name the same page: `/raft/index.html`, `/raft.html` and `/raft/` all give `/raft`. */
+/**
+ * Returns an address without the endings that name the same page: `/raft/index.html`, `/raft.html` and `/raft/` all
+ * give `/raft`.
+ */
 const pageOf = ({ origin, pathname }: URL | Location): string =>
   origin + pathname.replace(/(\/index)?(\.html)?\/?$/, "");
 
-/** Returns the fragment of a steering link that the host has made absolute; null for any other link, and for one to another page. */
+/**
+ * Returns the fragment of a steering link that the host has made absolute; null for any other link, and for one to
+ * another page.
+ */
 function absoluteSteering(href: string): string | null {
   if (href.startsWith("#") || !href.includes(LINK) || !URL.canParse(href, document.baseURI)) return null;
   const url = new URL(href, document.baseURI);

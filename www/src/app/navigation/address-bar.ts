@@ -1,4 +1,5 @@
-// Where the laboratory keeps its address: in the browser's address bar, or in memory if it is a part of an author's page.
+// Where the laboratory keeps its address: in the browser's address bar, or in memory if it is a part of an author's
+// page.
 
 export interface AddressBar {
   readonly address: string;

@@ -1,4 +1,5 @@
-// The places that have no run of their own. Each fills the room below the navigation, and its code is downloaded at the first visit.
+// The places that have no run of their own. Each fills the room below the navigation, and its code is downloaded at the
+// first visit.
 
 import { html, type TemplateResult } from "lit";
 import { tracked } from "../../engine/clock.js";

@@ -45,7 +45,10 @@ export class Router {
     void this.go(address === "#" ? "" : address);
   };
 
-  /** Shows the place of the address. `isNew` is false for Back, Forward and a reload, which return to a run and do not begin it again. */
+  /**
+   * Shows the place of the address. `isNew` is false for Back, Forward and a reload, which return to a run and do not
+   * begin it again.
+   */
   async #follow(isNew: boolean): Promise<void> {
     const turn = ++this.#turn;
     const { address } = this.#bar;
@@ -57,7 +60,10 @@ export class Router {
       this.page.connection.say(`There is no page at “${address.slice(0, 60)}”. This is the home page.`, "error");
   }
 
-  /** Whether a link goes on with its run: that of a named protocol does, and so does that of a view of the lesson or protocol that is shown. */
+  /**
+   * Whether a link goes on with its run: that of a named protocol does, and so does that of a view of the lesson or
+   * protocol that is shown.
+   */
   #continues(route: Route | null): boolean {
     const { workspace } = this.page;
     if (route?.link?.startsWith(PROTOCOL)) return true;
@@ -65,7 +71,10 @@ export class Router {
     return workspace.story !== null || workspace.system === "protocol";
   }
 
-  /** Goes to the lessons' workspace, under the story's address, when something other than an address has opened a story there. */
+  /**
+   * Goes to the lessons' workspace, under the story's address, when something other than an address has opened a story
+   * there.
+   */
   followStory(workspace: Workspace): void {
     if (workspace.place !== "lesson") return;
     const { story, connection, opener } = workspace;
@@ -105,7 +114,9 @@ export class Router {
   }
 }
 
-/** Gives the route of a saved run the place that fits the run. A damaged link keeps its place, which shows the error. */
+/**
+ * Gives the route of a saved run the place that fits the run. A damaged link keeps its place, which shows the error.
+ */
 const withFittingPlace = (route: Route, link: string): Promise<Route> =>
   decode(link.slice(PREFIX.length)).then(
     (script) => ({ ...route, place: placeFor(script, route.origin) }),

@@ -1,4 +1,5 @@
-// The button in the navigation that opens the command palette. It looks like a search field, and on a narrow page like an icon.
+// The button in the navigation that opens the command palette. It looks like a search field, and on a narrow page like
+// an icon.
 
 import { html, nothing } from "lit";
 

@@ -1,4 +1,5 @@
-// The command palette: a combobox in a modal dialog. It finds what `entries.ts` lists, and does what the chosen entry says.
+// The command palette: a combobox in a modal dialog. It finds what `entries.ts` lists, and does what the chosen entry
+// says.
 
 import { count, cut, errorText } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";

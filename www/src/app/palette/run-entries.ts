@@ -1,5 +1,5 @@
-// The palette's entries that change a run: faults, repairs and rules. Each acts on the open run if it applies there, and else goes to the
-// place where it does.
+// The palette's entries that change a run: faults, repairs and rules. Each acts on the open run if it applies there,
+// and else goes to the place where it does.
 
 import { inWords } from "@splitbrain/shared/format.js";
 import type { Rule } from "splitbrain";
@@ -76,7 +76,10 @@ export function ruleEntries(page: Page, rules: readonly Rule[], here: Workspace 
 const SYSTEMS = ["raft", "kv", "mapreduce"] as const;
 const usualRuns = once(() => preview(...SYSTEMS.map((place) => PLACES[place].config)));
 
-/** Returns the faults and rules for a page without a cluster. A fault that several systems have leads to the first of them. */
+/**
+ * Returns the faults and rules for a page without a cluster. A fault that several systems have leads to the first of
+ * them.
+ */
 export async function entriesElsewhere(page: Page): Promise<Entry[]> {
   const runs = await usualRuns();
   const faults = SYSTEMS.flatMap((place, i) =>

@@ -219,7 +219,10 @@ export class Share extends Dialog {
     this.status = "Saved.";
   }
 
-  /** Closes the dialog and opens the chosen file as a run. If the file is too large or unreadable, shows the reason instead. */
+  /**
+   * Closes the dialog and opens the chosen file as a run. If the file is too large or unreadable, shows the reason
+   * instead.
+   */
   async #openFile(event: Event) {
     const file = fileOf(event);
     if (!file) return;

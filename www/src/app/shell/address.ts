@@ -1,4 +1,5 @@
-// Reads the URL fragment: a saved run, a story, the name of a protocol, or a failure that `splitbrain test --watch` serves.
+// Reads the URL fragment: a saved run, a story, the name of a protocol, or a failure that `splitbrain test --watch`
+// serves.
 
 import { FAILURE } from "@splitbrain/shared/failure-link.js";
 import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
@@ -10,15 +11,18 @@ import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { loadLater, loadWorkshop } from "./load-later.js";
 
 /**
- * Converts the attribute `story` to a URL fragment. The attribute is a name (`raft/election`), a file (`lost-leader.txt`), a
- * link with or without its `#`, or a story's own text of several lines.
+ * Converts the attribute `story` to a URL fragment. The attribute is a name (`raft/election`), a file
+ * (`lost-leader.txt`), a link with or without its `#`, or a story's own text of several lines.
  */
 export function linkOf(story: string): string {
   const fragment = `#${story.slice(story.indexOf("#") + 1)}`;
   return isLink(fragment) && !story.includes("\n") ? fragment : STORY + story;
 }
 
-/** Returns the URL fragment for an element's attribute `story`, or for the story in its `<script>` child; empty if it has neither. */
+/**
+ * Returns the URL fragment for an element's attribute `story`, or for the story in its `<script>` child; empty if it
+ * has neither.
+ */
 export function linkIn(element: Element): string {
   const text = element.querySelector(':scope > script[type="text/splitbrain-story"]')?.textContent;
   // The line break makes `linkOf` take the text as a story, even if it has only one line.
@@ -26,7 +30,10 @@ export function linkIn(element: Element): string {
   return story ? linkOf(story) : "";
 }
 
-/** Opens the run or the story in the URL fragment `address`, for which `isLink` must hold. Throws if it cannot be opened. */
+/**
+ * Opens the run or the story in the URL fragment `address`, for which `isLink` must hold. Throws if it cannot be
+ * opened.
+ */
 export async function openLink(connection: Connection, address: string): Promise<void> {
   // An author may have copied the address of a view.
   const hash = routeOf(address)?.link ?? address;

@@ -1,4 +1,5 @@
-// What screen readers are told: new leaders, violated properties, and what a gesture did; at most one sentence in two seconds.
+// What screen readers are told: new leaders, violated properties, and what a gesture did; at most one sentence in two
+// seconds.
 
 import { inWords } from "@splitbrain/shared/format.js";
 import { clock, type Timer } from "../../engine/clock.js";

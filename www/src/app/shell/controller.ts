@@ -6,7 +6,10 @@ export abstract class Controller {
   constructor(readonly workspace: Workspace) {}
 }
 
-/** Makes a change of a controller's field redraw the workspace, as Lit's `@state` does for a field of the element itself. */
+/**
+ * Makes a change of a controller's field redraw the workspace, as Lit's `@state` does for a field of the element
+ * itself.
+ */
 export function redraws(prototype: Controller, name: string): void {
   const values = new WeakMap<Controller, unknown>();
   Object.defineProperty(prototype, name, {

@@ -17,7 +17,8 @@ export function drawDialogs(workspace: Workspace) {
     <sb-partition .connection=${connection} .view=${view}></sb-partition>
     <sb-share .connection=${connection} .view=${view} .workspace=${workspace}></sb-share>
     ${
-      // Each run with programs has a dialog of its own: if another link opens meanwhile, a click must not accept that one's programs.
+      // Each run with programs has a dialog of its own: if another link opens meanwhile, a click must not accept that
+      // one's programs.
       awaitingConsent
         ? keyed(awaitingConsent, html`<sb-foreign .connection=${connection} .run=${awaitingConsent}></sb-foreign>`)
         : nothing

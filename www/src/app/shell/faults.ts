@@ -18,7 +18,10 @@ export function drawFaults({ connection, panels, parts, scenes, system }: Worksp
     ?brief=${!controls.has("break")}></sb-fault-bar>`;
 }
 
-/** A reader can cut links in any picture. So an embedded cluster without a fault bar gets this button while a link is cut. */
+/**
+ * A reader can cut links in any picture. So an embedded cluster without a fault bar gets this button while a link is
+ * cut.
+ */
 export function drawHeal({ connection, parts }: Workspace) {
   if (hasBar(parts) || !connection.view?.frame.links.length) return nothing;
   return html`<button title="Open all links" @click=${() => void connection.act({ do: "heal" })}>Heal</button>`;

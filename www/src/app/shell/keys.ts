@@ -7,7 +7,10 @@ import { consume, isForControl, keys } from "../../ui/dom/focus.js";
 import type { Workspace } from "../workspace.js";
 import type { DialogName } from "./dialogs.js";
 
-/** Returns a workspace's keydown listener. An embedded cluster has only Space and Escape, and leaves other keys to its host page. */
+/**
+ * Returns a workspace's keydown listener. An embedded cluster has only Space and Escape, and leaves other keys to its
+ * host page.
+ */
 export function keyListener(workspace: Workspace) {
   const { connection, panels, selection } = workspace;
   const basic = keys({

@@ -11,7 +11,9 @@ export const loadLater = () => tracked(import("./later.js")).catch(() => null);
 export const loadWorkshop = () =>
   tracked(import("../../features/addons/workshop/layout.js")).catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
 
-/** Milliseconds after the first picture until the remaining panels are loaded, so that they are there without a network. */
+/**
+ * Milliseconds after the first picture until the remaining panels are loaded, so that they are there without a network.
+ */
 const LOAD_REST_AFTER_MS = 4_000;
 
 /** After a while, loads the remaining code and enables the quiz. */
@@ -19,7 +21,9 @@ export function loadRestSoon({ connection }: Workspace): void {
   clock.after(LOAD_REST_AFTER_MS, async () => (await loadLater())?.watch(connection));
 }
 
-/** Returns a function to call before each drawing, which loads the remaining code when something opens that needs it. */
+/**
+ * Returns a function to call before each drawing, which loads the remaining code when something opens that needs it.
+ */
 export function panelsLoader(workspace: Workspace) {
   const { connection, panels } = workspace;
   let shownBefore = 0;

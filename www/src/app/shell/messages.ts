@@ -1,4 +1,5 @@
-// What the page tells the visitor for a while: a notice, the progress of something long, and an achievement. None of them lies over the picture.
+// What the page tells the visitor for a while: a notice, the progress of something long, and an achievement. None of
+// them lies over the picture.
 
 import { html, nothing } from "lit";
 import type { Connection } from "../../engine/connection.js";

@@ -22,8 +22,8 @@ export class Opener extends Controller {
   #queue: Promise<void> = Promise.resolve();
 
   /**
-   * Makes sure that the place has a run, and that it is the one of `link`, if there is a link. `anew` opens the link even if the run came
-   * from it. A notice shows any error.
+   * Makes sure that the place has a run, and that it is the one of `link`, if there is a link. `anew` opens the link
+   * even if the run came from it. A notice shows any error.
    */
   open(place: RunPlace, { link, emphasis }: Route, anew: boolean): Promise<void> {
     this.#queue = this.#queue.then(async () => {

@@ -98,8 +98,8 @@ export class Panels extends Controller {
   }
 
   /**
-   * Unfolds a section and scrolls to it, or goes to the place that has it. With `focus` the console takes the focus, so that an
-   * operation can be typed at once.
+   * Unfolds a section and scrolls to it, or goes to the place that has it. With `focus` the console takes the focus, so
+   * that an operation can be typed at once.
    */
   async open(wanted: Tab | Section, { focus = true } = {}): Promise<void> {
     const { workspace } = this;

@@ -1,4 +1,5 @@
-// What a reload of the page brings back in a place: the run with its branches and its moment, the open story, and the runs that the visitor can go back to.
+// What a reload of the page brings back in a place: the run with its branches and its moment, the open story, and the
+// runs that the visitor can go back to.
 
 import type { Connection } from "../../engine/connection.js";
 import { type SavedSession, saveSession } from "../../engine/session-run.js";

@@ -1,4 +1,5 @@
-// What the user has picked out of the run: a node or a message for the inspector, a traced operation, and highlighted log entries.
+// What the user has picked out of the run: a node or a message for the inspector, a traced operation, and highlighted
+// log entries.
 
 import { beforePaint, tracked } from "../../engine/clock.js";
 import { followedWay, type Highlight, highlightOf, type OperationRef } from "../../model/operation-trace.js";
@@ -71,7 +72,10 @@ export class SelectionState extends Controller {
     this.highlight = null;
   }
 
-  /** Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that is not possible. */
+  /**
+   * Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that is
+   * not possible.
+   */
   act(command: "crash" | "isolate" | "fire"): void {
     const { connection } = this.workspace;
     const { view } = connection;

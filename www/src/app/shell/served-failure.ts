@@ -1,5 +1,5 @@
-// Opens a link of `splitbrain test --watch`: it fetches a student's program and a run of it from the page's own server, and gives both to
-// the Go labs as if they had been dropped on the page.
+// Opens a link of `splitbrain test --watch`: it fetches a student's program and a run of it from the page's own server,
+// and gives both to the Go labs as if they had been dropped on the page.
 
 import { FAILURES, servedFailureIn } from "@splitbrain/shared/failure-link.js";
 import { dropped } from "../../ui/files/drops.js";

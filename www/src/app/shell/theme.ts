@@ -9,7 +9,10 @@ export type ThemeChoice = (typeof THEMES)[number];
 
 const DARK = "(prefers-color-scheme: dark)";
 
-/** Returns the theme of the page around an element, from its CSS `color-scheme`. If that allows both, the system's preference decides. */
+/**
+ * Returns the theme of the page around an element, from its CSS `color-scheme`. If that allows both, the system's
+ * preference decides.
+ */
 function themeAround(element: Element): Theme {
   const scheme = getComputedStyle(element).colorScheme;
   const isDark = /dark/.test(scheme) && (!/light/.test(scheme) || matchMedia(DARK).matches);

@@ -1,4 +1,5 @@
-// What the frame and a workspace share, because an embedded workspace has no frame: the font, the theme, and how a notice looks.
+// What the frame and a workspace share, because an embedded workspace has no frame: the font, the theme, and how a
+// notice looks.
 
 import { css } from "lit";
 

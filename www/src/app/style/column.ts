@@ -1,4 +1,5 @@
-// The column beside the picture, whose tools scroll behind the dock with the inspector and the details. Messages stay at its foot.
+// The column beside the picture, whose tools scroll behind the dock with the inspector and the details. Messages stay
+// at its foot.
 
 import { css } from "lit";
 

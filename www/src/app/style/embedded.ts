@@ -1,5 +1,5 @@
-// What differs in the page of an author. The layout fills the height of the element. If that has none, `--stage` is the height of the
-// picture, and the rest has what it needs.
+// What differs in the page of an author. The layout fills the height of the element. If that has none, `--stage` is the
+// height of the picture, and the rest has what it needs.
 
 import { css } from "lit";
 import { tabs } from "../../ui/style/tabs.js";

@@ -1,5 +1,5 @@
-// The one layout: the column on the left, and the picture beside it, with time below it. In a narrow window the picture is above the column,
-// and only the column scrolls.
+// The one layout: the column on the left, and the picture beside it, with time below it. In a narrow window the picture
+// is above the column, and only the column scrolls.
 
 import { css } from "lit";
 

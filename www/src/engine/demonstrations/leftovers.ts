@@ -16,7 +16,10 @@ export interface Leftovers {
   readonly crashed: readonly NodeId[];
 }
 
-/** `frame` is the last one before the user's action. A demonstration begins with repairs, so all faults in it are its own. */
+/**
+ * `frame` is the last one before the user's action. A demonstration begins with repairs, so all faults in it are its
+ * own.
+ */
 export const leftoversOf = (title: string, { links, nodes }: Frame): Leftovers => ({
   title,
   hasPartition: links.length > 0,

@@ -1,4 +1,5 @@
-// Drives a demonstration in the page. It plays through the page's own player, so Pause, Play and the timeline keep working meanwhile.
+// Drives a demonstration in the page. It plays through the page's own player, so Pause, Play and the timeline keep
+// working meanwhile.
 
 import type { Action, Micros } from "splitbrain";
 import type { View } from "../../model/view.js";
@@ -9,7 +10,9 @@ import { CannotStage, isViolated, type Staging } from "./staging.js";
 
 /** How a system puts its demonstrations on the stage. */
 export interface Producer<S extends Staging> {
-  /** Gets the run ready, for example by submitting a job. Returns false if that failed; the user has then been told why. */
+  /**
+   * Gets the run ready, for example by submitting a job. Returns false if that failed; the user has then been told why.
+   */
   prepare?(demonstration: S["demonstration"]): Promise<boolean>;
   stage(demonstration: S["demonstration"], view: View, without?: string): S;
 }
@@ -25,7 +28,10 @@ export class Runner<S extends Staging> {
   staging: S | null = null;
   /** Why the last demonstration stopped early; empty if it did not. */
   failure = "";
-  /** Set if the demonstration has opened a new run, because the last one had a violation. `canGoBack`: the page has kept that one. */
+  /**
+   * Set if the demonstration has opened a new run, because the last one had a violation. `canGoBack`: the page has kept
+   * that one.
+   */
   cleanRun: { readonly canGoBack: boolean } | null = null;
   /** The faults of a demonstration that the user has interrupted, as long as one of them remains. */
   leftovers: Leftovers | null = null;
@@ -45,7 +51,10 @@ export class Runner<S extends Staging> {
     private readonly changed: () => void,
   ) {}
 
-  /** Plays a demonstration. The rule `without` is switched off first. An earlier violation would be taken for its result, so it gets a new run then. */
+  /**
+   * Plays a demonstration. The rule `without` is switched off first. An earlier violation would be taken for its
+   * result, so it gets a new run then.
+   */
   async start(demonstration: S["demonstration"], without?: string): Promise<void> {
     const { connection } = this;
     const { view } = connection;
@@ -135,7 +144,10 @@ export class Runner<S extends Staging> {
     if (demonstration) await this.start(demonstration);
   }
 
-  /** Ends the demonstration just before an action of the user. Nothing is repaired, because the user acts on the cluster as it is shown. */
+  /**
+   * Ends the demonstration just before an action of the user. Nothing is repaired, because the user acts on the cluster
+   * as it is shown.
+   */
   #yieldToUser(): void {
     const { staging, connection } = this;
     if (!staging || this.#isActing) return;

@@ -1,4 +1,5 @@
-// Stages a demonstration in a running cluster. It only looks at the run and says what to do next, so the page and the tests drive it alike.
+// Stages a demonstration in a running cluster. It only looks at the run and says what to do next, so the page and the
+// tests drive it alike.
 
 import type { Action, Config, Frame, Micros, Node, NodeId, ReplyDrop } from "splitbrain";
 import { nameIn, nodeOf, type View } from "../../model/view.js";
@@ -96,8 +97,8 @@ export abstract class Staging<Shown extends Outline = Outline, Seen extends Scen
   }
 
   /**
-   * Plays until `find` returns something, and returns that. `failure` is the reason if it does not within the virtual time `patience`.
-   * `stride` returns the virtual time to play in some real milliseconds.
+   * Plays until `find` returns something, and returns that. `failure` is the reason if it does not within the virtual
+   * time `patience`. `stride` returns the virtual time to play in some real milliseconds.
    */
   protected *wait<T>(
     find: () => T,

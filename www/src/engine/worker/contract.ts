@@ -1,5 +1,5 @@
-// The contract between the page and a worker: all that the page may ask, and what comes back. The other files of this folder run in the
-// worker, and the page imports none of them.
+// The contract between the page and a worker: all that the page may ask, and what comes back. The other files of this
+// folder run in the worker, and the page imports none of them.
 
 import type { Ahead, Config, FormField, Frame, MachineQuery, Mark, Micros, OperationId, ToldStep } from "splitbrain";
 import type * as exported from "splitbrain/extras";
@@ -75,20 +75,26 @@ export interface Answer {
 
 // ── The extras ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** All that `web/modules/extras` exports, and the worker's `additions`, as the page calls them: `await new extras.Hunt(run, 1)`. */
+/**
+ * All that `web/modules/extras` exports, and the worker's `additions`, as the page calls them:
+ * `await new extras.Hunt(run, 1)`.
+ */
 export type Extras = Remote<typeof exported & typeof additions>;
 
 /** The part of the extras that the player has too. */
 export type PlayerModule = Remote<typeof player>;
 
 /**
- * Whether a run belongs in the extras. Only they can run a user's own Raft or protocol, or a sharded service, and only they can describe
- * a job. A configuration that leaves out `workers` has some.
+ * Whether a run belongs in the extras. Only they can run a user's own Raft or protocol, or a sharded service, and only
+ * they can describe a job. A configuration that leaves out `workers` has some.
  */
 export const needsExtras = ({ program, protocol, others, workers }: Partial<Config>): boolean =>
   Boolean(program || protocol || others?.replica) || workers !== 0;
 
-/** An object that stays in its worker. Its methods and constructors return promises, and a getter is called like a method. */
+/**
+ * An object that stays in its worker. Its methods and constructors return promises, and a getter is called like a
+ * method.
+ */
 export type Remote<T> = {
   readonly [K in keyof T]: T[K] extends (...values: infer A) => infer R
     ? (...values: AllOnPage<A>) => Promise<OnPage<Awaited<R>>>
@@ -126,7 +132,9 @@ export interface Call {
   /** The names that lead from the target to the function, such as `["History", "ofRun"]`. */
   readonly path: readonly string[];
   readonly isConstructor: boolean;
-  /** The handle of the result, if that is a `WasmObject`. The page chooses it, so that a new worker never repeats one. */
+  /**
+   * The handle of the result, if that is a `WasmObject`. The page chooses it, so that a new worker never repeats one.
+   */
   readonly result: Handle;
 }
 

@@ -1,4 +1,5 @@
-// Comlink sends only the name, the message and the stack of an error. This adds its other fields, such as `code` and `line`.
+// Comlink sends only the name, the message and the stack of an error. This adds its other fields, such as `code` and
+// `line`.
 
 import { transferHandlers } from "comlink";
 

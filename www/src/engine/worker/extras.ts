@@ -1,11 +1,15 @@
-// Carries out the page's calls of the extras. It finds functions and classes by name, so a new export of `web/modules/extras` needs no code here.
+// Carries out the page's calls of the extras. It finds functions and classes by name, so a new export of
+// `web/modules/extras` needs no code here.
 
 import { transfer } from "comlink";
 import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";
 import { guestAbilities, loadGuest, runGuestJob, runGuestTest, takeGuestRefusal, takeGuestRemarks } from "./guest.js";
 import { allowPrograms, forPage, loadExtras, loadPlayerOrExtras } from "./modules.js";
 
-/** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message, or make many calls. */
+/**
+ * Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message,
+ * or make many calls.
+ */
 export const additions = {
   loadGuest,
   guestAbilities,
@@ -30,7 +34,8 @@ const objects = new Map<number, WasmObject>();
 
 /**
  * Calls the function at `path` of the object or module `target`, with the arguments `values`.
- * Handles among them stand for objects in this worker. A returned WebAssembly object stays here, and the page gets the handle `result`.
+ * Handles among them stand for objects in this worker. A returned WebAssembly object stays here, and the page gets the
+ * handle `result`.
  */
 export async function callExtras(
   { target, path, isConstructor, result }: Call,
@@ -67,7 +72,10 @@ function objectOf({ wasmObject }: Handle): WasmObject {
   return object;
 }
 
-/** Returns `value`, with the typed arrays among its fields marked so that Comlink moves them to the page instead of copying them. */
+/**
+ * Returns `value`, with the typed arrays among its fields marked so that Comlink moves them to the page instead of
+ * copying them.
+ */
 function withoutCopies(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   const buffers = Object.values(value).flatMap((field) => (ArrayBuffer.isView(field) ? [field.buffer] : []));

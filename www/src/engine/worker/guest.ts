@@ -13,13 +13,17 @@ export function setGuest(file: GuestFile): void {
   guest = { file, reading: null };
 }
 
-/** Parses the guest, if there is one, and registers it with the extras, the WebAssembly module that can run it as servers. */
+/**
+ * Parses the guest, if there is one, and registers it with the extras, the WebAssembly module that can run it as
+ * servers.
+ */
 export async function loadGuest(): Promise<void> {
   if (guest) (await loadExtras()).setGuestProgram(guest.file.hash, (await readProgram()) as GuestProgram);
 }
 
 /**
- * Finds out whether the guest can be a server, which Go tests it has, and whether it lacks snapshots. This may run the guest.
+ * Finds out whether the guest can be a server, which Go tests it has, and whether it lacks snapshots. This may run the
+ * guest.
  */
 export async function guestAbilities(): Promise<Abilities> {
   const program = await readProgram();
@@ -42,7 +46,10 @@ export async function guestAbilities(): Promise<Abilities> {
 /** Returns why our Go file has refused to run the guest in the last run; null if it has not. */
 export const takeGuestRefusal = async (): Promise<string | null> => (await readProgram()).takeRefusal();
 
-/** Returns and clears the busy waits of the servers in the last run: as warnings, and added to `why`, the reason of its failure. */
+/**
+ * Returns and clears the busy waits of the servers in the last run: as warnings, and added to `why`, the reason of its
+ * failure.
+ */
 export async function takeGuestRemarks(why: string) {
   const remarks = (await readProgram()).takeRemarks();
   return { warnings: remarks.warnings, why: remarks.explain(why) };
@@ -61,7 +68,8 @@ export async function runGuestJob(title: string, seed: number, year: number | nu
 }
 
 /**
- * Parses the guest's file at the first call, and returns the same result afterwards. Throws if there is no guest or its file is unsuitable.
+ * Parses the guest's file at the first call, and returns the same result afterwards. Throws if there is no guest or its
+ * file is unsuitable.
  */
 function readProgram(): Promise<Program> {
   if (!guest) throw new Error("No Raft of your own is open yet.");

@@ -1,4 +1,5 @@
-// The worker's side of the open run. It owns the engine's `Playground`, and answers with all that the page needs to draw.
+// The worker's side of the open run. It owns the engine's `Playground`, and answers with all that the page needs to
+// draw.
 
 import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
@@ -9,7 +10,10 @@ import { loadGuest } from "./guest.js";
 import { JobHost } from "./jobs.js";
 import { allowPrograms, type ExtrasModule, guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
 
-/** A new run starts when its first leader is elected. The search for that takes strides of this length, up to this limit. */
+/**
+ * A new run starts when its first leader is elected. The search for that takes strides of this length, up to this
+ * limit.
+ */
 const SETTLE_WITHIN: Micros = 3_000_000;
 const SETTLE_STRIDE: Micros = 10_000;
 
@@ -28,7 +32,9 @@ export class Host {
   /** Whether the last answer said that a reply is to be dropped. */
   #wasDropping = false;
 
-  /** Lets the page call any method of the open run. An error after which the engine is unusable gets the name `TRAP`. */
+  /**
+   * Lets the page call any method of the open run. An error after which the engine is unusable gets the name `TRAP`.
+   */
   readonly run = new Proxy({} as Playground & ProxyMarked, {
     get:
       (_, method) =>
@@ -61,11 +67,15 @@ export class Host {
     return guarded(() => decodeTextFile(bytes));
   }
 
-  /** Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */
+  /**
+   * Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that
+   * `ask` requests.
+   */
   async open(config: Config, ask: Ask): Promise<Answer> {
     const extras = await extrasFor(config, true);
     const { Playground } = extras ?? (await loadEngine());
-    // Only users' code raises errors. Other runs do without the setting, so that a Rust program needs no switch to open them.
+    // Only users' code raises errors. Other runs do without the setting, so that a Rust program needs no switch to open
+    // them.
     const stableFingerprint = Boolean(config.protocol || config.program) || config.workers !== 0;
     return guarded(() => {
       this.#replaceRun(Playground.open({ ...config, stableFingerprint, longPoll: config.workers !== 0 }), extras);
@@ -79,7 +89,10 @@ export class Host {
     });
   }
 
-  /** Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs may run, after `interpret`. */
+  /**
+   * Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs
+   * may run, after `interpret`.
+   */
   async openScript(json: string, texts: Text[], programs: boolean, ask: Ask): Promise<Answer> {
     const extras = await extrasFor(configIn(json), programs);
     const { Playground } = extras ?? (await loadEngine());
@@ -89,7 +102,10 @@ export class Host {
     });
   }
 
-  /** Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go; null if it is down or runs our Raft. */
+  /**
+   * Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go; null if it is down
+   * or runs our Raft.
+   */
   async inside(node: NodeId): Promise<Inside | null> {
     const { inside } = await loadExtras();
     return guarded(() => inside(this.#openRun(), node));
@@ -107,12 +123,18 @@ export class Host {
     (await loadEngine()).setInterpreter((await loadInterpreter()).run);
   }
 
-  /** Returns the data that `ask` requests about the current moment. With `changed`, it adds the run's configuration and script. */
+  /**
+   * Returns the data that `ask` requests about the current moment. With `changed`, it adds the run's configuration and
+   * script.
+   */
   look(ask: Ask, changed = false): Answer {
     return guarded(() => this.#answer(ask, changed));
   }
 
-  /** Moves the run towards a time and step, for at most `budget` real milliseconds. `done` in the answer says whether it arrived. */
+  /**
+   * Moves the run towards a time and step, for at most `budget` real milliseconds. `done` in the answer says whether it
+   * arrived.
+   */
   seek(at: Micros, step: number | undefined, budget: number, ask: Ask): Answer {
     return guarded(() => {
       const { done, thousandths } = this.#openRun().seek(at, step, budget);
@@ -132,7 +154,10 @@ export class Host {
     this.#playground = next;
   }
 
-  /** Collects the cluster's state and the data that `ask` requests. Steps and marks that the page has already are left out. */
+  /**
+   * Collects the cluster's state and the data that `ask` requests. Steps and marks that the page has already are left
+   * out.
+   */
   #answer(ask: Ask, changed = false): Answer {
     const engine = this.#openRun();
     const frame = engine.frameFor(ask.focus);
@@ -184,7 +209,10 @@ export class Host {
   }
 }
 
-/** Loads the modules for a configuration, and returns the extras if the run opens there. `programs` is true if users' JavaScript may run. */
+/**
+ * Loads the modules for a configuration, and returns the extras if the run opens there. `programs` is true if users'
+ * JavaScript may run.
+ */
 async function extrasFor(config: Partial<Config>, programs: boolean): Promise<ExtrasModule | null> {
   await Promise.all([loadEngine(), config.protocol && programs && allowPrograms()]);
   if (!needsExtras(config)) return null;

@@ -46,7 +46,10 @@ export const loadEngine = (): Promise<typeof firstModule> => (addresses.player ?
 
 export const loadPlayerOrExtras = (): Promise<object> => (addresses.player ? loadPlayer() : loadExtras());
 
-/** Loads the extras once, and resolves to that module: jobs, MIT's tests, the stories, the searches and the history checker. */
+/**
+ * Loads the extras once, and resolves to that module: jobs, MIT's tests, the stories, the searches and the history
+ * checker.
+ */
 export const loadExtras = once(async () => {
   try {
     const extras = await import("splitbrain/extras");
@@ -102,8 +105,8 @@ export function guarded<T>(call: () => T): T {
 }
 
 /**
- * Converts an error for the page. Its name is `TRAP` if the module has crashed, now or in an earlier call, so that the worker must be
- * replaced.
+ * Converts an error for the page. Its name is `TRAP` if the module has crashed, now or in an earlier call, so that the
+ * worker must be replaced.
  */
 export function forPage(error: unknown): Error {
   const message = errorText(error);

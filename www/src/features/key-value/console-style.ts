@@ -1,4 +1,5 @@
-// The look of the console: a terminal with its transcript above the prompt, and one row of examples or completions below.
+// The look of the console: a terminal with its transcript above the prompt, and one row of examples or completions
+// below.
 
 import { css } from "lit";
 import { PHONE } from "./style.js";

@@ -66,7 +66,10 @@ export class Console extends Panel {
     return this.view.frame.shards ? "shards" : (this.view.config.service ?? "sessions");
   }
 
-  /** The keys with their versions, in the store that is furthest ahead. The servers of a sharded service hold only configurations. */
+  /**
+   * The keys with their versions, in the store that is furthest ahead. The servers of a sharded service hold only
+   * configurations.
+   */
   get #versions(): ReadonlyMap<string, number> {
     const servers = this.view.frame.shards ? [] : this.view.frame.nodes.flatMap((node) => node.server ?? []);
     const [ahead] = servers.sort((a, b) => b.lastApplied - a.lastApplied);

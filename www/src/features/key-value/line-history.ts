@@ -1,4 +1,5 @@
-// The lines that were typed into a console, for the up and down arrows. Refused lines are kept too, so that they can be corrected.
+// The lines that were typed into a console, for the up and down arrows. Refused lines are kept too, so that they can be
+// corrected.
 
 const MAX_LINES = 100;
 

@@ -1,4 +1,5 @@
-// The switch of the steady traffic, and its sliders: how many clients are under load, and what they do. Releasing a slider is an action.
+// The switch of the steady traffic, and its sliders: how many clients are under load, and what they do. Releasing a
+// slider is an action.
 
 import { count, span } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -118,7 +119,8 @@ export class LoadSliders extends Connected {
         name: "Pause",
         title: "The time from a reply to the next request",
         max: PAUSES.length - 1,
-        // `every` is the pause in microseconds. The slider's value (“notch”) is an index into `PAUSES`, the pauses that are offered.
+        // `every` is the pause in microseconds. The slider's value (“notch”) is an index into `PAUSES`, the pauses that
+        // are offered.
         value: notchOf(mix.every),
         format: (notch) => span(PAUSES[notch] ?? 0),
         toChange: (notch) => ({ every: PAUSES[notch] ?? mix.every }),

@@ -1,4 +1,5 @@
-// The tools of the key/value service and of the sharded one: the console, the demonstrations, the steady traffic and the switches.
+// The tools of the key/value service and of the sharded one: the console, the demonstrations, the steady traffic and
+// the switches.
 
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";

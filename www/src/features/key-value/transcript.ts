@@ -6,7 +6,9 @@ import { stateOf } from "../../model/network.js";
 import { triesOf } from "../../model/operation-trace.js";
 import { nameIn, nodeOf, type View } from "../../model/view.js";
 
-/** Returns the operations that the user asked for, oldest first. Of a steady load, only the `followed` one is listed. */
+/**
+ * Returns the operations that the user asked for, oldest first. Of a steady load, only the `followed` one is listed.
+ */
 export const listed = (operations: readonly Way[], followed: Way | undefined): Way[] =>
   operations.filter((way) => way.asked || way === followed).sort((a, b) => a.called.step - b.called.step);
 

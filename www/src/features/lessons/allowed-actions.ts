@@ -97,7 +97,10 @@ const ACTIONS: ReadonlyMap<string, Kind> = new Map([
 /** Returns the description of the action with the keyword `word`, such as `crash`, and where on the page it is done. */
 export const kindOf = (word: string): Kind => ACTIONS.get(word) ?? { name: inWords(word).toLowerCase(), at: "node" };
 
-/** Returns true if `action` repeats the link action `previous` in the opposite direction. Such a pair counts as one action. */
+/**
+ * Returns true if `action` repeats the link action `previous` in the opposite direction. Such a pair counts as one
+ * action.
+ */
 const isOtherDirection = (previous: Action | undefined, action: Action): boolean =>
   previous?.do === "link" &&
   action.do === "link" &&
@@ -126,14 +129,20 @@ export class Allowed {
     this.#done = done;
   }
 
-  /** Returns the index of the allowance item for the action `word`, or else of the item `anything`; -1 if there is neither. */
+  /**
+   * Returns the index of the allowance item for the action `word`, or else of the item `anything`; -1 if there is
+   * neither.
+   */
   #indexOf(word: string): number {
     const indexOfKeyword = (name: string) => this.#allowance.findIndex(({ what }) => what === name);
     const own = indexOfKeyword(word);
     return own >= 0 ? own : indexOfKeyword("anything");
   }
 
-  /** Returns how often the action with the keyword `word` is allowed in total: 0 if never, infinity if there is no limit. */
+  /**
+   * Returns how often the action with the keyword `word` is allowed in total: 0 if never, infinity if there is no
+   * limit.
+   */
   most(word: string): number {
     const item = this.#allowance[this.#indexOf(word)];
     return item ? (item.most ?? Number.POSITIVE_INFINITY) : 0;
@@ -167,8 +176,9 @@ export class Allowed {
   }
 
   /**
-   * Returns what a control of the page does within the task. A control may send more than the user asks for: Heal also resets the quality of
-   * the links, and a partition heals first. Such an addition stays only if it is free, so that one click counts as one action.
+   * Returns what a control of the page does within the task. A control may send more than the user asks for: Heal also
+   * resets the quality of the links, and a partition heals first. Such an addition stays only if it is free, so that
+   * one click counts as one action.
    */
   fit(actions: readonly Action[], { protocol }: Pick<Frame, "protocol">): Action[] {
     const isAddition = (action: Action, next?: Action) =>
@@ -176,11 +186,15 @@ export class Allowed {
       (action.do === "heal" && next?.do === "partition");
     const isFree = (action: Action) => this.most(wordOf(action)) === Number.POSITIVE_INFINITY;
     const wanted = actions.filter((action, i) => isFree(action) || !isAddition(action, actions[i + 1]));
-    // The page's own load writes to x and y, which tasks are about. In a user's protocol, `load` is a request like any other.
+    // The page's own load writes to x and y, which tasks are about. In a user's protocol, `load` is a request like any
+    // other.
     return protocol ? wanted : wanted.map(withPlainLoad);
   }
 
-  /** Returns a sentence that says why the task forbids these actions, or that too few are left; null if they are allowed. */
+  /**
+   * Returns a sentence that says why the task forbids these actions, or that too few are left; null if they are
+   * allowed.
+   */
   refusal(actions: readonly Action[]): string | null {
     const usesByItem = new Map<number, number>();
     let previous: Action | undefined;

@@ -32,7 +32,10 @@ const experiment = (name: string, title: string, about: string, more?: Partial<E
   ...more,
 });
 
-/** An experiment is a page of its own, not a story. It stands after the lesson whose question it measures, which is its key here. */
+/**
+ * An experiment is a page of its own, not a story. It stands after the lesson whose question it measures, which is its
+ * key here.
+ */
 export const EXPERIMENTS: Readonly<Record<string, Entry>> = {
   "raft/split-vote": experiment(
     "election-timeouts",
@@ -110,8 +113,9 @@ export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questi
 }
 
 /**
- * Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one opened. A
- * stranger's code in it runs only after the user agrees; `listed.program` is set for code that needs no such question.
+ * Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one
+ * opened. A stranger's code in it runs only after the user agrees; `listed.program` is set for code that needs no such
+ * question.
  */
 export async function openStory(
   connection: Connection,
@@ -120,12 +124,13 @@ export async function openStory(
 ): Promise<void> {
   // An embedded story has no place in the course, which saves it the download.
   const [program, list] = await Promise.all([programOf(listed), isLaboratory() ? listing() : null]);
-  // `program` is the JavaScript protocol that the story's nodes run, if any. Code that comes with the page (`isOurs`, or in a listed story)
-  // is trusted.
+  // `program` is the JavaScript protocol that the story's nodes run, if any. Code that comes with the page (`isOurs`,
+  // or in a listed story) is trusted.
   const jobCodes = program ? [] : ((await jobProgramsOf(listed)) ?? []);
   const codes = listed.program || program?.isOurs ? [] : program ? [program.code] : jobCodes;
   if (codes.length > 0 && !(await listing()).stories.some(({ text }) => text === listed.text)) {
-    // Shows the code in the consent dialog. If the user agrees, `open` calls this function again with the code marked as allowed.
+    // Shows the code in the consent dialog. If the user agrees, `open` calls this function again with the code marked
+    // as allowed.
     connection.askConsent({
       json: JSON.stringify({
         config: { protocol: program && { nodes: program.nodes, script: { code: program.code } } },
@@ -145,12 +150,14 @@ export async function openStory(
     next: (lessonIndex >= 0 && all[lessonIndex + 1]) || null,
     previous: all[lessonIndex - 1] ?? null,
   });
-  // From now on, the open story is notified of the user's actions, so that it notices when the run no longer follows it.
+  // From now on, the open story is notified of the user's actions, so that it notices when the run no longer follows
+  // it.
   watch(connection);
   if (lessonIndex >= 0) saveProgress({ last: listed.name });
   await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
   if (connection.view?.config.workers) await followKeyOf(open, connection);
-  // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story shows it.
+  // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story
+  // shows it.
   if (story.corrected && list && !list.stories.some(({ name }) => name === listed.name))
     connection.say(story.corrected);
 }

@@ -1,4 +1,5 @@
-// What the catalogue lists: every lesson, challenge, story and tutorial as a link, grouped into sections, and the search among them.
+// What the catalogue lists: every lesson, challenge, story and tutorial as a link, grouped into sections, and the
+// search among them.
 
 import { inWords } from "@splitbrain/shared/format.js";
 import { EXERCISES } from "@splitbrain/shared/jobs/exercises.js";

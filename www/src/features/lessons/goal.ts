@@ -64,7 +64,10 @@ export class Goal extends Connected {
   @property({ type: Boolean }) playing = false;
   @property({ type: Boolean }) shown = false;
 
-  /** Draws the task as open, failed or solved, or the steps of our solution, with the hints so far and the buttons that fit that state. */
+  /**
+   * Draws the task as open, failed or solved, or the steps of our solution, with the hints so far and the buttons that
+   * fit that state.
+   */
   override render() {
     const { goal, judged } = this;
     const state = this.shown ? "open" : (judged?.state ?? "open");
@@ -82,7 +85,10 @@ export class Goal extends Connected {
       ${this.#drawButtons(state)}</div>`;
   }
 
-  /** Draws the buttons of an unsolved task: try again, play on, show a hint, start again, and watch the solution, as far as they apply. */
+  /**
+   * Draws the buttons of an unsolved task: try again, play on, show a hint, start again, and watch the solution, as far
+   * as they apply.
+   */
   #drawButtons(state: Judged["state"]) {
     const { goal, story, hasBegun } = this;
     const isAttempting = state === "open" && !this.shown;
@@ -110,7 +116,9 @@ export class Goal extends Connected {
     return html`<button class=${look ?? nothing} title="Go back to where the task begins" @click=${() => void this.story.again()}>${name}</button>`;
   }
 
-  /** Draws the task's status line: how long to wait, what is still missing or, before the first action, where to click. */
+  /**
+   * Draws the task's status line: how long to wait, what is still missing or, before the first action, where to click.
+   */
   #drawStatus() {
     const { goal, judged } = this;
     if (judged?.due)
@@ -143,7 +151,10 @@ export class Goal extends Connected {
     )}${forbidden.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
   }
 
-  /** Draws the name of the allowed action `what`. If the action has a dialog, a panel or a shortcut, the name is a link to it. */
+  /**
+   * Draws the name of the allowed action `what`. If the action has a dialog, a panel or a shortcut, the name is a link
+   * to it.
+   */
   #drawActionName(what: string): TemplateResult | string {
     const { name, at } = kindOf(what);
     const link = (title: string, go: () => void) =>
@@ -179,7 +190,9 @@ export class Goal extends Connected {
     else connection.say(by > 0 ? "Every running client is under load already." : "No client is under load.");
   }
 
-  /** Draws the card of a solved task. It compares `spent`, the number of actions used, with the number in our solution. */
+  /**
+   * Draws the card of a solved task. It compares `spent`, the number of actions used, with the number in our solution.
+   */
   #drawSolved(spent: number) {
     const { par } = this.goal;
     const comparison =

@@ -1,5 +1,5 @@
-// Stories that come with an address or an element: `#story=raft/election` opens one of the page's, `#story=lost-leader.txt` a file beside the
-// page, and a code holds the text of another.
+// Stories that come with an address or an element: `#story=raft/election` opens one of the page's,
+// `#story=lost-leader.txt` a file beside the page, and a code holds the text of another.
 
 import singleStories from "virtual:stories";
 import { bytes, errorText, sentence } from "@splitbrain/shared/format.js";
@@ -31,8 +31,9 @@ export function listedAs(text: string): Listed {
 }
 
 /**
- * Opens the story that a URL fragment `#story=…` names or contains. Throws if it is missing or has an error. `program` can replace the code
- * and the node count of the story's protocol; if it is given, the code runs without a question to the user.
+ * Opens the story that a URL fragment `#story=…` names or contains. Throws if it is missing or has an error. `program`
+ * can replace the code and the node count of the story's protocol; if it is given, the code runs without a question to
+ * the user.
  */
 export async function openLinked(connection: Connection, hash: string, program?: Listed["program"]): Promise<void> {
   const reference = hash.slice(STORY.length);
@@ -54,7 +55,10 @@ export async function linkedText(hash: string): Promise<string> {
 /** Returns true if the value after `#story=` is a file's address: a single line that contains a dot. */
 const isFile = (reference: string) => reference.includes(".") && !reference.includes("\n");
 
-/** Returns the story text for the value after `#story=`: inline, from a file, or decoded. Returns null for a built-in story's name. */
+/**
+ * Returns the story text for the value after `#story=`: inline, from a file, or decoded. Returns null for a built-in
+ * story's name.
+ */
 async function customStory(reference: string): Promise<FileText | null> {
   if (reference.includes("\n")) return { text: reference, note: "" };
   if (isFile(reference)) return authorsFile(reference, "story");
@@ -64,7 +68,8 @@ async function customStory(reference: string): Promise<FileText | null> {
 
 /** Finds a built-in story by its name, such as `raft/election`. Throws if there is none. */
 async function findBuiltIn(reference: string): Promise<Listed> {
-  // The laboratory needs the whole list anyway. If a story's own file cannot be downloaded, the list has the story or the error.
+  // The laboratory needs the whole list anyway. If a story's own file cannot be downloaded, the list has the story or
+  // the error.
   const importSingle = isLaboratory() ? undefined : singleStories.get(reference);
   const single = importSingle && (await tracked(importSingle()).catch(() => null));
   const listed = single?.default ?? (await listing()).stories.find(({ name }) => name === reference);
@@ -82,11 +87,15 @@ export async function reopen(
   const { stories } = await listing();
   // The story was open before the reload, so its code was allowed to run.
   await openStory(connection, stories.find((story) => story.text === text) ?? { ...listedAs(text), program: {} });
-  // The story has opened at its beginning. This replaces its run by the saved one, at the saved moment (`run.at` and `run.step`).
+  // The story has opened at its beginning. This replaces its run by the saved one, at the saved moment (`run.at` and
+  // `run.step`).
   if (connection.story) await connection.openStory(connection.story, run.script, run);
 }
 
-/** Returns the text of an author's file. Its address is relative to the page. Throws an error that says what is wrong with it. */
+/**
+ * Returns the text of an author's file. Its address is relative to the page. Throws an error that says what is wrong
+ * with it.
+ */
 export async function authorsFile(address: string, what: "story" | "protocol"): Promise<FileText> {
   const name = address.slice(0, 80);
   const url = URL.canParse(address, document.baseURI) ? new URL(address, document.baseURI) : null;

@@ -25,7 +25,9 @@ function reportLink(report: string | null) {
     title="Opens ${report} in a new tab">Report at ${new URL(report).host}</a>`;
 }
 
-/** Draws the link to the section of the catalogue that lists a story, or to the editor if the story is the user's draft. */
+/**
+ * Draws the link to the section of the catalogue that lists a story, or to the editor if the story is the user's draft.
+ */
 function backLink({ lesson, listed }: StoryContext) {
   if (listed?.text === ownStory.text) return html`<a href="#learn/write">← Edit the story</a>`;
   if (listed?.askedAt) return html`<a href=${listed.askedAt}>← Back to the logs</a>`;
@@ -103,7 +105,9 @@ export class Narrator extends Panel {
     if (listed && story.isOver(this.view) && !progress().done.has(listed.name)) finish(listed.name, null);
   }
 
-  /** Brings the card into sight when it has something new to read. An inspector that is still open at the end is closed. */
+  /**
+   * Brings the card into sight when it has something new to read. An inspector that is still open at the end is closed.
+   */
   #scrollToNewContent(story: OpenStory, card: Card) {
     const scene = card.shows === "verdict" ? card.given.scene : story.sceneAt(this.view);
     const key = `${story.title} ${card.shows} ${scene} ${isEnd(card)} ${story.judged?.state === "failed"}`;
@@ -245,8 +249,8 @@ export class Narrator extends Panel {
   }
 
   /**
-   * Handles the story's keys before the page does: a digit picks an answer to the open question, and Enter goes on in the story or to the
-   * next lesson.
+   * Handles the story's keys before the page does: a digit picks an answer to the open question, and Enter goes on in
+   * the story or to the next lesson.
    */
   readonly #keys = (event: KeyboardEvent) => {
     const { story } = this.connection;

@@ -1,5 +1,5 @@
-// An open story: what it has narrated and asked so far, and how its run plays on. What a moment shows follows from the moment itself, so that a
-// user can go back and forth.
+// An open story: what it has narrated and asked so far, and how its run plays on. What a moment shows follows from the
+// moment itself, so that a user can go back and forth.
 
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import type { Goal, Judged, Question, Story } from "splitbrain/extras";
@@ -24,7 +24,9 @@ import { Allowed, kindOf } from "./allowed-actions.js";
 import type { Lesson } from "./contents.js";
 import { checkTask } from "./program.js";
 
-/** Playing to a moment speeds up over time. With this head start, in real milliseconds, it is fast from the beginning. */
+/**
+ * Playing to a moment speeds up over time. With this head start, in real milliseconds, it is fast from the beginning.
+ */
 const HEAD_START_MS = 12_000;
 
 /** The pause between two verdicts while the run plays, in milliseconds. */
@@ -155,7 +157,10 @@ export class OpenStory {
     return this.#divergedAt === null && view.frame.moment.branch === this.branch;
   }
 
-  /** Returns the index of the scene at the moment shown. If the user has changed the run, it is the scene of the first change. */
+  /**
+   * Returns the index of the scene at the moment shown. If the user has changed the run, it is the scene of the first
+   * change.
+   */
   sceneAt(view: View): number {
     return this.#divergedAt === null ? sceneAt(this.scenes, view.frame.moment) : sceneAt(this.scenes, this.#divergedAt);
   }
@@ -164,7 +169,10 @@ export class OpenStory {
   asked(view: View): Question | null {
     if (this.#unread) return null;
     const { moment } = view.frame;
-    /** Returns true if the question is unanswered, the run follows the story, and the moment lies between asking and revealing it. */
+    /**
+     * Returns true if the question is unanswered, the run follows the story, and the moment lies between asking and
+     * revealing it.
+     */
     const isOpen = (question: Question) =>
       !this.#answers.has(question) &&
       this.isFollowed(view) &&
@@ -173,7 +181,10 @@ export class OpenStory {
     return this.questions.find(isOpen) ?? null;
   }
 
-  /** Returns the latest question with the user's answer. Returns null if it is unanswered, or once the scene after it has ended. */
+  /**
+   * Returns the latest question with the user's answer. Returns null if it is unanswered, or once the scene after it
+   * has ended.
+   */
   answered(view: View): Answered | null {
     const { moment, end } = view.frame;
     const question = this.questions.findLast((one) => isReached(moment, askedAt(one)));
@@ -185,7 +196,10 @@ export class OpenStory {
     return { question, answer, scene, isKnown: isReached(end, answeredAt(question)) };
   }
 
-  /** Returns the user's last answer from the moment at which the run reveals the right one until the user goes on, at any moment shown. */
+  /**
+   * Returns the user's last answer from the moment at which the run reveals the right one until the user goes on, at
+   * any moment shown.
+   */
   verdict(view: View): Answered | null {
     const question = this.#unread;
     if (!question || !isReached(view.frame.end, answeredAt(question))) return null;
@@ -202,7 +216,9 @@ export class OpenStory {
     return this.goal !== null && isReached(view.frame.moment, this.goal) && this.asked(view) === null;
   }
 
-  /** Returns true if the user has begun the task: the moment shown is later than the task's start, in time or in steps. */
+  /**
+   * Returns true if the user has begun the task: the moment shown is later than the task's start, in time or in steps.
+   */
   hasBegun({ frame: { moment } }: View): boolean {
     return this.goal !== null && (moment.step > this.goal.step || moment.at > this.goal.at);
   }
@@ -229,8 +245,8 @@ export class OpenStory {
   }
 
   /**
-   * Plays to the story's next scene, question or verdict. An open question first gets the picked answer, if there is one. Returns false
-   * if nothing follows, or if the user has changed the run.
+   * Plays to the story's next scene, question or verdict. An open question first gets the picked answer, if there is
+   * one. Returns false if nothing follows, or if the user has changed the run.
    */
   goOn(): boolean {
     const { view } = this.#connection;
@@ -249,7 +265,10 @@ export class OpenStory {
     return this.#playTo(this.next(view));
   }
 
-  /** Closes a verdict. Plays on, unless the moment of the answer has something new to read: a scene, a question, the task or the end. */
+  /**
+   * Closes a verdict. Plays on, unless the moment of the answer has something new to read: a scene, a question, the
+   * task or the end.
+   */
   #leaveVerdict({ question, scene }: Answered, view: View): boolean {
     this.#closeVerdict();
     if (this.isQuiz || !this.isFollowed(view)) return false;
@@ -281,7 +300,9 @@ export class OpenStory {
     this.goOn();
   }
 
-  /** Like `reveal`, but the story does not wait at the answer. A presentation shows the answer on a slide of its own. */
+  /**
+   * Like `reveal`, but the story does not wait at the answer. A presentation shows the answer on a slide of its own.
+   */
   skip(): void {
     this.#unread = null;
     this.reveal();
@@ -289,8 +310,8 @@ export class OpenStory {
   }
 
   /**
-   * Returns the moment at which playing stops next: a scene, a question, the moment that reveals its answer, or the end. Returns null
-   * after the end.
+   * Returns the moment at which playing stops next: a scene, a question, the moment that reveals its answer, or the
+   * end. Returns null after the end.
    */
   next(view: View): RunPosition | null {
     return this.#nextAfter(view.frame.moment);
@@ -310,14 +331,15 @@ export class OpenStory {
     if (!view) return;
     const sceneIndex = this.sceneAt(view);
     const scene = this.scenes[sceneIndex];
-    // If the run is past the scene's own moment, it goes back to that moment. If it is exactly there, it goes to the scene before.
+    // If the run is past the scene's own moment, it goes back to that moment. If it is exactly there, it goes to the
+    // scene before.
     const to = scene && !isReached(scene, view.frame.moment) ? scene : this.scenes[sceneIndex - 1];
     if (to) this.#connection.goTo(to.at, to.step);
   }
 
   /**
-   * Goes to a scene, counted from 1, and marks earlier unanswered questions as skipped. It plays to the next scene, and jumps to any other.
-   * Throws if there is no such scene.
+   * Goes to a scene, counted from 1, and marks earlier unanswered questions as skipped. It plays to the next scene, and
+   * jumps to any other. Throws if there is no such scene.
    */
   async seek(number: number): Promise<void> {
     const scene = this.scenes[number - 1];
@@ -340,7 +362,10 @@ export class OpenStory {
     }
   }
 
-  /** Notes that the user has done something to the cluster. Before the end of the story, the run then no longer follows it. */
+  /**
+   * Notes that the user has done something to the cluster. Before the end of the story, the run then no longer follows
+   * it.
+   */
   acted(): void {
     const { view } = this.#connection;
     if (!view) return;
@@ -374,7 +399,10 @@ export class OpenStory {
     await this.#open(this.#script, this.goal ?? this.end);
   }
 
-  /** Opens the solution's run at the beginning of the task, and plays it. A story with questions then counts as finished. */
+  /**
+   * Opens the solution's run at the beginning of the task, and plays it. A story with questions then counts as
+   * finished.
+   */
   async solve(): Promise<void> {
     if (!this.goal) return;
     this.shown = true;
@@ -387,7 +415,10 @@ export class OpenStory {
     if (end) this.#connection.playTo(end.at, end.step);
   }
 
-  /** Opens the run `script` (the story's own, or the solution) at the moment `from`. The run then counts as following the story again. */
+  /**
+   * Opens the run `script` (the story's own, or the solution) at the moment `from`. The run then counts as following
+   * the story again.
+   */
   async #open(script: string, from: RunPosition): Promise<void> {
     this.#divergedAt = null;
     this.branch = 0;
@@ -396,7 +427,10 @@ export class OpenStory {
     this.changed();
   }
 
-  /** Plays quickly to the time `due` (microseconds), at which waiting solves the task. With null it returns to the usual speed. */
+  /**
+   * Plays quickly to the time `due` (microseconds), at which waiting solves the task. With null it returns to the usual
+   * speed.
+   */
   #fastForward(due: number | null): void {
     const connection = this.#connection;
     if (due !== null && connection.playsOn) connection.playTo(due, undefined, HEAD_START_MS);
@@ -408,8 +442,8 @@ export class OpenStory {
   }
 
   /**
-   * Checks whether the user's run has solved the task, and stores the verdict in `judged`. Repeats that until the run stands still. Pauses
-   * when the task is solved or has failed, and saves a solved task in the progress.
+   * Checks whether the user's run has solved the task, and stores the verdict in `judged`. Repeats that until the run
+   * stands still. Pauses when the task is solved or has failed, and saves a solved task in the progress.
    */
   async checkTask(): Promise<void> {
     const { listed } = this.context;

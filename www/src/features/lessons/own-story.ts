@@ -48,7 +48,10 @@ class OwnStory {
     this.replace(text);
   }
 
-  /** Pauses the run, and replaces the text with a story that describes the run up to this moment. An error is stored in `problem`. */
+  /**
+   * Pauses the run, and replaces the text with a story that describes the run up to this moment. An error is stored in
+   * `problem`.
+   */
   async write(connection: Connection, view: StoryView = {}): Promise<void> {
     connection.pause();
     await this.working(async () => {
@@ -68,15 +71,18 @@ class OwnStory {
     });
   }
 
-  /** Opens the text as a story and runs it. Code in it runs without a question, as it is the user's own. An error goes to `problem`. */
+  /**
+   * Opens the text as a story and runs it. Code in it runs without a question, as it is the user's own. An error goes
+   * to `problem`.
+   */
   async run(connection: Connection): Promise<void> {
     // `listedAs` wraps the text as an entry of the story list. Setting `program`, even empty, skips the consent dialog.
     await this.working(() => openStory(connection, { ...listedAs(this.text), program: {} }));
   }
 
   /**
-   * Runs `work` with `busy` set, and stores its error in `problem`, unless the user was already notified of it (`Handled`). Does nothing if
-   * other work is under way.
+   * Runs `work` with `busy` set, and stores its error in `problem`, unless the user was already notified of it
+   * (`Handled`). Does nothing if other work is under way.
    */
   async working(work: () => Promise<void>): Promise<void> {
     if (this.busy) return;

@@ -15,14 +15,17 @@ export const jobProgramsOf = async (listed: Listed): Promise<string[] | undefine
   (await moduleOf(listed)).storyJobPrograms(listed.text);
 
 /**
- * Simulates a story's text, and returns its run with the scenes, questions and task. Its protocol's code runs unconfirmed, so ask
- * the user first if the code may be a stranger's.
+ * Simulates a story's text, and returns its run with the scenes, questions and task. Its protocol's code runs
+ * unconfirmed, so ask the user first if the code may be a stranger's.
  */
 export async function run(listed: Listed): Promise<Story> {
   return (await moduleOf(listed)).story(listed.text, ...(await prepareProtocolArguments(listed)), true);
 }
 
-/** Checks whether the user's run, saved as `script`, has solved or failed the task of the story `listed`, or is still open. */
+/**
+ * Checks whether the user's run, saved as `script`, has solved or failed the task of the story `listed`, or is still
+ * open.
+ */
 export async function checkTask(listed: Listed, script: string): Promise<Judged> {
   return (await moduleOf(listed)).judge(listed.text, script, ...(await prepareProtocolArguments(listed)));
 }
@@ -34,8 +37,8 @@ async function moduleOf(listed: Listed): Promise<PlayerModule> {
 }
 
 /**
- * Loads the interpreter if the story has a program. Returns the last arguments for `story` and `judge`: whether it has one,
- * and the code and node count that replace the story's own, if any.
+ * Loads the interpreter if the story has a program. Returns the last arguments for `story` and `judge`: whether it has
+ * one, and the code and node count that replace the story's own, if any.
  */
 async function prepareProtocolArguments(listed: Listed) {
   const codes = (await programOf(listed)) ? [] : await jobProgramsOf(listed);

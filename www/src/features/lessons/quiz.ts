@@ -1,4 +1,5 @@
-// The quiz of free play: after a crash, a cut or a heal it asks what will happen. A copy of the run that goes ahead gives the answer.
+// The quiz of free play: after a crash, a cut or a heal it asks what will happen. A copy of the run that goes ahead
+// gives the answer.
 
 import type { Action, Ahead, NodeId } from "splitbrain";
 import type { Question } from "splitbrain/extras";
@@ -40,8 +41,9 @@ export function watch(connection: Connection): void {
 }
 
 /**
- * Pauses after the user's actions, simulates ahead to find the answer, and opens a quiz question: who will lead, or whether the cluster can
- * commit. For the latter it first lets a client write a key. Does nothing with fewer than three servers.
+ * Pauses after the user's actions, simulates ahead to find the answer, and opens a quiz question: who will lead, or
+ * whether the cluster can commit. For the latter it first lets a client write a key. Does nothing with fewer than three
+ * servers.
  */
 async function openQuestion(connection: Connection, occasion: Occasion, actions: readonly Action[]): Promise<void> {
   const { view } = connection;
@@ -123,7 +125,10 @@ function canCommit(view: View, ahead: Ahead, client: string): Question {
 /** The last moment of the simulated future. A question is answered there if no event answers it earlier. */
 const endOfLookAhead = ({ until }: Ahead): RunPosition => ({ at: until, step: 0 });
 
-/** Builds a question that is asked at the moment shown. `answer` is the later moment at which the run reveals the answer. */
+/**
+ * Builds a question that is asked at the moment shown. `answer` is the later moment at which the run reveals the
+ * answer.
+ */
 function buildQuestion(view: View, text: string, answer: RunPosition, choices: Question["choices"]): Question {
   const { at, step } = view.frame.moment;
   return {
@@ -133,7 +138,8 @@ function buildQuestion(view: View, text: string, answer: RunPosition, choices: Q
     choices,
     answeredAt: answer.at,
     answeredStep: answer.step,
-    // `decidedStep` is where “Show me where and why” leads. A step of 0 means that no event gave the answer; the asking step stands in.
+    // `decidedStep` is where “Show me where and why” leads. A step of 0 means that no event gave the answer; the asking
+    // step stands in.
     decidedStep: answer.step || step,
   };
 }

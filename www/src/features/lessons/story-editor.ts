@@ -202,7 +202,10 @@ export class OwnStory extends Connected {
       @keydown=${(event: KeyboardEvent) => event.stopPropagation()}></textarea>`;
   }
 
-  /** Fetches the code editor and the story language's reference (`forms`) at the first call. `editorState` records whether both arrived. */
+  /**
+   * Fetches the code editor and the story language's reference (`forms`) at the first call. `editorState` records
+   * whether both arrived.
+   */
   async #fetchEditor() {
     if (this.editorState !== "none") return;
     this.editorState = "loading";

@@ -63,7 +63,10 @@ export class Answer extends Connected {
     );
   }
 
-  /** Draws the user's answer. Once the run has revealed the right one, says whether it was right, and why. The slot holds the way on. */
+  /**
+   * Draws the user's answer. Once the run has revealed the right one, says whether it was right, and why. The slot
+   * holds the way on.
+   */
   override render() {
     const { question, answer, isKnown } = this.given;
     const chosen = answer === null ? undefined : question.choices[answer];

@@ -70,7 +70,10 @@ function topologyFor({ mapReduce, topology }: Config, wanted: Cluster, { racks }
   return mapReduce === "paper" && String(topology?.sites) === String(racks?.sites) ? null : topology;
 }
 
-/** A timeout that was chosen for a lesson or a link stays, unless it is too short for a large job, or was stretched for one. */
+/**
+ * A timeout that was chosen for a lesson or a link stays, unless it is too short for a large job, or was stretched for
+ * one.
+ */
 function timeoutFor({ taskTimeout = USUAL_TIMEOUT }: Config, needed: Micros): Micros {
   const isTooShort = needed > Math.max(taskTimeout, USUAL_TIMEOUT);
   return isTooShort || taskTimeout > 3 * needed ? needed : taskTimeout;
@@ -89,7 +92,9 @@ export function isSameCluster(one: Config, other: Config): boolean {
 
 export const isUnderWay = ({ frame }: View): boolean => isClaiming(frame) || !isOver(frame.job);
 
-/** Returns why the open cluster could not finish any job; null if it could. Faults that a job survives are no reason. */
+/**
+ * Returns why the open cluster could not finish any job; null if it could. Faults that a job survives are no reason.
+ */
 export function breakdownOf({ config, frame, flow }: View): string | null {
   const up = (kind: string) => frame.nodes.filter((node) => node.kind === kind && node.status === "up").length;
   if (up("worker") === 0) return "no worker is up";

@@ -57,10 +57,14 @@ export const FIRST_DRAFT: JobDraft = {
 export const isOutput = ({ input, brought }: Pick<JobDraft, "input" | "brought">): boolean =>
   input === "run" && brought[0]?.name === "mr-out-0";
 
-/** Returns what changes when the user chooses a program. An example brings its sample, unless the user has brought an input. */
+/**
+ * Returns what changes when the user chooses a program. An example brings its sample, unless the user has brought an
+ * input.
+ */
 export function choiceOf(program: string, draft: JobDraft): Partial<JobDraft> {
   const example = exampleNamed(program);
-  // A large input of the user's switches an example's combiner on. That may be wrong for what the user goes on to write, such as a mean.
+  // A large input of the user's switches an example's combiner on. That may be wrong for what the user goes on to
+  // write, such as a mean.
   if (!example)
     return draft.input === "own" && exampleNamed(draft.program)?.combine === false
       ? { program, combine: false }
@@ -71,7 +75,10 @@ export function choiceOf(program: string, draft: JobDraft): Partial<JobDraft> {
   return { program, records, combine: combine || (draft.combine && example.hasCombiner), params: {}, ...input };
 }
 
-/** Returns what changes when the user's own `code` takes the place of `before`. Python begins with Hadoop's defaults, and gets every line. */
+/**
+ * Returns what changes when the user's own `code` takes the place of `before`. Python begins with Hadoop's defaults,
+ * and gets every line.
+ */
 export function codeChange(before: string, code: string): Partial<JobDraft> {
   if (!isPython(code)) return {};
   const plan = planFor([], { records: "lines", code });

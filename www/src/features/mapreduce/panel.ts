@@ -1,4 +1,5 @@
-// The column of the MapReduce place: the program, the input and the cluster of the next job, the button that runs it, and the followed key.
+// The column of the MapReduce place: the program, the input and the cluster of the next job, the button that runs it,
+// and the followed key.
 
 import { html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";

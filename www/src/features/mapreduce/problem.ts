@@ -11,7 +11,9 @@ type Quoted = NonNullable<Problem["record"]>;
 
 const MAX_QUOTED = 200;
 
-/** Formats a position in the program as the prefix of an error: ` at line 3, column 7: `. Unknown parts are left out. */
+/**
+ * Formats a position in the program as the prefix of an error: ` at line 3, column 7: `. Unknown parts are left out.
+ */
 export function positionText({ line, column }: Pick<Problem, "line" | "column">, code: string | null): string {
   if (line === null) return ": ";
   if (code !== null && isPython(code)) {

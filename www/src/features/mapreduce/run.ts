@@ -83,7 +83,9 @@ export async function checkedJob(connection: Connection): Promise<{ job: JobInpu
   return { job: { ...job, inputs }, notes };
 }
 
-/** Checks a user's program, and tries it on a small input or on a sample of a large one, so that a bug shows at once. */
+/**
+ * Checks a user's program, and tries it on a small input or on a sample of a large one, so that a bug shows at once.
+ */
 async function tryProgram(connection: Connection, job: JobInput): Promise<Submission | null> {
   if (!moduleOf(job)) return null;
   const isSmall =
@@ -117,7 +119,10 @@ export async function configOfDraft(connection: Connection, job: JobInput): Prom
   return configFor(config, clusterOf(jobStateOf(connection).draft, config), needs);
 }
 
-/** Opens another cluster if the open one cannot take the job. Returns a sentence about that if the user would not expect it. */
+/**
+ * Opens another cluster if the open one cannot take the job. Returns a sentence about that if the user would not expect
+ * it.
+ */
 async function prepareCluster(connection: Connection, job: JobInput, config: Config): Promise<string | null> {
   const view = viewOf(connection);
   const breakdown = breakdownOf(view);
@@ -148,8 +153,8 @@ function hasRoomFor({ recorded, view }: Connection, { inputs }: JobInput): boole
 }
 
 /**
- * Opens a cluster in place of the one in `view`, to which the user can go back. The rules that are off and the slow workers stay,
- * so that two runs differ only in what the user has changed.
+ * Opens a cluster in place of the one in `view`, to which the user can go back. The rules that are off and the slow
+ * workers stay, so that two runs differ only in what the user has changed.
  */
 async function openCluster(connection: Connection, { frame }: View, config: Config): Promise<void> {
   await connection.openAside({ ...config, without: frame.rulesOff });

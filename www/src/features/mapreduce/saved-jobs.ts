@@ -55,7 +55,9 @@ export function inputOf({ app, inputs }: SavedJob): Partial<JobDraft> {
   return { input: "run", brought, broughtSideFiles, skipHeader: false };
 }
 
-/** Returns the input of the user's own job as files again, unless their headers were skipped: a job does not keep those. */
+/**
+ * Returns the input of the user's own job as files again, unless their headers were skipped: a job does not keep those.
+ */
 export function ownInputOf(job: SavedJob): Partial<JobDraft> {
   const input = inputOf(job);
   const texts = joinSplits(input.brought ?? []);

@@ -159,7 +159,10 @@ export class JobState {
     store(this.#storageKey, entryOf(this.#draft, this.#lastFingerprint));
   }
 
-  /** Changes the input, with the options that suit it. A user's Python keeps its options, because its output may depend on them. */
+  /**
+   * Changes the input, with the options that suit it. A user's Python keeps its options, because its output may depend
+   * on them.
+   */
   chooseInput(change: Partial<JobDraft>): void {
     const { program, reduceTasks, combine } = this.draft;
     this.change(this.isPython && !exampleNamed(program) ? { ...change, reduceTasks, combine } : change);
@@ -171,7 +174,9 @@ export class JobState {
     this.change({ ...choiceOf(program, this.draft), ...codeChange(before, code ?? "") });
   }
 
-  /** Takes what the user has typed. An edited example becomes the user's own program, and the earlier one is set aside. */
+  /**
+   * Takes what the user has typed. An edited example becomes the user's own program, and the earlier one is set aside.
+   */
   editProgram(code: string): void {
     const { source, draft } = this;
     if (code !== source) this.#stopFollowing();
@@ -221,7 +226,10 @@ export class JobState {
     this.change({ cluster: {} });
   }
 
-  /** Returns the draft's splits. The promise is the same one until the input changes. It rejects with an error for the user. */
+  /**
+   * Returns the draft's splits. The promise is the same one until the input changes. It rejects with an error for the
+   * user.
+   */
   inputs(): Promise<Text[]> {
     const { input, files, brought, skipHeader, records, program } = this.draft;
     const code = this.source ?? "";
@@ -297,7 +305,10 @@ export class JobState {
     this.#lastInput = last && isReload ? this.#inputParts : [];
   }
 
-  /** Returns a replacement for the files and the brought program, which a reload loses. `job` is the last one of the restored run. */
+  /**
+   * Returns a replacement for the files and the brought program, which a reload loses. `job` is the last one of the
+   * restored run.
+   */
   #lostParts(job: SavedJob | undefined, isReload: boolean): Partial<JobDraft> {
     const { program, input, files } = this.#draft;
     const hadFiles = input === "own" && files.length === 0 && this.pasted.text === "" && job !== undefined;
@@ -308,7 +319,10 @@ export class JobState {
     };
   }
 
-  /** The preview runs the draft's program without a question, so code that the user has refused never becomes the draft's. */
+  /**
+   * The preview runs the draft's program without a question, so code that the user has refused never becomes the
+   * draft's.
+   */
   #programOf(job: SavedJob): Partial<JobDraft> {
     const program = programOf(job, this.code.text);
     return program.program === "run" && this.connection.programs !== "run" ? {} : program;

@@ -1,4 +1,5 @@
-// What a reload keeps of the next job, besides the program and the pasted text, which are drafts of their own. Files are too large to keep.
+// What a reload keeps of the next job, besides the program and the pasted text, which are drafts of their own. Files
+// are too large to keep.
 
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { SAMPLES } from "@splitbrain/shared/jobs/samples.js";

@@ -1,4 +1,5 @@
-// The dialog that changes the members of the cluster: which servers vote, and how the cluster goes from the old ones to the new ones.
+// The dialog that changes the members of the cluster: which servers vote, and how the cluster goes from the old ones to
+// the new ones.
 
 import { css, html } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -64,7 +65,8 @@ export class MembersDialog extends Dialog {
           ? `Untick a server to remove it${servers.length > members.voters.length ? ", or tick a spare to add it" : ""}.`
           : null);
     const majority = Math.floor(this.chosen.size / 2) + 1;
-    // Draws the radio button of a method: one server at a time if `isSingle` is true, else joint consensus. `explanation` explains it.
+    // Draws the radio button of a method: one server at a time if `isSingle` is true, else joint consensus.
+    // `explanation` explains it.
     const methodRadio = (
       isSingle: boolean,
       name: string,
@@ -116,7 +118,10 @@ export class MembersDialog extends Dialog {
     this.chosen = chosen;
   }
 
-  /** Closes the dialog, and asks the leader for the chosen members. `single`: with one log entry instead of joint consensus. */
+  /**
+   * Closes the dialog, and asks the leader for the chosen members. `single`: with one log entry instead of joint
+   * consensus.
+   */
   #change(single: boolean) {
     const frame = this.view?.frame;
     this.close();

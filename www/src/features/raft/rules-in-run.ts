@@ -4,7 +4,10 @@ import type { Rule } from "splitbrain";
 import { mainSystemOf } from "../../model/fault-table.js";
 import type { View } from "../../model/view.js";
 
-/** Returns the rules of the systems that a run has. A rule that is off is always among them, so that it can be switched on again. */
+/**
+ * Returns the rules of the systems that a run has. A rule that is off is always among them, so that it can be switched
+ * on again.
+ */
 export function rulesInRun({ rules, config, frame }: Pick<View, "rules" | "config" | "frame">): Rule[] {
   const isInRun: Readonly<Record<string, boolean>> = {
     Raft: config.servers > 0 && (mainSystemOf(frame) !== "mapreduce" || config.coordinator === "replicated"),

@@ -1,4 +1,5 @@
-// The rules panel: every rule of the protocols can be switched off. The page marks a run without a rule as not the real protocol.
+// The rules panel: every rule of the protocols can be switched off. The page marks a run without a rule as not the real
+// protocol.
 
 import { count, inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -93,7 +94,10 @@ export class Rules extends Panel {
     return this.#ofStory.names;
   }
 
-  /** Draws how many rules are off, the search for a counterexample, the filters, and the matching rules by protocol and kind. */
+  /**
+   * Draws how many rules are off, the search for a counterexample, the filters, and the matching rules by protocol and
+   * kind.
+   */
   override render() {
     // Nodes that run a user's own protocol have no rules to switch off.
     if (this.view.frame.protocol) return onlyRaft("the rules of Raft and MapReduce");

@@ -1,4 +1,5 @@
-// The tools of the Raft place: the demonstrations, commands and members, switches for the best-known rules, and what just happened.
+// The tools of the Raft place: the demonstrations, commands and members, switches for the best-known rules, and what
+// just happened.
 
 import { inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";

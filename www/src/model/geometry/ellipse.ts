@@ -14,7 +14,10 @@ const WIDEST = 1.7;
 /** The clockwise angle of server number `i` of `count`, the first at the top. */
 export const angleOf = (i: number, count: number): number => (2 * Math.PI * i) / Math.max(1, count);
 
-/** How far a ring of `count` nodes reaches below its centre, as a part of its radius. With an odd number it reaches less far down than up. */
+/**
+ * How far a ring of `count` nodes reaches below its centre, as a part of its radius. With an odd number it reaches less
+ * far down than up.
+ */
 export const depthOf = (count: number): number => (count > 1 && count % 2 === 1 ? Math.cos(Math.PI / count) : 1);
 
 interface Room {
@@ -33,8 +36,8 @@ interface Ellipse {
 }
 
 /**
- * Places `count` servers on an ellipse. Their radius shrinks from `largest` until they are `GAP` apart or reach `SMALLEST`. `sideMargin` is the
- * free space left and right. All sizes are in pixels.
+ * Places `count` servers on an ellipse. Their radius shrinks from `largest` until they are `GAP` apart or reach
+ * `SMALLEST`. `sideMargin` is the free space left and right. All sizes are in pixels.
  */
 export function ellipse(count: number, largest: number, room: Room, sideMargin: number) {
   let ring = ellipseForRadius(count, largest, room, sideMargin);
@@ -43,8 +46,8 @@ export function ellipse(count: number, largest: number, room: Room, sideMargin: 
 }
 
 /**
- * Places `count` servers of radius `nodeR` on the largest ellipse that fits. `gap` in the result is the space between the nearest two, in
- * pixels.
+ * Places `count` servers of radius `nodeR` on the largest ellipse that fits. `gap` in the result is the space between
+ * the nearest two, in pixels.
  */
 function ellipseForRadius(count: number, nodeR: number, { width, height }: Room, sideMargin: number) {
   const timerR = nodeR + TIMER_GAP;
@@ -54,7 +57,10 @@ function ellipseForRadius(count: number, nodeR: number, { width, height }: Room,
   return withPlaces({ centre, r, wide, nodeR, timerR }, count);
 }
 
-/** Returns a ring with the places of its `count` nodes. `gap` is the least distance between the timer arcs of two nodes, in pixels. */
+/**
+ * Returns a ring with the places of its `count` nodes. `gap` is the least distance between the timer arcs of two nodes,
+ * in pixels.
+ */
 export function withPlaces(ring: Ellipse, count: number) {
   const { centre, r, wide, timerR } = ring;
   const places = Array.from({ length: count }, (_, i) => {

@@ -1,4 +1,5 @@
-// Where a message on its way is drawn. This depends only on the message and the time shown, so seeking needs no animation state.
+// Where a message on its way is drawn. This depends only on the message and the time shown, so seeking needs no
+// animation state.
 
 import type { Flight } from "splitbrain";
 import { bearing, between, distance, type Point } from "./geometry.js";
@@ -17,8 +18,9 @@ const HELD = 0.22;
 export const GONE = 0.56;
 
 /**
- * Returns the part of its way that a message has travelled at `now`, 0 to 1. It moves evenly from `legFrom` (thousandths of the way) at the
- * time `legSince` until it arrives. A message that its link holds has no `arrivesAt`, and stands still.
+ * Returns the part of its way that a message has travelled at `now`, 0 to 1. It moves evenly from `legFrom`
+ * (thousandths of the way) at the time `legSince` until it arrives. A message that its link holds has no `arrivesAt`,
+ * and stands still.
  */
 export function travelled(flight: Pick<Flight, "legFrom" | "legSince" | "arrivesAt">, now: number): number {
   const from = flight.legFrom / 1000;
@@ -27,15 +29,18 @@ export function travelled(flight: Pick<Flight, "legFrom" | "legSince" | "arrives
   return duration <= 0 ? 1 : from + (1 - from) * Math.min(1, Math.max(0, (now - flight.legSince) / duration));
 }
 
-/** Returns where a message starts and ends, as fractions of the line between two nodes. `insets` are the gaps there, in pixels. */
+/**
+ * Returns where a message starts and ends, as fractions of the line between two nodes. `insets` are the gaps there, in
+ * pixels.
+ */
 export function ends(from: Point, to: Point, insets: readonly [number, number]): [number, number] {
   const length = distance(from, to) || 1;
   return [Math.min(0.45, insets[0] / length), 1 - Math.min(0.45, insets[1] / length)];
 }
 
 /**
- * Returns where a message is drawn at `now` (microseconds). `insets` are the gaps in pixels between its path and the nodes at `from` and
- * `to`. Returns null once a lost message has faded out.
+ * Returns where a message is drawn at `now` (microseconds). `insets` are the gaps in pixels between its path and the
+ * nodes at `from` and `to`. Returns null once a lost message has faded out.
  */
 export function spotOf(
   flight: Flight,

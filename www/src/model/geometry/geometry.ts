@@ -44,8 +44,8 @@ export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.
 export const bearing = (a: Point, b: Point): number => Math.atan2(b.x - a.x, a.y - b.y);
 
 /**
- * An SVG path along `part` (0 to 1) of a circle, clockwise from the top. A full circle ends close to its start, and its centre follows from the
- * direction between the two, so they are written more exactly than other points.
+ * An SVG path along `part` (0 to 1) of a circle, clockwise from the top. A full circle ends close to its start, and its
+ * centre follows from the direction between the two, so they are written more exactly than other points.
  */
 export function arc(centre: Point, r: number, part: number): string {
   const exact = (value: number) => String(Math.round(value * 1000) / 1000);

@@ -1,5 +1,6 @@
-// The position of everything on the stage, in pixels. It depends on the numbers of nodes and the size of the stage, never on what happens,
-// so that a node stays where it was. Node ids run through the servers, the clients, the MapReduce nodes, and then all others.
+// The position of everything on the stage, in pixels. It depends on the numbers of nodes and the size of the stage,
+// never on what happens, so that a node stays where it was. Node ids run through the servers, the clients, the
+// MapReduce nodes, and then all others.
 
 import type { NodeId } from "splitbrain";
 import { type Box, nearestIn, type Point } from "./geometry.js";
@@ -51,13 +52,16 @@ const TERM_WIDTH = 54;
 const CARD_INSET = 11;
 /** The least room for the ring. In a smaller one it is drawn smaller. */
 const SMALLEST = { width: 240, height: 130 };
-/** The logs stand below the ring only in a stage that is less wide than `WIDTH`, and only if the ring keeps `RING_HEIGHT`. */
+/**
+ * The logs stand below the ring only in a stage that is less wide than `WIDTH`, and only if the ring keeps
+ * `RING_HEIGHT`.
+ */
 const BELOW = { WIDTH: 560, RING_HEIGHT: 165 };
 const MAX_LOGS_WIDTH = 680;
 
 /**
- * Places all nodes on a stage of `width` × `height`. If they do not fit, the result is a layout for a larger stage of the same proportions,
- * which is then drawn scaled down.
+ * Places all nodes on a stage of `width` × `height`. If they do not fit, the result is a layout for a larger stage of
+ * the same proportions, which is then drawn scaled down.
  */
 export function layout(width: number, height: number, shape: Shape): Layout {
   const count = shape.servers + (shape.others ?? 0);

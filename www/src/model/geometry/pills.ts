@@ -1,9 +1,13 @@
-// The places of messages that are drawn as pills with their names. A pill steps aside where another one is, so that both can be read.
+// The places of messages that are drawn as pills with their names. A pill steps aside where another one is, so that
+// both can be read.
 
 import type { Point } from "./geometry.js";
 
 export const PILL_HEIGHT = 20;
-/** The most messages that are drawn with a label (a pill). More labels would cover each other, so further messages are drawn as dots. */
+/**
+ * The most messages that are drawn with a label (a pill). More labels would cover each other, so further messages are
+ * drawn as dots.
+ */
 const MAX_PILLS = 40;
 /** The rows in which a pill looks for room, counted from its own place. */
 const ROWS = [0, 1, -1, 2, -2];
@@ -24,8 +28,8 @@ export interface Wanted extends Area {
 }
 
 /**
- * Returns the centre of each pill, within `room`; null for a pill that finds no place. No pill covers another one or an area in `forbidden`.
- * A pill covers an area in `avoided` only if it has no other place. Earlier pills choose first.
+ * Returns the centre of each pill, within `room`; null for a pill that finds no place. No pill covers another one or an
+ * area in `forbidden`. A pill covers an area in `avoided` only if it has no other place. Earlier pills choose first.
  */
 export function spread(
   pills: readonly Wanted[],

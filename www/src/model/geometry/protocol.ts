@@ -1,5 +1,5 @@
-// The positions of a protocol's nodes, their labels and their client, in pixels. `nodeR` is a node's radius, `timerR` that of the timer arc
-// around it, and `wide` the ring's width divided by its height.
+// The positions of a protocol's nodes, their labels and their client, in pixels. `nodeR` is a node's radius, `timerR`
+// that of the timer arc around it, and `wide` the ring's width divided by its height.
 
 import { angleOf, depthOf, withPlaces } from "./ellipse.js";
 import { distance, nearestIn, type Point, polar } from "./geometry.js";
@@ -54,7 +54,10 @@ export function protocolLayout(width: number, height: number, count: number): La
   };
 }
 
-/** The ring with the largest nodes that leave room for messages and labels between them. It begins `top` pixels below the edge. */
+/**
+ * The ring with the largest nodes that leave room for messages and labels between them. It begins `top` pixels below
+ * the edge.
+ */
 function largestRing(width: number, height: number, top: number, count: number) {
   const minGap = count > FEW_NODES ? 4 : 2.5 * LINE;
   const minNodeR = count > FEW_NODES ? MIN_NODE_RADIUS : 13;
@@ -64,7 +67,10 @@ function largestRing(width: number, height: number, top: number, count: number) 
   return ring;
 }
 
-/** Returns the ring of `count` nodes of radius `nodeR`, below `top`. Its `gap` is the least distance between two nodes' timer arcs. */
+/**
+ * Returns the ring of `count` nodes of radius `nodeR`, below `top`. Its `gap` is the least distance between two nodes'
+ * timer arcs.
+ */
 function ringOf(width: number, height: number, top: number, count: number, nodeR: number) {
   const timerR = nodeR + Math.min(7, nodeR / 4);
   const topmostY = top + MARGIN + timerR + (count > FEW_NODES ? LINE : 0);
@@ -80,10 +86,15 @@ function ringOf(width: number, height: number, top: number, count: number, nodeR
   return withPlaces({ centre, r, wide, nodeR, timerR }, count);
 }
 
-/** The place of the label of node `id`. It is as wide as it can be without touching the edge, a node, or another label. */
+/**
+ * The place of the label of node `id`. It is as wide as it can be without touching the edge, a node, or another label.
+ */
 export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number): Label {
   const nodes = [...at].filter(([node]) => !cards.has(node)).map(([, place]) => place);
-  /** Returns where the label of the node at this point is anchored: below the node, or outside the ring if there are many nodes. */
+  /**
+   * Returns where the label of the node at this point is anchored: below the node, or outside the ring if there are
+   * many nodes.
+   */
   const anchorOf = ({ x, y }: Point): Omit<Label, "from" | "to"> => {
     const below = { x, y: y + timerR + LINE, anchor: "middle" as const };
     if (nodes.length <= FEW_NODES) return below;

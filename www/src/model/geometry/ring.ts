@@ -1,4 +1,5 @@
-// The ring of servers in a box: the size and the place of each server, of its labels, and of the clients' cards. Sizes are in pixels.
+// The ring of servers in a box: the size and the place of each server, of its labels, and of the clients' cards. Sizes
+// are in pixels.
 
 import { angleOf, depthOf, withPlaces } from "./ellipse.js";
 import { type Box, distance, nearestIn, overlap, type Point, polar } from "./geometry.js";
@@ -20,13 +21,19 @@ const GAP = 6;
 type Size = Pick<Box, "width" | "height">;
 export type Ring = ReturnType<typeof withPlaces>;
 
-/** The boxes of the texts outside a server; null where there is no room. `count` says how many servers hold its uncommitted entry. */
+/**
+ * The boxes of the texts outside a server; null where there is no room. `count` says how many servers hold its
+ * uncommitted entry.
+ */
 export interface Labels {
   readonly term: Box | null;
   readonly count: Box | null;
 }
 
-/** Places `count` servers and `clients` cards in `box`. `side` is the room that stays free left and right of the servers. */
+/**
+ * Places `count` servers and `clients` cards in `box`. `side` is the room that stays free left and right of the
+ * servers.
+ */
 export function ringWithClients(box: Box, count: number, clients: number, side: number): { ring: Ring; cards: Box[] } {
   const card = box.height >= 300 && box.width >= 420 ? CARD : LOW_CARD;
   const whole = largestRing(box, count, side);
@@ -50,7 +57,10 @@ function largestRing(box: Box, count: number, side: number): Ring {
   return ring;
 }
 
-/** Returns the largest ring of servers of radius `nodeR`. In a low box it is stretched, so that the servers can be larger. */
+/**
+ * Returns the largest ring of servers of radius `nodeR`. In a low box it is stretched, so that the servers can be
+ * larger.
+ */
 function ringOf(box: Box, count: number, side: number, nodeR: number): Ring {
   const timerR = nodeR + Math.min(9, nodeR / 4.5);
   const reach = timerR + HALO;
@@ -111,7 +121,10 @@ function rows(box: Box, count: number) {
   return { cards, rest: { ...box, height: box.height - used } };
 }
 
-/** Finds the places of each server's labels: inside `box`, clear of all servers, cards and other labels, and outside the ring if possible. */
+/**
+ * Finds the places of each server's labels: inside `box`, clear of all servers, cards and other labels, and outside the
+ * ring if possible.
+ */
 export function labelsAround(box: Box, ring: Ring, cards: readonly Box[], withTerms: boolean): Labels[] {
   const taken = [...cards];
   const isInside = ({ x, y, width, height }: Box) =>

@@ -1,10 +1,13 @@
-// The places of a sharded service on the stage: the store of configurations at the top, the cards of controllers and users below it, and
-// then a box for each group, with its three replicas and its twelve shards. Sizes are in pixels.
+// The places of a sharded service on the stage: the store of configurations at the top, the cards of controllers and
+// users below it, and then a box for each group, with its three replicas and its twelve shards. Sizes are in pixels.
 
 import type { NodeId } from "splitbrain";
 import { type Box, emptyPlaces, type Layout, NARROW } from "./layout.js";
 
-/** The nodes of a sharded service. `cards` are the controllers and the users, and `groups` has the replicas of each group. */
+/**
+ * The nodes of a sharded service. `cards` are the controllers and the users, and `groups` has the replicas of each
+ * group.
+ */
 export interface ShardNodes {
   readonly servers: readonly NodeId[];
   readonly cards: readonly NodeId[];
@@ -15,7 +18,10 @@ export interface ShardsLayout extends Layout {
   /** The box of the store of configurations, and the part of it that shows the configurations. */
   readonly store: Box;
   readonly configurations: Box;
-  /** The box of each group, the top of its title, and the place of each shard. The title is below the replicas, where no message passes. */
+  /**
+   * The box of each group, the top of its title, and the place of each shard. The title is below the replicas, where no
+   * message passes.
+   */
   readonly groups: readonly { readonly box: Box; readonly title: number; readonly slots: readonly Box[] }[];
 }
 
@@ -104,7 +110,10 @@ function place(width: number, spare: number, cast: ShardNodes, sizes: Sizes): Sh
   return { ...common, at, inset, cards, store, configurations, groups };
 }
 
-/** Returns `count` boxes in centred rows from `top` on, with widths in the range `widths`. `heightOf` gives a box's height from its width. */
+/**
+ * Returns `count` boxes in centred rows from `top` on, with widths in the range `widths`. `heightOf` gives a box's
+ * height from its width.
+ */
 function grid(
   count: number,
   width: number,

@@ -17,8 +17,8 @@ const WIDE_CARD = 170;
 const MAX_WIDE_CARD = 340;
 
 /**
- * Places cards in a row of `room` pixels. If not all can be wide, only the card of `followed` is. If not all names fit, they are shown from
- * the client number `start` on, and room stays free for one more card that stands for the others.
+ * Places cards in a row of `room` pixels. If not all can be wide, only the card of `followed` is. If not all names fit,
+ * they are shown from the client number `start` on, and room stays free for one more card that stands for the others.
  */
 export function clientCards(ids: readonly NodeId[], room: number, followed: NodeId | null, start = 0): ClientCard[] {
   const share = Math.floor((room + CARD_GAP) / Math.max(1, ids.length)) - CARD_GAP;

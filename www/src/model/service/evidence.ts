@@ -1,4 +1,5 @@
-// What the key/value picture says about a server: its troubles, and the lines of its store and its table that matter most now.
+// What the key/value picture says about a server: its troubles, and the lines of its store and its table that matter
+// most now.
 
 import type { Entry, Frame, LogRow, Node, NodeId, StateMachine, Way } from "splitbrain";
 import { stateOf } from "../network.js";
@@ -35,7 +36,10 @@ export const isOpen = (frame: Pick<Frame, "links">, a: NodeId, b: NodeId): boole
 export const isEntryOf = (way: Way | undefined, { client, number, life }: Entry): boolean =>
   !!way && way.client === client && way.number === number && way.life === life;
 
-/** Returns true if a server has executed this write although it had executed the same request before. A repeated read does no harm. */
+/**
+ * Returns true if a server has executed this write although it had executed the same request before. A repeated read
+ * does no harm.
+ */
 export function isAppliedTwice(entry: Entry, row: LogRow, operations: readonly Way[]): boolean {
   const { client, life, number, index, outcome, text } = entry;
   if (outcome !== "executed" || client === null || number === null || text.startsWith("get ")) return false;
@@ -65,7 +69,10 @@ const showsChanges = (machine: StateMachine, followed: Way | undefined) =>
 
 const reads = (way: Way) => way.path.filter(({ kind }) => kind === "read");
 
-/** Returns at most `count` lines of a server's table of last requests, in the order of the clients. Lines that stand out are preferred. */
+/**
+ * Returns at most `count` lines of a server's table of last requests, in the order of the clients. Lines that stand out
+ * are preferred.
+ */
 export function sessionLines(
   machine: StateMachine,
   row: LogRow,

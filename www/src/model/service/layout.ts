@@ -1,11 +1,16 @@
-// The sizes of the key/value picture. They follow from its box and from the number of servers, so that drawing never measures the page.
+// The sizes of the key/value picture. They follow from its box and from the number of servers, so that drawing never
+// measures the page.
 //
-// From the top: the clients, the lane of their messages, the column titles, a row for each server, and the path of the followed operation.
-// From the left: the gutter of the messages, then a server with its snapshot, its log, its store and its table of last requests.
+// From the top: the clients, the lane of their messages, the column titles, a row for each server, and the path of the
+// followed operation. From the left: the gutter of the messages, then a server with its snapshot, its log, its store
+// and its table of last requests.
 
 import type { Point } from "../geometry/geometry.js";
 
-/** How much an entry shows: a card has its client, its command and a caption; a line has a short command; a narrow cell has no client. */
+/**
+ * How much an entry shows: a card has its client, its command and a caption; a line has a short command; a narrow cell
+ * has no client.
+ */
 export type Density = "card" | "line" | "narrow";
 
 /** What the picture must find room for. */
@@ -41,7 +46,10 @@ export interface ServiceLayout {
   readonly row: number;
   readonly rowGap: number;
   readonly path: number;
-  /** The widths of the parts, from the left. `margin` is on either side of the log, and marks entries that are out of view. */
+  /**
+   * The widths of the parts, from the left. `margin` is on either side of the log, and marks entries that are out of
+   * view.
+   */
   readonly gutter: number;
   readonly server: number;
   readonly snapshot: number;

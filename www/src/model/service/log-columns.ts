@@ -14,7 +14,10 @@ type Widths = Pick<ServiceLayout, "log" | "column" | "duplicateColumn">;
 /** Returns the most columns that the log has room for. */
 export const capacity = ({ log, column }: Widths): number => Math.max(1, Math.floor(log / column));
 
-/** Where the log is shown: from an index, at the longest log's end, or as near to the end as keeps the last committed entry in view. */
+/**
+ * Where the log is shown: from an index, at the longest log's end, or as near to the end as keeps the last committed
+ * entry in view.
+ */
 export type LogPage = number | "latest" | "commit";
 
 /** Returns the columns that fill the log's width. Indexes that all servers have folded into snapshots take no room. */
@@ -45,8 +48,8 @@ export const oldestIndex = (rows: readonly LogRow[]): number =>
   Math.min(...rows.filter((row) => row.lastIndex >= row.first).map((row) => row.first));
 
 /**
- * Returns the first index to show so that the entries at `indexes` are in view, or the last of them if they are too far apart. Returns
- * "latest" if the end of the logs shows them too, or if no log has them any longer.
+ * Returns the first index to show so that the entries at `indexes` are in view, or the last of them if they are too far
+ * apart. Returns "latest" if the end of the logs shows them too, or if no log has them any longer.
  */
 export function startShowing(indexes: readonly number[], rows: readonly LogRow[], widths: Widths): number | "latest" {
   const kept = indexes.filter((index) => rows.some((row) => row.first <= index && index <= row.lastIndex));

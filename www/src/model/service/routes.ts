@@ -1,5 +1,5 @@
-// The routes of messages in the key/value picture. They stay in the lane below the clients and in the gutter beside the servers, where there
-// is no text.
+// The routes of messages in the key/value picture. They stay in the lane below the clients and in the gutter beside the
+// servers, where there is no text.
 
 import { bearing, between, distance, type Point } from "../geometry/geometry.js";
 import { rowTop, type ServiceLayout } from "./layout.js";
@@ -36,7 +36,9 @@ export function routeOf(layout: ServiceLayout, from: Port, to: Port): Point[] {
   return rounded([start, ...corners, { x: layout.gutter - PORT_GAP, y }]);
 }
 
-/** Returns the point at `part` (0 to 1) of a route's length, with the direction there in radians clockwise from the top. */
+/**
+ * Returns the point at `part` (0 to 1) of a route's length, with the direction there in radians clockwise from the top.
+ */
 export function along(route: readonly Point[], part: number): { at: Point; heading: number } {
   const legs = route.slice(1).map((to, i) => ({ from: route[i] as Point, to }));
   let left = part * legs.reduce((sum, { from, to }) => sum + distance(from, to), 0);
@@ -49,7 +51,10 @@ export function along(route: readonly Point[], part: number): { at: Point; headi
   return { at: route[0] ?? { x: 0, y: 0 }, heading: 0 };
 }
 
-/** Returns a curve between two rows. It is the wider the further they are apart, so that a leader's messages do not cover each other. */
+/**
+ * Returns a curve between two rows. It is the wider the further they are apart, so that a leader's messages do not
+ * cover each other.
+ */
 function arc(layout: ServiceLayout, from: number, to: number): Point[] {
   const end = layout.gutter - PORT_GAP;
   const bulge = (end - trunkX(layout) - 4) * (1 - 0.55 ** Math.abs(to - from));

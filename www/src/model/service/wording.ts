@@ -5,7 +5,10 @@ import { shorthand } from "../log-window.js";
 
 const VERBS = ["put", "get", "append", "cas", "delete"];
 
-/** Returns the first form of a command that has at most `letters` letters: `append x 1`, `x+1`, `append x`, `app x` or `app`. */
+/**
+ * Returns the first form of a command that has at most `letters` letters: `append x 1`, `x+1`, `append x`, `app x` or
+ * `app`.
+ */
 export function commandIn(text: string, letters: number): string {
   const [verb = "", key = ""] = text.split(" ");
   if (!VERBS.includes(verb)) return shorthand(text);

@@ -1,5 +1,5 @@
-// A chart of bars over time that can be zoomed, dragged and walked through with a mouse, fingers or keys. A subclass, such as the chart
-// of a history, says what its bars are and how they look.
+// A chart of bars over time that can be zoomed, dragged and walked through with a mouse, fingers or keys. A subclass,
+// such as the chart of a history, says what its bars are and how they look.
 
 import { css, LitElement } from "lit";
 import { property, query, state } from "lit/decorators.js";
@@ -103,7 +103,10 @@ export abstract class BarChart extends LitElement {
     return { width: this.width, height, from, to, top: this.top };
   }
 
-  /** Multiplies the time in view by `by`, around the x position `pixel` or the middle. It shows at most the whole extent. */
+  /**
+   * Multiplies the time in view by `by`, around the x position `pixel` or the middle. It shows at most the whole
+   * extent.
+   */
   #zoom(by: number, pixel?: number): void {
     const scale = this.#scale;
     const limits = limitsOf(this.extent);

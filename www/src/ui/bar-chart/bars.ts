@@ -20,8 +20,8 @@ export interface Lane {
 export type Extent = readonly [first: number, last: number];
 
 /**
- * Puts items into lanes, sorted by process. A process gets a further lane for bars that overlap. `items` must be sorted by `called`; a
- * bar's `place` is its item's index.
+ * Puts items into lanes, sorted by process. A process gets a further lane for bars that overlap. `items` must be sorted
+ * by `called`; a bar's `place` is its item's index.
  */
 export function lanesOf(items: readonly { process: number; called: number; returned: number | null }[]): Lane[] {
   const byProcess = new Map<number, Bar[][]>();
@@ -41,8 +41,8 @@ export function lanesOf(items: readonly { process: number; called: number; retur
 export const firstUntil = (bars: readonly Bar[], at: number): number => bisect(bars, ({ to }) => to >= at);
 
 /**
- * Returns the bar of a lane nearest to the time `at`; null if none is within the time `reach`. Bars without an end count as ending at
- * `end`.
+ * Returns the bar of a lane nearest to the time `at`; null if none is within the time `reach`. Bars without an end
+ * count as ending at `end`.
  */
 export function nearest(lane: Lane | undefined, at: number, end: number, reach: number): Bar | null {
   let best: Bar | null = null;
@@ -56,7 +56,10 @@ export function nearest(lane: Lane | undefined, at: number, end: number, reach: 
   return best;
 }
 
-/** Returns the index after (1) or before (-1) `place` among `count` bars. If `place` is null, it is the first or the last index. */
+/**
+ * Returns the index after (1) or before (-1) `place` among `count` bars. If `place` is null, it is the first or the
+ * last index.
+ */
 export function nextInTime(count: number, place: number | null, by: 1 | -1): number | null {
   if (count === 0) return null;
   if (place === null) return by > 0 ? 0 : count - 1;
@@ -64,8 +67,8 @@ export function nextInTime(count: number, place: number | null, by: 1 | -1): num
 }
 
 /**
- * Returns the `place` of the bar in the next lane below (1) or above (-1) that begins nearest in time to the bar `place`. Empty lanes are
- * skipped. If there is no such lane, it returns `place`.
+ * Returns the `place` of the bar in the next lane below (1) or above (-1) that begins nearest in time to the bar
+ * `place`. Empty lanes are skipped. If there is no such lane, it returns `place`.
  */
 export function nearestInNextLane(lanes: readonly Lane[], place: number | null, by: 1 | -1): number | null {
   const laneIndex = lanes.findIndex(({ bars }) => bars.some((bar) => bar.place === place));
@@ -86,7 +89,10 @@ export function limitsOf([from, to]: Extent): Limits {
   return { from, to, shortest: (to - from) / 100_000, longest: to - from, margin: 0 };
 }
 
-/** Returns the window, moved just far enough to show a bar. Of a long bar it shows the start, in up to 80% of the window. */
+/**
+ * Returns the window, moved just far enough to show a bar. Of a long bar it shows the start, in up to 80% of the
+ * window.
+ */
 export function revealed(window: TimeWindow, limits: Limits, bar: Bar): TimeWindow {
   const { from, to } = window;
   const end = Math.min(bar.to === Number.POSITIVE_INFINITY ? bar.from : bar.to, bar.from + (to - from) * 0.8);

@@ -1,5 +1,6 @@
 // Draws a chart of bars: the axis, the names of the lanes, the bars in view, and the time that the page shows.
-// Bars that fall on the same pixel are drawn once, so the cost depends on the size of the picture and not on the number of bars.
+// Bars that fall on the same pixel are drawn once, so the cost depends on the size of the picture and not on the number
+// of bars.
 
 import { ticks } from "@splitbrain/shared/format.js";
 import { blank, FONT } from "../dom/canvas.js";

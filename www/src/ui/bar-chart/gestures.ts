@@ -1,5 +1,5 @@
-// The input of a chart over time: a mouse, a wheel, fingers, keys and buttons point, press, pan and zoom. The chart of bars, the space-time
-// diagram and the picture of server logs share it.
+// The input of a chart over time: a mouse, a wheel, fingers, keys and buttons point, press, pan and zoom. The chart of
+// bars, the space-time diagram and the picture of server logs share it.
 
 import { html, nothing } from "lit";
 import { distance, type Point } from "../../model/geometry/geometry.js";
@@ -13,7 +13,9 @@ interface Target {
   zoom(by: number, pixel?: number): void;
   /** Shows all of the time. */
   fit(): void;
-  /** Scrolls across the lanes, and returns false at their end. In a chart that scrolls, the wheel zooms only with Ctrl. */
+  /**
+   * Scrolls across the lanes, and returns false at their end. In a chart that scrolls, the wheel zooms only with Ctrl.
+   */
   scroll?(pixels: number): boolean;
   /** Called with the mouse's position when it moves, and with null when it leaves. */
   hover(at: Point | null): void;
@@ -41,8 +43,8 @@ export class Gestures {
   }
 
   /**
-   * Draws the chart's canvas in a box that takes the input. `describedBy` has the ids of its description for screen readers, and `overlay`
-   * is drawn over the canvas.
+   * Draws the chart's canvas in a box that takes the input. `describedBy` has the ids of its description for screen
+   * readers, and `overlay` is drawn over the canvas.
    */
   surface(label: string, describedBy: string, overlay: unknown = nothing) {
     return html`<div class="box" role="application" tabindex="0" aria-label=${label} aria-describedby=${describedBy}

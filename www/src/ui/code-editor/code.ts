@@ -156,8 +156,8 @@ export class Code extends LitElement {
   }
 
   /**
-   * Returns the character offsets of the word at a problem's column, or of its whole line; null if it has no line or the editor is not
-   * ready.
+   * Returns the character offsets of the word at a problem's column, or of its whole line; null if it has no line or
+   * the editor is not ready.
    */
   #rangeOf({ line, column }: ScriptProblem): { from: number; to: number } | null {
     const doc = this.#view?.state.doc;
@@ -183,7 +183,10 @@ export class Code extends LitElement {
   }
 }
 
-/** Returns the one change that turns a text into another. It leaves out their common ends, so that the editor does not scroll. */
+/**
+ * Returns the one change that turns a text into another. It leaves out their common ends, so that the editor does not
+ * scroll.
+ */
 function replacement(old: string, next: string) {
   const most = Math.min(old.length, next.length);
   let from = 0;
@@ -194,13 +197,14 @@ function replacement(old: string, next: string) {
 }
 
 /**
- * Replaces the selected text with the typed text, and returns true; false if it leaves the input to the browser. Chromium's own replacement
- * sets a style attribute, which violates the content security policy.
+ * Replaces the selected text with the typed text, and returns true; false if it leaves the input to the browser.
+ * Chromium's own replacement sets a style attribute, which violates the content security policy.
  */
 function replaceSelection(event: InputEvent, view: EditorView): boolean {
   const { inputType, data, isComposing } = event;
   if (inputType !== "insertText" || !data || isComposing || view.state.readOnly) return false;
-  // The editor's own selection may be out of date here. `getSelection` of a shadow root exists in Chromium only, which is where it is needed.
+  // The editor's own selection may be out of date here. `getSelection` of a shadow root exists in Chromium only, which
+  // is where it is needed.
   const selection = (view.root as Partial<Document>).getSelection?.();
   if (!selection || selection.rangeCount === 0) return false;
   const range = selection.getRangeAt(0);

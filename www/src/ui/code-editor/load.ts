@@ -1,4 +1,5 @@
-// What the page needs of the editor before it is there. It is loaded when a program is first shown, being larger than the rest of the page.
+// What the page needs of the editor before it is there. It is loaded when a program is first shown, being larger than
+// the rest of the page.
 
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
@@ -17,8 +18,8 @@ export async function loadEditor(connection: Connection): Promise<boolean> {
 }
 
 /**
- * Invisible characters, such as those that reverse the direction of text. They can make code look different from what it does.
- * A carriage return alone belongs to them: it ends a line of code, but the page shows no line break.
+ * Invisible characters, such as those that reverse the direction of text. They can make code look different from what
+ * it does. A carriage return alone belongs to them: it ends a line of code, but the page shows no line break.
  */
 export const INVISIBLE = /[\p{Cf}\p{Zl}\p{Zp}]|(?![\t\n\r])\p{Cc}|\r(?!\n)/gu;
 

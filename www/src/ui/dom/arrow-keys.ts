@@ -1,4 +1,5 @@
-// The keys of a picture whose parts are buttons. It is one stop for Tab; the arrow keys go to the nearest part in their direction.
+// The keys of a picture whose parts are buttons. It is one stop for Tab; the arrow keys go to the nearest part in their
+// direction.
 
 import { consume } from "./focus.js";
 

@@ -2,12 +2,15 @@
 
 export const FONT = 'system-ui, "Noto Sans", "DejaVu Sans", sans-serif';
 
-/** While a picture is exported, what would be drawn on one of these canvases goes to the context that its function returns. */
+/**
+ * While a picture is exported, what would be drawn on one of these canvases goes to the context that its function
+ * returns.
+ */
 export const redirected = new WeakMap<HTMLCanvasElement, (width: number) => CanvasRenderingContext2D>();
 
 /**
- * Resizes and clears a canvas, and returns its context, or null if the browser has none. One unit of `width`, `height` and the context is
- * `zoom` CSS pixels.
+ * Resizes and clears a canvas, and returns its context, or null if the browser has none. One unit of `width`, `height`
+ * and the context is `zoom` CSS pixels.
  */
 export function blank(
   canvas: HTMLCanvasElement,

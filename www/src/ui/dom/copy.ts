@@ -5,15 +5,16 @@ import { html, type TemplateResult } from "lit";
 import { ref } from "lit/directives/ref.js";
 
 /**
- * Copies text to the clipboard, and returns the message to show: "Copied." or, if the browser refuses, a field labelled `name` with the
- * text selected.
+ * Copies text to the clipboard, and returns the message to show: "Copied." or, if the browser refuses, a field labelled
+ * `name` with the text selected.
  */
 export async function copyOrShow(text: string, name: string): Promise<string | TemplateResult> {
   try {
     await navigator.clipboard.writeText(text);
     return "Copied.";
   } catch {
-    // A moment later, because the field is not in the page yet. `select` alone does not take the focus in every browser.
+    // A moment later, because the field is not in the page yet. `select` alone does not take the focus in every
+    // browser.
     const select = (field?: Element) =>
       queueMicrotask(() => {
         if (!(field instanceof HTMLTextAreaElement)) return;
@@ -30,7 +31,10 @@ const FOLLOW_HEIGHT =
   "window.addEventListener('message',e=>{if(e.source==this.contentWindow)this.height=e.data.height||this.height});" +
   "this.contentWindow.postMessage({splitbrain:'hello'},'*')";
 
-/** Returns the HTML of an iframe that shows the URL fragment `fragment`. A figure's frame begins with `figureHeight`, and then follows it. */
+/**
+ * Returns the HTML of an iframe that shows the URL fragment `fragment`. A figure's frame begins with `figureHeight`,
+ * and then follows it.
+ */
 export function snippet(fragment: string, title: string, figureHeight?: number): string {
   const { href } = new URL(`embed.html${fragment}`, location.href);
   const height = figureHeight ? `height="${figureHeight}" onload="${FOLLOW_HEIGHT}"` : 'height="440"';

@@ -17,8 +17,8 @@ export function focused(): Element | null {
 }
 
 /**
- * Moves the focus from a button that the mouse clicked to `page`, so that Space plays or pauses. Buttons in dialogs and menus keep the
- * focus.
+ * Moves the focus from a button that the mouse clicked to `page`, so that Space plays or pauses. Buttons in dialogs and
+ * menus keep the focus.
  */
 export function takeFocusBack(page: HTMLElement, event: Event): void {
   const active = focused();
@@ -28,9 +28,9 @@ export function takeFocusBack(page: HTMLElement, event: Event): void {
 }
 
 /**
- * Returns a keydown listener that calls the handler in `handlers` for the pressed key, unless the focused control needs that key.
- * Keys with Ctrl, Alt or ⌘ are left to the browser. Shift and AltGr are allowed, because some keyboards need them for "[", "?"
- * or "1".
+ * Returns a keydown listener that calls the handler in `handlers` for the pressed key, unless the focused control needs
+ * that key. Keys with Ctrl, Alt or ⌘ are left to the browser. Shift and AltGr are allowed, because some keyboards need
+ * them for "[", "?" or "1".
  */
 export const keys = (handlers: Readonly<Record<string, (event: KeyboardEvent) => void>>) => (event: KeyboardEvent) => {
   if (event.defaultPrevented || event.isComposing || isForControl(event)) return;
@@ -49,7 +49,10 @@ export function consume(event: Event, act?: () => void): void {
   act?.();
 }
 
-/** The index that a key moves to from `at` in a list that wraps around; null for other keys. `arrows` has the direction of each arrow key. */
+/**
+ * The index that a key moves to from `at` in a list that wraps around; null for other keys. `arrows` has the direction
+ * of each arrow key.
+ */
 export function indexAfterKey(key: string, at: number, length: number, arrows: Record<string, 1 | -1>): number | null {
   if (key === "Home") return 0;
   if (key === "End") return length - 1;

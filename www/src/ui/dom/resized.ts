@@ -14,7 +14,9 @@ export class Resized implements ReactiveController {
   readonly #host: ReactiveControllerHost & HTMLElement;
   readonly #observer: ResizeObserver;
 
-  /** `onResize` is called with the width and the height of `host` in pixels after each change, unless the width is 0. */
+  /**
+   * `onResize` is called with the width and the height of `host` in pixels after each change, unless the width is 0.
+   */
   constructor(
     host: ReactiveControllerHost & HTMLElement,
     private readonly onResize: (width: number, height: number) => void,

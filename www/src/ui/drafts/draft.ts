@@ -1,7 +1,8 @@
-// The text of one editor. Every change is written to the storage at once, so a reload right after the last key loses nothing.
+// The text of one editor. Every change is written to the storage at once, so a reload right after the last key loses
+// nothing.
 //
-// Only an edit of a text may overwrite it. A text that is replaced, or that another tab has stored meanwhile, is first set aside, and it
-// stays in the storage if that fails.
+// Only an edit of a text may overwrite it. A text that is replaced, or that another tab has stored meanwhile, is first
+// set aside, and it stays in the storage if that fails.
 
 import { dateNow } from "../../engine/clock.js";
 import type { Aside, DraftStorage } from "./storage.js";
@@ -20,7 +21,10 @@ const NONE: Version = { entry: null, text: null };
 export class Draft {
   /** The text while there is no draft. */
   original = "";
-  /** Texts that the page or a file has supplied. They are not the user's work, so they are replaced without being set aside. */
+  /**
+   * Texts that the page or a file has supplied. They are not the user's work, so they are replaced without being set
+   * aside.
+   */
   readonly supplied = new Set<string>();
   /** Called after each change of the text, the asides or the state of saving. */
   readonly listeners = new Set<() => void>();
@@ -87,7 +91,10 @@ export class Draft {
     return true;
   }
 
-  /** Takes what the user has typed. `entry` is the form in which it is stored, if that holds more than the text; null stores nothing. */
+  /**
+   * Takes what the user has typed. `entry` is the form in which it is stored, if that holds more than the text; null
+   * stores nothing.
+   */
   edit(text: string, entry: string | null = this.#plainEntry(text)): void {
     const before = this.text;
     if (text === before) {
@@ -101,7 +108,10 @@ export class Draft {
     this.#write([before, text]);
   }
 
-  /** Puts another text in the place of the present one, which is set aside if it is the user's work. `entry` is as in `edit`. */
+  /**
+   * Puts another text in the place of the present one, which is set aside if it is the user's work. `entry` is as in
+   * `edit`.
+   */
   replace(text: string, entry: string | null = this.#plainEntry(text)): void {
     this.#readStorage();
     if (text !== this.text) this.#setAside(this.text, "replaced");

@@ -1,5 +1,5 @@
-// What an editor says about its draft: that it is not saved, that another tab has changed it, and which versions were set aside.
-// It draws nothing while all is well. The event `restore` asks the editor to take the text in its detail.
+// What an editor says about its draft: that it is not saved, that another tab has changed it, and which versions were
+// set aside. It draws nothing while all is well. The event `restore` asks the editor to take the text in its detail.
 
 import { count } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type PropertyValues } from "lit";

@@ -1,5 +1,5 @@
-// The form of drafts in the browser's local storage. A draft is one entry under its own key, and each text that was set aside is another.
-// No entry lists others, so two tabs never have to update the same list.
+// The form of drafts in the browser's local storage. A draft is one entry under its own key, and each text that was set
+// aside is another. No entry lists others, so two tabs never have to update the same list.
 
 /** An earlier or a conflicting version of a draft. It is kept until the user restores or discards it. */
 export interface Aside {

@@ -1,4 +1,5 @@
-// The drafts of this tab. A draft outlives its editor, so a text that the storage has refused is still there after a visit to another panel.
+// The drafts of this tab. A draft outlives its editor, so a text that the storage has refused is still there after a
+// visit to another panel.
 
 import { Draft, type TextIn } from "./draft.js";
 import { DraftStorage } from "./storage.js";
@@ -14,7 +15,10 @@ export function draftAt(key: string, textIn?: TextIn): Draft {
   return draft;
 }
 
-/** Returns what an editor would get that opened the draft now: the stored entry, or the one that the storage has refused. */
+/**
+ * Returns what an editor would get that opened the draft now: the stored entry, or the one that the storage has
+ * refused.
+ */
 export function entryAt(key: string): string | null {
   const draft = drafts.get(key);
   return draft && !draft.isSaved ? draft.entry : storage.read(key);

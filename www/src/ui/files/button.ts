@@ -1,4 +1,5 @@
-// A button that opens the browser's file chooser. The file input is hidden, because it cannot be styled like the other buttons.
+// A button that opens the browser's file chooser. The file input is hidden, because it cannot be styled like the other
+// buttons.
 
 import { html, nothing, type TemplateResult } from "lit";
 

@@ -3,8 +3,8 @@
 export const DROP_EVENTS = ["dragover", "dragleave", "drop"] as const;
 
 /**
- * Returns a listener for all `DROP_EVENTS`, which gives dropped files to `take`. Of nested zones, the innermost takes them. The element
- * that `box` returns has the class `over` while files are dragged over the zone.
+ * Returns a listener for all `DROP_EVENTS`, which gives dropped files to `take`. Of nested zones, the innermost takes
+ * them. The element that `box` returns has the class `over` while files are dragged over the zone.
  */
 export function dropZone(
   take: (files: File[], entries: (FileSystemEntry | null)[]) => void,

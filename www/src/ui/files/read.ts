@@ -1,5 +1,5 @@
-// Reads users' files. A file that is too large is refused by its size, before it is read. The engine decodes the text, so the page, the
-// command and the library read a file alike.
+// Reads users' files. A file that is too large is refused by its size, before it is read. The engine decodes the text,
+// so the page, the command and the library read a file alike.
 
 import { bytes, errorText, sentence } from "@splitbrain/shared/format.js";
 import type { DecodedText } from "splitbrain";
@@ -20,7 +20,9 @@ export interface FileText {
 
 const MIB = 1 << 20;
 
-/** The decoder has a worker of its own while files are read, because the worker of the run may be busy or be replaced. */
+/**
+ * The decoder has a worker of its own while files are read, because the worker of the run may be busy or be replaced.
+ */
 const decoder = new Engine();
 let readsUnderWay = 0;
 
@@ -32,7 +34,9 @@ export function checkSize({ name, size }: Pick<File, "name" | "size">, limit: Li
   throw new Error(`${name} is too large: it has ${format(size)}, and ${limit.of} has at most ${format(limit.bytes)}.`);
 }
 
-/** Returns the content of a file. Throws an error for the user, which names the file, if it is too large or unreadable. */
+/**
+ * Returns the content of a file. Throws an error for the user, which names the file, if it is too large or unreadable.
+ */
 export async function readBytes(file: File, limit: Limit): Promise<Uint8Array<ArrayBuffer>> {
   checkSize(file, limit);
   const content = await file.arrayBuffer().catch(() => {
@@ -41,7 +45,10 @@ export async function readBytes(file: File, limit: Limit): Promise<Uint8Array<Ar
   return new Uint8Array(content);
 }
 
-/** Returns the text of a file, whose lines end with a line feed. Throws like `readBytes`, and also if the file is no text. */
+/**
+ * Returns the text of a file, whose lines end with a line feed. Throws like `readBytes`, and also if the file is no
+ * text.
+ */
 export async function readText(file: File, limit: Limit): Promise<FileText> {
   const content = await readBytes(file, limit);
   const { text, note } = await withDecoder((decode) => decode(content)).catch((error: unknown) => {

@@ -1,5 +1,6 @@
-// All colours of the page. Style sheets and canvases take them from here, so that a term has the same colour on the stage, in the logs and
-// on the timeline. They are Okabe and Ito's colours for colour-blind people, darkened where white text stands on them.
+// All colours of the page. Style sheets and canvases take them from here, so that a term has the same colour on the
+// stage, in the logs and on the timeline. They are Okabe and Ito's colours for colour-blind people, darkened where
+// white text stands on them.
 
 /** A colour in the light and in the dark theme. */
 export type Colour = readonly [light: string, dark: string];
@@ -44,7 +45,10 @@ export const ON_FILL: readonly Colour[] = [
   ["#ffffff", "#ffffff"],
 ];
 
-/** The colours that do not belong to a term. `broken` is only for violated properties, `hold` for faults and warnings, `lit` for what the user follows. */
+/**
+ * The colours that do not belong to a term. `broken` is only for violated properties, `hold` for faults and warnings,
+ * `lit` for what the user follows.
+ */
 export const PLAIN = {
   ground: ["#f6f5f1", "#14161a"],
   card: ["#ffffff", "#1b1e24"],

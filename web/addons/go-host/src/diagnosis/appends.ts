@@ -1,4 +1,5 @@
-// Compares the value that a test of 2020 to 2024 expected with the one that it read, and names the write that makes the difference.
+// Compares the value that a test of 2020 to 2024 expected with the one that it read, and names the write that makes the
+// difference.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
 import { type Evidence, type Finding, getReturns, LOST, type Message, quoted, short } from "./finding.js";
@@ -59,12 +60,16 @@ function writesOf(key: string, expected: string, { strings }: Evidence): Write[]
   });
 }
 
-/** Finds the writes that the received value lacks, and the first one that it has twice. Both are empty if it has text of no write. */
+/**
+ * Finds the writes that the received value lacks, and the first one that it has twice. Both are empty if it has text of
+ * no write.
+ */
 function differences(writes: readonly Write[], received: string): { missing: Write[]; repeated?: Write | undefined } {
   const missing: Write[] = [];
   let repeated: Write | undefined;
   if (writes.every(({ text }) => text.length === 1)) {
-    // Writes of one character can only be told apart by their order, so the value must have only one kind of difference.
+    // Writes of one character can only be told apart by their order, so the value must have only one kind of
+    // difference.
     const expected = writes.map(({ text }) => text).join("");
     const lacking = unmatched(expected, received);
     if (lacking) return { missing: lacking.flatMap((index) => writes[index] ?? []) };
@@ -82,7 +87,9 @@ function differences(writes: readonly Write[], received: string): { missing: Wri
   return explained === received.length ? { missing, repeated } : { missing: [] };
 }
 
-/** Returns the indexes of the characters that must be deleted from `whole` to give `part`; null if no deletions do that. */
+/**
+ * Returns the indexes of the characters that must be deleted from `whole` to give `part`; null if no deletions do that.
+ */
 function unmatched(whole: string, part: string): number[] | null {
   const indexes: number[] = [];
   for (let index = 0; index < whole.length; index++)

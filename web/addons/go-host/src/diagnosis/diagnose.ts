@@ -1,4 +1,5 @@
-// Says why a test of the course has failed, from what it printed and wrote. A message that is not recognised stays as it is.
+// Says why a test of the course has failed, from what it printed and wrote. A message that is not recognised stays as
+// it is.
 
 import { isTimedOut, oneLine } from "../runtime/reason.js";
 import type { Evidence, Finding } from "./finding.js";
@@ -23,7 +24,9 @@ export interface Diagnosis {
   readonly reason: string;
   /** Null if the failure is not recognised. */
   readonly cause: string | null;
-  /** The history that the test wrote, as JSON that `splitbrain check` and the page read; null if it has no operations. */
+  /**
+   * The history that the test wrote, as JSON that `splitbrain check` and the page read; null if it has no operations.
+   */
   readonly history: string | null;
 }
 

@@ -1,4 +1,5 @@
-// Says which calls of the student's code a test was waiting for when it timed out. Go prints the stack of every goroutine then.
+// Says which calls of the student's code a test was waiting for when it timed out. Go prints the stack of every
+// goroutine then.
 
 import { count } from "@splitbrain/shared/format.js";
 import { type Frame, framesIn } from "../runtime/stack-trace.js";

@@ -8,7 +8,9 @@ import { explainError, explainValue } from "./versions.js";
 /** Explains a message. `groups` are those of the row's pattern. */
 type Explain = (groups: readonly string[], message: Message, evidence: Evidence) => Finding;
 
-/** A pattern for the first line of a message, and its explanation. A message that is clear as it is only gets a cause. */
+/**
+ * A pattern for the first line of a message, and its explanation. A message that is clear as it is only gets a cause.
+ */
 type Row = readonly [pattern: RegExp, explanation: Explain | string];
 
 const VALUES: readonly Row[] = [
@@ -180,7 +182,10 @@ function explainCount([, version, ok, maybe]: readonly string[]): Finding {
   };
 }
 
-/** Explains that a client that has taken the lock finds the mark which each holder writes, and clears before it releases the lock. */
+/**
+ * Explains that a client that has taken the lock finds the mark which each holder writes, and clears before it releases
+ * the lock.
+ */
 function explainHolders([client, other]: readonly string[], { at }: Message): Finding {
   const acquired = `At ${seconds(at)} client ${client}'s Acquire has returned`;
   return client === other
@@ -200,7 +205,10 @@ function explainUnderLock([client, kind, error]: readonly string[], { at }: Mess
   return { cause: "write under the lock fails", why };
 }
 
-/** Explains an increment of the replicated counter that has returned `got`. The tester gives 0 for an increment without an answer. */
+/**
+ * Explains an increment of the replicated counter that has returned `got`. The tester gives 0 for an increment without
+ * an answer.
+ */
 function explainCounter(wanted: number, got: number, at: number): Finding {
   const increment = `At ${seconds(at)} increment number ${wanted}`;
   if (got === 0) return { cause: "no progress", why: `${increment} has no result: no Submit has returned OK with one` };

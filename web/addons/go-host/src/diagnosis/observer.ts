@@ -30,7 +30,10 @@ export class Observer {
     return this.#hasCrashed;
   }
 
-  /** Takes a line that was printed at the virtual time `at`, in microseconds. Returns true if the first known failure begins with it. */
+  /**
+   * Takes a line that was printed at the virtual time `at`, in microseconds. Returns true if the first known failure
+   * begins with it.
+   */
   read(line: string, at: number): boolean {
     if (this.#failure) {
       const { lines, isIndented } = this.#failure;

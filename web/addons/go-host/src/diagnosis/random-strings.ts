@@ -1,7 +1,9 @@
-// The random values that a test has made. The tests of shards put and append such values, and print only their concatenation.
+// The random values that a test has made. The tests of shards put and append such values, and print only their
+// concatenation.
 //
-// The testers make a string of n characters from 2n bytes of `crypto/rand`, as the start of their URL-safe base64. Those bytes come from the
-// host. So the host knows where each append begins and ends in a value, and when the test made it.
+// The testers make a string of n characters from 2n bytes of `crypto/rand`, as the start of their URL-safe base64.
+// Those bytes come from the host. So the host knows where each append begins and ends in a value, and when the test
+// made it.
 
 /** A string with the virtual time, in microseconds, at which the test made it. */
 export interface Made {
@@ -43,8 +45,8 @@ export class RandomStrings {
       parts.push({ text, at: text.length < MIN_UNIQUE_CHARS ? null : (times.get(text) ?? null) });
       from += text.length;
     }
-    // The alphabet has only 64 characters, so almost any text matches the random strings of length 1. No test appends those and longer ones
-    // to the same value, so a split that has both is a false match.
+    // The alphabet has only 64 characters, so almost any text matches the random strings of length 1. No test appends
+    // those and longer ones to the same value, so a split that has both is a false match.
     const single = parts.filter(({ text }) => text.length === 1).length;
     return single === 0 || single === parts.length ? parts : null;
   }

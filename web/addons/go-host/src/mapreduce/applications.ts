@@ -55,7 +55,10 @@ export const withEmptyPartition = ({ map, reduce }: Application, seed: number): 
   reduce,
 });
 
-/** The names of the course's files. “early exit” has them as keys, so they decide which of its reduce tasks are slow or empty. */
+/**
+ * The names of the course's files. “early exit” has them as keys, so they decide which of its reduce tasks are slow or
+ * empty.
+ */
 const COURSE_TITLES = [
   "being_ernest",
   "dorian_gray",

@@ -1,4 +1,5 @@
-// Explains why the output of a job is wrong. Each function looks for one cause, and returns what was seen of it, or undefined.
+// Explains why the output of a job is wrong. Each function looks for one cause, and returns what was seen of it, or
+// undefined.
 
 import { seconds } from "@splitbrain/shared/format.js";
 import type { Entry, OpenFile, PartialRead } from "../system/files.js";
@@ -69,7 +70,10 @@ export const finished = (
 
 const endingOf = (job: Job, name: string) => job.processes.find((process) => process.name === name)?.ending ?? null;
 
-/** Whether map was called with the names of the input files as the coordinator got them. Only then can a missing map be named. */
+/**
+ * Whether map was called with the names of the input files as the coordinator got them. Only then can a missing map be
+ * named.
+ */
 export const mapsByName = (job: Job): boolean =>
   job.history.attempts.every(({ phase, subjects }) => phase !== "map" || job.inputs.has(subjects[0] ?? ""));
 

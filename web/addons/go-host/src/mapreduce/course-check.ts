@@ -1,5 +1,6 @@
-// Checks a job as the course's test of one year does: at its moment, and only for what it looks at. If that test passes, wrong output is
-// still a failure, of the class `missed`. Any other defect is a warning, and fails “faults at the worst moments”.
+// Checks a job as the course's test of one year does: at its moment, and only for what it looks at. If that test
+// passes, wrong output is still a failure, of the class `missed`. Any other defect is a warning, and fails “faults at
+// the worst moments”.
 
 import { SECOND } from "../system/event-queue.js";
 import type { Phase } from "./faults.js";
@@ -20,7 +21,10 @@ import {
 } from "./symptoms.js";
 import { type Conditions, type CourseTest, GO_TESTS_SINCE } from "./years.js";
 
-/** A job in which map and reduce are not called for this long is given up. No year's script has allowed more for a whole job. */
+/**
+ * A job in which map and reduce are not called for this long is given up. No year's script has allowed more for a whole
+ * job.
+ */
 const MAX_IDLE = 180 * SECOND;
 
 const hasEnded = (process: JobProcess | undefined): boolean => Boolean(process?.ending);
@@ -33,7 +37,9 @@ class CourseCheck {
   readonly #test: CourseTest;
   readonly #conditions: Conditions;
   readonly #year: number;
-  /** Whether the test is a Go test, which waits for the coordinator and looks at its exit code. The script does neither. */
+  /**
+   * Whether the test is a Go test, which waits for the coordinator and looks at its exit code. The script does neither.
+   */
   readonly #isGoTest: boolean;
   readonly #names: OutputNames;
 
@@ -87,7 +93,10 @@ class CourseCheck {
     return cannotGoOn(this.#job) ?? this.#wrongExit() ?? this.#unmetCondition();
   }
 
-  /** The output must not change after the first exit of any process. The course does not compare it with a sequential run. */
+  /**
+   * The output must not change after the first exit of any process. The course does not compare it with a sequential
+   * run.
+   */
   #checkEarlyExit(): Problem | null {
     const job = this.#job;
     const output = () => outputLines(outputFiles(job, this.#names)).sort().join("\n");
@@ -111,7 +120,10 @@ class CourseCheck {
     return this.#isGoTest && job.coordinator.ending?.kind !== "exited" ? this.#explain() : null;
   }
 
-  /** Looks at the output as the course's test does. Three tests search it for a few lines, and the others compare all of it. */
+  /**
+   * Looks at the output as the course's test does. Three tests search it for a few lines, and the others compare all of
+   * it.
+   */
   #unmetCondition(): Problem | null {
     const job = this.#job;
     const files = outputFiles(job, this.#names);
@@ -140,7 +152,10 @@ class CourseCheck {
     return new Set(this.#job.calls.filter((call) => call.phase === phase).map(({ worker }) => worker)).size;
   }
 
-  /** Says why the output is wrong or the coordinator has not ended well; null if neither is so. `early` is what was seen at the first exit. */
+  /**
+   * Says why the output is wrong or the coordinator has not ended well; null if neither is so. `early` is what was seen
+   * at the first exit.
+   */
   #explain(early: Problem | null = null): Problem | null {
     const job = this.#job;
     const stopped = cannotGoOn(job) ?? early;

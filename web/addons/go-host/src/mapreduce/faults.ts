@@ -1,5 +1,5 @@
-// The faults that are injected into workers. A job asks its `Faults` at each `FaultPoint` of a task. The number of faults is limited, so
-// that bad luck alone never takes a correct solution past a test's time limit.
+// The faults that are injected into workers. A job asks its `Faults` at each `FaultPoint` of a task. The number of
+// faults is limited, so that bad luck alone never takes a correct solution past a test's time limit.
 
 import { type Rng, SECOND } from "../system/event-queue.js";
 
@@ -7,8 +7,8 @@ export type Phase = "map" | "reduce";
 
 export interface FaultPoint {
   /**
-   * What the worker is about to do: to open the first file of a task, to call map or reduce, to write to or rename a file, or to send its
-   * first message after those calls, which is taken to be its report.
+   * What the worker is about to do: to open the first file of a task, to call map or reduce, to write to or rename a
+   * file, or to send its first message after those calls, which is taken to be its report.
    */
   readonly kind: "start" | "call" | "write" | "rename" | "report";
   readonly phase: Phase;
@@ -27,7 +27,10 @@ export type Faults = (point: FaultPoint) => Fault | null;
 
 const CRASH: Fault = { kind: "crash" };
 
-/** The faults of the course's crash test: a third of the calls of map and reduce crash, and many others take up to nine seconds. */
+/**
+ * The faults of the course's crash test: a third of the calls of map and reduce crash, and many others take up to nine
+ * seconds.
+ */
 export function crashesInCalls(rng: Rng): Faults {
   const crashed: Record<Phase, string[]> = { map: [], reduce: [] };
   const calls = { map: 0, reduce: 0 };
@@ -55,7 +58,10 @@ interface FaultPlan {
 /** A task that begins this long after the first one of its phase is taken to be one that was reassigned. */
 const AGAIN_AFTER = 9 * SECOND;
 
-/** Crashes in the middle of writing and before reports, and stalls past the ten seconds: in each phase three, and up to two more. */
+/**
+ * Crashes in the middle of writing and before reports, and stalls past the ten seconds: in each phase three, and up to
+ * two more.
+ */
 export function worstMoments(rng: Rng): Faults {
   const map = plansOfPhase(rng);
   const reduce = plansOfPhase(rng);
@@ -72,7 +78,9 @@ export function worstMoments(rng: Rng): Faults {
   };
 }
 
-/** Returns a function that gives each task of one phase its faults. It is called with the time at which the task begins. */
+/**
+ * Returns a function that gives each task of one phase its faults. It is called with the time at which the task begins.
+ */
 function plansOfPhase(rng: Rng): (at: number) => FaultPlan {
   const crash = (kind: FaultPoint["kind"]): FaultPlan => ({ crashesAt: { kind, count: rng.between(1, 3) } });
   const anyCrash = () => crash(rng.pick(["write", "rename", "report"]));

@@ -1,7 +1,11 @@
-// Reads one direction of a connection of Go's net/rpc, to show its calls in the trace. After a greeting in HTTP, the stream has a header
-// and a body for each call or reply, in the format of `encoding/gob`: a row of messages, each the definition of a type or a value.
+// Reads one direction of a connection of Go's net/rpc, to show its calls in the trace. After a greeting in HTTP, the
+// stream has a header and a body for each call or reply, in the format of `encoding/gob`: a row of messages, each the
+// definition of a type or a value.
 
-/** A value. A struct is a record, and everything but a number, a list and a struct is already written as Go would write it. */
+/**
+ * A value. A struct is a record, and everything but a number, a list and a struct is already written as Go would write
+ * it.
+ */
 type Decoded = number | string | Decoded[] | { [field: string]: Decoded };
 
 type Type =
@@ -93,7 +97,10 @@ export class RpcStream {
   #state: "new" | "greeting" | "messages" | "unreadable" = "new";
   #header: { ServiceMethod?: Decoded; Seq?: Decoded; Error?: Decoded } | null = null;
 
-  /** Takes the next bytes, and returns the messages that they complete. After a value of an interface type nothing more is read. */
+  /**
+   * Takes the next bytes, and returns the messages that they complete. After a value of an interface type nothing more
+   * is read.
+   */
   add(bytes: Uint8Array): RpcMessage[] {
     if (this.#state === "unreadable") return [];
     const rest = this.#bytes.subarray(this.#at);

@@ -1,5 +1,5 @@
-// One MapReduce job: a coordinator and its workers, started as the course's tests start them, with one folder, one network and one clock.
-// The job answers each process's records (from mapreduce_test.go) and file operations.
+// One MapReduce job: a coordinator and its workers, started as the course's tests start them, with one folder, one
+// network and one clock. The job answers each process's records (from mapreduce_test.go) and file operations.
 
 import { seconds } from "@splitbrain/shared/format.js";
 import type { Program } from "../runtime/program.js";
@@ -46,7 +46,10 @@ export interface ApplicationCall {
 
 /** The socket that is offered to a program with the API of 2026. */
 const SOCKET = "/tmp/5840-mr-socket";
-/** Where the course's skeletons listen. Any other socket is found because the program removes its file before it listens. */
+/**
+ * Where the course's skeletons listen. Any other socket is found because the program removes its file before it
+ * listens.
+ */
 const DEFAULT_SOCKETS = [
   ["unix", SOCKET],
   ["unix", `/var/tmp/5840-mr-${USER_ID}`],
@@ -93,7 +96,10 @@ export class Job implements JobContext {
   readonly listeners = new Set<JobProcess>();
   /** The first name that the coordinator has not found in its own directory, although the workers' directory has it. */
   strayName: string | null = null;
-  /** The names that the coordinator has removed. Before the workers start, it is asked again whether it listens at one of them. */
+  /**
+   * The names that the coordinator has removed. Before the workers start, it is asked again whether it listens at one
+   * of them.
+   */
   readonly #removed = new Set<string>();
   readonly #rng: Rng;
   readonly #faults: Faults | null;
@@ -215,7 +221,10 @@ export class Job implements JobContext {
     else process.send("work", SOCKET);
   }
 
-  /** Completes a file operation. Go removes a missing file with a failing `unlink` and `rmdir`, after which the program may listen there. */
+  /**
+   * Completes a file operation. Go removes a missing file with a failing `unlink` and `rmdir`, after which the program
+   * may listen there.
+   */
   #complete(process: JobProcess, operation: Operation): void {
     const { kind, file } = operation;
     const wasMissing = file !== null && !this.folder.has(file.path);
@@ -256,7 +265,10 @@ export class Job implements JobContext {
     if (kind === "unix" && this.folder.has(resolve(`${path}/..`))) this.folder.put(path, "");
   }
 
-  /** Passes on what a process has written to a connection. A worker's first message after map or reduce ends its attempt. */
+  /**
+   * Passes on what a process has written to a connection. A worker's first message after map or reduce ends its
+   * attempt.
+   */
   #write(process: JobProcess, connection: string, bytes: Uint8Array): void {
     const send = () => this.network.write(process, connection, bytes);
     const attempt = this.history.current(process.name);
@@ -270,7 +282,10 @@ export class Job implements JobContext {
     });
   }
 
-  /** Answers a worker's call of map or reduce, named `call`. `rest` is the contents of the file, or the values of the key. */
+  /**
+   * Answers a worker's call of map or reduce, named `call`. `rest` is the contents of the file, or the values of the
+   * key.
+   */
   #call(worker: JobProcess, phase: Phase, call: string, subject: string, rest: readonly string[]): void {
     const { application } = this.setup;
     const current = this.history.current(worker.name);

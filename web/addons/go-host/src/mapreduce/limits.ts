@@ -1,4 +1,5 @@
-// Finds out whether a job that has failed has met a limit of the simulator. If it has, the failure says nothing about the user's code.
+// Finds out whether a job that has failed has met a limit of the simulator. If it has, the failure says nothing about
+// the user's code.
 
 import { seconds } from "@splitbrain/shared/format.js";
 import { type Job, MAX_STEPS } from "./job.js";
@@ -34,7 +35,9 @@ export function limitReached(job: Job): Limit | null {
   return null;
 }
 
-/** Returns true if the user's code in a process waits for connections, although the job knows no socket of that process. */
+/**
+ * Returns true if the user's code in a process waits for connections, although the job knows no socket of that process.
+ */
 function hasHiddenSocket(job: Job, process: JobProcess): boolean {
   if (job.listeners.has(process)) return false;
   const accepts = (trace: string) =>

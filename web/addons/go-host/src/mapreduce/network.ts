@@ -1,5 +1,6 @@
-// The sockets of a job. Go's own sockets work only within a process. So when the user's code listens in one process, our file listens at the
-// same address in all others, and the bytes of each connection pass through here. They are also decoded as calls of net/rpc.
+// The sockets of a job. Go's own sockets work only within a process. So when the user's code listens in one process,
+// our file listens at the same address in all others, and the bytes of each connection pass through here. They are also
+// decoded as calls of net/rpc.
 
 import { type EventQueue, MILLISECOND, type Rng } from "../system/event-queue.js";
 import { type Connection, Sockets } from "../system/sockets.js";
@@ -24,8 +25,8 @@ interface Conversation {
 }
 
 /**
- * A worker that asks for work without a pause would make a thousand calls in each virtual second. After this many equal calls with equal
- * replies in quick succession, each further one is delayed by `POLL_DELAY`.
+ * A worker that asks for work without a pause would make a thousand calls in each virtual second. After this many equal
+ * calls with equal replies in quick succession, each further one is delayed by `POLL_DELAY`.
  */
 const FREE_POLLS = 10;
 const POLL_DELAY = 100 * MILLISECOND;

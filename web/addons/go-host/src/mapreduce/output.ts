@@ -19,8 +19,8 @@ export const quote = (text: string): string =>
   `“${(text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text).replaceAll("\0", "\\0")}”`;
 
 /**
- * Which files count as output. The course's script reads all of `mr-out*`. Its Go tests read `mr-out-[0-9]`, in any subdirectory too.
- * "exact" leaves out a temporary file such as mr-out-3471120, unless there are only such files.
+ * Which files count as output. The course's script reads all of `mr-out*`. Its Go tests read `mr-out-[0-9]`, in any
+ * subdirectory too. "exact" leaves out a temporary file such as mr-out-3471120, unless there are only such files.
  */
 export type OutputNames = "script" | "go tests" | "exact";
 

@@ -1,5 +1,5 @@
-// One process of a job: the coordinator or a worker. It exchanges events and records with mapreduce_test.go in the program. All that the
-// process does goes through one queue, so a stall holds back all of it, in order.
+// One process of a job: the coordinator or a worker. It exchanges events and records with mapreduce_test.go in the
+// program. All that the process does goes through one queue, so a stall holds back all of it, in order.
 
 import { WITHOUT_TURNS } from "../runtime/busy-waits.js";
 import { crashOf } from "../runtime/crash.js";

@@ -1,5 +1,6 @@
-// Checks a job with all of our conditions: the coordinator exits in time, the output is right then, and no worker spoils it later. This is
-// the check of “faults at the worst moments”. A failure of any test that was saved without a year is replayed with it too.
+// Checks a job with all of our conditions: the coordinator exits in time, the output is right then, and no worker
+// spoils it later. This is the check of “faults at the worst moments”. A failure of any test that was saved without a
+// year is replayed with it too.
 
 import { SECOND } from "../system/event-queue.js";
 import type { Job } from "./job.js";
@@ -10,7 +11,10 @@ import type { CourseTest } from "./years.js";
 
 type Name = CourseTest | "worst-moments";
 
-/** `limit` is in virtual seconds. A failure has the class `missed`, because the course's tests lack some of these conditions. */
+/**
+ * `limit` is in virtual seconds. A failure has the class `missed`, because the course's tests lack some of these
+ * conditions.
+ */
 export function checkStrictly(job: Job, test: Name, limit: number, names: OutputNames): Outcome {
   const problem = firstProblem(job, test, limit * SECOND, names);
   return { failure: problem && { class: "missed", ...problem }, warnings: [] };

@@ -1,4 +1,5 @@
-// What can be wrong with a job. Each function returns the symptom with its cause, as far as one was seen, or null if it does not find it.
+// What can be wrong with a job. Each function returns the symptom with its cause, as far as one was seen, or null if it
+// does not find it.
 
 import { seconds } from "@splitbrain/shared/format.js";
 import { SECOND } from "../system/event-queue.js";

@@ -1,4 +1,5 @@
-// The tests of lab 1 for a user's MapReduce in Go: the course's, with the conditions of a year, and one with worse faults. A test is one job.
+// The tests of lab 1 for a user's MapReduce in Go: the course's, with the conditions of a year, and one with worse
+// faults. A test is one job.
 
 import { firstYearOf } from "@splitbrain/shared/course-years.js";
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
@@ -97,8 +98,8 @@ const WORST_MOMENTS = { workers: 5, limit: 240 };
 export const MAPREDUCE_TESTS: readonly MapReduceTest[] = TESTS.map(({ name, title }) => ({ name, title }));
 
 /**
- * Runs one of `MAPREDUCE_TESTS`, by its name or title, on a program built with mapreduce_test.go. All random numbers come from the 32-bit
- * `seed`. `year` is null only for a failure that was saved without one.
+ * Runs one of `MAPREDUCE_TESTS`, by its name or title, on a program built with mapreduce_test.go. All random numbers
+ * come from the 32-bit `seed`. `year` is null only for a failure that was saved without one.
  */
 export function runMapReduceTest(program: Program, name: string, seed: number, year: number | null): MapReduceResult {
   const test = TESTS.find((test) => test.name === name || test.title === name);
@@ -108,7 +109,8 @@ export function runMapReduceTest(program: Program, name: string, seed: number, y
 }
 
 function runInYear(program: Program, test: Test, seed: number, wanted: number): MapReduceResult {
-  // The tests of a year cannot even be built with a program of the other form, so the nearest year of its own form counts.
+  // The tests of a year cannot even be built with a program of the other form, so the nearest year of its own form
+  // counts.
   const year = takesSocket(program)
     ? Math.max(wanted, GO_TESTS_SINCE)
     : Math.min(Math.max(wanted, firstYearOf(test.name)), GO_TESTS_SINCE - 1);
@@ -125,7 +127,10 @@ function runInYear(program: Program, test: Test, seed: number, wanted: number): 
   return runJob(program, setup, seed, (job) => checkAsCourse(job, name, conditions, year));
 }
 
-/** Runs a test as release 86b51139 did, which had the same conditions for all years. The course's test decides the class. */
+/**
+ * Runs a test as release 86b51139 did, which had the same conditions for all years. The course's test decides the
+ * class.
+ */
 function replayUndated(program: Program, test: Test, seed: number): MapReduceResult {
   const { name } = test;
   const { workers, limit } = name === "worst-moments" ? WORST_MOMENTS : conditionsIn(2025)[name];

@@ -1,6 +1,6 @@
-// What has happened in a job: the trace, and each worker's attempts. The user's own messages are not understood, so a task is recognised
-// from outside. It begins when a worker opens a file to read it, or calls map or reduce. It ends with the worker's next message after
-// such a call, which is taken to be its report.
+// What has happened in a job: the trace, and each worker's attempts. The user's own messages are not understood, so a
+// task is recognised from outside. It begins when a worker opens a file to read it, or calls map or reduce. It ends
+// with the worker's next message after such a call, which is taken to be its report.
 
 import { seconds } from "@splitbrain/shared/format.js";
 import { SECOND } from "../system/event-queue.js";

@@ -52,7 +52,10 @@ function noSocket(job: Job): Found {
   return { cause: "does not listen", why };
 }
 
-/** Finds goroutines that wait for a lock. Code takes no time here, so a lock is only found taken if its holder waits too. */
+/**
+ * Finds goroutines that wait for a lock. Code takes no time here, so a lock is only found taken if its holder waits
+ * too.
+ */
 function deadlock(job: Job): Found {
   for (const process of job.processes) {
     const locations = process.waiting().flatMap(({ on, location }) => (on === "lock" ? [`in ${location}`] : []));
@@ -78,8 +81,9 @@ function missedInput(job: Job): Found {
 const fieldsOf = ({ method, reply }: Call): string[] => [method, ...(reply ?? "").split(/[,{}]\s*/).filter(Boolean)];
 
 /**
- * Finds a reduce task without keys that is handed out again and again. The user's messages are not understood, and such a task calls no
- * reduce. So a reply is taken for a reduce task if it has the fields that all replies before a call of reduce have in common.
+ * Finds a reduce task without keys that is handed out again and again. The user's messages are not understood, and such
+ * a task calls no reduce. So a reply is taken for a reduce task if it has the fields that all replies before a call of
+ * reduce have in common.
  */
 function repeatedEmptyTask({ history: { answered, assignments } }: Job): Found {
   const real = [...assignments].flatMap(([{ phase, subjects }, call]) =>

@@ -1,4 +1,5 @@
-// How the course has tested lab 1 over the years: with main/test-mr.sh until 2025, and with mr/mr_test.go and mr/util.go since 2026.
+// How the course has tested lab 1 over the years: with main/test-mr.sh until 2025, and with mr/mr_test.go and
+// mr/util.go since 2026.
 
 /** The directory in which the course's script starts every process. */
 export const WORKING_DIRECTORY = "/src/main/mr-tmp";
@@ -15,12 +16,18 @@ export interface Layout {
 }
 
 export const SCRIPT_LAYOUT: Layout = { coordinator: WORKING_DIRECTORY, workers: WORKING_DIRECTORY, inputs: ".." };
-/** The coordinator stays in the directory of the test, so it finds neither the workers' files nor the inputs by their names. */
+/**
+ * The coordinator stays in the directory of the test, so it finds neither the workers' files nor the inputs by their
+ * names.
+ */
 const GO_TESTS_LAYOUT: Layout = { coordinator: "/src/mr", workers: "/src/mr/mr-tmp-Xq3vT8bk", inputs: "../../main" };
 
 export const layoutIn = (year: number): Layout => (year < GO_TESTS_SINCE ? SCRIPT_LAYOUT : GO_TESTS_LAYOUT);
 
-/** The moment at which a test reads the output: when the coordinator, the worker that was started last, or every process has exited. */
+/**
+ * The moment at which a test reads the output: when the coordinator, the worker that was started last, or every process
+ * has exited.
+ */
 export type Moment = "coordinator" | "last worker" | "all";
 
 export interface Conditions {

@@ -6,7 +6,9 @@ export class MalformedModule extends Error {}
 const text = new TextDecoder();
 
 export class Reader {
-  /** Reads `bytes` from the offset `at` up to, but not including, `end`. Reading past `end` throws `MalformedModule`. */
+  /**
+   * Reads `bytes` from the offset `at` up to, but not including, `end`. Reading past `end` throws `MalformedModule`.
+   */
   constructor(
     readonly bytes: Uint8Array,
     public at = 0,
@@ -133,7 +135,10 @@ export interface Section {
   readonly body: Uint8Array;
 }
 
-/** Splits a module into its sections, after the eight bytes of its header. Throws `MalformedModule` if a section is cut short. */
+/**
+ * Splits a module into its sections, after the eight bytes of its header. Throws `MalformedModule` if a section is cut
+ * short.
+ */
 export function sectionsOf(bytes: Uint8Array): Section[] {
   const reader = new Reader(bytes, 8);
   const sections: Section[] = [];

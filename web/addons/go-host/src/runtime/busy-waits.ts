@@ -1,8 +1,8 @@
-// Finds the loops in which a user's goroutine waits without blocking, and parks the goroutine there. Natively such a loop keeps one core
-// busy while the other goroutines and the clock go on. Here it would stop both.
+// Finds the loops in which a user's goroutine waits without blocking, and parks the goroutine there. Natively such a
+// loop keeps one core busy while the other goroutines and the clock go on. Here it would stop both.
 //
-// A goroutine that goes through many passes without blocking is searched for a repetition (`repetition.ts`). A loop that is once known as a
-// busy wait is parked after a few passes, until something can have changed (`parked.ts`).
+// A goroutine that goes through many passes without blocking is searched for a repetition (`repetition.ts`). A loop
+// that is once known as a busy wait is parked after a few passes, until something can have changed (`parked.ts`).
 
 import { Goroutines, type RESULTS } from "./goroutines.js";
 import type { LineTable } from "./lines.js";
@@ -14,11 +14,16 @@ import { type Finding, type Pass, RepetitionSearch } from "./repetition.js";
 
 /** The passes from one call of the hook to the next, before and after the process's first busy wait is found. */
 const INTERVAL = { usual: 256, watchful: 16 };
-/** The passes without blocking after which a goroutine is first searched. Each further search comes after twice as many. */
+/**
+ * The passes without blocking after which a goroutine is first searched. Each further search comes after twice as many.
+ */
 const FIRST_SEARCH = 8192;
 /** The most passes that are watched in a row. A pass of a busy wait may contain a loop over the log. */
 const MAX_WATCHED = 4096;
-/** A known loop is parked when its stack has repeated this often; a loop that never repeats, after `GUESSED_PASSES` passes. */
+/**
+ * A known loop is parked when its stack has repeated this often; a loop that never repeats, after `GUESSED_PASSES`
+ * passes.
+ */
 const REPEATS = 3;
 const GUESSED_PASSES = 16;
 /** A process with less work left is about to be stopped, and gets `RENEWED_WORK` if its loop can be parked. */
@@ -135,7 +140,8 @@ export class BusyWaits {
     if (hook === HOOK.idle) return this.#wakeNext(now, "idle");
     if (hook === HOOK.resume) this.#goroutines.resume();
     else if (hook === HOOK.block) this.#state.streaks.delete(this.#goroutines.current);
-    // A loop may hold a lock except for a moment in each pass. The goroutine that it has just woken must run in that moment.
+    // A loop may hold a lock except for a moment in each pass. The goroutine that it has just woken must run in that
+    // moment.
     else if (hook === HOOK.ready && this.#watch) this.#goroutines.askToGiveWay(this.#watch.goroutine);
     return hook === HOOK.gosched || hook === HOOK.yield;
   }
@@ -151,7 +157,10 @@ export class BusyWaits {
     return isSuspended;
   }
 
-  /** Counts the passes of a goroutine that is not watched, and begins to watch it if they are suspicious. Returns true if it is suspended. */
+  /**
+   * Counts the passes of a goroutine that is not watched, and begins to watch it if they are suspicious. Returns true
+   * if it is suspended.
+   */
   #sample(pass: Pass, now: number): boolean {
     const { streaks, loops, refuted, interval } = this.#state;
     const { polls } = this.#machine.named;

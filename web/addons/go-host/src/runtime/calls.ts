@@ -1,5 +1,6 @@
-// The functions that a Go program calls. Those of the module `gojs` get a place on the Go stack: their arguments begin 8 bytes above it, and
-// behind them is room for the results. The functions of `lab` are those of our own file in the student's package.
+// The functions that a Go program calls. Those of the module `gojs` get a place on the Go stack: their arguments begin
+// 8 bytes above it, and behind them is room for the results. The functions of `lab` are those of our own file in the
+// student's package.
 
 import { HOOK, HOOK_IMPORT } from "./loop-hooks.js";
 import type { Machine } from "./machine.js";
@@ -48,8 +49,8 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
   const writeValue = (at: number, result: Value): void => process().references.write(memory(), at, result);
 
   /**
-   * Runs `call`, and writes its result or error, and a success flag, at `offset` on Go's stack. The stack pointer is read after the call,
-   * which may have moved the stack.
+   * Runs `call`, and writes its result or error, and a success flag, at `offset` on Go's stack. The stack pointer is
+   * read after the call, which may have moved the stack.
    */
   const callAndWriteResult = (offset: number, call: () => Value): void => {
     let result: Value;
@@ -65,13 +66,17 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     writeValue(stack + offset, result);
     memory().setUint8(stack + offset + 8, succeeded);
   };
-  // Calls a function of the host or of Go with the arguments `given`. Throws a `HostError` if `called` is not a function.
+  // Calls a function of the host or of Go with the arguments `given`. Throws a `HostError` if `called` is not a
+  // function.
   const call = (called: Value, given: readonly Value[]): Value => {
     if (called instanceof HostFunction) return called.call(process(), given);
     if (called instanceof GoFunction) return process().callGo(called, given);
     throw new MissingFeature("a function of JavaScript", "ENOSYS", "This function does not exist here");
   };
-  /** Copies as many bytes as fit. Writes their count to Go's stack, and a flag that is 0 if either value is not a byte array. */
+  /**
+   * Copies as many bytes as fit. Writes their count to Go's stack, and a flag that is 0 if either value is not a byte
+   * array.
+   */
   const copyBytes = (stack: number, into: Value, from: Value): void => {
     const isPossible = into instanceof Uint8Array && from instanceof Uint8Array;
     const count = isPossible ? Math.min(into.length, from.length) : 0;
@@ -80,8 +85,8 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     memory().setUint8(stack + 48, isPossible ? 1 : 0);
   };
 
-  // These follow Go's own `wasm_exec.js`. Each number added to `stack` is the offset of an argument or a result: a number or a reference
-  // takes 8 bytes, a string 16, and a slice 24.
+  // These follow Go's own `wasm_exec.js`. Each number added to `stack` is the offset of an argument or a result: a
+  // number or a reference takes 8 bytes, a string 16, and a slice 24.
   const gojs: Calls = {
     "runtime.wasmExit": (stack) => process().exit(memory().getInt32(stack + 8, true)),
     "runtime.wasmWrite": (stack) => {
@@ -155,8 +160,8 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     /** Passes on a record for the engine that the program has written at address `from`. */
     emit: (from: number, length: number) => process().emit(machine.bytes.subarray(from, from + length)),
     /**
-     * Moves the waiting event to address `into`, and returns its length; 0 if there is none. An event longer than `capacity` stays in the
-     * inbox, so that the program can ask again with a larger buffer.
+     * Moves the waiting event to address `into`, and returns its length; 0 if there is none. An event longer than
+     * `capacity` stays in the inbox, so that the program can ask again with a larger buffer.
      */
     recv: (into: number, capacity: number) => {
       const event = process().inbox;
@@ -172,8 +177,8 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
 }
 
 /**
- * Decodes ASCII text of at most 24 bytes; null for other text. Nearly all names qualify, and this is several times faster than a
- * `TextDecoder`.
+ * Decodes ASCII text of at most 24 bytes; null for other text. Nearly all names qualify, and this is several times
+ * faster than a `TextDecoder`.
  */
 function shortText(encoded: Uint8Array): string | null {
   if (encoded.length > 24) return null;

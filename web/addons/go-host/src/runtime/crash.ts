@@ -6,7 +6,10 @@ import type { Process } from "./process.js";
 
 const FUNCTION_NAMES_SUBSECTION = 1;
 
-/** Returns the content of the custom section with the function names; null if it is missing, as after a build with `-ldflags=-s`. */
+/**
+ * Returns the content of the custom section with the function names; null if it is missing, as after a build with
+ * `-ldflags=-s`.
+ */
 export function nameSection(sections: readonly Section[]): Uint8Array | null {
   for (const { id, body } of sections) {
     if (id !== SECTION.custom) continue;
@@ -42,7 +45,8 @@ export interface Crash {
 }
 
 /**
- * Returns the reason and the call stack of a trap in a Go program. `names` is the result of `nameSection`. Any other error is thrown again.
+ * Returns the reason and the call stack of a trap in a Go program. `names` is the result of `nameSection`. Any other
+ * error is thrown again.
  */
 export function crashOf(error: unknown, { machine }: Process, names: Uint8Array | null): Crash {
   if (!(error instanceof Error && isTrap(error))) throw error;
@@ -51,7 +55,8 @@ export function crashOf(error: unknown, { machine }: Process, names: Uint8Array 
   const functions = [...(error.stack ?? "").matchAll(/wasm-function\[([^\]]+)\]/g)].map(
     ([, found = ""]) => namesByIndex.get(Number(found)) ?? found,
   );
-  // `machine.work` is the budget that each pass of a loop lowers. The rewritten program traps when the budget is negative.
+  // `machine.work` is the budget that each pass of a loop lowers. The rewritten program traps when the budget is
+  // negative.
   const isSpent = machine.work < 0;
   if (isSpent) return { isSpent, reason: "the program does not pause", functions };
   // Browsers have different names and texts for a full stack.

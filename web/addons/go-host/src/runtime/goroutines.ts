@@ -1,9 +1,10 @@
-// Reads and changes goroutines in the memory of a program that is in a hook (see `loop-hooks.ts`). The layouts are those of `g` and `m` in
-// Go's runtime.
+// Reads and changes goroutines in the memory of a program that is in a hook (see `loop-hooks.ts`). The layouts are
+// those of `g` and `m` in Go's runtime.
 //
-// On other systems a signal interrupts a loop: `asyncPreempt` saves the registers on the stack, and calls `asyncPreempt2`, which gives way.
-// The garbage collector knows the first function, and takes every word in its caller's frame for a possible pointer. Programs for
-// WebAssembly contain both functions but never call them. So the host writes the frames of such an interruption.
+// On other systems a signal interrupts a loop: `asyncPreempt` saves the registers on the stack, and calls
+// `asyncPreempt2`, which gives way. The garbage collector knows the first function, and takes every word in its
+// caller's frame for a possible pointer. Programs for WebAssembly contain both functions but never call them. So the
+// host writes the frames of such an interruption.
 
 import { FIRST_POSITION, type LineTable } from "./lines.js";
 import { MAX_REGISTERS, REGISTERS_GAP } from "./loop-hooks.js";
@@ -12,7 +13,10 @@ import { STACK_LIMIT, STACK_PREEMPT, THREAD } from "./preemption.js";
 
 /** Where a goroutine has the two ends of its stack. */
 const STACK = { low: 0, high: 8 };
-/** The range in which a goroutine has its status, depending on the version of Go. Only pointers and zeros precede the status there. */
+/**
+ * The range in which a goroutine has its status, depending on the version of Go. Only pointers and zeros precede the
+ * status there.
+ */
 const STATUS_RANGE = { from: 112, to: 192 };
 const STATUS = { runnable: 1, running: 2 };
 /** How far the reason of a wait is behind the status. */
@@ -20,14 +24,20 @@ const WAIT_REASON = 32;
 /** Upper bounds for the sizes of a goroutine and of a thread. */
 const GOROUTINE_BYTES = 512;
 const THREAD_BYTES = 2048;
-/** Where `findRunnable` and `beforeIdle` have their results, from the stack pointer at their start: a goroutine, then flags. */
+/**
+ * Where `findRunnable` and `beforeIdle` have their results, from the stack pointer at their start: a goroutine, then
+ * flags.
+ */
 export const RESULTS = { schedule: 8, idle: 24 };
 
 /** The code positions of the frames of an interruption. */
 interface Interruption {
   readonly preempt: number;
   readonly giveWay: number;
-  /** `asyncPreempt` has no frame here, so any function with a frame of the right size stands in for it. That function never runs. */
+  /**
+   * `asyncPreempt` has no frame here, so any function with a frame of the right size stands in for it. That function
+   * never runs.
+   */
   readonly spacer: { readonly position: number; readonly size: number };
   /** Where a goroutine has its status. */
   readonly status: number;
@@ -92,7 +102,10 @@ export class Goroutines {
     return hash;
   }
 
-  /** Returns a copy of the memory, without what the runtime changes under the running goroutine: its free stack, and its random generator. */
+  /**
+   * Returns a copy of the memory, without what the runtime changes under the running goroutine: its free stack, and its
+   * random generator.
+   */
   copyMemory(goroutine: number): Int32Array {
     const copy = this.#machine.bytes.slice(0, this.#machine.size);
     const thread = this.#addressAt(goroutine + THREAD);

@@ -1,4 +1,5 @@
-// The content of a Go program's memory at one moment. Two images share the pages that are equal, so a row of images of one process is small.
+// The content of a Go program's memory at one moment. Two images share the pages that are equal, so a row of images of
+// one process is small.
 
 /** The size of a page of an image. WebAssembly's own pages are 16 times larger; smaller ones share more. */
 const PAGE = 4096;

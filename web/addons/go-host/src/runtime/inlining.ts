@@ -1,11 +1,12 @@
-// Finds the address of the trees in which Go records which calls it has inlined (`gofunc` in its runtime's `moduledata`).
+// Finds the address of the trees in which Go records which calls it has inlined (`gofunc` in its runtime's
+// `moduledata`).
 
 /** The words of `moduledata` that can hold the address. Which one does depends on the version of Go. */
 const CANDIDATES = { from: 36, to: 52 };
 
 /**
- * Returns the first candidate for the address that `fits`; null if none does. `moduledata` begins with the addresses `header` and `names`,
- * of the line table and of its function names.
+ * Returns the first candidate for the address that `fits`; null if none does. `moduledata` begins with the addresses
+ * `header` and `names`, of the line table and of its function names.
  */
 export function addressOfTrees(
   view: DataView,

@@ -1,4 +1,5 @@
-// A Go program as one server of the cluster. Events go in and records come out. What they mean is a matter of the engine and of our Go file.
+// A Go program as one server of the cluster. Events go in and records come out. What they mean is a matter of the
+// engine and of our Go file.
 
 import { type BusyWaits, type SavedWaits, WITHOUT_TURNS } from "./busy-waits.js";
 import { crashOf } from "./crash.js";
@@ -11,21 +12,28 @@ import { longLoopAt, MEMORY_LIMIT } from "./remarks.js";
 import { initialSynchronization, type SavedSynchronization, Synchronization } from "./synchronization.js";
 
 /**
- * How many bytes of code a process may go through in loops during one call. Endless loops take about a second for that. The number is the same
- * everywhere, so that a process is stopped at the same place on a slow machine.
+ * How many bytes of code a process may go through in loops during one call. Endless loops take about a second for that.
+ * The number is the same everywhere, so that a process is stopped at the same place on a slow machine.
  */
 export const MAX_CALL_WORK = 2_000_000_000;
 
-/** The one event that is for the host. It comes before the start, and says how the program is run: `GuestOptions` in the engine. */
+/**
+ * The one event that is for the host. It comes before the start, and says how the program is run: `GuestOptions` in the
+ * engine.
+ */
 const OPTIONS_EVENT = 200;
 /** The event that asks a copy of the process for its state and its goroutines. */
 const TELL_EVENT = 6;
 
-/** The panic with which splitbrain_test.go refuses a lab. Programs of earlier releases print it, so it is part of the wire format. */
+/**
+ * The panic with which splitbrain_test.go refuses a lab. Programs of earlier releases print it, so it is part of the
+ * wire format.
+ */
 const REFUSAL = /Splitbrain cannot run this (?:Raft|service): .*/;
 
 /**
- * The environment variables of a process; null in an older run without the event `OPTIONS_EVENT`, which must replay unchanged.
+ * The environment variables of a process; null in an older run without the event `OPTIONS_EVENT`, which must replay
+ * unchanged.
  */
 type Environment = Readonly<Record<string, string>> | null;
 
@@ -52,8 +60,8 @@ export class Instance {
   #saved: Contents;
 
   /**
-   * Creates an instance that starts with its first event. All its random numbers come from `seed`. `program.initialMemory` is the memory of the
-   * program before it has run.
+   * Creates an instance that starts with its first event. All its random numbers come from `seed`.
+   * `program.initialMemory` is the memory of the program before it has run.
    */
   static boot(program: Program, seed: number): Instance {
     const machine = program.takeMachine();
@@ -73,7 +81,10 @@ export class Instance {
     return instance;
   }
 
-  /** `records` collects the process's output. `saved` is what its memory holds now, with which the first save shares pages. */
+  /**
+   * `records` collects the process's output. `saved` is what its memory holds now, with which the first save shares
+   * pages.
+   */
   private constructor(program: Program, records: Records, process: Process, phase: Phase, saved: Contents) {
     this.#program = program;
     this.#records = records;
@@ -88,8 +99,9 @@ export class Instance {
   }
 
   /**
-   * Gives the process an event; an empty event means that its time-out is due. Runs until the process waits, and returns its output,
-   * encoded as in `records.ts`. `at` is the virtual time in microseconds. A process that has exited or crashed returns nothing.
+   * Gives the process an event; an empty event means that its time-out is due. Runs until the process waits, and
+   * returns its output, encoded as in `records.ts`. `at` is the virtual time in microseconds. A process that has exited
+   * or crashed returns nothing.
    */
   feed(at: number, event: Uint8Array): Uint8Array<ArrayBuffer> {
     if (this.#phase === "over") return new Uint8Array();
@@ -146,13 +158,15 @@ export class Instance {
   }
 
   /**
-   * Applies the options event. After its first byte it has three 64-bit numbers: the microseconds by which the process's date is ahead,
-   * 1 if the program is to get the setting `SPLITBRAIN_SNAPSHOTS`, and 1 if busy waits are parked. A further byte 1 lets goroutines be delayed.
+   * Applies the options event. After its first byte it has three 64-bit numbers: the microseconds by which the
+   * process's date is ahead, 1 if the program is to get the setting `SPLITBRAIN_SNAPSHOTS`, and 1 if busy waits are
+   * parked. A further byte 1 lets goroutines be delayed.
    */
   #applyOptions(event: Uint8Array): void {
     const numbers = new DataView(event.buffer, event.byteOffset + 1);
     this.#process.advanceDate(Number(numbers.getBigInt64(0, true)));
-    // With this setting, the goroutine that reads the `applyCh` calls `Snapshot` between two commands, as in MIT's tests.
+    // With this setting, the goroutine that reads the `applyCh` calls `Snapshot` between two commands, as in MIT's
+    // tests.
     this.#setEnvironment(numbers.getBigInt64(8, true) === 1n ? { SPLITBRAIN_SNAPSHOTS: "between" } : {});
     if (numbers.getBigInt64(16, true) !== 1n) return;
     this.#parkBusyWaits();
@@ -177,8 +191,8 @@ export class Instance {
   }
 
   /**
-   * Sets the environment variables. Unless they are null, an endless loop is then stopped in the user's own code, whose range is
-   * `program.lines.own`.
+   * Sets the environment variables. Unless they are null, an endless loop is then stopped in the user's own code, whose
+   * range is `program.lines.own`.
    */
   #setEnvironment(environment: Environment): void {
     this.#environment = environment;
@@ -200,7 +214,8 @@ export class Instance {
     const { isSpent: isOutOfWork, reason, functions } = crashOf(error, this.#process, this.#program.names);
     this.#phase = "over";
     this.#program.remarks.noteLacking(this.#process.lacked);
-    // `program.lines` is Go's table of source lines. An older run (no environment) lists only function names, to replay unchanged.
+    // `program.lines` is Go's table of source lines. An older run (no environment) lists only function names, to replay
+    // unchanged.
     const lines = this.#environment && this.#program.lines;
     const { machine, busyWaits } = this.#process;
     if (isOutOfWork) {

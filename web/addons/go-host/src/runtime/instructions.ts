@@ -1,4 +1,5 @@
-// The WebAssembly instructions that the rewriter looks at, and the operands of all others, so that it can pass over them.
+// The WebAssembly instructions that the rewriter looks at, and the operands of all others, so that it can pass over
+// them.
 
 import { MalformedModule, type Reader } from "./binary.js";
 
@@ -62,8 +63,8 @@ const VECTOR = 251;
 const BYTES = 16;
 
 /**
- * The first and last opcode of a range, and the form of its operands: below `BYTES`, a count of LEB128 numbers; `BYTES + n` for n raw
- * bytes; or one of the special forms above.
+ * The first and last opcode of a range, and the form of its operands: below `BYTES`, a count of LEB128 numbers;
+ * `BYTES + n` for n raw bytes; or one of the special forms above.
  */
 const OPERANDS: readonly (readonly [number, number, number])[] = [
   [0x00, 0x01, 0],
@@ -95,7 +96,10 @@ const OPERANDS: readonly (readonly [number, number, number])[] = [
 const operandFormatOf = new Uint8Array(256).fill(UNKNOWN);
 for (const [from, to, operands] of OPERANDS) operandFormatOf.fill(operands, from, to + 1);
 
-/** Skips the operands of the instruction `op`, which has just been read. Throws `MalformedModule` for an unknown instruction. */
+/**
+ * Skips the operands of the instruction `op`, which has just been read. Throws `MalformedModule` for an unknown
+ * instruction.
+ */
 export function skipOperands(op: number, code: Reader): void {
   const operands = operandFormatOf[op] ?? UNKNOWN;
   if (operands < BYTES) for (let i = 0; i < operands; i++) code.skipNumber();

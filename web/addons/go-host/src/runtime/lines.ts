@@ -1,7 +1,8 @@
-// The lines of the source code in which a stopped program stands. Go keeps a table of them in every program's memory, for its own traces
-// (`pcHeader` and `_func` in its runtime; the format is that of Go 1.20 and later).
+// The lines of the source code in which a stopped program stands. Go keeps a table of them in every program's memory,
+// for its own traces (`pcHeader` and `_func` in its runtime; the format is that of Go 1.20 and later).
 //
-// A code position is the number of a function in the upper 16 bits, and the number of a block within it in the lower ones.
+// A code position is the number of a function in the upper 16 bits, and the number of a block within it in the lower
+// ones.
 
 import { Reader } from "./binary.js";
 import { addressOfTrees } from "./inlining.js";
@@ -15,7 +16,10 @@ const MAX_FRAMES = 20;
 
 /** Where the header has the number of functions and the start of each part. */
 const HEADER = { count: 8, names: 32, units: 40, files: 48, values: 56, functions: 64 };
-/** Where the record of a function has its name, its tables of values by block, its list of files, its special role, and its further data. */
+/**
+ * Where the record of a function has its name, its tables of values by block, its list of files, its special role, and
+ * its further data.
+ */
 const FUNCTION = {
   name: 4,
   frameSize: 16,
@@ -28,7 +32,10 @@ const FUNCTION = {
   tables: 44,
   inlinedCall: 52,
 };
-/** Which of a function's further tables and data are about inlined calls, and the layout of an entry in its tree of them. */
+/**
+ * Which of a function's further tables and data are about inlined calls, and the layout of an entry in its tree of
+ * them.
+ */
 const INLINED = { table: 2, data: 3, size: 16, name: 4, callerBlock: 8 };
 const NOT_INLINED = -1;
 const UNKNOWN_LINE = 1;
@@ -72,7 +79,10 @@ export class LineTable {
     return null;
   }
 
-  /** Indexes the functions of the table at the address `header` in `memory`, and finds the user's package: the one with splitbrain_test.go in it. */
+  /**
+   * Indexes the functions of the table at the address `header` in `memory`, and finds the user's package: the one with
+   * splitbrain_test.go in it.
+   */
   private constructor(memory: Uint8Array, header: number) {
     this.#memory = new DataView(memory.buffer);
     this.#bytes = memory.subarray(header);
@@ -97,16 +107,16 @@ export class LineTable {
   }
 
   /**
-   * Returns the stack trace of the goroutine that was stopped in a loop, in Go's own format. It starts at the position `stoppedAt`, and
-   * follows the return addresses on Go's stack for at most `maxFrames` frames.
+   * Returns the stack trace of the goroutine that was stopped in a loop, in Go's own format. It starts at the position
+   * `stoppedAt`, and follows the return addresses on Go's stack for at most `maxFrames` frames.
    */
   trace(machine: Machine, maxFrames = MAX_FRAMES): string {
     return this.#trace(machine, maxFrames, (record, block) => this.#callsAt(record, block));
   }
 
   /**
-   * Like `trace`, but code that was inlined from the same package has the caller's name and the callee's line. The text is part of the runs
-   * that earlier releases saved.
+   * Like `trace`, but code that was inlined from the same package has the caller's name and the callee's line. The text
+   * is part of the runs that earlier releases saved.
    */
   traceOfOlderRun(machine: Machine): string {
     return this.#trace(machine, MAX_FRAMES, (record, last) => {
@@ -117,11 +127,14 @@ export class LineTable {
     });
   }
 
-  /** Returns “function (file:line)” for the loop that jumps from the block `from` back to the code position `position`. */
+  /**
+   * Returns “function (file:line)” for the loop that jumps from the block `from` back to the code position `position`.
+   */
   placeOfLoop(position: number, from: number): string {
     const record = this.#records.get(position >>> 16);
     if (record === undefined) return "an unknown function";
-    // Both ends of the jump may be in inlined calls. The loop is in the innermost call that they share, and begins at the earlier line.
+    // Both ends of the jump may be in inlined calls. The loop is in the innermost call that they share, and begins at
+    // the earlier line.
     const ends = [position & 0xffff, from].map((block) => this.#callsAt(record, block));
     const shared = ends.flatMap(
       (calls) => calls.find(({ index }) => ends.every((others) => others.some((other) => other.index === index))) ?? [],
@@ -148,7 +161,10 @@ export class LineTable {
     return null;
   }
 
-  /** Returns a position in an ordinary function of Go's runtime at which the frame has `min` to `max` bytes; null if there is none. */
+  /**
+   * Returns a position in an ordinary function of Go's runtime at which the frame has `min` to `max` bytes; null if
+   * there is none.
+   */
   runtimeFrameOfSize(min: number, max: number): { readonly position: number; readonly size: number } | null {
     // This block is behind the check of the stack, and a function with a large frame has many more.
     const block = 8;
@@ -186,7 +202,10 @@ export class LineTable {
     return lines.join("\n");
   }
 
-  /** Returns the calls that are active in a block of a function: the inlined ones from the innermost on, and last the function itself. */
+  /**
+   * Returns the calls that are active in a block of a function: the inlined ones from the innermost on, and last the
+   * function itself.
+   */
   #callsAt(record: number, last: number): Call[] {
     const calls: Call[] = [];
     const tree = this.#treeOf(record);
@@ -214,7 +233,9 @@ export class LineTable {
     return offset === 0xffff_ffff ? null : offset;
   }
 
-  /** Returns true if the trees of inlined calls begin at the address `start`: the first entry of each names a function. */
+  /**
+   * Returns true if the trees of inlined calls begin at the address `start`: the first entry of each names a function.
+   */
   #areTreesAt(start: number): boolean {
     const trees = [...this.#records.values()].slice(0, 200).flatMap((record) => this.#treeOf(record) ?? []);
     const names = this.#uint32At(HEADER.names);
@@ -234,15 +255,16 @@ export class LineTable {
   #fileAtBlock(record: number, block: number): string {
     const number = this.#valueAtBlock(record + FUNCTION.file, block);
     if (number < 0) return "";
-    // `number` is an index into the file list of the function's compilation unit. That list holds offsets of file names.
+    // `number` is an index into the file list of the function's compilation unit. That list holds offsets of file
+    // names.
     const fileEntry = this.#uint32At(HEADER.units) + 4 * (this.#uint32At(record + FUNCTION.unit) + number);
     return this.#stringAt(this.#uint32At(HEADER.files) + this.#uint32At(fileEntry));
   }
 
   /**
-   * Returns a function's value for a block, such as its line or frame size; -1 if there is no table. The table's offset is stored at
-   * `field`. It is a list of pairs: a change of the value, with the sign in its lowest bit, and the number of blocks for which the value
-   * holds.
+   * Returns a function's value for a block, such as its line or frame size; -1 if there is no table. The table's offset
+   * is stored at `field`. It is a list of pairs: a change of the value, with the sign in its lowest bit, and the number
+   * of blocks for which the value holds.
    */
   #valueAtBlock(field: number, block: number): number {
     if (this.#uint32At(field) === 0) return -1;

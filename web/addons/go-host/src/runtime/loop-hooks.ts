@@ -1,6 +1,6 @@
-// The code through which a rewritten program tells `busy-waits.ts` about the passes of the user's loops and about Go's scheduler, and
-// `synchronization.ts` about locks and channels. A “hook” calls the host, and does something only if the host answers with 1.
-// So a process whose host never does runs as without them.
+// The code through which a rewritten program tells `busy-waits.ts` about the passes of the user's loops and about Go's
+// scheduler, and `synchronization.ts` about locks and channels. A “hook” calls the host, and does something only if the
+// host answers with 1. So a process whose host never does runs as without them.
 //
 // The functions here return WebAssembly code; `preemption.ts` explains how Go's functions are called.
 
@@ -10,7 +10,10 @@ import { call, get, moveStack, STACK_POINTER, set, withNumber } from "./preempti
 
 /** What a program tells its host. Each value is also a bit of the global `hooks`, which switches that hook on. */
 export const HOOK = {
-  /** The count of `passes` has run out. The answer 1 says that the host has suspended the goroutine. This hook is always on. */
+  /**
+   * The count of `passes` has run out. The answer 1 says that the host has suspended the goroutine. This hook is always
+   * on.
+   */
   pass: 1,
   /** A suspended goroutine goes on. This hook is always on. */
   resume: 2,
@@ -35,7 +38,10 @@ export const HOOK = {
   start: 2048,
 } as const;
 
-/** The import through which hooks call the host. Go passes it an address on a stack, which is never as low as a value of `HOOK`. */
+/**
+ * The import through which hooks call the host. Go passes it an address on a stack, which is never as low as a value of
+ * `HOOK`.
+ */
 export const HOOK_IMPORT = "runtime.resetMemoryDataView";
 
 /** The globals that the hooks add to a program, with their types. */
@@ -56,7 +62,9 @@ export const HOOK_GLOBALS = {
 
 type Globals = Readonly<Record<keyof typeof HOOK_GLOBALS, number>>;
 
-/** Go keeps its registers in local variables. A hook stores them under the stack pointer, beneath two return addresses. */
+/**
+ * Go keeps its registers in local variables. A hook stores them under the stack pointer, beneath two return addresses.
+ */
 export const MAX_REGISTERS = 48;
 export const REGISTERS_GAP = 16;
 
@@ -71,7 +79,10 @@ const ACCESS: Readonly<Record<number, { readonly store: number; readonly load: n
 const STANDARD = `archive bufio bytes cmp compress container context crypto database debug embed encoding errors expvar flag fmt go hash html
   image index internal io iter log maps math mime net os path plugin reflect regexp runtime slices sort strconv strings structs sync syscall
   testing text time type unicode unique vendor weak`;
-/** The functions that are not the user's: Go's, ours, and those of Porcupine, which computes for long and polls a flag meanwhile. */
+/**
+ * The functions that are not the user's: Go's, ours, and those of Porcupine, which computes for long and polls a flag
+ * meanwhile.
+ */
 const FOREIGN = new RegExp(`^(${STANDARD.split(/\s+/).join("|")})[._/]|^[^.]*$|splitbrain|porcupine\\.`);
 /** The functions with which a loop looks at what other goroutines or the clock have done. */
 const POLLS = /^((internal_)?sync[._]|time\.(Now|Since|Until)$|runtime\.(select|Gosched$|chanlen$))/;
@@ -101,7 +112,10 @@ export class LoopHooks {
   /** The code for the start of some of Go's functions, by name. */
   readonly #starts: ReadonlyMap<string, readonly number[]>;
 
-  /** Returns the hooks for a program with these function names; null if it lacks one that they need. `host` is the number of `HOOK_IMPORT`. */
+  /**
+   * Returns the hooks for a program with these function names; null if it lacks one that they need. `host` is the
+   * number of `HOOK_IMPORT`.
+   */
   static of(names: ReadonlyMap<number, string>, globals: Globals, host: number): LoopHooks | null {
     const numbers = new Map([...names].map(([number, name]) => [name, number]));
     const park = numbers.get("runtime.park_m");
@@ -134,7 +148,10 @@ export class LoopHooks {
     ];
   }
 
-  /** Returns what is inserted into the function with this number, whose local variables have the types `locals`; undefined if nothing is. */
+  /**
+   * Returns what is inserted into the function with this number, whose local variables have the types `locals`;
+   * undefined if nothing is.
+   */
   insertionsFor(number: number, locals: readonly number[]): Insertions | undefined {
     const name = this.#names.get(number) ?? "";
     const atStart = this.#starts.get(name);

@@ -1,5 +1,5 @@
-// A WebAssembly instance of a program, with its memory. It serves one process after another, since browsers limit how many memories may exist,
-// and free them late. A process cannot tell whether its machine is new.
+// A WebAssembly instance of a program, with its memory. It serves one process after another, since browsers limit how
+// many memories may exist, and free them late. A process cannot tell whether its machine is new.
 
 import { callsFor } from "./calls.js";
 import { EMPTY, type Image, putImage, sizeOf, takeImage } from "./image.js";
@@ -14,8 +14,8 @@ export interface Contents {
 
 export class Machine {
   /**
-   * `run` starts the program with `argc` command-line arguments, whose addresses are listed at `argv`. `resume` goes on after an event.
-   * Both return when all of the program waits.
+   * `run` starts the program with `argc` command-line arguments, whose addresses are listed at `argv`. `resume` goes on
+   * after an event. Both return when all of the program waits.
    */
   readonly run: (argc: number, argv: number) => void;
   readonly resume: () => void;
@@ -25,7 +25,10 @@ export class Machine {
   /** The process that uses the machine now. */
   user: Process | null = null;
 
-  /** Whether the program has returned although some goroutines can run. It then takes no event until `proceed` is called. */
+  /**
+   * Whether the program has returned although some goroutines can run. It then takes no event until `proceed` is
+   * called.
+   */
   isSuspended = false;
 
   /** The memory. Both views are new after it has grown. */
@@ -36,12 +39,15 @@ export class Machine {
   readonly #mainLoop: (() => void) | undefined;
   readonly #memory: WebAssembly.Memory;
   readonly #globals: readonly WebAssembly.Global[];
-  /** The globals that the host reads and sets. `pages` is the size of the memory as the program sees it; beyond it all bytes are zero. */
+  /**
+   * The globals that the host reads and sets. `pages` is the size of the memory as the program sees it; beyond it all
+   * bytes are zero.
+   */
   readonly named: Record<keyof Rewritten["named"], WebAssembly.Global>;
 
   /**
-   * Instantiates a rewritten module. The second argument has the numbers of its globals: those that a snapshot saves, and those that the
-   * host reads and sets.
+   * Instantiates a rewritten module. The second argument has the numbers of its globals: those that a snapshot saves,
+   * and those that the host reads and sets.
    */
   constructor(module: WebAssembly.Module, { globals, named }: Omit<Rewritten, "bytes">) {
     const { exports } = new WebAssembly.Instance(module, callsFor(this));
@@ -82,7 +88,9 @@ export class Machine {
     this.named.work.value = BigInt(bytes);
   }
 
-  /** How many times the program's work is still renewed, each time with a request to the running goroutine to give way. */
+  /**
+   * How many times the program's work is still renewed, each time with a request to the running goroutine to give way.
+   */
   get turns(): number {
     return this.named.turns.value;
   }
@@ -101,7 +109,10 @@ export class Machine {
     this.named.barred.value = this.named.runner.value;
   }
 
-  /** Like `resume`, for an event that answers the running goroutine's call of the host. Returns as soon as the event is handled. */
+  /**
+   * Like `resume`, for an event that answers the running goroutine's call of the host. Returns as soon as the event is
+   * handled.
+   */
   answerCaller(): void {
     const { caller, goroutine } = this.named;
     // Another goroutine may have given way in the middle of its own event.
@@ -115,8 +126,8 @@ export class Machine {
   }
 
   /**
-   * Makes the program return at its next switch of goroutines, which must come before it waits. It does nothing while the program handles
-   * the answer to a call of the host, because that call must return first.
+   * Makes the program return at its next switch of goroutines, which must come before it waits. It does nothing while
+   * the program handles the answer to a call of the host, because that call must return first.
    */
   suspend(): void {
     if (this.#mainLoop === undefined || this.named.caller.value !== 0n) return;
@@ -130,13 +141,17 @@ export class Machine {
     this.#mainLoop?.();
   }
 
-  /** Sets the range of code positions in which an endless loop is stopped at once. `load` resets the range to all code. */
+  /**
+   * Sets the range of code positions in which an endless loop is stopped at once. `load` resets the range to all code.
+   */
   stopWithin({ from, to }: { readonly from: number; readonly to: number }): void {
     this.named.from.value = from;
     this.named.positions.value = to - from;
   }
 
-  /** Where an endless loop was stopped: the function's number in the upper 16 bits, and the block's number in the lower. */
+  /**
+   * Where an endless loop was stopped: the function's number in the upper 16 bits, and the block's number in the lower.
+   */
   get stoppedAt(): number {
     return this.named.at.value;
   }

@@ -4,8 +4,8 @@
 //
 //     loop  block block block  (go to the end of one of the blocks, by a number in a local variable)  end …  end …  end …  end
 //
-// A jump sets the variable and branches to the loop. Most jumps lead forward, and the few others lead back to the end of an earlier block, not
-// to the start of the loop. So the number that was set must be looked at.
+// A jump sets the variable and branches to the loop. Most jumps lead forward, and the few others lead back to the end
+// of an earlier block, not to the start of the loop. So the number that was set must be looked at.
 
 import { Reader } from "./binary.js";
 import { EMPTY, OP } from "./instructions.js";
@@ -46,7 +46,10 @@ export class Nesting {
     return this.#jumpNumber >= 0;
   }
 
-  /** The number that was just stored in the variable of jumps, which selects the next branch's target; 0 if it is not known. */
+  /**
+   * The number that was just stored in the variable of jumps, which selects the next branch's target; 0 if it is not
+   * known.
+   */
   get block(): number {
     return Math.max(0, this.#jumpNumber);
   }
@@ -62,7 +65,10 @@ export class Nesting {
     this.#loopStarts.push(BLOCK);
   }
 
-  /** Opens a loop whose content begins at `code.at`. If it is Go's loop of all jumps, advances `code` past the branch table. */
+  /**
+   * Opens a loop whose content begins at `code.at`. If it is Go's loop of all jumps, advances `code` past the branch
+   * table.
+   */
   openLoop(code: Reader): void {
     this.#loopStarts.push(code.at);
     if (this.#jumps === null) this.#jumps = this.#readJumps(code);
@@ -79,7 +85,10 @@ export class Nesting {
     if (depth < this.#jumps.depth) this.#jumps = null;
   }
 
-  /** Records that `constant` (-1 if unknown) is stored in a local variable. Only the variable that selects a jump's target matters. */
+  /**
+   * Records that `constant` (-1 if unknown) is stored in a local variable. Only the variable that selects a jump's
+   * target matters.
+   */
   set(variable: number, constant: number): void {
     this.#jumpNumber = variable === this.#jumps?.variable ? constant : -1;
   }
@@ -90,19 +99,24 @@ export class Nesting {
   }
 
   /**
-   * Returns the byte offset to which a branch leads back; null if it leads forward. The `label` 0 means the innermost block or loop.
+   * Returns the byte offset to which a branch leads back; null if it leads forward. The `label` 0 means the innermost
+   * block or loop.
    */
   targetOf(label: number): number | null {
     const labelDepth = this.#loopStarts.length - 1 - label;
     const start = this.#loopStarts[labelDepth] ?? BLOCK;
     if (start === BLOCK) return null;
     if (this.#jumps === null || labelDepth !== this.#jumps.depth - 1) return start;
-    // One of Go's jumps leads back only if its target block has already ended. An unknown target counts as the loop's start.
+    // One of Go's jumps leads back only if its target block has already ended. An unknown target counts as the loop's
+    // start.
     const block = this.#jumps.blocks[this.#jumpNumber];
     return block === undefined ? start : (this.#jumps.ends[block] ?? null);
   }
 
-  /** If a branch to `label` is one of Go's jumps and leads forward, returns the label of the block behind which it arrives; else null. */
+  /**
+   * If a branch to `label` is one of Go's jumps and leads forward, returns the label of the block behind which it
+   * arrives; else null.
+   */
   shortcutOf(label: number): number | null {
     const innermost = this.#loopStarts.length - 1;
     if (this.#jumps === null || innermost - label !== this.#jumps.depth - 1) return null;

@@ -1,10 +1,17 @@
-// The goroutines that are parked in busy waits, and when each of them looks again. Only another goroutine or the clock can end such a
-// wait. So they all run in a “round” when others have run, and after a short time. Times are nanoseconds.
+// The goroutines that are parked in busy waits, and when each of them looks again. Only another goroutine or the clock
+// can end such a wait. So they all run in a “round” when others have run, and after a short time. Times are
+// nanoseconds.
 
 const MILLISECOND = 1_000_000;
-/** A goroutine looks again after this part of the time for which it has waited, within these bounds. Students sleep for 10 ms too. */
+/**
+ * A goroutine looks again after this part of the time for which it has waited, within these bounds. Students sleep for
+ * 10 ms too.
+ */
 const DELAY = { part: 1 / 8, min: MILLISECOND, max: 10 * MILLISECOND };
-/** A goroutine that has waited for this long joins only one round in each `DELAY.max`. Handlers that wait for ever can be hundreds. */
+/**
+ * A goroutine that has waited for this long joins only one round in each `DELAY.max`. Handlers that wait for ever can
+ * be hundreds.
+ */
 const LONG_WAIT = 1000 * MILLISECOND;
 /** After this many rounds in a row time must pass, because goroutines may keep each other busy for ever. */
 const MAX_ROUNDS = 32;
@@ -38,13 +45,19 @@ export const noneParked = (): Parked => ({ waiters: [], round: [], roundAt: 0, r
 
 export const hasWaiters = ({ waiters, round }: Parked): boolean => waiters.length + round.length > 0;
 
-/** Notes that a goroutine may have changed what others wait for. One kind of loop may pass the change on to another, unnoticed. */
+/**
+ * Notes that a goroutine may have changed what others wait for. One kind of loop may pass the change on to another,
+ * unnoticed.
+ */
 export function noteChange(parked: Parked): void {
   const { waiters } = parked;
   parked.owed = waiters.some(({ head }) => head !== waiters[0]?.head) ? 2 : 1;
 }
 
-/** Removes and returns the goroutine that looks next; undefined if none does now. `isIdle` says that no other goroutine can run. */
+/**
+ * Removes and returns the goroutine that looks next; undefined if none does now. `isIdle` says that no other goroutine
+ * can run.
+ */
 export function nextWaiter(parked: Parked, now: number, isIdle: boolean): Waiter | undefined {
   const mayStart = isIdle ? parked.rounds < MAX_ROUNDS : now - parked.roundAt >= DELAY.min;
   if (parked.round.length === 0 && parked.owed > 0 && mayStart) startRound(parked, now, isIdle);

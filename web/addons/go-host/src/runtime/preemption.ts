@@ -1,9 +1,11 @@
-// What lets the goroutines of a test take turns although they never all wait. Go's runtime for WebAssembly has no thread that interrupts a
-// goroutine, so the rewritten program does it: a “turn” is a fixed amount of work (see `code.ts`), and when one is used up, the running
-// goroutine is asked to give way. A process gets turns only from a `WorkClock`. Without them nothing in this file has any effect.
+// What lets the goroutines of a test take turns although they never all wait. Go's runtime for WebAssembly has no
+// thread that interrupts a goroutine, so the rewritten program does it: a “turn” is a fixed amount of work (see
+// `code.ts`), and when one is used up, the running goroutine is asked to give way. A process gets turns only from a
+// `WorkClock`. Without them nothing in this file has any effect.
 //
-// The functions here return WebAssembly code. A Go function takes the block to resume at, and returns 1 if its goroutine was suspended. Its
-// caller pushes an 8-byte return address on Go's stack, which the function removes when it returns.
+// The functions here return WebAssembly code. A Go function takes the block to resume at, and returns 1 if its
+// goroutine was suspended. Its caller pushes an 8-byte return address on Go's stack, which the function removes when it
+// returns.
 
 import { Writer } from "./binary.js";
 import { signed } from "./code.js";
@@ -15,10 +17,16 @@ export const TURN = 400_000;
 /** Go's globals with the stack pointer and with the address of the running goroutine. */
 export const STACK_POINTER = 0;
 export const GOROUTINE = 2;
-/** Where a goroutine has the limit of its stack, and its thread. A thread begins with the address of the scheduler's own goroutine. */
+/**
+ * Where a goroutine has the limit of its stack, and its thread. A thread begins with the address of the scheduler's own
+ * goroutine.
+ */
 export const STACK_LIMIT = 16;
 export const THREAD = 48;
-/** This limit (`stackPreempt` in Go's runtime) makes a goroutine give way at the next call of a function that checks its stack. */
+/**
+ * This limit (`stackPreempt` in Go's runtime) makes a goroutine give way at the next call of a function that checks its
+ * stack.
+ */
 export const STACK_PREEMPT = -1314;
 const GIVE_WAY = [OP.i64Const, 0, OP.i64Const, ...signed(-STACK_PREEMPT), OP.i64Sub];
 
@@ -67,8 +75,8 @@ export const nextTurn = ({ work, turns, runner, barred }: TurnGlobals): readonly
 ];
 
 /**
- * Returns the detours of a program whose functions have these names. A call takes the first one that fits. A detour that needs a function
- * without a name is left out. The code `onBlock` runs when a goroutine waits or ends.
+ * Returns the detours of a program whose functions have these names. A call takes the first one that fits. A detour
+ * that needs a function without a name is left out. The code `onBlock` runs when a goroutine waits or ends.
  */
 export function detoursOf(
   names: ReadonlyMap<number, string>,
@@ -86,7 +94,8 @@ export function detoursOf(
   add("runtime.gopark", /^(?!runtime\.gcParkAssist$)/, (park) => forgetRunnerAndCall(park, globals, onBlock));
   add("runtime.goexit1", /./, (exit) => forgetRunnerAndCall(exit, globals, onBlock));
   const giveWay = numbers.get("runtime.Gosched");
-  // `Mutex.Unlock` uses the first, and the labs' `killed` the second. Go uses neither where a goroutine must not give way.
+  // `Mutex.Unlock` uses the first, and the labs' `killed` the second. Go uses neither where a goroutine must not give
+  // way.
   if (giveWay !== undefined)
     for (const name of ["sync_atomic.AddInt32", "sync_atomic.LoadInt32"])
       add(name, /./, (callee) => callAndGiveWay(callee, giveWay, globals));
@@ -99,7 +108,10 @@ const forgetRunner = (runner: number): readonly number[] => [
   ...[OP.i64Const, 0, ...set(runner), OP.end],
 ];
 
-/** Returns a function that calls `callee`, with which a goroutine waits or ends. That goroutine is then no longer the `runner`. */
+/**
+ * Returns a function that calls `callee`, with which a goroutine waits or ends. That goroutine is then no longer the
+ * `runner`.
+ */
 const forgetRunnerAndCall = (
   callee: number,
   { runner }: TurnGlobals,
@@ -111,8 +123,9 @@ const forgetRunnerAndCall = (
 ];
 
 /**
- * Returns a function that parks a goroutine, unless it is the `caller`. The host answers a print or a use of a file with an event, and Go
- * parks the goroutine that has handled an event until all others wait. Among clients that never wait, a print would never return.
+ * Returns a function that parks a goroutine, unless it is the `caller`. The host answers a print or a use of a file
+ * with an event, and Go parks the goroutine that has handled an event until all others wait. Among clients that never
+ * wait, a print would never return.
  */
 const parkUnlessCaller = (park: number, { caller, runner }: TurnGlobals): readonly number[] => [
   // No local variables.
@@ -122,8 +135,8 @@ const parkUnlessCaller = (park: number, { caller, runner }: TurnGlobals): readon
 ];
 
 /**
- * Returns a function that calls `callee`, and then `giveWay` if the goroutine's turn is over. Atomic operations do not check the stack, so a
- * loop that only locks, looks and unlocks would never give way.
+ * Returns a function that calls `callee`, and then `giveWay` if the goroutine's turn is over. Atomic operations do not
+ * check the stack, so a loop that only locks, looks and unlocks would never give way.
  */
 const callAndGiveWay = (callee: number, giveWay: number, { turns }: TurnGlobals): readonly number[] => [
   // No local variables.

@@ -1,5 +1,6 @@
-// A running Go program: its machine, its clock, its random generator, and its references to host values. It runs only when it is called,
-// until all of its goroutines wait. Its clock and its random numbers depend only on the seed and the calls, so it can be repeated exactly.
+// A running Go program: its machine, its clock, its random generator, and its references to host values. It runs only
+// when it is called, until all of its goroutines wait. Its clock and its random numbers depend only on the seed and the
+// calls, so it can be repeated exactly.
 
 import { gapOf } from "../system/gaps.js";
 import { type Caller, globalObject, goObject, type Operation } from "../system/globals.js";
@@ -12,14 +13,20 @@ import type { Synchronization } from "./synchronization.js";
 import { GoFunction, type HostError, JsObject, MissingFeature, type Value } from "./values.js";
 import type { WorkClock } from "./work-clock.js";
 
-/** Nanoseconds that pass with each look at the clock. A loop that waits for a time would never end if the clock stood still. */
+/**
+ * Nanoseconds that pass with each look at the clock. A loop that waits for a time would never end if the clock stood
+ * still.
+ */
 const CLOCK_READ_NANOS = 1_000;
 const EPOCH_SECONDS = EPOCH / 1000;
 const SECOND = 1_000_000_000;
 const MILLISECOND = 1_000_000;
 const MICROSECOND = 1_000;
 
-/** Where a program finds its arguments. Go keeps 8192 bytes free for them; half of that is for the texts, and half for their addresses. */
+/**
+ * Where a program finds its arguments. Go keeps 8192 bytes free for them; half of that is for the texts, and half for
+ * their addresses.
+ */
 const ARGUMENTS = 4096;
 const MAX_ARGUMENT_BYTES = 4096;
 
@@ -58,7 +65,10 @@ export interface SavedProcess {
 const GLOBAL = 5;
 const GO = 6;
 
-/** The event for the first function that a program hands out. It has no arguments, and is the same one always, which saves references. */
+/**
+ * The event for the first function that a program hands out. It has no arguments, and is the same one always, which
+ * saves references.
+ */
 const LOOK = new JsObject({ id: 1, this: null, args: new JsObject({ length: 0 }, true) }, true);
 /** Go has no function 0. This number stands for a deadlock. */
 const DEADLOCK = new JsObject({ id: 0 }, true);
@@ -69,14 +79,20 @@ export class Process implements Caller {
   readonly system: SystemCalls;
   /** The event that the program is to fetch. */
   inbox: Uint8Array | null = null;
-  /** Parks the goroutines that wait in a loop. Without it such a loop runs until the work is used up. `save` leaves it out. */
+  /**
+   * Parks the goroutines that wait in a loop. Without it such a loop runs until the work is used up. `save` leaves it
+   * out.
+   */
   busyWaits: BusyWaits | null = null;
   /** Only for a process with `busyWaits`. `save` leaves it out too. */
   synchronization: Synchronization | null = null;
   /** The value of the program's global `hooks`; null if it is not known. */
   #hooks: number | null = null;
   readonly #state: State;
-  /** Says how long work takes, and lets goroutines take turns. Without it the computer is infinitely fast. It is not saved. */
+  /**
+   * Says how long work takes, and lets goroutines take turns. Without it the computer is infinitely fast. It is not
+   * saved.
+   */
   #workClock: WorkClock | null = null;
   readonly #listener: Listener;
   /** The event of `announceEvent`. It is the same one always, which saves references. */
@@ -180,7 +196,10 @@ export class Process implements Caller {
 
   // ── Calls into the program ─────────────────────────────────────────────────────────────────────────────────────
 
-  /** Starts the program with the command-line arguments `args` and these environment variables, and runs it until it waits. */
+  /**
+   * Starts the program with the command-line arguments `args` and these environment variables, and runs it until it
+   * waits.
+   */
   start(args: readonly string[], environment: Readonly<Record<string, string>> = {}): void {
     const { bytes, view } = this.machine;
     let at = ARGUMENTS;
@@ -215,7 +234,10 @@ export class Process implements Caller {
     this.#sendEvent(LOOK);
   }
 
-  /** Calls the function `splitbrainWake` of our Go file, which fetches the inbox. Does nothing until the program has set that function. */
+  /**
+   * Calls the function `splitbrainWake` of our Go file, which fetches the inbox. Does nothing until the program has set
+   * that function.
+   */
   announceEvent(): void {
     const wake = (this.references.at(GLOBAL) as JsObject).members.get("splitbrainWake");
     if (!(wake instanceof GoFunction)) return;
@@ -224,8 +246,8 @@ export class Process implements Caller {
   }
 
   /**
-   * Tells Go's runtime that no event will ever come. Call it if the process has no time-out. Go prints what its goroutines wait for, and
-   * exits.
+   * Tells Go's runtime that no event will ever come. Call it if the process has no time-out. Go prints what its
+   * goroutines wait for, and exits.
    */
   reportDeadlock(): void {
     this.#sendEvent(DEADLOCK);
@@ -332,7 +354,10 @@ export class Process implements Caller {
     return this.references.at(GO) as JsObject;
   }
 
-  /** Returns the next 32 random bits (the generator “splitmix32”). Any seed is good, and similar seeds give unrelated numbers. */
+  /**
+   * Returns the next 32 random bits (the generator “splitmix32”). Any seed is good, and similar seeds give unrelated
+   * numbers.
+   */
   #nextRandom(): number {
     this.#state.randomState = (this.#state.randomState + 0x9e3779b9) | 0;
     let bits = this.#state.randomState;

@@ -1,4 +1,5 @@
-// A student's Go program, checked and prepared for the cluster. It is built from the package of their Raft with our file in it.
+// A student's Go program, checked and prepared for the cluster. It is built from the package of their Raft with our
+// file in it.
 
 import type { ServiceForm } from "splitbrain/extras";
 import { sectionsOf } from "./binary.js";
@@ -14,7 +15,10 @@ import { importsOf, type Rewritten, rewrite } from "./rewrite.js";
 
 export { UnsuitableProgram };
 
-/** A function that every program with Go tests has. Its name is in the program even if it was built without debug information. */
+/**
+ * A function that every program with Go tests has. Its name is in the program even if it was built without debug
+ * information.
+ */
 const RUNS_TESTS = "testing.(*M).Run";
 /** A function of MIT's tester since 2026. */
 const STARTS_PROCESSES = "tester1.runDaemon";
@@ -50,7 +54,10 @@ export class Program {
   readonly initialMemory: Contents;
   readonly names: Uint8Array | null;
   readonly lines: LineTable | null;
-  /** Why our Go file has refused to run the user's code, since the last `takeRefusal`. The processes of the program set it. */
+  /**
+   * Why our Go file has refused to run the user's code, since the last `takeRefusal`. The processes of the program set
+   * it.
+   */
   refusal: string | null = null;
   /** What the processes of the program have noticed since the last `takeRemarks`. */
   remarks = new Remarks();
@@ -83,7 +90,10 @@ export class Program {
     }
   }
 
-  /** Checks the file, rewrites it so that its work and memory can be limited, compiles it, and saves its initial memory as `initialMemory`. */
+  /**
+   * Checks the file, rewrites it so that its work and memory can be limited, compiles it, and saves its initial memory
+   * as `initialMemory`.
+   */
   private constructor(bytes: Uint8Array) {
     refuseOthers(bytes);
     const sections = sectionsOf(bytes);
@@ -96,7 +106,8 @@ export class Program {
     this.#hasClerk = this.serves && contains(bytes, OF_A_SERVICE, "F");
     this.tests = contains(bytes, RUNS_TESTS, "*");
     this.lacksServers = !this.hasServers && contains(bytes, STARTS_PROCESSES, "D");
-    // A variable changes a program's memory, and with it the runs that were saved. So only a program that needs one gets it.
+    // A variable changes a program's memory, and with it the runs that were saved. So only a program that needs one
+    // gets it.
     this.environment = contains(bytes, "os.UserHomeDir", "U") ? { HOME: "/tmp" } : {};
     // The package in the folder shardkv1 is called shardkv, so its program has both texts.
     this.sharded = (["shardkv1", "shardkv"] as const).find((name) => contains(bytes, `${name}.Test`, "T")) ?? null;
@@ -115,7 +126,10 @@ export class Program {
     this.giveBack(first);
   }
 
-  /** The variant of the key/value service that the program is; undefined for a Raft alone. Throws `UnsuitableProgram` if it cannot be a server. */
+  /**
+   * The variant of the key/value service that the program is; undefined for a Raft alone. Throws `UnsuitableProgram` if
+   * it cannot be a server.
+   */
   get service(): ServiceForm | undefined {
     if (this.#hasClerk) this.#service ??= probe(this).service;
     return this.#service;
@@ -131,7 +145,10 @@ export class Program {
     return Instance.restore(this, saved);
   }
 
-  /** Returns and clears `refusal`. Call it after each run: a refused run has no verdict, although the engine reports a failure. */
+  /**
+   * Returns and clears `refusal`. Call it after each run: a refused run has no verdict, although the engine reports a
+   * failure.
+   */
   takeRefusal(): string | null {
     const { refusal } = this;
     this.refusal = null;
@@ -145,7 +162,10 @@ export class Program {
     return remarks;
   }
 
-  /** Returns and clears only the limit in `remarks`. The engine calls it after each run. A guest cannot run without parking, so a guess is a limit. */
+  /**
+   * Returns and clears only the limit in `remarks`. The engine calls it after each run. A guest cannot run without
+   * parking, so a guess is a limit.
+   */
   takeLimit(): Limit | null {
     const { limit, guess } = this.remarks;
     this.remarks.limit = null;
@@ -171,8 +191,8 @@ export class Program {
 }
 
 /**
- * Returns true if `bytes` contain `text`. `rarest` is a character of `text` that is rare in programs; the search looks for it first, for
- * speed.
+ * Returns true if `bytes` contain `text`. `rarest` is a character of `text` that is rare in programs; the search looks
+ * for it first, for speed.
  */
 function contains(bytes: Uint8Array, text: string, rarest: string): boolean {
   const wanted = new TextEncoder().encode(text);

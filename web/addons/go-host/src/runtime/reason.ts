@@ -3,7 +3,10 @@
 import { framesIn } from "./stack-trace.js";
 
 const CRASH = /^(panic|fatal error): .*/m;
-/** A message of `t.Fatal`, `t.Error` or `t.Log`, which begins with its file and line, and may go on in further indented lines. */
+/**
+ * A message of `t.Fatal`, `t.Error` or `t.Log`, which begins with its file and line, and may go on in further indented
+ * lines.
+ */
 const MESSAGE = /^ {4}[\w.-]+\.go:\d+: .*(\n {8}.*)*/gm;
 /** A message with which the testers since 2025 end a test. */
 const FATAL = /^Fatal: .*/m;
@@ -25,7 +28,10 @@ export function causeIn(output: string, trap?: string): string {
   return trap === undefined ? "a condition of the test" : "crash";
 }
 
-/** Returns one line that says why a test has failed or has skipped itself. `trap` says why the host has stopped it, if it has. */
+/**
+ * Returns one line that says why a test has failed or has skipped itself. `trap` says why the host has stopped it, if
+ * it has.
+ */
 export const reasonIn = (output: string, trap?: string): string =>
   oneLine(crashIn(output) ?? trap ?? messageIn(output));
 
@@ -34,7 +40,10 @@ export function oneLine(reason: string): string {
   return line.length > MAX_REASON_LENGTH ? `${line.slice(0, MAX_REASON_LENGTH)}…` : line;
 }
 
-/** Returns “, in function (file:line)” for the first call in a package of the labs that the traces have; empty if there is none. */
+/**
+ * Returns “, in function (file:line)” for the first call in a package of the labs that the traces have; empty if there
+ * is none.
+ */
 export const labFrameIn = (traces: string): string => labPlaceIn(traces).replace(/^(?=.)/, ", in ");
 
 /** Like `labFrameIn`, without the words before the function. */
@@ -57,7 +66,10 @@ function crashIn(output: string): string | undefined {
   return crash[0] + (locked ? `; a goroutine waits for a lock${labFrameIn(locked)}` : "");
 }
 
-/** Returns the message with which a test has failed. `log.Fatal` leaves no mark, so the last line that Go did not write is the last choice. */
+/**
+ * Returns the message with which a test has failed. `log.Fatal` leaves no mark, so the last line that Go did not write
+ * is the last choice.
+ */
 function messageIn(output: string): string {
   const printed = output.split("\n").filter((line) => !/^\s*$|^(=== |--- |FAIL|PASS|exit status)/.test(line));
   const hasVerdict = /^--- (FAIL|SKIP)/m.test(output);

@@ -1,4 +1,5 @@
-// What comes out of one call of a process, in order. A record is a byte that says what it is, three whole numbers of 64 bits, and data.
+// What comes out of one call of a process, in order. A record is a byte that says what it is, three whole numbers of 64
+// bits, and data.
 
 import { Writer } from "./binary.js";
 import type { Listener } from "./process.js";
@@ -11,7 +12,10 @@ export const RECORD = {
   exit: 201,
   /** The process has written this text. */
   text: 202,
-  /** The process did not pause within its limit of work, and was stopped. The data are the names of the functions that were running. */
+  /**
+   * The process did not pause within its limit of work, and was stopped. The data are the names of the functions that
+   * were running.
+   */
   spent: 203,
   /** The process has crashed. The data are the reason, and the names of the functions that were running. */
   broken: 204,

@@ -1,11 +1,15 @@
-// The table of values that a Go program holds. In Go's memory, a reference to a value takes 8 bytes that are read as a floating-point number:
-// a number other than zero stands for itself, zero for `undefined`, and a NaN holds the value's index in the table and its kind.
+// The table of values that a Go program holds. In Go's memory, a reference to a value takes 8 bytes that are read as a
+// floating-point number: a number other than zero stands for itself, zero for `undefined`, and a NaN holds the value's
+// index in the table and its kind.
 
 import { copyValues, GoFunction, HostFunction, type Value } from "./values.js";
 
 const NAN = 0x7ff80000;
 
-/** Returns the type flag that `syscall/js` expects in a reference: 1 for an object, 2 for a string, 4 for a function, else 0. */
+/**
+ * Returns the type flag that `syscall/js` expects in a reference: 1 for an object, 2 for a string, 4 for a function,
+ * else 0.
+ */
 function kindOf(value: Value): number {
   if (typeof value === "string") return 2;
   if (value instanceof HostFunction || value instanceof GoFunction) return 4;
@@ -20,7 +24,10 @@ export class References {
   readonly #free: number[];
   readonly #indexes: Map<Value, number>;
 
-  /** `fixed` are the initial values, which are never removed because Go knows their indexes. Only `copy` passes `counts` and `free`. */
+  /**
+   * `fixed` are the initial values, which are never removed because Go knows their indexes. Only `copy` passes `counts`
+   * and `free`.
+   */
   constructor(
     fixed: readonly Value[],
     counts = fixed.map(() => Number.POSITIVE_INFINITY),

@@ -36,7 +36,10 @@ const KINDS: readonly (readonly [readonly number[], string])[] = [
 const startsWith = (bytes: Uint8Array, start: readonly number[]): boolean =>
   start.every((byte, i) => bytes[i] === byte);
 
-/** Refuses files that are not WebAssembly: throws `UnsuitableProgram`, with advice, unless `bytes` begin with the header of version 1. */
+/**
+ * Refuses files that are not WebAssembly: throws `UnsuitableProgram`, with advice, unless `bytes` begin with the header
+ * of version 1.
+ */
 export function refuseOthers(bytes: Uint8Array): void {
   if (bytes.length === 0) throw new UnsuitableProgram(`This file is empty. ${BUILD_IT}.`);
   if (startsWith(bytes, WASM)) {
@@ -66,8 +69,8 @@ export const damagedFile = (): UnsuitableProgram =>
   new UnsuitableProgram("This file is damaged or incomplete. Build it again, or copy it again.");
 
 /**
- * Throws `UnsuitableProgram` unless `modules`, the names of the modules that a program imports from, are those of Go 1.21 or later for
- * JavaScript.
+ * Throws `UnsuitableProgram` unless `modules`, the names of the modules that a program imports from, are those of Go
+ * 1.21 or later for JavaScript.
  */
 export function refuseForeign(modules: ReadonlySet<string>): void {
   // Go's runtime imports from `gojs` since 1.21, and from `go` before. Our file splitbrain_test.go imports from `lab`.

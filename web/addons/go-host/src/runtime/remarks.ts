@@ -26,7 +26,10 @@ export const longLoopAt = (place: string): Limit => ({
   why: `a loop never waits${place && `, in ${place}`}. The simulator cannot tell whether it would end. Run the test with “go test”.`,
 });
 
-/** Returns the limit for a run that has used something that the simulator lacks. `feature` is a phrase such as "symbolic links". */
+/**
+ * Returns the limit for a run that has used something that the simulator lacks. `feature` is a phrase such as "symbolic
+ * links".
+ */
 export const lacking = (feature: string): Limit => ({
   cause: "missing system call",
   why: `the run has failed after the program used ${feature}, which the simulator lacks.`,
@@ -35,7 +38,10 @@ export const lacking = (feature: string): Limit => ({
 export class Remarks {
   /** If it is set, a failure of the run says nothing about the program. */
   limit: Limit | null = null;
-  /** Set if a loop was parked that might have ended by itself. A failure then counts only if it also happens without parking. */
+  /**
+   * Set if a loop was parked that might have ended by itself. A failure then counts only if it also happens without
+   * parking.
+   */
   guess: Limit | null = null;
   readonly #places = new Set<string>();
 

@@ -1,5 +1,5 @@
-// Watches a goroutine pass by pass, to find out whether it only repeats itself. Meanwhile the clock stands still for it and `runtime.Gosched`
-// does nothing, so a loop that waits for a time or gives way repeats itself too.
+// Watches a goroutine pass by pass, to find out whether it only repeats itself. Meanwhile the clock stands still for it
+// and `runtime.Gosched` does nothing, so a loop that waits for a time or gives way repeats itself too.
 
 import type { Goroutines } from "./goroutines.js";
 
@@ -19,7 +19,9 @@ export interface Cycle {
   readonly positions: ReadonlySet<number>;
 }
 
-/** The result of a search: with `repeats`, the goroutine would go through the cycle for ever if nothing else happened. */
+/**
+ * The result of a search: with `repeats`, the goroutine would go through the cycle for ever if nothing else happened.
+ */
 export interface Finding {
   readonly cycle: Cycle;
   readonly repeats: boolean;

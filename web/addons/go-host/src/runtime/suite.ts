@@ -1,5 +1,6 @@
-// Runs the Go tests in a student's program, unchanged, in virtual time. Each test gets its own process, so its result depends only on the
-// seed, and a crash does not end the others. `verdict.ts` decides how often a test runs, and what its runs mean.
+// Runs the Go tests in a student's program, unchanged, in virtual time. Each test gets its own process, so its result
+// depends only on the seed, and a crash does not end the others. `verdict.ts` decides how often a test runs, and what
+// its runs mean.
 
 import type { FailureClass } from "@splitbrain/shared/failure-class.js";
 import { diagnose } from "../diagnosis/diagnose.js";
@@ -14,11 +15,16 @@ import { FULL_PACE } from "./work-clock.js";
 export interface TestResult extends Omit<Verdict, "class"> {
   /** As in `Verdict`, but a failure of our extra test is `missed`. */
   readonly class: FailureClass | null;
-  /** The history that a failed test has written, as JSON that `splitbrain check` and the page read; null if there is none. */
+  /**
+   * The history that a failed test has written, as JSON that `splitbrain check` and the page read; null if there is
+   * none.
+   */
   readonly history: string | null;
 }
 
-/** The virtual time after which a test has failed. It is the default of `go test`, so the course's test would fail too. */
+/**
+ * The virtual time after which a test has failed. It is the default of `go test`, so the course's test would fail too.
+ */
 const TIMEOUT = "10m";
 
 /** Runs the program with `-test.list`, and returns the names of its tests in the order of the source code. */

@@ -1,5 +1,6 @@
-// The JavaScript values that a Go program sees. Go's standard library expects a JavaScript world with files, a process and so on. We do not
-// give it the real one: a program could reach the page, the network and the clock through it, and its values could not be saved.
+// The JavaScript values that a Go program sees. Go's standard library expects a JavaScript world with files, a process
+// and so on. We do not give it the real one: a program could reach the page, the network and the clock through it, and
+// its values could not be saved.
 
 import type { Caller } from "../system/globals.js";
 
@@ -48,7 +49,10 @@ export class HostError extends Error {
   }
 }
 
-/** An error that a real computer would not give. `feature` is a phrase for what the program has asked for, such as "symbolic links". */
+/**
+ * An error that a real computer would not give. `feature` is a phrase for what the program has asked for, such as
+ * "symbolic links".
+ */
 export class MissingFeature extends HostError {
   constructor(
     readonly feature: string,
@@ -59,7 +63,10 @@ export class MissingFeature extends HostError {
   }
 }
 
-/** Reads `value[name]` for a Go program: a member of an object, or the length of a text or a list. Anything else is undefined. */
+/**
+ * Reads `value[name]` for a Go program: a member of an object, or the length of a text or a list. Anything else is
+ * undefined.
+ */
 export function memberOf(value: Value, name: string): Value {
   if (value instanceof JsObject) return value.members.get(name);
   const hasLength = typeof value === "string" || value instanceof Uint8Array || Array.isArray(value);
@@ -67,8 +74,8 @@ export function memberOf(value: Value, name: string): Value {
 }
 
 /**
- * Makes deep copies of values. An object that occurs twice is copied once. Functions and fixed objects are shared, because they cannot
- * change.
+ * Makes deep copies of values. An object that occurs twice is copied once. Functions and fixed objects are shared,
+ * because they cannot change.
  */
 export function copyValues(values: readonly Value[]): Value[] {
   const copies = new Map<Value, Value>();

@@ -1,7 +1,8 @@
 // Decides how often a Go test runs, and what its runs mean.
 //
-// The first run is distorted to save work: the computer is slowed (`work-clock.ts`), and loops that only seem to wait are parked
-// (`busy-waits.ts`). A deadline in correct code can pass then. So a failure counts only if it happens in a run without distortion.
+// The first run is distorted to save work: the computer is slowed (`work-clock.ts`), and loops that only seem to wait
+// are parked (`busy-waits.ts`). A deadline in correct code can pass then. So a failure counts only if it happens in a
+// run without distortion.
 
 import type { FailureClass } from "@splitbrain/shared/failure-class.js";
 import type { Files } from "../system/files.js";
@@ -27,7 +28,10 @@ export type Outcome = "passed" | "failed" | "skipped";
 export interface TestResult {
   readonly name: string;
   readonly outcome: Outcome;
-  /** `course` if the test has failed, and `limit` if the host has skipped it; null if it has passed or has skipped itself. */
+  /**
+   * `course` if the test has failed, and `limit` if the host has skipped it; null if it has passed or has skipped
+   * itself.
+   */
   readonly class: Exclude<FailureClass, "missed"> | null;
   /** A short and stable phrase for the failure or the limit; empty if there is no class. */
   readonly cause: string;
@@ -50,15 +54,21 @@ const LIMITS = {
   work: { cause: "work", why: "the test computes too much to be finished here. Run it with “go test”." },
 } satisfies Record<string, Limit>;
 
-/** Tests that measure speed, or do a fixed and large amount of work. Slowing the computer would make them fail and save nothing. */
+/**
+ * Tests that measure speed, or do a fixed and large amount of work. Slowing the computer would make them fail and save
+ * nothing.
+ */
 const NEEDS_FULL_SPEED = /Speed|^TestMem/;
-/** Tests of the single server's memory that make 100,000 clients. Each would take minutes, and no seed changes what it finds. */
+/**
+ * Tests of the single server's memory that make 100,000 clients. Each would take minutes, and no seed changes what it
+ * finds.
+ */
 const TOO_LARGE = /^TestMem\w+ManyClients/;
 /** The work of all runs at full speed that follow a failure: less than a minute of a real processor. */
 const MAX_RERUN_WORK = 200_000_000_000;
 /**
- * One run at full speed may miss the interleaving that shows a bug. So while they are cheap, further runs follow on computers that are
- * faster by these factors. Each has other interleavings.
+ * One run at full speed may miss the interleaving that shows a bug. So while they are cheap, further runs follow on
+ * computers that are faster by these factors. Each has other interleavings.
  */
 const FURTHER_SPEEDS = [1.1, 1.2, 1.3];
 const MAX_FURTHER_WORK = 50_000_000_000;

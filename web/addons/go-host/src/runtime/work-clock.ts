@@ -1,9 +1,10 @@
-// How much virtual time the work of a test takes. “Work” counts the bytes of code executed in loops, and a “turn” is the work after which a
-// goroutine gives way to others.
+// How much virtual time the work of a test takes. “Work” counts the bytes of code executed in loops, and a “turn” is
+// the work after which a goroutine gives way to others.
 //
-// In many tests clients send one request after another for a fixed time. At the speed of a real computer that costs minutes here. So a test
-// has an allowance of work for each virtual second, and while it is used up the computer is “slowed”: the clients get fewer requests done.
-// A test that has been slowed for long may have more servers than the allowance can feed, so then the allowance grows.
+// In many tests clients send one request after another for a fixed time. At the speed of a real computer that costs
+// minutes here. So a test has an allowance of work for each virtual second, and while it is used up the computer is
+// “slowed”: the clients get fewer requests done. A test that has been slowed for long may have more servers than the
+// allowance can feed, so then the allowance grows.
 
 import type { Guessing } from "./busy-waits.js";
 import type { Machine } from "./machine.js";
@@ -11,16 +12,25 @@ import { TURN } from "./preemption.js";
 
 const SECOND = 1_000_000_000;
 
-/** Nanoseconds that a unit of work takes at full speed, about as in a native program. WebAssembly needs two or three times as long. */
+/**
+ * Nanoseconds that a unit of work takes at full speed, about as in a native program. WebAssembly needs two or three
+ * times as long.
+ */
 const FULL_SPEED = 0.1;
 /** The work that is allowed for each virtual second, enough for about 500 RPCs, and the most that can be saved up. */
 const ALLOWANCE = 800_000_000;
 const MAX_SAVED_WORK = ALLOWANCE / 2;
-/** After the computer has been slowed for the first of these times, the allowance grows by `ALLOWANCE` in each span of the second. */
+/**
+ * After the computer has been slowed for the first of these times, the allowance grows by `ALLOWANCE` in each span of
+ * the second.
+ */
 const GROWS_AFTER = 15 * SECOND;
 const GROWS_IN = 4 * SECOND;
 
-/** Go looks at the clock whenever a goroutine gives way. So many turns without a look are a loop that cannot be interrupted. */
+/**
+ * Go looks at the clock whenever a goroutine gives way. So many turns without a look are a loop that cannot be
+ * interrupted.
+ */
 const MAX_TURNS = 25_000;
 /** A goroutine that has not waited for this long is in an endless loop. The course's tests allow two minutes. */
 const MAX_LOOP_NANOS = 125 * SECOND;
@@ -76,7 +86,10 @@ export class WorkClock {
     return this.#total;
   }
 
-  /** Gives the processor to a machine. The processes of a test share one allowance, and each goes on with the turn of the one before. */
+  /**
+   * Gives the processor to a machine. The processes of a test share one allowance, and each goes on with the turn of
+   * the one before.
+   */
   switchTo(machine: Machine): void {
     const before = this.#machine;
     if (before !== null) this.#othersIdleAt.set(before, this.#idleAt);
@@ -93,7 +106,10 @@ export class WorkClock {
     return this.#total > this.#pace.maxWork;
   }
 
-  /** Returns the nanoseconds that the work since the last look at the clock has taken, and renews the turns. `now` is the time without them. */
+  /**
+   * Returns the nanoseconds that the work since the last look at the clock has taken, and renews the turns. `now` is
+   * the time without them.
+   */
   timeOfWork(now: number): number {
     const machine = this.#machine;
     if (machine === null) throw new Error("a process must get the processor before it runs");
@@ -108,7 +124,10 @@ export class WorkClock {
     return time;
   }
 
-  /** Takes the work `done` from what is saved of the allowance. Returns the nanoseconds in which the missing part is earned. */
+  /**
+   * Takes the work `done` from what is saved of the allowance. Returns the nanoseconds in which the missing part is
+   * earned.
+   */
   #timeToEarn(done: number, now: number): number {
     if (!this.#pace.maySlow) return 0;
     const perNanosecond = (ALLOWANCE / SECOND) * (1 + Math.max(0, this.#slowedFor - GROWS_AFTER) / GROWS_IN);

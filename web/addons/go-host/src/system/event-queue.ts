@@ -1,4 +1,5 @@
-// The event queue and the random numbers, which all processes of a run share. Times are whole microseconds since the run's start.
+// The event queue and the random numbers, which all processes of a run share. Times are whole microseconds since the
+// run's start.
 
 export const MILLISECOND = 1_000;
 export const SECOND = 1_000_000;

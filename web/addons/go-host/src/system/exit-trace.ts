@@ -4,8 +4,9 @@ import { FIRST_POSITION, type LineTable } from "../runtime/lines.js";
 import type { Machine } from "../runtime/machine.js";
 
 /**
- * Returns the stack trace of the goroutine that has called `os.Exit`; empty if none has. Go prints no trace then, but the stack is still in
- * the memory. Where its innermost return address lies depends on the version of Go, so the first few words are tried.
+ * Returns the stack trace of the goroutine that has called `os.Exit`; empty if none has. Go prints no trace then, but
+ * the stack is still in the memory. Where its innermost return address lies depends on the version of Go, so the first
+ * few words are tried.
  */
 export function traceOfExit({ view, size, stackPointer }: Machine, lines: LineTable): string {
   for (let at = stackPointer(); at < stackPointer() + 64 && at + 8 <= size; at += 8) {

@@ -1,4 +1,5 @@
-// The form of the events and records that a process exchanges with our Go files: a list of fields, each after its length in four bytes.
+// The form of the events and records that a process exchanges with our Go files: a list of fields, each after its
+// length in four bytes.
 
 export type Field = string | Uint8Array;
 

@@ -1,5 +1,6 @@
-// The files of a simulated computer, in memory and with the behaviour of POSIX. Paths are absolute and have no dots in them. A failing
-// operation throws a `HostError`. The files also note when a process reads a file that another one has only half written.
+// The files of a simulated computer, in memory and with the behaviour of POSIX. Paths are absolute and have no dots in
+// them. A failing operation throws a `HostError`. The files also note when a process reads a file that another one has
+// only half written.
 
 import { HostError, MissingFeature } from "../runtime/values.js";
 
@@ -23,7 +24,10 @@ export interface Disk {
   readonly needsParents: boolean;
 }
 
-/** A Raft has no use for files, but students write logs into directories of their own computers, and end the program if that fails. */
+/**
+ * A Raft has no use for files, but students write logs into directories of their own computers, and end the program if
+ * that fails.
+ */
 export const DISK_FOR_LOGS: Disk = { bytes: 32 * 1024 * 1024, directories: ["/tmp"], needsParents: false };
 
 interface Clock {
@@ -113,8 +117,8 @@ export class Files {
   }
 
   /**
-   * Returns an independent copy. The bytes of each file are shared until one side changes them. `copyOf` copies an entry only once, so that
-   * its paths and its descriptors still lead to the same file.
+   * Returns an independent copy. The bytes of each file are shared until one side changes them. `copyOf` copies an
+   * entry only once, so that its paths and its descriptors still lead to the same file.
    */
   copy(): { files: Files; copyOf: (entry: Entry) => Entry } {
     const files = new Files({ ...this.#disk, directories: [] }, this.#clock);

@@ -1,5 +1,6 @@
-// What Go for WebAssembly refuses within its own library, so that no call reaches the host. The rewritten program notes a call of such a
-// function, because a run that fails after it says nothing about the user's code. It also drops `O_SYNC`, which files in memory do not need.
+// What Go for WebAssembly refuses within its own library, so that no call reaches the host. The rewritten program notes
+// a call of such a function, because a run that fails after it says nothing about the user's code. It also drops
+// `O_SYNC`, which files in memory do not need.
 
 import { signed } from "../runtime/code.js";
 import { OP } from "../runtime/instructions.js";
@@ -23,7 +24,9 @@ const OPEN_FLAGS_AT = 24;
 /** Returns the phrase for a value of the global that the detours set; null while they have not. */
 export const gapOf = (mark: number): string | null => MISSING[mark - 1]?.[1] ?? null;
 
-/** Returns the detours of a program whose functions have these names. `global` is the number of the global for `gapOf`. */
+/**
+ * Returns the detours of a program whose functions have these names. `global` is the number of the global for `gapOf`.
+ */
 export function gapDetours(names: ReadonlyMap<number, string>, global: number): Detour[] {
   const flags = [...get(STACK_POINTER), OP.i64Load, 3, OPEN_FLAGS_AT];
   const notSync = [OP.i64Const, 0, OP.i64Const, ...signed(O_SYNC + 1), OP.i64Sub];

@@ -1,5 +1,5 @@
-// The JavaScript globals that Go's standard library uses: Node's `fs`, `path` and `process`, and a time zone. They hold no state: each
-// function acts on the process that calls it.
+// The JavaScript globals that Go's standard library uses: Node's `fs`, `path` and `process`, and a time zone. They hold
+// no state: each function acts on the process that calls it.
 
 import { GoFunction, HostError, HostFunction, JsObject, MissingFeature, type Value } from "../runtime/values.js";
 import { type Entry, OPEN, writes } from "./files.js";
@@ -23,9 +23,15 @@ export interface Caller {
 
 /** A file operation that a process has asked for. */
 export interface Operation {
-  /** The name of the function of `fs`, except that an `open` is "open to read" or "open to write", and a write to a device is "print". */
+  /**
+   * The name of the function of `fs`, except that an `open` is "open to read" or "open to write", and a write to a
+   * device is "print".
+   */
   readonly kind: string;
-  /** The file's name as the program has written it, and its absolute path; null if the operation names a descriptor or a device. */
+  /**
+   * The file's name as the program has written it, and its absolute path; null if the operation names a descriptor or a
+   * device.
+   */
   readonly file: { readonly name: string; readonly path: string } | null;
   readonly callback: GoFunction;
   /** Does it, and returns the arguments for the callback. */
@@ -87,7 +93,10 @@ function write(caller: Caller, descriptor: Value, bytes: Uint8Array, position: n
   return bytes.length;
 }
 
-/** Decodes the arguments of a read or write after the descriptor: the part of the buffer to use, and the position in the file, if any. */
+/**
+ * Decodes the arguments of a read or write after the descriptor: the part of the buffer to use, and the position in the
+ * file, if any.
+ */
 function span([buffer, offset, length, position]: readonly Value[]): [Uint8Array, number | null] {
   if (!(buffer instanceof Uint8Array)) throw new HostError("EINVAL");
   const part = buffer.subarray(asNumber(offset), asNumber(offset) + asNumber(length));
@@ -105,7 +114,10 @@ function statusOf({ inode, isDirectory, size, changedAt }: Entry): JsObject {
   });
 }
 
-/** Wraps a function of `fs`, whose last argument is a Go callback for the error or the result, so that a call requests an `Operation`. */
+/**
+ * Wraps a function of `fs`, whose last argument is a Go callback for the error or the result, so that a call requests
+ * an `Operation`.
+ */
 const fsFunction = (name: string, call: FileCall): HostFunction =>
   hostFunction((caller, values) => {
     const { system } = caller;
@@ -151,7 +163,9 @@ const PROCESS = {
   chdir: hostFunction(({ system }, [name]) => void system.changeDirectory(name)),
 };
 
-/** Creates the global object that the process with the number `pid` sees as `js.Global()`. Its time zone is always UTC. */
+/**
+ * Creates the global object that the process with the number `pid` sees as `js.Global()`. Its time zone is always UTC.
+ */
 export const globalObject = (pid: number): JsObject =>
   new JsObject({
     fs: FS,
@@ -165,7 +179,10 @@ export const globalObject = (pid: number): JsObject =>
     console: CONSOLE,
   });
 
-/** This and the next three are the constructors that Go calls as `new Object`, `new Array`, `new Uint8Array` and `new Date`. */
+/**
+ * This and the next three are the constructors that Go calls as `new Object`, `new Array`, `new Uint8Array` and
+ * `new Date`.
+ */
 const OBJECT = hostFunction(() => new JsObject());
 const ARRAY = hostFunction(() => []);
 const BYTES = hostFunction((_, [length]) => new Uint8Array(asNumber(length)));

@@ -1,5 +1,6 @@
-// The sockets between the processes of one computer. Nothing is lost or reordered, but each message takes a short random time. A process
-// learns what happens on a connection by the events "data" and "close", whose next field is the connection's name.
+// The sockets between the processes of one computer. Nothing is lost or reordered, but each message takes a short
+// random time. A process learns what happens on a connection by the events "data" and "close", whose next field is the
+// connection's name.
 
 import type { EventQueue, Rng } from "./event-queue.js";
 import type { Field } from "./fields.js";
@@ -37,7 +38,10 @@ export class Sockets<Owner extends Receiver> {
     this.#latency = latency;
   }
 
-  /** Opens the connection `name`, and tells the listener by the event `announcement`. Returns false if no process listens at the address. */
+  /**
+   * Opens the connection `name`, and tells the listener by the event `announcement`. Returns false if no process
+   * listens at the address.
+   */
   dial(process: Owner, name: string, address: string, announcement: readonly Field[]): boolean {
     const listener = this.listeners.get(address);
     if (listener === undefined) return false;

@@ -1,5 +1,5 @@
-// What one process sees of its computer: its number, its working directory and its open files. Go's standard library reaches them through
-// Node's `fs` and `process`, which `globals.ts` imitates.
+// What one process sees of its computer: its number, its working directory and its open files. Go's standard library
+// reaches them through Node's `fs` and `process`, which `globals.ts` imitates.
 
 import { HostError, type Value } from "../runtime/values.js";
 import { type Entry, Files, newEntry, OPEN, type OpenFile, resolve, writes } from "./files.js";
@@ -8,7 +8,9 @@ import { zoneFile } from "./time-zones.js";
 /** The highest file descriptor of the standard streams: input, output and error. */
 const LAST_STANDARD_STREAM = 2;
 
-/** A device reads as empty, as zeros or as random bytes. What is written to "output" is printed, and the others drop it. */
+/**
+ * A device reads as empty, as zeros or as random bytes. What is written to "output" is printed, and the others drop it.
+ */
 type Device = "null" | "zero" | "random" | "output";
 
 const DEVICES: ReadonlyMap<string, Device> = new Map([

@@ -1,7 +1,9 @@
-// One process of a Go test: the test itself, or a server that it has started. It exchanges events and records with go/processes/system.go.
+// One process of a Go test: the test itself, or a server that it has started. It exchanges events and records with
+// go/processes/system.go.
 //
-// All processes of a test share one processor, so the work of each moves the common clock. A process keeps the processor until all its
-// goroutines wait. One that never waits is suspended at its next tick, and goes on after the events that are due.
+// All processes of a test share one processor, so the work of each moves the common clock. A process keeps the
+// processor until all its goroutines wait. One that never waits is suspended at its next tick, and goes on after the
+// events that are due.
 
 import { type Listener, Process } from "../runtime/process.js";
 import type { Program } from "../runtime/program.js";

@@ -1,5 +1,5 @@
-// One run of a Go test, from its start to its exit: the process of the test and, since 2026, the servers that it starts. They share the
-// clock, the files and the output.
+// One run of a Go test, from its start to its exit: the process of the test and, since 2026, the servers that it
+// starts. They share the clock, the files and the output.
 
 import { Observer } from "../diagnosis/observer.js";
 import { crashOf } from "../runtime/crash.js";
@@ -25,11 +25,15 @@ const WORKING_DIRECTORY = "/src/lab";
 const LATENCY = [20, 100] as const;
 const START_DELAY = 2 * MILLISECOND;
 /**
- * The course's tester fails when it shuts down a server that has ended by itself, which may be minutes later. So the test ends this long
- * after the server, unless the tester has killed it: a server may crash between its last checkpoint and its kill.
+ * The course's tester fails when it shuts down a server that has ended by itself, which may be minutes later. So the
+ * test ends this long after the server, unless the tester has killed it: a server may crash between its last checkpoint
+ * and its kill.
  */
 const CRASH_GRACE = SECOND;
-/** The most memory that all servers of a test may have together. A sharded service has about 25 of them, with 15 MiB each. */
+/**
+ * The most memory that all servers of a test may have together. A sharded service has about 25 of them, with 15 MiB
+ * each.
+ */
 const MAX_MEMORY = 1024 * 1024 * 1024;
 const WAITS_FOR_LOCK = /^goroutine \d+ \[sync\.(RW)?Mutex\.R?Lock/;
 
@@ -141,7 +145,10 @@ export class TestRun implements Attempt, TestContext {
     });
   }
 
-  /** Whether the tester has tried to start a server in a program that has none. It would go on without it until its time-out. */
+  /**
+   * Whether the tester has tried to start a server in a program that has none. It would go on without it until its
+   * time-out.
+   */
   get #missesServers(): boolean {
     return this.program.lacksServers && this.#tester.process.lacked === OTHER_PROGRAMS;
   }
@@ -180,7 +187,10 @@ export class TestRun implements Attempt, TestContext {
     for (const line of text.split("\n").slice(1)) this.lines.push(line);
   }
 
-  /** A client that fails leaves its test waiting for it until the time-out, and the other clients would compute for minutes. */
+  /**
+   * A client that fails leaves its test waiting for it until the time-out, and the other clients would compute for
+   * minutes.
+   */
   #stopFailedTest(): void {
     this.lines.push("--- FAIL: the test has failed but has not ended, so it is stopped");
     this.#isOver = true;
@@ -227,7 +237,9 @@ export class TestRun implements Attempt, TestContext {
     return `the server ${title} has called log.Fatal${labFrameIn(trace)}${message}`;
   }
 
-  /** Returns the lines that say why and where a process has trapped. The work clock makes it trap in an endless loop. */
+  /**
+   * Returns the lines that say why and where a process has trapped. The work clock makes it trap in an endless loop.
+   */
   #describeTrap({ process }: TestProcess, error: unknown): string[] {
     const { isSpent, reason, functions } = crashOf(error, process, this.program.names);
     if (isSpent && this.workClock.isTooCostly) return [];

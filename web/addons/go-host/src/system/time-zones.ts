@@ -1,4 +1,5 @@
-// The files that Go's `time.LoadLocation` reads. A run lasts minutes, so a zone has only the offset that it has at the run's start.
+// The files that Go's `time.LoadLocation` reads. A run lasts minutes, so a zone has only the offset that it has at the
+// run's start.
 
 /** The date at virtual time 0, in milliseconds since 1970. */
 export const EPOCH = Date.UTC(2026, 0, 1);

@@ -1,5 +1,5 @@
-// `splitbrain check`: checks whether a history is linearizable, or hands files that are no history to the checker of logs. A worker
-// searches, so that this thread can show the progress and take a signal.
+// `splitbrain check`: checks whether a history is linearizable, or hands files that are no history to the checker of
+// logs. A worker searches, so that this thread can show the progress and take a signal.
 
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -82,7 +82,8 @@ export async function run({ values, given, operands }: Arguments<"check">): Prom
   const bytes = readHistory(file, !forHistory);
   const unknownExport = `${name} is no history, and none of its lines is in a known log format.`;
   if (!forHistory && isLargeJsonLog(bytes)) return checkLogs([{ path: file, bytes }], values, unknownExport);
-  // In release 86b51139, --json asked for the report on logs. Scripts that give it a file with both must still get that.
+  // In release 86b51139, --json asked for the report on logs. Scripts that give it a file with both must still get
+  // that.
   if (values.json && !forHistory && isHistoryAndLog(bytes)) {
     printNote([`${name} is read as the log of Raft servers. To check the history in it, add --nil absent.`]);
     return checkLogs([{ path: file, bytes }], values, `${name} has no line of a Raft server.`);
@@ -102,7 +103,10 @@ export async function run({ values, given, operands }: Arguments<"check">): Prom
   return checkLogs([{ path: file, bytes: checked.bytes }], values, isExport ? unknownExport : refusal);
 }
 
-/** Returns true for much JSON without a sign of a history. An export can be a single value, which that parser would hold in memory as a tree. */
+/**
+ * Returns true for much JSON without a sign of a history. An export can be a single value, which that parser would hold
+ * in memory as a tree.
+ */
 function isLargeJsonLog(bytes: Uint8Array): boolean {
   const start = bytes.length < SAMPLE ? "" : startOf(bytes, SAMPLE);
   return /^[\s[]*\{\s*"/.test(start) && !/":?(invoke|called|nemesis|Input|History)"/i.test(start);
@@ -114,7 +118,10 @@ const clientFiles = (folder: string): string[] =>
     .map((client) => join(folder, client, "operations.json"))
     .filter(existsSync);
 
-/** Reads a file, or joins the files of all clients in the folder of a report of etcd. A log can be larger than a history. */
+/**
+ * Reads a file, or joins the files of all clients in the folder of a report of etcd. A log can be larger than a
+ * history.
+ */
 function readHistory(path: string, mayBeLog: boolean): Uint8Array<ArrayBuffer> {
   if (path === STANDARD_INPUT || !isFolder(path)) {
     const isTooLarge = path !== STANDARD_INPUT && sizeOf(path) > maxHistory().bytes;

@@ -60,7 +60,10 @@ function namesIn(folder: string): string[] {
   }
 }
 
-/** Adds the files, and returns a remark on each that is left out. `noText` replaces the error for a named file that is no text. */
+/**
+ * Adds the files, and returns a remark on each that is left out. `noText` replaces the error for a named file that is
+ * no text.
+ */
 export function addLogs(logs: ServerLogs, files: readonly LogFile[], noText?: string): string[] {
   return files.flatMap(({ path, isInFolder, obstacle, bytes: read }) => {
     if (obstacle) return `Left out: ${path} ${obstacle}.`;
@@ -79,7 +82,10 @@ export function addLogs(logs: ServerLogs, files: readonly LogFile[], noText?: st
   });
 }
 
-/** Frees a buffer now, by moving it into a message that is dropped. The garbage collector would come after the engine's peak of memory. */
+/**
+ * Frees a buffer now, by moving it into a message that is dropped. The garbage collector would come after the engine's
+ * peak of memory.
+ */
 function release(buffer: ArrayBuffer): void {
   const { port1 } = new MessageChannel();
   port1.close();

@@ -1,4 +1,5 @@
-// What `splitbrain check` prints about logs. Every location is written as file:line, which editors and terminals can open.
+// What `splitbrain check` prints about logs. Every location is written as file:line, which editors and terminals can
+// open.
 
 import { where, whereAll } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { type Item, outlineOf, quote } from "@splitbrain/shared/addons/server-logs/outline.js";
@@ -42,7 +43,10 @@ export const playLines = (report: LogsReport, { elections, stop, remarks }: LogP
     ...remarks,
   ]);
 
-/** Returns a draft pattern file for the sentences whose meaning can be guessed. A guess that is doubtful or lacks a field is a comment. */
+/**
+ * Returns a draft pattern file for the sentences whose meaning can be guessed. A guess that is doubtful or lacks a
+ * field is a comment.
+ */
 export function draftPatterns(logs: ServerLogs): string[] {
   const report = logs.report();
   const guessed = [...logs.sentences().entries()].filter(([, { guess }]) => guess.meaning !== null);

@@ -34,7 +34,10 @@ interface Writers {
   readonly writeReport: ReportWriter | undefined;
 }
 
-/** Checks logs. `otherwise` says why the files are not checked as a history: it is the error if they are not logs either. */
+/**
+ * Checks logs. `otherwise` says why the files are not checked as a history: it is the error if they are not logs
+ * either.
+ */
 export async function checkLogs(files: readonly LogFile[], options: Options, otherwise: string): Promise<Outcome> {
   const logs = new ServerLogs();
   const { patterns, part, story, report, base } = options;

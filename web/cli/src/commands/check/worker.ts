@@ -15,7 +15,10 @@ export interface Task {
   readonly draws: boolean;
 }
 
-/** Why the file cannot be checked as a history. Its bytes come back, because they may be logs, and a pipe cannot be read twice. */
+/**
+ * Why the file cannot be checked as a history. Its bytes come back, because they may be logs, and a pipe cannot be read
+ * twice.
+ */
 export interface Refusal {
   readonly refusal: string;
   readonly bytes: Uint8Array<ArrayBuffer>;

@@ -1,4 +1,5 @@
-// The tables of a class: the points of each student, the causes of what did not pass, and the tests that the staff must run natively.
+// The tables of a class: the points of each student, the causes of what did not pass, and the tests that the staff must
+// run natively.
 
 import { csvRow } from "@splitbrain/shared/csv.js";
 import { FAILURE_CLASSES, type FailureClass } from "@splitbrain/shared/failure-class.js";
@@ -35,7 +36,9 @@ const COUNT_COLUMNS: Readonly<Record<FailureClass, string>> = {
 
 type Table = (sheets: readonly Sheet[], skipped: readonly Skipped[]) => string;
 
-/** The files of the tables, by their names. Each function gets the sheets of all students, in the order of their names. */
+/**
+ * The files of the tables, by their names. Each function gets the sheets of all students, in the order of their names.
+ */
 export const TABLES: Readonly<Record<string, Table>> = {
   "class.txt": (sheets, skipped) => `${classLines(sheets, skipped).map(escapeLine).join("\n")}\n`,
   "class.csv": (sheets) => asCsv(classRows(sheets)),

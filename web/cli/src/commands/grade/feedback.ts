@@ -1,5 +1,6 @@
-// The feedback for a student: as plain text, for Gradescope, and as classroom.json. It names no seed and no failure's file, so the staff can
-// use the same seeds for the next submission. It is also written while the grading runs, so it must be true if nothing follows.
+// The feedback for a student: as plain text, for Gradescope, and as classroom.json. It names no seed and no failure's
+// file, so the staff can use the same seeds for the next submission. It is also written while the grading runs, so it
+// must be true if nothing follows.
 
 import { FAILURE_CLASSES } from "@splitbrain/shared/failure-class.js";
 import { count } from "@splitbrain/shared/format.js";
@@ -30,7 +31,10 @@ function asText(items: Items): string {
   return `${[headline(items), ...items.map(itemText)].join("\n\n")}\n`;
 }
 
-/** Returns Gradescope's results.json: https://gradescope-autograders.readthedocs.io/en/latest/specs/. It needs a score in any case. */
+/**
+ * Returns Gradescope's results.json: https://gradescope-autograders.readthedocs.io/en/latest/specs/. It needs a score
+ * in any case.
+ */
 export function gradescopeResults(items: Items): string {
   const open = items.filter((item) => pointsSoFar(item) === null);
   return asJson({
@@ -99,7 +103,9 @@ function itemText(item: MarkedItem): string {
   return `${escapeLine(item.name)}: ${heading}\n${indented(messageOf(item))}`;
 }
 
-/** Returns how many tests of the item passed, and each other test with its reason. Tests with the same reason share it. */
+/**
+ * Returns how many tests of the item passed, and each other test with its reason. Tests with the same reason share it.
+ */
 function messageOf(item: MarkedItem): string {
   const passed = item.marks.filter(({ verdict }) => verdict === "passed").length;
   const testsByReason = new Map<string, string[]>();
@@ -133,8 +139,8 @@ function reasonOf(mark: Mark, { missed = 1 }: MarkedItem): string {
 const indented = (text: string): string => text.replaceAll(/^/gm, "  ");
 
 /**
- * Makes a text from a run fit to be shown. It can quote what a test printed, and some tests print their seed. It can begin with the name of
- * a file, so it gets no capital.
+ * Makes a text from a run fit to be shown. It can quote what a test printed, and some tests print their seed. It can
+ * begin with the name of a file, so it gets no capital.
  */
 function quoted(text: string): string {
   // People print these files on terminals too.

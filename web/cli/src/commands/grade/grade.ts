@@ -1,5 +1,5 @@
-// `splitbrain grade`: grades the submissions of a class, or one shard of them. An unchanged submission that has results is not graded again,
-// so the same command resumes after an interruption.
+// `splitbrain grade`: grades the submissions of a class, or one shard of them. An unchanged submission that has results
+// is not graded again, so the same command resumes after an interruption.
 
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
@@ -123,7 +123,10 @@ const realPathOf = (path: string): string =>
       ? path
       : join(realPathOf(dirname(path)), basename(path));
 
-/** Returns all that decides marks except the submissions. The limits of this computer do not: a submission that reaches one has no verdict. */
+/**
+ * Returns all that decides marks except the submissions. The limits of this computer do not: a submission that reaches
+ * one has no verdict.
+ */
 async function settingsOf(
   { rubric, seeds, staffTests }: GradingOptions,
   all: readonly Submission[],
@@ -142,7 +145,10 @@ async function settingsOf(
   };
 }
 
-/** Grades the submissions that are not done, several at a time. Returns the sheets of all that are done then, in the same order. */
+/**
+ * Grades the submissions that are not done, several at a time. Returns the sheets of all that are done then, in the
+ * same order.
+ */
 async function gradeAll(
   submissions: readonly Submission[],
   grading: Grading,

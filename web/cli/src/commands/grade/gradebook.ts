@@ -59,7 +59,10 @@ export class Gradebook {
     this.#top = new OutputFolder(folder, isGradingOutput);
   }
 
-  /** Checks that all planned files can be written. Then removes what would say that the work is complete: the tables, and the receipt. */
+  /**
+   * Checks that all planned files can be written. Then removes what would say that the work is complete: the tables,
+   * and the receipt.
+   */
   begin(shard: Shard | null, planned: readonly Planned[]): void {
     const closing = [...Object.keys(TABLES), ...(shard ? [receiptName(shard)] : [])];
     this.#top.check(closing);
@@ -86,7 +89,8 @@ export class Gradebook {
     // Without a manifest, only the sheet tells which files are ours.
     const failures = marks.flatMap(({ file }) => (file ? [file, file.replace(/json$/, "log")] : []));
     const named = [...failures, ...LABS.map(({ name }) => `${name}.wasm`)];
-    // The sheet goes first, because it says that the student is done. Feedback without a manifest is recognised only while it is there.
+    // The sheet goes first, because it says that the student is done. Feedback without a manifest is recognised only
+    // while it is there.
     own.adopt(FEEDBACK_FILES);
     staff.remove([SHEET, ...staff.listed(), ...staff.names().filter((name) => named.includes(name))]);
     own.remove(FEEDBACK_FILES);
@@ -165,7 +169,10 @@ export class Gradebook {
     }
   }
 
-  /** Refuses a folder whose `staff` or `students` has files, but none of ours. It serves another purpose, and others may read it. */
+  /**
+   * Refuses a folder whose `staff` or `students` has files, but none of ours. It serves another purpose, and others may
+   * read it.
+   */
   #refuseOtherUse(): void {
     const sides = ["staff", "students"].map((side) => this.#top.subfolder(side));
     const folders = sides.flatMap((side) => [side, ...side.names().map((name) => side.subfolder(name))]);

@@ -1,5 +1,5 @@
-// The results of one submission, as stored in sheet.json. They hold no path and no time of the computer. A sheet of release 86b51139 lacks
-// every optional field but `why`, `rule`, `seed` and `file`.
+// The results of one submission, as stored in sheet.json. They hold no path and no time of the computer. A sheet of
+// release 86b51139 lacks every optional field but `why`, `rule`, `seed` and `file`.
 
 import type { FailureClass } from "@splitbrain/shared/failure-class.js";
 
@@ -8,8 +8,8 @@ export interface Mark {
   /** The test's title, or the step before the tests that went wrong. */
   readonly test: string;
   /**
-   * A test is "skipped" at a limit of the simulator, which every grading reaches again, or because it skips itself. "not judged" means no
-   * verdict: the grading was cut off, or it lacks something that the staff can supply.
+   * A test is "skipped" at a limit of the simulator, which every grading reaches again, or because it skips itself.
+   * "not judged" means no verdict: the grading was cut off, or it lacks something that the staff can supply.
    */
   readonly verdict: "passed" | "failed" | "skipped" | "not judged";
   /** A test that passed or that skips itself has no class and no cause. */
@@ -28,7 +28,9 @@ export interface Mark {
   readonly seed?: number;
   /** The name of the failure's file beside the sheet. Only the staff sees it. */
   readonly file?: string;
-  /** The shell command that runs the test without the simulator, if it was not tested in full. Only the staff sees it. */
+  /**
+   * The shell command that runs the test without the simulator, if it was not tested in full. Only the staff sees it.
+   */
   readonly native?: string;
 }
 
@@ -46,7 +48,10 @@ export interface MarkedItem {
 
 export interface Sheet {
   readonly student: string;
-  /** A hash of all that decides the marks: the submission's sources, the rubric, the seeds, and the versions of Splitbrain and Go. */
+  /**
+   * A hash of all that decides the marks: the submission's sources, the rubric, the seeds, and the versions of
+   * Splitbrain and Go.
+   */
   readonly basis: string;
   readonly items: readonly MarkedItem[];
 }

@@ -1,4 +1,5 @@
-// `splitbrain merge`: joins the shards of `splitbrain grade --shard` into the results that one grading of the whole class would write.
+// `splitbrain merge`: joins the shards of `splitbrain grade --shard` into the results that one grading of the whole
+// class would write.
 
 import { existsSync, realpathSync } from "node:fs";
 import { list } from "@splitbrain/shared/format.js";

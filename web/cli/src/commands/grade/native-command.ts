@@ -1,4 +1,5 @@
-// The shell command with which the staff runs a test without the simulator. Its paths begin in the folder of the submissions.
+// The shell command with which the staff runs a test without the simulator. Its paths begin in the folder of the
+// submissions.
 
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
@@ -18,7 +19,10 @@ const MAKE_TARGETS: Readonly<Record<string, string>> = {
   shardkv: "shardkv",
 };
 
-/** Returns the command for one test, or for the whole lab if the course has no such test. Returns null if there is nothing to run. */
+/**
+ * Returns the command for one test, or for the whole lab if the course has no such test. Returns null if there is
+ * nothing to run.
+ */
 export function nativeCommand({ path, isRepository }: Submission, target: Target, test?: Test): string | null {
   const name = test?.kind === "own" ? test.name : test?.goName;
   // The staff must fetch the repository, and run this in the lab's folder.
@@ -54,6 +58,9 @@ const someGoFileHas = (folder: string, text: string): boolean =>
 
 const defines = (folder: string, name: string): boolean => someGoFileHas(folder, `func ${name}(`);
 
-/** Returns the settings for the labs until 2020, which have no go.mod. Go refuses an import such as "../labrpc" inside a GOPATH. */
+/**
+ * Returns the settings for the labs until 2020, which have no go.mod. Go refuses an import such as "../labrpc" inside a
+ * GOPATH.
+ */
 const withoutModules = (folder: string): string =>
   `GO111MODULE=off ${someGoFileHas(folder, '"../') ? "" : 'GOPATH="$(cd ../.. && pwd)" '}`;

@@ -1,5 +1,5 @@
-// Turns marks into points. The tests of an item share its points equally, and only a failure costs a share. So a test that reached a limit
-// of ours keeps its share, but an item in which nothing was tested has no number.
+// Turns marks into points. The tests of an item share its points equally, and only a failure costs a share. So a test
+// that reached a limit of ours keeps its share, but an item in which nothing was tested has no number.
 
 import { isFinal, type Mark, type MarkedItem } from "./marks.js";
 

@@ -44,7 +44,10 @@ export class ProgramGrader {
       this.#obstacle = noVerdict("Start", UNSUITABLE, "A .wasm file has one lab, but the rubric has several.");
   }
 
-  /** Runs these seeds, which follow those of the last call. The first call builds the program. Returns early if the signal aborts. */
+  /**
+   * Runs these seeds, which follow those of the last call. The first call builds the program. Returns early if the
+   * signal aborts.
+   */
   async run(seeds: Seeds, signal: AbortSignal, onProgress: () => void): Promise<void> {
     if (this.#obstacle || signal.aborted) return;
     try {

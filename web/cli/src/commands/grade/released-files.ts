@@ -1,5 +1,5 @@
-// The tables and the feedback as release 86b51139 wrote them. It wrote no manifest, so a file of it is recognised by writing it again from
-// its sheets. Nothing here reaches the disk, and the wording must never change.
+// The tables and the feedback as release 86b51139 wrote them. It wrote no manifest, so a file of it is recognised by
+// writing it again from its sheets. Nothing here reaches the disk, and the wording must never change.
 
 import { count } from "@splitbrain/shared/format.js";
 import { aligned, asCsv, oneLine, type Row, ruleRows } from "./class-table.js";

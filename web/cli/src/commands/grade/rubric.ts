@@ -33,7 +33,9 @@ const FIELDS: Readonly<Record<string, string>> = {
   missed: "number",
 };
 
-/** An item as it is written. `suite`, `run`, `own` and `adversary` choose tests as the options of `splitbrain test` do. */
+/**
+ * An item as it is written. `suite`, `run`, `own` and `adversary` choose tests as the options of `splitbrain test` do.
+ */
 interface RawItem {
   readonly name: string;
   readonly lab: string;
@@ -48,7 +50,9 @@ interface RawItem {
 const EXAMPLE = '[{ "name": "Election", "lab": "raft", "suite": "3A", "points": 20 }]';
 const POINTS_OF_A_LAB = 100;
 
-/** Returns the rubric that gives each of these labs 100 points, shared equally among the parts for which we have tests. */
+/**
+ * Returns the rubric that gives each of these labs 100 points, shared equally among the parts for which we have tests.
+ */
 export function defaultRubric(labNames: readonly string[], defaults: RubricDefaults): RubricItem[] {
   const { year } = defaults;
   const written = [...new Set(labNames)].map(labNamed).flatMap((lab): RawItem[] => {

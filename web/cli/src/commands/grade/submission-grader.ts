@@ -1,4 +1,5 @@
-// Grades one submission by a rubric, which can need several programs: one for each lab, and another for a lab's own Go tests.
+// Grades one submission by a rubric, which can need several programs: one for each lab, and another for a lab's own Go
+// tests.
 
 import type { OutputFolder } from "../../io/output.js";
 import { MACHINE_LIMITS } from "../../labs/run-all.js";
@@ -74,7 +75,10 @@ export async function gradeSubmission(
   return options.rubric.map((item) => graderOf(item).marked(item, cutOff));
 }
 
-/** Splits the seeds so that every test of every program has had one before any has its second. A round loads each program again. */
+/**
+ * Splits the seeds so that every test of every program has had one before any has its second. A round loads each
+ * program again.
+ */
 function roundsOf({ from, to }: Seeds, programs: number): Seeds[] {
   if (programs === 1 || from === to) return [{ from, to }];
   return [

@@ -40,7 +40,10 @@ export interface Target {
   readonly staffTests: string | undefined;
 }
 
-/** Lists the submissions and the other entries of a folder, sorted by name. Throws `UsageError` if there is no submission, or two of one name. */
+/**
+ * Lists the submissions and the other entries of a folder, sorted by name. Throws `UsageError` if there is no
+ * submission, or two of one name.
+ */
 export function classIn(folder: string): { submissions: Submission[]; skipped: Skipped[] } {
   if (!isFolder(folder))
     throw new UsageError(`${folder} is not a folder. Name the one that has a subfolder for each student.`);
@@ -80,8 +83,8 @@ function digestIfReadable(path: string): string {
 }
 
 /**
- * Returns a sentence for each earlier year whose tests some submissions have. It is only advice: a student could delete tests, so a
- * submission never chooses the year.
+ * Returns a sentence for each earlier year whose tests some submissions have. It is only advice: a student could delete
+ * tests, so a submission never chooses the year.
  */
 export function earlierYearNotes(submissions: readonly Submission[], [first]: readonly RubricItem[]): string[] {
   if (!first) return [];
@@ -153,7 +156,10 @@ function readProgram(path: string): Uint8Array<ArrayBuffer> {
   }
 }
 
-/** Returns the overlay that removes the student's test files from the lab's folder, and puts each of the staff's files at its place. */
+/**
+ * Returns the overlay that removes the student's test files from the lab's folder, and puts each of the staff's files
+ * at its place.
+ */
 function replacements({ root, folder }: LabLocation, staffTests: string): Record<string, string> {
   const theirs = goFilesIn(folder).filter((name) => name.endsWith("_test.go"));
   return Object.fromEntries([

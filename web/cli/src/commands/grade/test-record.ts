@@ -1,4 +1,5 @@
-// Folds the runs of one test into its mark. Runs count in the order of their seeds, so the mark does not depend on the order in which they end.
+// Folds the runs of one test into its mark. Runs count in the order of their seeds, so the mark does not depend on the
+// order in which they end.
 
 import { MACHINE_LIMITS } from "../../labs/run-all.js";
 import type { Failure, Result } from "../../labs/run-test.js";
@@ -21,7 +22,10 @@ export class TestRecord {
   readonly warnings = new Set<string>();
   /** The first failure of the class `course`, or else the first of the class `missed`. */
   worst: { readonly seed: number; readonly failure: Failure } | undefined;
-  /** False as soon as no further seed can change the mark. Seeds begin in their order, so all lower ones have begun by then. */
+  /**
+   * False as soon as no further seed can change the mark. Seeds begin in their order, so all lower ones have begun by
+   * then.
+   */
   needsSeeds = true;
 
   /** The results that wait for that of a lower seed. */
@@ -86,7 +90,10 @@ export class TestRecord {
     }
   }
 
-  /** After a failure of the class `missed`, another seed can still fail the course's test, unless the course has no such test. */
+  /**
+   * After a failure of the class `missed`, another seed can still fail the course's test, unless the course has no such
+   * test.
+   */
   #decides({ verdict, failure }: Result): boolean {
     return verdict === "failed" && (failure?.class === "course" || this.test.isExtra === true);
   }

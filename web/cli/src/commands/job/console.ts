@@ -1,4 +1,5 @@
-// Shows what a program prints with `console.log`. The engine ignores that, so the interpreter is asked for it on the way.
+// Shows what a program prints with `console.log`. The engine ignores that, so the interpreter is asked for it on the
+// way.
 
 import { count } from "@splitbrain/shared/format.js";
 

@@ -1,4 +1,5 @@
-// The faults of `job --faults`. They follow the progress of the job and not the clock, so they hit a job of any length while it works.
+// The faults of `job --faults`. They follow the progress of the job and not the clock, so they hit a job of any length
+// while it works.
 
 import { createHash } from "node:crypto";
 import type { Action, Frame, Micros, Node, NodeId, Playground } from "splitbrain/extras";

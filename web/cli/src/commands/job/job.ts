@@ -1,5 +1,5 @@
-// `splitbrain job`: runs a MapReduce job on the simulated cluster, and writes its output. A worker runs it, so that this thread can show
-// the progress and take a signal.
+// `splitbrain job`: runs a MapReduce job on the simulated cluster, and writes its output. A worker runs it, so that
+// this thread can show the progress and take a signal.
 
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";

@@ -1,4 +1,5 @@
-// The folder with the output of a job. As in Hadoop, `_SUCCESS` is written last, and says that the files are complete and of one job.
+// The folder with the output of a job. As in Hadoop, `_SUCCESS` is written last, and says that the files are complete
+// and of one job.
 
 import type { JobOutput } from "splitbrain/extras";
 import { OutputFolder } from "../../io/output.js";
@@ -11,7 +12,10 @@ const OF_A_JOB = /^(mr-out-\d+|_SUCCESS|_run\.json)$/;
 export class JobFolder {
   readonly #folder: OutputFolder;
 
-  /** Checks that the folder can be written, and has no file that would look like output and is not ours. It changes nothing. */
+  /**
+   * Checks that the folder can be written, and has no file that would look like output and is not ours. It changes
+   * nothing.
+   */
   constructor(readonly path: string) {
     this.#folder = new OutputFolder(path, () => false);
     this.#folder.check(this.earlierFiles());

@@ -62,7 +62,10 @@ export type WorkerMessage =
   | { readonly refusal: Problem }
   | { readonly result: Result };
 
-/** The job is looked at in steps of virtual time that depend only on its size, so that a seed always gives the same faults. */
+/**
+ * The job is looked at in steps of virtual time that depend only on its size, so that a seed always gives the same
+ * faults.
+ */
 const MIN_STRIDE: Micros = 10_000;
 const INPUT_BYTES_PER_STRIDE_MICRO = 100;
 /** A job is given up if no task is completed during so many timeouts. */

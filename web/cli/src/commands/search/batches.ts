@@ -1,5 +1,5 @@
-// Divides the seeds of a search into batches, and sums their results in the order of the seeds. So the lowest failing seed wins, and
-// neither the number of workers nor their speed changes the result.
+// Divides the seeds of a search into batches, and sums their results in the order of the seeds. So the lowest failing
+// seed wins, and neither the number of workers nor their speed changes the result.
 
 import { addBatch, NO_RUNS, type SearchTotals } from "@splitbrain/shared/search-verdict.js";
 import type { SearchBatch } from "splitbrain/extras";

@@ -43,8 +43,8 @@ export async function saveCounterexample(
 }
 
 /**
- * Writes a file, and returns its path. The name comes from the contents, so the test of one bug never replaces that of another. If the
- * user has edited that file, the name gets a number.
+ * Writes a file, and returns its path. The name comes from the contents, so the test of one bug never replaces that of
+ * another. If the user has edited that file, the name gets a number.
  */
 function save(text: string, ending: string, { file, out }: Options): string {
   const folder = new OutputFolder(out, (contents) => String(contents) === text);

@@ -50,7 +50,10 @@ function outcomeOf(searches: readonly Result[]): keyof typeof EXIT_CODES {
   return kinds.includes("unknown") ? "unknown" : "holds";
 }
 
-/** Searches again after each save, which also cancels a search in progress. Returns the report of a search that the interruption cuts off. */
+/**
+ * Searches again after each save, which also cancels a search in progress. Returns the report of a search that the
+ * interruption cuts off.
+ */
 async function watch(options: Options, interrupted: AbortSignal): Promise<Outcome> {
   // This refuses a mistyped name, for which it is no use to wait.
   sizeOf(options.file);

@@ -34,7 +34,9 @@ export class Searcher {
     private readonly signal: AbortSignal,
   ) {}
 
-  /** Returns what is known so far when the signal aborts. Throws `UsageError` if the program turns out to hide state. */
+  /**
+   * Returns what is known so far when the signal aborts. Throws `UsageError` if the program turns out to hide state.
+   */
   async search(without: string | null): Promise<Result> {
     const { totals, last } = await this.#runSeeds(without);
     const result = (verdict: Verdict, counterexample: Counterexample | null = null): Result => ({

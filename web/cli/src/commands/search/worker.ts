@@ -1,4 +1,5 @@
-// The worker of `splitbrain search`. The user's program runs only here, so that the main thread can always take a signal.
+// The worker of `splitbrain search`. The user's program runs only here, so that the main thread can always take a
+// signal.
 
 import { parentPort, workerData } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";

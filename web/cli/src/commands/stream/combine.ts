@@ -1,10 +1,14 @@
-// `splitbrain stream combine`: pairs in, fewer pairs out. The input need not be sorted. Sorted input stays sorted, which Hadoop needs.
+// `splitbrain stream combine`: pairs in, fewer pairs out. The input need not be sorted. Sorted input stays sorted,
+// which Hadoop needs.
 
 import { Group } from "./group.js";
 import { keyField } from "./pairs.js";
 import type { Task } from "./task.js";
 
-/** All groups are combined and written when they have this weight. A key can then come again, since a combiner may run on any part. */
+/**
+ * All groups are combined and written when they have this weight. A key can then come again, since a combiner may run
+ * on any part.
+ */
 const MAX_WEIGHT = 32 << 20;
 const WEIGHT_OF_A_GROUP = 400;
 

@@ -8,7 +8,9 @@ export class Group {
   /** A rough upper limit for the bytes that the values take in memory. */
   weight = 0;
   readonly #values: unknown[];
-  /** The program can change the values, so the first ones are also kept as text, to quote them and to repeat the call. */
+  /**
+   * The program can change the values, so the first ones are also kept as text, to quote them and to repeat the call.
+   */
   readonly #firstFields: string[] = [];
   #count = 0;
 
@@ -59,7 +61,8 @@ export class Group {
   #call(name: "combine" | "reduce", isPlain = false): string {
     const { task, keyField: key } = this;
     const answer = task.program[name](key, this.#values, isPlain);
-    // As in the page, only the first call is repeated, and not for an array: after a secondary sort, reduce may keep a running total.
+    // As in the page, only the first call is repeated, and not for an array: after a secondary sort, reduce may keep a
+    // running total.
     if (task.calls++ === 0 && !jsonKeyIn(key) && this.#count === this.#firstFields.length)
       task.rememberCall(name, this.quoted(), answer, () => {
         const values = task.program.newList();

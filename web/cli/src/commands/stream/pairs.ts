@@ -1,7 +1,8 @@
 // A pair as a line of Hadoop Streaming: the key, a tab and the value.
 //
-// Almost every text is written as it is, backslashes included, so that a mapper or a reducer in another language can be on the other side.
-// Only a text that would break the line, or that would be read as something else, is written as a JSON string.
+// Almost every text is written as it is, backslashes included, so that a mapper or a reducer in another language can be
+// on the other side. Only a text that would break the line, or that would be read as something else, is written as a
+// JSON string.
 // So no text begins with a control character, and one of those marks what no text could say: see `MARK`.
 
 /** Control characters, and halves of surrogate pairs, which UTF-8 cannot hold. */
@@ -13,10 +14,16 @@ const SUSPECT = /[\x00-\x1f"\ud800-\udfff]/;
 const LIKE_JSON = /^(?:["[{\-\d]|true$|false$)/;
 const INTEGER = /^-?\d+$/;
 
-/** Begins a key that is an array or null, and a value that is null or infinite. From another mapper, `null` and `[1]` are texts. */
+/**
+ * Begins a key that is an array or null, and a value that is null or infinite. From another mapper, `null` and `[1]`
+ * are texts.
+ */
 const MARK = "\x1f";
 
-/** Returns the field for the JSON of a key. Its first word makes the order of bytes that of core/src/protocols/mapreduce/programs/keys.rs. */
+/**
+ * Returns the field for the JSON of a key. Its first word makes the order of bytes that of
+ * core/src/protocols/mapreduce/programs/keys.rs.
+ */
 export const fieldOfJsonKey = (json: string): string => `${MARK}${sortable(JSON.parse(json))} ${json}`;
 
 const DOUBLE = Buffer.alloc(8);
@@ -54,7 +61,10 @@ const MARKED: ReadonlyMap<string, unknown> = new Map(
 export const fieldOf = (text: string): string =>
   SUSPECT.test(text) && needsQuotes(text) ? JSON.stringify(text) : text;
 
-/** The reverse of `fieldOf`. A field that `fieldOf` would not have quoted keeps its quotes, such as the word `"Ahoy"` from another mapper. */
+/**
+ * The reverse of `fieldOf`. A field that `fieldOf` would not have quoted keeps its quotes, such as the word `"Ahoy"`
+ * from another mapper.
+ */
 export function textOf(field: string): string {
   if (!field.startsWith('"') || !field.includes("\\")) return field;
   try {
@@ -74,8 +84,8 @@ export function fieldOfValue(text: string, isJson: boolean): string {
 }
 
 /**
- * Returns the value in a field. Another mapper can write what only looks like JSON, such as `2024-05-01` or `007`, and numbers that
- * JavaScript cannot hold. Those are texts.
+ * Returns the value in a field. Another mapper can write what only looks like JSON, such as `2024-05-01` or `007`, and
+ * numbers that JavaScript cannot hold. Those are texts.
  */
 export function valueIn(field: string, parse: (json: string) => unknown): unknown {
   if (!LIKE_JSON.test(field)) return field.startsWith(MARK) && MARKED.has(field) ? MARKED.get(field) : field;
@@ -96,7 +106,10 @@ export function keyField(line: string): string {
   return tab < 0 ? line : line.slice(0, tab);
 }
 
-/** Compares texts by their bytes in UTF-8, as Hadoop and `LC_ALL=C sort` do. JavaScript's `<` puts emoji before U+E000 to U+FFFF. */
+/**
+ * Compares texts by their bytes in UTF-8, as Hadoop and `LC_ALL=C sort` do. JavaScript's `<` puts emoji before U+E000
+ * to U+FFFF.
+ */
 export function compareBytes(one: string, other: string): number {
   const length = Math.min(one.length, other.length);
   let at = 0;

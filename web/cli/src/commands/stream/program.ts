@@ -1,5 +1,5 @@
-// A MapReduce program in Node's own engine, which is many times faster than the page's interpreter. It hosts the same scripts as that does,
-// without the limits on steps and memory.
+// A MapReduce program in Node's own engine, which is many times faster than the page's interpreter. It hosts the same
+// scripts as that does, without the limits on steps and memory.
 
 import { promiseHooks } from "node:v8";
 import utcDate from "../../../../modules/script/src/module/date.js?raw";
@@ -116,7 +116,9 @@ export class Program {
     this.#keepCounts();
   }
 
-  /** Returns the field of the combined value. What the combiner counts is dropped, because it runs any number of times. */
+  /**
+   * Returns the field of the combined value. What the combiner counts is dropped, because it runs any number of times.
+   */
   combine(keyField: string, values: unknown[]): string {
     const [text = "", isJson = false] =
       this.#call("combine", () => this.#step.combine?.(keyIn(keyField, this.#parse), values)) ?? [];
@@ -150,7 +152,10 @@ export class Program {
     throw new ProgramError(`partition must return a whole number from 0 to n - 1, which is ${tasks - 1}`);
   }
 
-  /** Makes an earlier call again, as the page does at the end of a task. Throws if the function `name` has kept state since then. */
+  /**
+   * Makes an earlier call again, as the page does at the end of a task. Throws if the function `name` has kept state
+   * since then.
+   */
   checkSameAnswer(name: string, first: string, callAgain: () => string): void {
     this.#isRepeating = true;
     try {

@@ -1,5 +1,5 @@
-// The global environment of a program in Node's own engine. It lacks what the page's interpreter (web/modules/script) lacks, so that a program
-// gives the same output in both. It is not a sandbox: a program that wants to can reach Node.
+// The global environment of a program in Node's own engine. It lacks what the page's interpreter (web/modules/script)
+// lacks, so that a program gives the same output in both. It is not a sandbox: a program that wants to can reach Node.
 
 import { format } from "node:util";
 import { constants, createContext, runInContext } from "node:vm";

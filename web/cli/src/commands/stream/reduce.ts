@@ -1,7 +1,8 @@
 // `splitbrain stream reduce`: sorted pairs in, records out.
 //
-// In most languages, `sort` ignores case or the tab at first, and so mixes the lines of different keys. A reducer that trusts it writes
-// such a key twice. Keys in the order of their bytes prove in constant memory that this has not happened, so that order is required.
+// In most languages, `sort` ignores case or the tab at first, and so mixes the lines of different keys. A reducer that
+// trusts it writes such a key twice. Keys in the order of their bytes prove in constant memory that this has not
+// happened, so that order is required.
 
 import { getHeapStatistics } from "node:v8";
 import { cut } from "@splitbrain/shared/format.js";

@@ -1,4 +1,5 @@
-// `splitbrain stream`: runs a phase of a MapReduce program as a filter, by the contract of Hadoop Streaming, or runs all of them.
+// `splitbrain stream`: runs a phase of a MapReduce program as a filter, by the contract of Hadoop Streaming, or runs
+// all of them.
 
 import { isatty } from "node:tty";
 import { isPython } from "@splitbrain/shared/jobs/language.js";

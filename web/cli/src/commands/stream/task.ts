@@ -55,7 +55,10 @@ export class Task {
     if (this.#unwritten.length > BATCH) this.#writeOut();
   };
 
-  /** Writes what has been collected. Returns false if the reader has closed the pipe. Throws `UsageError` for any other failure. */
+  /**
+   * Writes what has been collected. Returns false if the reader has closed the pipe. Throws `UsageError` for any other
+   * failure.
+   */
   flush(): boolean {
     this.#writeOut();
     if (this.#writeError) throw this.#writeError;

@@ -1,5 +1,5 @@
-// The server of `splitbrain test --watch`, for this machine only: the page, and the failures that a link opens in it. It serves a temporary
-// folder, so no request can reach the student's sources.
+// The server of `splitbrain test --watch`, for this machine only: the page, and the failures that a link opens in it.
+// It serves a temporary folder, so no request can reach the student's sources.
 
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -28,7 +28,10 @@ export class LastFailures {
     this.#entries = name === null ? [] : entriesIn(join(folder.path, name));
   }
 
-  /** Returns one run for each of these tests that failed last time with one of these seeds. It prefers early failures, which cost least. */
+  /**
+   * Returns one run for each of these tests that failed last time with one of these seeds. It prefers early failures,
+   * which cost least.
+   */
   among(tests: readonly Test[], { from, to }: Seeds): Run[] {
     return this.#entries
       .filter(({ seed }) => from <= seed && seed <= to)

@@ -17,7 +17,10 @@ export interface TestSelection {
   readonly own: boolean;
   /** The year that names the parts and the tests. */
   readonly year: number;
-  /** The year that the lab's own files show, if `--year` is not given. It chooses the tests and their conditions in the place of `year`. */
+  /**
+   * The year that the lab's own files show, if `--year` is not given. It chooses the tests and their conditions in the
+   * place of `year`.
+   */
   readonly foundYear?: number | undefined;
   /** The parts that `--suite` names, in capitals; null for all. */
   readonly parts: readonly string[] | null;
@@ -94,7 +97,10 @@ function pattern(given: string): RegExp {
   }
 }
 
-/** A choice of tests as the user writes it. `suite` lists parts with commas between them, and `run` is a regular expression. */
+/**
+ * A choice of tests as the user writes it. `suite` lists parts with commas between them, and `run` is a regular
+ * expression.
+ */
 type RawSelection = Pick<TestSelection, "own" | "year" | "adversary"> & {
   readonly suite: string | undefined;
   readonly run: string;
@@ -112,8 +118,8 @@ export function selectionOf({ own, year, adversary, suite, run }: RawSelection):
 }
 
 /**
- * Returns the suites of the part that had the name `part` in `year`. There are several if the course has changed the lab but not its name.
- * Raft's names 2A to 2D are accepted in every year. Throws `UsageError` for an unknown part.
+ * Returns the suites of the part that had the name `part` in `year`. There are several if the course has changed the
+ * lab but not its name. Raft's names 2A to 2D are accepted in every year. Throws `UsageError` for an unknown part.
  */
 function suitesOf(part: string, year: number): string[] {
   const suites = RAFT.suites.includes(part) ? [part] : SUITES.filter((suite) => partOf(suite, year) === part);

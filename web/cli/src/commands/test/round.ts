@@ -26,7 +26,9 @@ import { progressText, Schedule } from "./schedule.js";
 
 export interface Round {
   readonly program: GuestFile;
-  /** The program's file, as it is shown to the user. That of a folder is written beside the first failure that needs it. */
+  /**
+   * The program's file, as it is shown to the user. That of a folder is written beside the first failure that needs it.
+   */
   readonly path: string;
   readonly tallies: readonly Tally[];
   /** Sentences that say what the build or the choice of tests has left out. */
@@ -47,8 +49,8 @@ interface Setting extends Pick<LoadedProgram, "pool"> {
 const NO_TEST = "No test has such a name in these labs.";
 
 /**
- * Runs a round. Throws `UsageError` if there is nothing to test. When `signal` aborts, it returns the results so far, or
- * throws the signal's reason if no run has begun.
+ * Runs a round. Throws `UsageError` if there is nothing to test. When `signal` aborts, it returns the results so far,
+ * or throws the signal's reason if no run has begun.
  */
 export async function runRound(options: Options, signal: AbortSignal, link?: Linker): Promise<Round> {
   const { file, isFolder, own, timeout, out } = options;
@@ -73,7 +75,10 @@ export async function runRound(options: Options, signal: AbortSignal, link?: Lin
   }
 }
 
-/** Returns the folder for the failures. Throws `UsageError` if the files whose names are known before the build cannot be written. */
+/**
+ * Returns the folder for the failures. Throws `UsageError` if the files whose names are known before the build cannot
+ * be written.
+ */
 export function outputOf(options: Options): OutputFolder {
   const folder = new OutputFolder(options.out, isTestOutput);
   folder.check(options.isFolder ? [programName(options), lastFailuresName(options)] : []);
@@ -83,7 +88,10 @@ export function outputOf(options: Options): OutputFolder {
 const programName = ({ lab }: Options): string => `${lab?.name ?? "program"}.wasm`;
 const lastFailuresName = (options: Options): string => programName(options).replace(/wasm$/, "failed");
 
-/** Returns how to build the folder that the options name. A host file that the student has put there stays, since they may edit it. */
+/**
+ * Returns how to build the folder that the options name. A host file that the student has put there stays, since they
+ * may edit it.
+ */
 export function recipeOf({ file, lab, own, adversary }: Options): Recipe {
   const folder = realpathSync(file);
   const hosts = Object.entries(own ? {} : (lab?.hostFiles ?? {})).map(([name, ours]) => {

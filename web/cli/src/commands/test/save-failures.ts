@@ -7,8 +7,9 @@ import type { Run } from "../../labs/tests.js";
 import type { Seeds } from "./options.js";
 
 /**
- * Writes a failed run's file (`failure.kept`: a run for the page, or the program's output) into `folder`, and any trace into a .log file
- * or any history into a .history file beside it. Returns the first file's path; null if there is nothing to save.
+ * Writes a failed run's file (`failure.kept`: a run for the page, or the program's output) into `folder`, and any trace
+ * into a .log file or any history into a .history file beside it. Returns the first file's path; null if there is
+ * nothing to save.
  */
 export function saveFailure({ test, seed }: Run, failure: Failure | null, folder: OutputFolder): string | null {
   if (failure?.kept == null) return null;

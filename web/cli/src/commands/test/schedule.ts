@@ -13,7 +13,9 @@ interface Cost {
 
 interface TimeLeft {
   readonly milliseconds: number;
-  /** False while a test has not ended once. Tests differ in cost by a factor of 30, so the figure is a guess until then. */
+  /**
+   * False while a test has not ended once. Tests differ in cost by a factor of 30, so the figure is a guess until then.
+   */
   readonly isMeasured: boolean;
 }
 
@@ -88,8 +90,9 @@ export function timeLeftText(schedule: Schedule): string {
 }
 
 /**
- * Yields each run once: those in `failed`, then all tests with the first seed, then all with the next. The tests that failed come first
- * with each seed, because after an edit the same bug often shows with another seed. The others keep the course's order, from simple to hard.
+ * Yields each run once: those in `failed`, then all tests with the first seed, then all with the next. The tests that
+ * failed come first with each seed, because after an edit the same bug often shows with another seed. The others keep
+ * the course's order, from simple to hard.
  */
 function* inOrder(tests: readonly Test[], { from, to }: Seeds, failed: readonly Run[]): Generator<Run, undefined> {
   yield* failed;

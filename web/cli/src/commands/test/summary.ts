@@ -1,4 +1,5 @@
-// The end of `splitbrain test`: the counts, and the tests that did not pass by class. The details were printed when they came.
+// The end of `splitbrain test`: the counts, and the tests that did not pass by class. The details were printed when
+// they came.
 
 import { FAILURE_CLASSES, type FailureClass } from "@splitbrain/shared/failure-class.js";
 import { count, sentence } from "@splitbrain/shared/format.js";
@@ -22,7 +23,10 @@ export const runsByClass = (tallies: readonly Tally[]): Record<FailureClass, num
 export const isNothingTested = (tallies: readonly Tally[]): boolean =>
   runsByClass(tallies).limit > 0 && tallies.every(({ runs, skipped }) => runs === skipped);
 
-/** Formats the results of all tests. `program` is the tested file's name; `isInterrupted` is true if runs were left undone. */
+/**
+ * Formats the results of all tests. `program` is the tested file's name; `isInterrupted` is true if runs were left
+ * undone.
+ */
 export function summary(tallies: readonly Tally[], program: string, isInterrupted: boolean): string[] {
   const { course, missed, limit } = runsByClass(tallies);
   const sum = (of: (tally: Tally) => number) => tallies.reduce((total, tally) => total + of(tally), 0);

@@ -1,4 +1,5 @@
-// `splitbrain test`: tests a student's lab from MIT's course: a folder of Go code, or a program that is compiled to WebAssembly.
+// `splitbrain test`: tests a student's lab from MIT's course: a folder of Go code, or a program that is compiled to
+// WebAssembly.
 
 import type { Arguments } from "../../arguments.js";
 import { errorLines, interruptible, type Outcome } from "../../command.js";

@@ -11,7 +11,10 @@ import type { Options } from "./options.js";
 import { outputOf, recipeOf, runRound } from "./round.js";
 import { BEFORE_FIRST_TEST, linesOfError, summary } from "./summary.js";
 
-/** Tests the folder that the options name after each change, until `interrupted` aborts. Returns the summary of a round that this cuts off. */
+/**
+ * Tests the folder that the options name after each change, until `interrupted` aborts. Returns the summary of a round
+ * that this cuts off.
+ */
 export async function watch(options: Options, interrupted: AbortSignal): Promise<Outcome> {
   outputOf(options);
   const server = await FailureServer.open(options.port);
@@ -36,8 +39,8 @@ export async function watch(options: Options, interrupted: AbortSignal): Promise
 }
 
 /**
- * Builds and tests the folder once, and prints the summary or the compiler's errors. When `outdated` aborts, it prints nothing, and returns
- * the summary so far.
+ * Builds and tests the folder once, and prints the summary or the compiler's errors. When `outdated` aborts, it prints
+ * nothing, and returns the summary so far.
  */
 async function testOnce(options: Options, server: FailureServer, outdated: AbortSignal): Promise<string[]> {
   await print(["", `Testing ${options.file} …`]);
@@ -58,5 +61,8 @@ async function testOnce(options: Options, server: FailureServer, outdated: Abort
 const sourcesIn = (folders: readonly string[]): string[] =>
   folders.flatMap((folder) => [...goFilesIn(folder), "go.mod", "go.sum"].map((name) => join(folder, name)));
 
-/** Returns true for the error of a missing file. An editor may replace a file while it is read; the next round begins then anyway. */
+/**
+ * Returns true for the error of a missing file. An editor may replace a file while it is read; the next round begins
+ * then anyway.
+ */
 const isFileGone = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === "ENOENT";

@@ -22,14 +22,20 @@ export const whereAll = (report: LogsReport, places: readonly LogPlace[]): strin
 
 export const hasFindings = ({ verdicts }: LogsReport): boolean => verdicts.some(({ findings }) => findings.length > 0);
 
-/** Combines the verdicts. Hardly any log has evidence for every property, so the logs hold if one property holds and nothing looks wrong. */
+/**
+ * Combines the verdicts. Hardly any log has evidence for every property, so the logs hold if one property holds and
+ * nothing looks wrong.
+ */
 export function overall(report: LogsReport): "holds" | "broken" | "unknown" {
   const has = (wanted: string) => report.verdicts.some(({ outcome }) => outcome === wanted);
   if (has("broken")) return "broken";
   return has("holds") && !hasFindings(report) && report.alerts.length === 0 ? "holds" : "unknown";
 }
 
-/** Returns the earliest finding that breaks a property, in `part` if that is given. Later ones often only follow from it. */
+/**
+ * Returns the earliest finding that breaks a property, in `part` if that is given. Later ones often only follow from
+ * it.
+ */
 export function firstViolation({ verdicts }: LogsReport, part?: number): LogFinding | undefined {
   return verdicts
     .flatMap(({ outcome, findings }) => (outcome === "broken" ? findings : []))

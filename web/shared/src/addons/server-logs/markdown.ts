@@ -1,4 +1,5 @@
-// The report on logs as Markdown, for a post-mortem. Names and lines come from the logs, so none of them may become markup.
+// The report on logs as Markdown, for a post-mortem. Names and lines come from the logs, so none of them may become
+// markup.
 
 import type { LogPlace, LogsReport } from "splitbrain/extras";
 import { printable } from "../../escape.js";

@@ -1,4 +1,5 @@
-// The picture of a saved report: leaders, outages and warnings on an even time axis. It has a ground of its own, so it suits any document.
+// The picture of a saved report: leaders, outages and warnings on an even time axis. It has a ground of its own, so it
+// suits any document.
 
 import type { LogIncident, LogOutage, LogsReport } from "splitbrain/extras";
 import { escaped } from "../../escape.js";
@@ -115,7 +116,10 @@ function drawNumbers(outages: readonly LogOutage[], listed: ReadonlySet<LogOutag
   });
 }
 
-/** A bar ends at the next leader or outage, and is pale where that outage may have begun. If some are not listed, its end is unknown. */
+/**
+ * A bar ends at the next leader or outage, and is pale where that outage may have begun. If some are not listed, its
+ * end is unknown.
+ */
 function drawLeaders(
   { leaders, outages, leaders_omitted, outages_omitted }: LogIncident,
   { x, y, end }: Layout,

@@ -38,7 +38,10 @@ class MitTests extends Search {
     this.redraw();
   }
 
-  /** Runs tests one after another, and stores their results in `outcomes`. `without` names the rules that are switched off. */
+  /**
+   * Runs tests one after another, and stores their results in `outcomes`. `without` names the rules that are switched
+   * off.
+   */
   run(tests: readonly LabTest[], without: readonly string[]): Promise<void> {
     return this.work(async ([extras]) => {
       for (const [done, { name, suite }] of tests.entries()) {
@@ -53,7 +56,10 @@ class MitTests extends Search {
 
 export const mit = new MitTests();
 
-/** The name of a test without its suite, which the heading shows: `Test (2A): initial election`, `Test: one client (3A)`. */
+/**
+ * The name of a test without its suite, which the heading shows: `Test (2A): initial election`,
+ * `Test: one client (3A)`.
+ */
 export const shortTitle = (name: string) =>
   name
     .replace(/^Test(?: \(\w+\))?:? /, "")

@@ -1,4 +1,5 @@
-// The instructions for building a user's lab in Go as a program for this page. They differ by lab, so the user chooses one.
+// The instructions for building a user's lab in Go as a program for this page. They differ by lab, so the user chooses
+// one.
 
 import { address } from "virtual:files";
 import { buildCommands } from "@splitbrain/go-host/runtime/refusal.js";
@@ -135,7 +136,9 @@ function drawBuildStep(lab: GoLab) {
           (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>`;
 }
 
-/** Draws the link that downloads our file, or only the file's name where it is not served, as in an embedded element. */
+/**
+ * Draws the link that downloads our file, or only the file's name where it is not served, as in an embedded element.
+ */
 async function drawDownload(name: NonNullable<GoLab["ourFile"]>) {
   const url = await address(name);
   return url

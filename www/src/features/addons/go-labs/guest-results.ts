@@ -1,4 +1,5 @@
-// The results of the tests of a user's lab: a failure of each kind with its class, the limits, the warnings, and a row for each test.
+// The results of the tests of a user's lab: a failure of each kind with its class, the limits, the warnings, and a row
+// for each test.
 
 import { FAILURE_CLASSES, type FailureClass } from "@splitbrain/shared/failure-class.js";
 import { count, sentence } from "@splitbrain/shared/format.js";

@@ -1,5 +1,5 @@
-// Tests the guest on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored here, so that a reload of
-// the page does not ask for its file again.
+// Tests the guest on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored here,
+// so that a reload of the page does not ask for its file again.
 
 import type { Attempt } from "@splitbrain/go-host/mapreduce/trace.js";
 import { inYears, LATEST_YEAR, yearsAround } from "@splitbrain/shared/course-years.js";
@@ -12,7 +12,10 @@ import { Search } from "../../../engine/search.js";
 import { Cancelled, EngineLost, Trapped } from "../../../engine/watchdog.js";
 import type { Extras } from "../../../engine/worker/contract.js";
 
-/** One run: one of MIT's tests by its name, a test of MapReduce by its title, a test of the program's own, or a run under faults. */
+/**
+ * One run: one of MIT's tests by its name, a test of MapReduce by its title, a test of the program's own, or a run
+ * under faults.
+ */
 export interface Task {
   readonly kind: "test" | "job" | "own" | "trial";
   readonly name: string;
@@ -79,7 +82,10 @@ class GuestTests extends Search {
     return [...this.tallies.values()].flatMap((tally) => tally.findings);
   }
 
-  /** Clears the results, and runs these tasks on the open guest in several workers. `onFirstFailure` is called for the first failure. */
+  /**
+   * Clears the results, and runs these tasks on the open guest in several workers. `onFirstFailure` is called for the
+   * first failure.
+   */
   async run(tasks: readonly Task[], onFirstFailure: (finding: Finding) => void): Promise<void> {
     this.tallies.clear();
     this.warnings.clear();
@@ -93,7 +99,8 @@ class GuestTests extends Search {
       const currentTest = kind === "trial" ? "" : `, now ${title}`;
       this.report({ words: `${done} of ${count(tasks.length, "run")}${currentTest}`, done, of: tasks.length });
     };
-    // Runs tasks in one worker until none is left. All workers share the iterator `waiting`. Throws if the guest cannot be a server at all.
+    // Runs tasks in one worker until none is left. All workers share the iterator `waiting`. Throws if the guest cannot
+    // be a server at all.
     const runWaitingTasks = async (extras: Extras) => {
       for (const task of waiting) {
         showProgress(task);

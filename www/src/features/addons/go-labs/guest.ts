@@ -67,7 +67,10 @@ function titleOf(name: string): string {
 /** Returns true if the file is a saved run, and not a compiled program. */
 const isRun = ({ name }: File) => /\.json$/i.test(name);
 
-/** Sends `built-in` if the visitor asks for the tests of the built-in Raft, and `year-chosen` after a choice of the year. */
+/**
+ * Sends `built-in` if the visitor asks for the tests of the built-in Raft, and `year-chosen` after a choice of the
+ * year.
+ */
 @customElement("sb-own-raft")
 export class GuestView extends LitElement {
   static override styles = [controls, findingStyle, guestStyle];
@@ -93,8 +96,8 @@ export class GuestView extends LitElement {
   }
 
   /**
-   * Opens files that are dropped on the page, also those dropped before this panel was shown. Restores the program of an earlier visit, and
-   * fetches the list of the course's tests and the address of the example.
+   * Opens files that are dropped on the page, also those dropped before this panel was shown. Restores the program of
+   * an earlier visit, and fetches the list of the course's tests and the address of the example.
    */
   override connectedCallback() {
     super.connectedCallback();
@@ -206,7 +209,10 @@ export class GuestView extends LitElement {
       return new Uint8Array(await response.arrayBuffer());
     });
 
-  /** Loads a compiled Go program as the guest, and starts a run with it if it can be a server. On an error the old guest stays. */
+  /**
+   * Loads a compiled Go program as the guest, and starts a run with it if it can be a server. On an error the old guest
+   * stays.
+   */
   async #loadProgram(name: string, load: () => Promise<Uint8Array<ArrayBuffer>>) {
     const before = guest.raft;
     this.reading = true;

@@ -1,4 +1,5 @@
-// The tools of the place Go labs. Below the user's program, it runs MIT's tests and compares their figures with the handout's. Each test opens as a run.
+// The tools of the place Go labs. Below the user's program, it runs MIT's tests and compares their figures with the
+// handout's. Each test opens as a run.
 
 import { existsIn, labsOf, yearsAround, yearsWith } from "@splitbrain/shared/course-years.js";
 import { bytes, count, inWords, list, sentence } from "@splitbrain/shared/format.js";
@@ -177,7 +178,8 @@ export class MitPanel extends Panel {
     // Another place may lead to a test of other years.
     const wanted = tests.find((test) => test.name === (mit.wanted ?? this.markedTest));
     const year = courseYear();
-    // `yearsWith` keeps the chosen years if they have the wanted test's lab, and else gives the latest years that have it.
+    // `yearsWith` keeps the chosen years if they have the wanted test's lab, and else gives the latest years that have
+    // it.
     const labs = labsOf(wanted ? yearsWith(wanted.suite, yearsAround(year)) : yearsAround(year));
     const shown = tests.filter(
       (test) => labs.some(({ suite }) => suite === test.suite) && (test === wanted || existsIn(test.function, year)),
@@ -228,7 +230,9 @@ export class MitPanel extends Panel {
     }} /><span class="hold">without the ${nameRules(off)}, as in the run shown</span></label>`;
   }
 
-  /** If any of these tests failed with a rule switched off, draws a note and a button that reruns them with all rules. */
+  /**
+   * If any of these tests failed with a rule switched off, draws a note and a button that reruns them with all rules.
+   */
   #drawRerunWithAllRules(tests: readonly LabTest[]) {
     const off = this.view.frame.rulesOff;
     const failed = tests.some(({ name }) => mit.outcomes.get(name)?.report.verdict.kind === "failed");
@@ -241,7 +245,10 @@ export class MitPanel extends Panel {
       }}>Run them with all rules on</button></p>`;
   }
 
-  /** Draws the table of one lab's tests. `suite` is the lab's name in the engine, and `lab` its number in the chosen year. */
+  /**
+   * Draws the table of one lab's tests. `suite` is the lab's name in the engine, and `lab` its number in the chosen
+   * year.
+   */
   #suite(suite: string, lab: string, tests: readonly LabTest[]) {
     return html`<section id="lab-${suite}" tabindex="-1" aria-label="Lab ${lab}">
       <div class="row"><h2>${lab} <span class="soft">${PARTS[suite]}</span></h2>
@@ -262,7 +269,9 @@ export class MitPanel extends Panel {
   #test(test: LabTest) {
     const outcome = mit.outcomes.get(test.name);
     const figures = outcome?.report.figures;
-    /** Draws one cell: the figure that `read` takes from our run, above the same figure of the handout if it has one. */
+    /**
+     * Draws one cell: the figure that `read` takes from our run, above the same figure of the handout if it has one.
+     */
     const figure = (read: (one: Figures) => string | null) => {
       const handoutFigure = test.handout && read(test.handout);
       return html`<td class="number">${figures ? read(figures) : html`<span>–</span>`}${

@@ -1,4 +1,5 @@
-// The visitor's year of the course. It decides the names of the labs, which tests they have, and the conditions of those tests.
+// The visitor's year of the course. It decides the names of the labs, which tests they have, and the conditions of
+// those tests.
 
 import { FIRST_YEAR, LATEST_YEAR } from "@splitbrain/shared/course-years.js";
 import { html } from "lit";
@@ -18,7 +19,10 @@ function storedYear(): number | undefined {
 
 let chosen = storedYear();
 
-/** Returns the year as the command finds it: the one that was chosen, else that of the open program's own tests, else the latest. */
+/**
+ * Returns the year as the command finds it: the one that was chosen, else that of the open program's own tests, else
+ * the latest.
+ */
 export const courseYear = (): number => chosen ?? (guest.raft ? guest.can.year : undefined) ?? LATEST_YEAR;
 
 /** Draws the choice, which is saved in this browser. `onChange` must redraw all that depends on the year. */

@@ -1,4 +1,5 @@
-// The chart of a history: each operation is a bar from its call to its answer, and the order that the checker found is a line.
+// The chart of a history: each operation is a bar from its call to its answer, and the order that the checker found is
+// a line.
 
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -45,7 +46,8 @@ export class HistoryChart extends BarChart {
   #points: readonly number[] = [];
 
   /**
-   * Zooms to the operation with the index `place` and the time around it. For a note it only scrolls, because most notes have no length.
+   * Zooms to the operation with the index `place` and the time around it. For a note it only scrolls, because most
+   * notes have no length.
    */
   show(place: number): void {
     const operation = this.operations[place];
@@ -53,7 +55,10 @@ export class HistoryChart extends BarChart {
     this.reveal(place);
   }
 
-  /** Recomputes the time range and the lanes when the operations or notes change, and the line's points when the order does. */
+  /**
+   * Recomputes the time range and the lanes when the operations or notes change, and the line's points when the order
+   * does.
+   */
   protected override willUpdate(changed: PropertyValues) {
     if (changed.has("operations") || changed.has("notes")) {
       const [first, last] = extentOf([

@@ -30,7 +30,8 @@ export interface Picture extends Chart {
 export function drawHistory(canvas: HTMLCanvasElement, picture: Picture): void {
   drawChart(canvas, picture, {
     bar: (ink, bar, y) => drawBar(ink, picture, bar, y),
-    // A bar that `matters` is drawn on top and is never left out. `isBad` means blamed or unplaced. Notes are numbered after operations.
+    // A bar that `matters` is drawn on top and is never left out. `isBad` means blamed or unplaced. Notes are numbered
+    // after operations.
     matters: ({ place }) =>
       isBad(picture.standings, place) ||
       place === picture.chosen ||
@@ -41,8 +42,8 @@ export function drawHistory(canvas: HTMLCanvasElement, picture: Picture): void {
 }
 
 /**
- * Draws the bar of an operation or a note, with its top edge at pixel `y`. A dashed outline means that the operation has no answer, or that
- * the linearizability check could not fit it into an order.
+ * Draws the bar of an operation or a note, with its top edge at pixel `y`. A dashed outline means that the operation
+ * has no answer, or that the linearizability check could not fit it into an order.
  */
 function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: number): void {
   const { theme, standings, width } = picture;
@@ -53,7 +54,8 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
   const standing = standings.standings[bar.place];
   const bad = isBad(standings, bar.place);
   const isUnanswered = bar.to === Number.POSITIVE_INFINITY;
-  // `LABELS` is the width of the lane names at the left. A long bar is cut 20 pixels outside the plot, so that the cut end is not seen.
+  // `LABELS` is the width of the lane names at the left. A long bar is cut 20 pixels outside the plot, so that the cut
+  // end is not seen.
   const left = Math.max(LABELS - 20, xOf(picture, bar.from));
   const right = Math.min(width + 20, isUnanswered ? width + 20 : xOf(picture, bar.to));
   const length = Math.max(1.5, right - left);
@@ -79,7 +81,10 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
   ink.globalAlpha = 1;
 }
 
-/** The colour of each kind of note and, if its bar is filled, of its text. Faults and failed checks are filled to stand out. */
+/**
+ * The colour of each kind of note and, if its bar is filled, of its text. Faults and failed checks are filled to stand
+ * out.
+ */
 const NOTES = {
   fault: ["hold", "card"],
   failed: ["broken", "card"],
@@ -89,7 +94,9 @@ const NOTES = {
   own: ["accent", null],
 } as const;
 
-/** Draws a note of a test's record as a bar, with its text if there is room. A note without a duration is a narrow mark. */
+/**
+ * Draws a note of a test's record as a bar, with its text if there is room. A note without a duration is a narrow mark.
+ */
 function drawNote(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: number, note: TestNote): void {
   const { theme, width } = picture;
   const [colour, textColour] = NOTES[note.kind];
@@ -116,8 +123,8 @@ function drawNote(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: 
 }
 
 /**
- * Writes the text of the operation with the index `place`, and its number in the linearization order, as far as they fit between the pixels
- * `left` and `right`.
+ * Writes the text of the operation with the index `place`, and its number in the linearization order, as far as they
+ * fit between the pixels `left` and `right`.
  */
 function drawText(
   ink: CanvasRenderingContext2D,
@@ -158,8 +165,8 @@ const MAX_POINTS = 4000;
 const MAX_DOTS = 600;
 
 /**
- * Draws the linearization order as a line through the times at which its operations took effect. It includes one point beyond each end of
- * the view.
+ * Draws the linearization order as a line through the times at which its operations took effect. It includes one point
+ * beyond each end of the view.
  */
 function drawOrder(ink: CanvasRenderingContext2D, picture: Picture): void {
   const { order, points, laneOf } = picture.line;

@@ -47,7 +47,9 @@ export class Histories extends Search {
   /** MIT's tests as we have them, if there is a record. */
   tests: readonly LabTest[] = [];
   judged: JudgedHistory | null = null;
-  /** The last verdict with its operations. Unlike `judged`, it stays while a later moment of the same run is checked. */
+  /**
+   * The last verdict with its operations. Unlike `judged`, it stays while a later moment of the same run is checked.
+   */
   lastVerdict: { readonly judged: JudgedHistory; readonly operations: readonly HistoryOperation[] } | null = null;
   stopped = false;
 
@@ -62,7 +64,10 @@ export class Histories extends Search {
     return this.source?.kind === "run" || (this.record !== null && this.record.times !== "order");
   }
 
-  /** Names a process of the history. A client of a run is a new process after each restart: `C1`, then `C1'2`. Its stream 7 is `C1.7`. */
+  /**
+   * Names a process of the history. A client of a run is a new process after each restart: `C1`, then `C1'2`. Its
+   * stream 7 is `C1.7`.
+   */
   readonly processName = (process: number): string => {
     // A test's record has its own number for each client.
     if (this.record) return `C${this.record.clients[process]}`;
@@ -72,7 +77,10 @@ export class Histories extends Search {
     return `${nameIn(this.source.view.frame, process % PROCESSES_PER_RESTART)}${life > 1 ? `'${life}` : ""}${stream ? `.${stream}` : ""}`;
   };
 
-  /** Checks the history of a run up to the moment shown. With `keepsOld`, an earlier moment of that run is shown meanwhile. */
+  /**
+   * Checks the history of a run up to the moment shown. With `keepsOld`, an earlier moment of that run is shown
+   * meanwhile.
+   */
   async openRun(connection: Connection, keepsOld = false): Promise<void> {
     const { view } = connection;
     // The connection has shown any error as a notice.
@@ -94,7 +102,10 @@ export class Histories extends Search {
     Object.assign(this, { operations: [], record: null, tests: [], judged: null, lastVerdict: null });
   }
 
-  /** Reads a history and checks its linearizability. With `isLater` (a later moment of the same run) the old one is shown meanwhile. */
+  /**
+   * Reads a history and checks its linearizability. With `isLater` (a later moment of the same run) the old one is
+   * shown meanwhile.
+   */
   open(source: Source, isLater = false): Promise<void> {
     this.source = source;
     if (!isLater) this.#forget();
@@ -146,7 +157,10 @@ export class Histories extends Search {
     super.cancel();
   }
 
-  /** Terminates the worker to free its memory. The operations and the verdict are kept, and the next search starts a new worker. */
+  /**
+   * Terminates the worker to free its memory. The operations and the verdict are kept, and the next search starts a new
+   * worker.
+   */
   rest(): void {
     super.cancel();
   }
@@ -158,8 +172,8 @@ export class Histories extends Search {
   }
 
   /**
-   * Returns the worker's object for the history in `source`. If the worker lacks it, reads it, fills `operations`, `record` and `tests`,
-   * and clears the verdict. Throws if there is no source.
+   * Returns the worker's object for the history in `source`. If the worker lacks it, reads it, fills `operations`,
+   * `record` and `tests`, and clears the verdict. Throws if there is no source.
    */
   async #loadHistory(extras: Extras): Promise<Remote<History>> {
     const { source } = this;

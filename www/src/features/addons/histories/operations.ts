@@ -1,4 +1,5 @@
-// The operations of a history: the chart, the details of the selected one, the notes of a test, and the same as a table.
+// The operations of a history: the chart, the details of the selected one, the notes of a test, and the same as a
+// table.
 
 import { cut, seconds, span, trim } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type PropertyValues } from "lit";

@@ -29,7 +29,10 @@ export const optionsStyle = css`
   }
 `;
 
-/** Draws the options of the linearizability check. `change` gets each edit, and `onFolderChosen` the choice of an etcd report's folder. */
+/**
+ * Draws the options of the linearizability check. `change` gets each edit, and `onFolderChosen` the choice of an etcd
+ * report's folder.
+ */
 export function optionsOf(
   options: HistoryOptions,
   change: (change: HistoryOptions) => void,
@@ -64,15 +67,17 @@ export function optionsOf(
 }
 
 /**
- * Draws the caveats of a verdict, with buttons that call `open` to check the history again with another option. `doubt` says that the
- * verdict may come from a wrong option, and `shortage` that the search ran short of memory.
+ * Draws the caveats of a verdict, with buttons that call `open` to check the history again with another option. `doubt`
+ * says that the verdict may come from a wrong option, and `shortage` that the search ran short of memory.
  */
 export function remarksOn(
   { verdict, doubt, shortage, notes }: JudgedHistory,
   source: Source,
   open: (source: Source) => void,
 ) {
-  /** Draws a link that checks the history again with the options in `change`. Only a file or pasted text has options. */
+  /**
+   * Draws a link that checks the history again with the options in `change`. Only a file or pasted text has options.
+   */
   const recheckButton = (label: string, change: HistoryOptions) =>
     source.kind === "text"
       ? html`<button class="link" title="Check the history again with this option"

@@ -1,5 +1,5 @@
-// The history of the open run, and whether it is linearizable. The laboratory shows the verdict and leaves the chart to the place
-// Histories. An embedded cluster has no such place, so it shows the chart here.
+// The history of the open run, and whether it is linearizable. The laboratory shows the verdict and leaves the chart to
+// the place Histories. An embedded cluster has no such place, so it shows the chart here.
 
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -86,11 +86,12 @@ export class HistoryPanel extends Panel {
   }
 
   /**
-   * Checks the run's history again if a client has sent or completed an operation. Does nothing while an operation is selected, or shortly
-   * after the last check.
+   * Checks the run's history again if a client has sent or completed an operation. Does nothing while an operation is
+   * selected, or shortly after the last check.
    */
   async #recheckIfChanged() {
-    // `life` counts a client's starts, and `next` is the number of its next operation. `view.opened` identifies the run.
+    // `life` counts a client's starts, and `next` is the number of its next operation. `view.opened` identifies the
+    // run.
     const clients = this.view.frame.nodes.map(
       ({ client }) => client && [client.life, client.next, client.pending?.number],
     );
@@ -169,15 +170,18 @@ export class HistoryPanel extends Panel {
   }
 
   /**
-   * The selected operation's path through the cluster; undefined if it has not begun at the moment shown, or is not among the last
-   * `FOLLOWED`.
+   * The selected operation's path through the cluster; undefined if it has not begun at the moment shown, or is not
+   * among the last `FOLLOWED`.
    */
   get #chosenTrace(): Way | undefined {
     const origin = this.chosen?.origin;
     return origin ? this.view.operations.find((one) => isOperation(one, origin)) : undefined;
   }
 
-  /** Draws the selected operation's path through the cluster, or a button that goes to a moment at which the path is known. */
+  /**
+   * Draws the selected operation's path through the cluster, or a button that goes to a moment at which the path is
+   * known.
+   */
   #drawChosenTrace() {
     const operation = this.chosen;
     const origin = operation?.origin;

@@ -13,7 +13,8 @@ export const rowName = (tag: string): string =>
   (Object.hasOwn(ROWS, tag) ? ROWS[tag] : undefined) ?? cut(tag.replace(/^server\s*/i, "S"), 8);
 
 /**
- * Returns the tags of a record's notes in the order of their rows: faults, checks, test information, then the student's own tags by name.
+ * Returns the tags of a record's notes in the order of their rows: faults, checks, test information, then the student's
+ * own tags by name.
  */
 export function rowsOf(notes: readonly TestNote[]): string[] {
   const known = Object.keys(ROWS);
@@ -25,12 +26,14 @@ export function rowsOf(notes: readonly TestNote[]): string[] {
 }
 
 /**
- * Returns the chart's lanes for the notes. `rows` is the result of `rowsOf`. A lane's `process` is negative, −1 for the last row, so that
- * notes sort before clients. A bar's `place` is the note's index plus `operationCount`, the number of operations.
+ * Returns the chart's lanes for the notes. `rows` is the result of `rowsOf`. A lane's `process` is negative, −1 for the
+ * last row, so that notes sort before clients. A bar's `place` is the note's index plus `operationCount`, the number of
+ * operations.
  */
 export function noteLanes(notes: readonly TestNote[], rows: readonly string[], operationCount: number): Lane[] {
   const row = new Map(rows.map((tag, i) => [tag, i - rows.length]));
-  // `lanesOf` lays out client operations, so each note is passed as an operation of the process that stands for its row.
+  // `lanesOf` lays out client operations, so each note is passed as an operation of the process that stands for its
+  // row.
   const lanes = lanesOf(notes.map(({ tag, from, to }) => ({ process: row.get(tag) ?? 0, called: from, returned: to })));
   return lanes.map(({ process, bars }) => ({
     process,
@@ -41,7 +44,10 @@ export function noteLanes(notes: readonly TestNote[], rows: readonly string[], o
 /** The parts about Raft, and what they were called when our tests of them were written. */
 const OLD_PART_NAMES: Readonly<Record<string, string>> = { "3A": "2A", "3B": "2B", "3C": "2C", "3D": "2D" };
 
-/** Splits the name of a test function into its lower-case stem and its lab part: `TestReElection3A` gives `reelection` and `3A`. */
+/**
+ * Splits the name of a test function into its lower-case stem and its lab part: `TestReElection3A` gives `reelection`
+ * and `3A`.
+ */
 function splitTestName(test: string): [name: string, part: string] {
   const [, name = test, part = ""] = /^Test(.*?)(\d[A-D])?$/.exec(test) ?? [];
   // MIT itself writes a name with and without its last `s`.
@@ -49,7 +55,8 @@ function splitTestName(test: string): [name: string, part: string] {
 }
 
 /**
- * Returns our tests that correspond to MIT's test function named `test`, also if its lab was renumbered. One function can be several tests.
+ * Returns our tests that correspond to MIT's test function named `test`, also if its lab was renumbered. One function
+ * can be several tests.
  */
 export function ourTests(tests: readonly LabTest[], test: string): LabTest[] {
   const same = tests.filter((one) => one.function === test);

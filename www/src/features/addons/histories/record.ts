@@ -1,5 +1,5 @@
-// What the place Histories says of a test of the course: its name with a button that runs our own, what its tester found, and faults,
-// checks and notes in their order. All of it is untrusted text and is shown as text.
+// What the place Histories says of a test of the course: its name with a button that runs our own, what its tester
+// found, and faults, checks and notes in their order. All of it is untrusted text and is shown as text.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -13,8 +13,8 @@ import { mit } from "../go-labs/course-tests.js";
 import { ourTests } from "./record-chart.js";
 
 /**
- * Draws the name and the last failure of a recorded test, and a button that runs the test of that name among our `tests`. `operationCount`
- * is the number of the record's client operations.
+ * Draws the name and the last failure of a recorded test, and a button that runs the test of that name among our
+ * `tests`. `operationCount` is the number of the record's client operations.
  */
 export function headOf(record: TestRecord, tests: readonly LabTest[], operationCount: number) {
   const matchingTests = record.test === null ? [] : ourTests(tests, record.test);
@@ -99,7 +99,10 @@ export class HistoryNotes extends Styled {
     if (changed.has("chosen") && this.chosen !== null && this.chosen >= 0) this.page = Math.floor(this.chosen / ROWS);
   }
 
-  /** Draws one page of the table of notes, with buttons that turn the page, and hints on estimated times and on writing notes. */
+  /**
+   * Draws one page of the table of notes, with buttons that turn the page, and hints on estimated times and on writing
+   * notes.
+   */
   override render() {
     const { notes, page } = this;
     const first = page * ROWS;

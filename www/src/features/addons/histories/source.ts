@@ -123,7 +123,8 @@ export class HistorySource extends Styled {
     const { source } = this;
     if (!changed.has("source") || source?.kind !== "text") return;
     this.options = source.options;
-    // `source.code` is the JavaScript of the user's own model; null with a built-in model. `any` means that the calls decide the model.
+    // `source.code` is the JavaScript of the user's own model; null with a built-in model. `any` means that the calls
+    // decide the model.
     this.model = source.code === null ? (source.options.model ?? "any") : "own";
   }
 
@@ -212,7 +213,9 @@ export class HistorySource extends Styled {
     this.dispatchEvent(new Event("opened"));
   }
 
-  /** Opens a sample history. The model and the options are reset first, since those of an earlier file may not fit it. */
+  /**
+   * Opens a sample history. The model and the options are reset first, since those of an earlier file may not fit it.
+   */
   #openSample(name: string, text: string) {
     this.model = "any";
     this.options = {};
@@ -237,7 +240,9 @@ export class HistorySource extends Styled {
 
   readonly #onFilesChosen = (event: Event) => this.#openFiles(chosenFiles(event));
 
-  /** Opens one history file, or joins the `operations.json` files of one etcd report. Shows an error for anything else. */
+  /**
+   * Opens one history file, or joins the `operations.json` files of one etcd report. Shows an error for anything else.
+   */
   #openFiles(given: readonly File[]) {
     if (given.length === 0) return;
     const files = given.filter(({ name }) => given.length === 1 || /^operations.*\.json$/.test(name));

@@ -25,7 +25,8 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
       const failed = judged.keys.find((key) => key.verdict === "no");
       const blamed = failed && operations[failed.blamed ?? -1];
       if (!failed || !blamed) return nothing;
-      // `unplaced` includes the blamed operation. If one of the others was answered at another time, an earlier answer may be wrong.
+      // `unplaced` includes the blamed operation. If one of the others was answered at another time, an earlier answer
+      // may be wrong.
       const areEarlierAnswersExplained = failed.unplaced.every(
         (place) => operations[place]?.returned === blamed.returned,
       );
@@ -57,13 +58,18 @@ interface Detailed extends Shown {
   readonly go: ((at: number, step: number) => void) | null;
 }
 
-/** Draws the details of the operation with the index `place`: its client, its times, and its position in the linearization order. */
+/**
+ * Draws the details of the operation with the index `place`: its client, its times, and its position in the
+ * linearization order.
+ */
 export function detailsOf({ operations, place, judged, standings, name, when, length, go }: Detailed) {
   const operation = operations[place];
   if (!operation) return nothing;
   const { origin, called, returned } = operation;
   const took = length && returned !== null ? `, after ${length(returned - called)}` : "";
-  /** Draws the time of the call or the answer (`what`). If it belongs to a step of the run, it is a link to that step. */
+  /**
+   * Draws the time of the call or the answer (`what`). If it belongs to a step of the run, it is a link to that step.
+   */
   const drawTime = (time: number, step: number | null | undefined, what: string): TemplateResult =>
     step === null || step === undefined || !go
       ? html`${when(time)}`

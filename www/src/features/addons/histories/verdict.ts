@@ -1,4 +1,5 @@
-// The state of the linearizability check: its progress, its error or its verdict, and the buttons that save the history.
+// The state of the linearizability check: its progress, its error or its verdict, and the buttons that save the
+// history.
 
 import { count, cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";

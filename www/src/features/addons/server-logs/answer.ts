@@ -115,7 +115,10 @@ function drawVerdict({ outcome, title, sentence, findings }: LogVerdict, links: 
   </li>`;
 }
 
-/** Draws a finding with its lines, the rule that prevents it, its story, and what to check in one's own code. `said` stands above it. */
+/**
+ * Draws a finding with its lines, the rule that prevents it, its story, and what to check in one's own code. `said`
+ * stands above it.
+ */
 function drawFinding(
   { sentence, places, part, repeats, rule, story, advice }: LogFinding,
   said: string,

@@ -1,4 +1,5 @@
-// Turns the facts of logs into what the space-time diagram draws, and finds the fact of a line. A fact's index is its row among the events.
+// Turns the facts of logs into what the space-time diagram draws, and finds the fact of a line. A fact's index is its
+// row among the events.
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { DiagramOutage, LogFacts, LogPlace, LogsReport } from "splitbrain/extras";
@@ -146,7 +147,8 @@ function eventsOf(facts: LogFacts, places: Float64Array): Events {
     const message = (facts.message[cause] as number) < 0 ? facts.message[fact] : facts.message[cause];
     if ((message as number) < 0) continue;
     columns.what[fact] = WHATS.indexOf("receive");
-    // Where clocks could not be put right, an arrow may point back. Chains of causes must not, or they could be circles.
+    // Where clocks could not be put right, an arrow may point back. Chains of causes must not, or they could be
+    // circles.
     if (cause < fact) columns.cause[fact] = cause;
     columns.other[fact] = facts.server[cause] as number;
     columns.sent[fact] = places[cause] as number;
@@ -156,7 +158,10 @@ function eventsOf(facts: LogFacts, places: Float64Array): Events {
   return new Events(columns, { whats: WHATS, kinds: facts.messages });
 }
 
-/** Returns the marks in order of time: changes of role and term, votes, starts, commits, and the lines that break a property. */
+/**
+ * Returns the marks in order of time: changes of role and term, votes, starts, commits, and the lines that break a
+ * property.
+ */
 function marksOf(facts: LogFacts, places: Float64Array, report: LogsReport): Sign[] {
   const violations = new Map<number, string>();
   for (const { outcome, title, findings } of report.verdicts)
@@ -192,7 +197,10 @@ function marksOf(facts: LogFacts, places: Float64Array, report: LogsReport): Sig
   return marks;
 }
 
-/** Returns the term of a fact's server, if the fact has it. A warning, or a vote that is counted or refused, may be of another term than the server's. */
+/**
+ * Returns the term of a fact's server, if the fact has it. A warning, or a vote that is counted or refused, may be of
+ * another term than the server's.
+ */
 function termAfter(facts: LogFacts, fact: number): number | null {
   const kind = kindOf(facts, fact);
   const term = facts.term[fact] as number;
@@ -202,8 +210,8 @@ function termAfter(facts: LogFacts, fact: number): number | null {
 }
 
 /**
- * Returns the times in which a server is stopped, or silent before it starts anew. A killed server writes no last line, so its silence is
- * drawn from its last fact on, and that of a leader from the moment at which another server stands.
+ * Returns the times in which a server is stopped, or silent before it starts anew. A killed server writes no last line,
+ * so its silence is drawn from its last fact on, and that of a leader from the moment at which another server stands.
  */
 function outagesOf(facts: LogFacts, places: Float64Array): DiagramOutage[] {
   const outages: DiagramOutage[] = [];

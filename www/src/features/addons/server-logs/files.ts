@@ -1,4 +1,5 @@
-// The files that a user brings, and our examples: they are unpacked and kept as they are now, since a log on a disk may still grow.
+// The files that a user brings, and our examples: they are unpacked and kept as they are now, since a log on a disk may
+// still grow.
 
 import { isDocument } from "@splitbrain/shared/addons/server-logs/file-names.js";
 import { bytes } from "@splitbrain/shared/format.js";

@@ -1,4 +1,5 @@
-// The lines of the logs: those of one file, or those of all files that contain a fact, in corrected order. Only the rows in view are fetched and drawn.
+// The lines of the logs: those of one file, or those of all files that contain a fact, in corrected order. Only the
+// rows in view are fetched and drawn.
 
 import { count, cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -16,7 +17,9 @@ import { type Chosen, reading } from "./reading.js";
 
 /** The height of a row in pixels. */
 const ROW = 20;
-/** Browsers limit the height of an element. The list of a longer file scrolls by more than a row for each `ROW` pixels. */
+/**
+ * Browsers limit the height of an element. The list of a longer file scrolls by more than a row for each `ROW` pixels.
+ */
 const MAX_LIST_HEIGHT = 8_000_000;
 const MAX_LINE_LENGTH = 4_000;
 /** In place of a file's index: the lines of all files that contain a fact. */
@@ -121,7 +124,10 @@ export class LogLines extends ReadingElement {
   @state() private texts: ReadonlyMap<string, string> = new Map();
   @query(".list") private list!: HTMLElement;
 
-  /** The reading and the choice that were last followed, the rows that were last asked for, and the last position that this element scrolled to. */
+  /**
+   * The reading and the choice that were last followed, the rows that were last asked for, and the last position that
+   * this element scrolled to.
+   */
   #seen = { drawn: null as Drawn | null, chosen: null as Chosen | null, asked: "", scrollTop: 0 };
   /** The lines of all findings that break a property. */
   #breaking = new Set<string>();
@@ -192,7 +198,10 @@ export class LogLines extends ReadingElement {
     this.top = Math.max(0, Math.min(this.top, this.#lastTop));
   }
 
-  /** Scrolls to the chosen line: as little as possible while the list has the focus, and else so that it is in the middle. */
+  /**
+   * Scrolls to the chosen line: as little as possible while the list has the focus, and else so that it is in the
+   * middle.
+   */
   #reveal() {
     const row = this.#chosenRow;
     if (row === null) return;
@@ -220,7 +229,10 @@ export class LogLines extends ReadingElement {
     if (this.list.scrollTop !== this.#seen.scrollTop) this.top = this.#topAt(this.list.scrollTop);
   };
 
-  /** Scrolls sideways to the field `msg` of the chosen or the first line, which in JSON and logfmt would else begin beyond the edge. */
+  /**
+   * Scrolls sideways to the field `msg` of the chosen or the first line, which in JSON and logfmt would else begin
+   * beyond the edge.
+   */
   #scrollToMessage() {
     const row = this.list.querySelector("[aria-selected=true] .text") ?? this.list.querySelector(".text");
     const text = row?.textContent;

@@ -1,4 +1,5 @@
-// The editor of log patterns. It lists the kinds of line in the logs, and turns those that the user explains into patterns.
+// The editor of log patterns. It lists the kinds of line in the logs, and turns those that the user explains into
+// patterns.
 
 import { count, cut, errorText } from "@splitbrain/shared/format.js";
 import { encode, ShareError } from "@splitbrain/shared/link.js";

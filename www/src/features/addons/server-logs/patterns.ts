@@ -1,5 +1,6 @@
 // The user's log patterns. This browser keeps them for later logs.
-// The draft is the text in the editor. Until the user asks for it, the logs are read with the text from before the typing.
+// The draft is the text in the editor. Until the user asks for it, the logs are read with the text from before the
+// typing.
 
 import type { Draft } from "../../../ui/drafts/draft.js";
 import { draftAt } from "../../../ui/drafts/store.js";
@@ -62,7 +63,10 @@ export class LogPatterns {
     return added.length === 0 ? this.text : `${[this.text.trimEnd(), ...added].join("\n").trimStart()}\n`;
   }
 
-  /** Reads the logs with `text` from now on, and puts it into the editor. `dropsTyping` says that this would lose something typed. */
+  /**
+   * Reads the logs with `text` from now on, and puts it into the editor. `dropsTyping` says that this would lose
+   * something typed.
+   */
   #use(text: string, dropsTyping: boolean): void {
     this.text = text;
     if (dropsTyping) this.replace(text);

@@ -1,4 +1,5 @@
-// The space-time diagram of logs. `diagram/` draws it; this element has its window, its selection and the sentence below it.
+// The space-time diagram of logs. `diagram/` draws it; this element has its window, its selection and the sentence
+// below it.
 
 import { count, errorText } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -21,7 +22,10 @@ import { type Chosen, firstFinding, reading } from "./reading.js";
 import { STEP } from "./squeeze.js";
 import { drawOutages, drawWarnings } from "./trouble.js";
 
-/** The pixels between two facts at which all words on the lanes have room, and the fewest at which the whole log is shown at first. */
+/**
+ * The pixels between two facts at which all words on the lanes have room, and the fewest at which the whole log is
+ * shown at first.
+ */
 const PIXELS = { roomy: 20, least: 4 };
 
 @customElement("sb-logs-picture")
@@ -206,7 +210,10 @@ export class LogsPicture extends ReadingElement {
 
   // ── Choosing ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Returns the fact within `reach` pixels of a point. Where facts are too dense for that, it is the nearest one of that lane. */
+  /**
+   * Returns the fact within `reach` pixels of a point. Where facts are too dense for that, it is the nearest one of
+   * that lane.
+   */
   #factAt(x: number, y: number, reach: number): number | null {
     const { events } = this.drawn;
     const scale = this.#scale;
@@ -300,7 +307,10 @@ export class LogsPicture extends ReadingElement {
       this.timeWindow = panned(this.timeWindow, this.#limits, place - (from + to) / 2);
   }
 
-  /** Multiplies the time in view by `by`, around `pixel`. The default centre is the chosen fact if it is in view, or else the middle. */
+  /**
+   * Multiplies the time in view by `by`, around `pixel`. The default centre is the chosen fact if it is in view, or
+   * else the middle.
+   */
   #zoom(by: number, pixel?: number): void {
     const { from, to } = this.timeWindow;
     const chosen = this.drawn.axis.places[reading.chosen?.fact ?? -1] ?? Number.NaN;

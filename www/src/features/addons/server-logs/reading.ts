@@ -1,5 +1,5 @@
-// The user's logs and what the engine has read in them. The engine has a worker of its own, which keeps the lines. There is one reading, and
-// it lasts while the cluster is shown.
+// The user's logs and what the engine has read in them. The engine has a worker of its own, which keeps the lines.
+// There is one reading, and it lasts while the cluster is shown.
 
 import { chiefOutage, firstViolation } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { isPatternFile } from "@splitbrain/shared/addons/server-logs/file-names.js";
@@ -44,7 +44,10 @@ class Reading extends Search {
   note: string | null = null;
   /** The files that were there when the last ones were added. */
   older: readonly LogFile[] = [];
-  /** The kinds of line that can become patterns, once they were fetched. The indexes of the sentences mean something only while `of` is `drawn`. */
+  /**
+   * The kinds of line that can become patterns, once they were fetched. The indexes of the sentences mean something
+   * only while `of` is `drawn`.
+   */
   lineKinds: {
     readonly of: Drawn;
     readonly sentences: readonly LogSentence[];
@@ -71,7 +74,10 @@ class Reading extends Search {
     this.redraw();
   }
 
-  /** Starts the engine, unless it has been started, so that it is there when files come. If that fails, their reading reports why. */
+  /**
+   * Starts the engine, unless it has been started, so that it is there when files come. If that fails, their reading
+   * reports why.
+   */
   warmUp(): void {
     if (this.#isWarm) return;
     this.#isWarm = true;
@@ -82,8 +88,8 @@ class Reading extends Search {
   }
 
   /**
-   * Adds logs and pattern files, after those that came before. `code` has the patterns of a link, or empty. `entries` lead into dropped
-   * folders. Our examples make way for logs.
+   * Adds logs and pattern files, after those that came before. `code` has the patterns of a link, or empty. `entries`
+   * lead into dropped folders. Our examples make way for logs.
    */
   add(files: readonly File[], code = "", entries?: readonly (FileSystemEntry | null)[]): Promise<unknown> {
     this.#arrivals = this.#arrivals.then(async () => {
@@ -145,7 +151,10 @@ class Reading extends Search {
     await this.#read(this.patterns.text);
   }
 
-  /** Reads the logs with these patterns, and keeps them. Returns false if the engine refuses them; the old patterns then stay. */
+  /**
+   * Reads the logs with these patterns, and keeps them. Returns false if the engine refuses them; the old patterns then
+   * stay.
+   */
   async usePatterns(text: string): Promise<boolean> {
     this.#forgetMessages();
     await this.#read(text);
@@ -168,7 +177,9 @@ class Reading extends Search {
     });
   }
 
-  /** Puts another version of the patterns into their editor, and reads the logs with it unless the engine refuses it. */
+  /**
+   * Puts another version of the patterns into their editor, and reads the logs with it unless the engine refuses it.
+   */
   async restore(text: string): Promise<void> {
     this.patterns.replace(text);
     await this.usePatterns(text);
@@ -250,7 +261,9 @@ class Reading extends Search {
     return logs;
   }
 
-  /** Gives the engine these patterns, and keeps them. If it refuses them, it gets those that were kept, or else none. */
+  /**
+   * Gives the engine these patterns, and keeps them. If it refuses them, it gets those that were kept, or else none.
+   */
   async #setPatterns(logs: Remote<ServerLogs>, text: string): Promise<void> {
     try {
       await logs.teach(text);

@@ -1,4 +1,5 @@
-// Draws the incident report: alerts, the first paragraph, the leaders, and each outage with its cause. The verdicts follow, unless one has a finding.
+// Draws the incident report: alerts, the first paragraph, the leaders, and each outage with its cause. The verdicts
+// follow, unless one has a finding.
 
 import {
   chiefOutage,

@@ -1,4 +1,5 @@
-// Saves the report as Markdown with its picture. They come in one archive, because a browser may block a second download.
+// Saves the report as Markdown with its picture. They come in one archive, because a browser may block a second
+// download.
 
 import { markdownOf } from "@splitbrain/shared/addons/server-logs/markdown.js";
 import { svgOf } from "@splitbrain/shared/addons/server-logs/svg.js";

@@ -1,4 +1,5 @@
-// The form that turns one kind of line into a pattern: the user chooses its meaning, and a field for each number or id (each slot) in it.
+// The form that turns one kind of line into a pattern: the user chooses its meaning, and a field for each number or id
+// (each slot) in it.
 
 import { count, cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type PropertyValues } from "lit";
@@ -101,7 +102,10 @@ export class Sentence extends Styled {
     return this.sentence.pieces.filter(({ slot }) => slot).map(({ text }) => text);
   }
 
-  /** Chooses a meaning, and fills in the guess. A slot that was guessed to be another server goes to this meaning's one field that is still missing. */
+  /**
+   * Chooses a meaning, and fills in the guess. A slot that was guessed to be another server goes to this meaning's one
+   * field that is still missing.
+   */
   #setMeaning(name: string | null) {
     const meaning = this.meanings.find((one) => one.name === name) ?? null;
     const guessed = this.sentence.guess.fields;

@@ -1,4 +1,5 @@
-// Draws the ways to bring logs (a file chooser, a field to paste into, our examples), and the list of those that are there.
+// Draws the ways to bring logs (a file chooser, a field to paste into, our examples), and the list of those that are
+// there.
 
 import { bytes, count } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";

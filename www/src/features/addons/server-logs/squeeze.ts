@@ -1,5 +1,5 @@
-// The time axis of logs. An election takes 20 ms, and days can lie between two, so idle time is squeezed. Lines with the same time stamp are
-// moved apart, so that each can be pointed at. A “place” is a position on this axis.
+// The time axis of logs. An election takes 20 ms, and days can lie between two, so idle time is squeezed. Lines with
+// the same time stamp are moved apart, so that each can be pointed at. A “place” is a position on this axis.
 
 import { span, ticks, trim } from "@splitbrain/shared/format.js";
 import { bisect } from "../../../model/bisect.js";
@@ -109,7 +109,10 @@ export class Squeezed implements Axis {
     return (this.times.origin ?? 0) > 365 * DAY;
   }
 
-  /** Returns a fact's time as the log's clock has it: `00:21:29.844`, with its day or its whole date if that is known. Without a clock, its line. */
+  /**
+   * Returns a fact's time as the log's clock has it: `00:21:29.844`, with its day or its whole date if that is known.
+   * Without a clock, its line.
+   */
   clock(fact: number, detail: "time" | "day" | "date" = "time"): string {
     const { at, line, origin, hasClock } = this.times;
     if (!hasClock) return `line ${line[fact]}`;

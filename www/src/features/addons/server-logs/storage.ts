@@ -1,4 +1,5 @@
-// Keeps a tab's logs for a reload. They are too large for session storage, which holds only the key of their entry in IndexedDB.
+// Keeps a tab's logs for a reload. They are too large for session storage, which holds only the key of their entry in
+// IndexedDB.
 
 import { del, delMany, get, keys, set } from "idb-keyval";
 import { dateNow } from "../../../engine/clock.js";
@@ -20,7 +21,10 @@ export class LogStorage {
 
   constructor(private readonly onChange: () => void) {}
 
-  /** Returns the files that the tab had before a reload; null if it had some and they are gone. A new visit begins without files. */
+  /**
+   * Returns the files that the tab had before a reload; null if it had some and they are gone. A new visit begins
+   * without files.
+   */
   async restore(): Promise<readonly LogFile[] | null> {
     const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
     try {

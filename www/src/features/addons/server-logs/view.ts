@@ -1,4 +1,5 @@
-// The place Server logs, for a user's own servers: the answer, the picture and the lines, with a column of panels beside them.
+// The place Server logs, for a user's own servers: the answer, the picture and the lines, with a column of panels
+// beside them.
 
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
@@ -64,7 +65,9 @@ export class ServerLogsView extends ReadingElement {
     );
   }
 
-  /** Listens to the document, since the focus may be on no control: for example after the button that had it has gone. */
+  /**
+   * Listens to the document, since the focus may be on no control: for example after the button that had it has gone.
+   */
   override connectedCallback() {
     super.connectedCallback();
     document.addEventListener("keydown", this.#onKeyDown);

@@ -49,7 +49,10 @@ export class Changes extends Dialog {
       <ul>${changes.map((change) => this.#change(change))}</ul>`;
   }
 
-  /** Draws one edit as a diff, with a button that makes or undoes it. The button is disabled if the user has rewritten that code. */
+  /**
+   * Draws one edit as a diff, with a button that makes or undoes it. The button is disabled if the user has rewritten
+   * that code.
+   */
   #change(change: Change) {
     const { workshop } = this.layout;
     // The text after making the edit, or after undoing it if it `isMade` already; null if its place is not found.

@@ -1,4 +1,5 @@
-// The drafts of protocols: one for each example, challenge or file that was changed. Each is stored with what is needed to run it again.
+// The drafts of protocols: one for each example, challenge or file that was changed. Each is stored with what is needed
+// to run it again.
 
 import type { Draft } from "../../../ui/drafts/draft.js";
 import { draftAt, draftKeys, entryAt } from "../../../ui/drafts/store.js";
@@ -6,7 +7,10 @@ import { draftAt, draftKeys, entryAt } from "../../../ui/drafts/store.js";
 /** A version of a protocol that runs. */
 export interface Version {
   readonly code: string;
-  /** The code as the engine has it. In the run of a challenge that includes the exam, with its requests and its properties. */
+  /**
+   * The code as the engine has it. In the run of a challenge that includes the exam, with its requests and its
+   * properties.
+   */
   readonly whole: string;
   readonly nodes: number;
 }
@@ -67,12 +71,18 @@ export const lastKey = (): string | null => tryStorage(() => sessionStorage.getI
 /** Remembers, for this tab, the key of the text that is now in the editor. `lastKey` reads it back. */
 export const keepLastKey = (key: string): void => void tryStorage(() => sessionStorage.setItem(LAST, key));
 
-/** The code that this tab ran last from the saved draft `key`. After a reload it ties the run to that draft, even if another tab has changed it. */
+/**
+ * The code that this tab ran last from the saved draft `key`. After a reload it ties the run to that draft, even if
+ * another tab has changed it.
+ */
 export const lastCode = (key: string): string | null => tryStorage(() => sessionStorage.getItem(LAST_CODE + key));
 export const keepLastCode = (key: string, code: string): void =>
   void tryStorage(() => sessionStorage.setItem(LAST_CODE + key, code));
 
-/** Returns the result of `use`, which accesses the browser's storage; null if it throws, as it does when storage is forbidden. */
+/**
+ * Returns the result of `use`, which accesses the browser's storage; null if it throws, as it does when storage is
+ * forbidden.
+ */
 function tryStorage<T>(use: () => T): T | null {
   try {
     return use();

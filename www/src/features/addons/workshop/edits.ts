@@ -44,8 +44,8 @@ export interface Toggled {
 }
 
 /**
- * Replaces `from` by `to` in `text`, or undoes that if it is already done (the result then has `isMade`). `original` is the example that
- * `text` began as. Returns null if the user has rewritten that place.
+ * Replaces `from` by `to` in `text`, or undoes that if it is already done (the result then has `isMade`). `original` is
+ * the example that `text` began as. Returns null if the user has rewritten that place.
  */
 export function toggled(original: string, text: string, { from, to }: Pick<Change, "from" | "to">): Toggled | null {
   /** Returns the result of replacing `old`, which is at index `at` of the text, by `next`. */
@@ -59,7 +59,8 @@ export function toggled(original: string, text: string, { from, to }: Pick<Chang
   // If `to` contains `from`, then `from` is still found after the edit. So `to` is looked for first.
   if (to.includes(from) && uniqueIndexOf(to) >= 0) return replaced(uniqueIndexOf(to), to, from, true);
   if (uniqueIndexOf(from) >= 0) return replaced(uniqueIndexOf(from), from, to, false);
-  // The new text may be empty or stand in other places too, so it is searched together with 60, 20 or 5 characters of context.
+  // The new text may be empty or stand in other places too, so it is searched together with 60, 20 or 5 characters of
+  // context.
   const at = original.indexOf(from);
   for (const contextLength of at < 0 ? [] : [60, 20, 5]) {
     const before = original.slice(Math.max(0, at - contextLength), at);

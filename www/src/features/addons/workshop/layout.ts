@@ -1,5 +1,5 @@
-// What the page shows around the stage while its nodes run a protocol: the bar, the editor, the properties, a challenge, their dialogs and
-// keys. The page loads this file with the first such run.
+// What the page shows around the stage while its nodes run a protocol: the bar, the editor, the properties, a
+// challenge, their dialogs and keys. The page loads this file with the first such run.
 
 import { count, span } from "@splitbrain/shared/format.js";
 import { NEEDS_QUESTION } from "@splitbrain/shared/search-verdict.js";
@@ -71,7 +71,10 @@ export class WorkshopLayout {
     return this.#page.parts.all;
   }
 
-  /** Updates the workshop for the run shown. If that has another source, ends any comparison and writes the source's key into the URL. */
+  /**
+   * Updates the workshop for the run shown. If that has another source, ends any comparison and writes the source's key
+   * into the URL.
+   */
   #syncWithRun(): void {
     const { workshop } = this;
     workshop.follow();
@@ -140,7 +143,10 @@ export class WorkshopLayout {
       ${isStale ? openOutdated : nothing}`;
   }
 
-  /** Appends the keyboard shortcut `key` to the tooltip `title`. An embedded cluster has no shortcuts, and gets `title` unchanged. */
+  /**
+   * Appends the keyboard shortcut `key` to the tooltip `title`. An embedded cluster has no shortcuts, and gets `title`
+   * unchanged.
+   */
   withKey(title: string, key: string): string {
     return this.isLaboratory ? `${title} (${key})` : title;
   }
@@ -170,7 +176,9 @@ export class WorkshopLayout {
         <sb-protocol-request .connection=${connection} .layout=${this}></sb-protocol-request></div>`;
   }
 
-  /** Returns the headline for a step that violates a property; null at other moments. The card below has the details. */
+  /**
+   * Returns the headline for a step that violates a property; null at other moments. The card below has the details.
+   */
   headline(view: View | null) {
     const { connection, source, working } = this.workshop;
     const broken = view?.checks.find(({ violation }) => violation?.step === view.frame.moment.step);
@@ -202,7 +210,10 @@ export class WorkshopLayout {
       <option value="">Same faults, beside…</option>${rivals.map(({ name, title }) => html`<option value=${name}>${title}</option>`)}</select>`;
   }
 
-  /** Draws the card of properties below the cluster. During a comparison it draws the two protocols instead, which hide the cluster. */
+  /**
+   * Draws the card of properties below the cluster. During a comparison it draws the two protocols instead, which hide
+   * the cluster.
+   */
   properties(view: View | null, theme: Theme) {
     const { all, controls } = this.#page.parts;
     const { connection, source } = this.workshop;
@@ -250,7 +261,10 @@ export class WorkshopLayout {
     this.#element<EditorPane>("sb-desk")?.editor?.reveal(line);
   }
 
-  /** Tests the code: runs the tests of an open challenge, or else searches for a counterexample if the properties are shown. */
+  /**
+   * Tests the code: runs the tests of an open challenge, or else searches for a counterexample if the properties are
+   * shown.
+   */
   readonly test = () => {
     const challenge = this.#element<ChallengeView>("sb-challenge");
     if (challenge) void challenge.test();

@@ -9,8 +9,8 @@ const SLOW_MICROS = 15_000;
 const MAX_FLIGHTS = 200;
 
 /**
- * Returns the time spans to play slowly: the start and the end of each message's flight. The moment when a timer fires or a disk write ends
- * is a span of length zero, because messages may leave then.
+ * Returns the time spans to play slowly: the start and the end of each message's flight. The moment when a timer fires
+ * or a disk write ends is a span of length zero, because messages may leave then.
  */
 export function busyStretches({ flights, nodes }: Pick<Frame, "flights" | "nodes">): SlowStretch[] {
   // A message that is held has no `arrivesAt`, and a write on a stalled disk has no `doneAt`.

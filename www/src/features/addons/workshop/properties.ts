@@ -1,4 +1,5 @@
-// The card below the stage: the protocol's properties and assumptions, whether they hold, and the result of the search for a counterexample.
+// The card below the stage: the protocol's properties and assumptions, whether they hold, and the result of the search
+// for a counterexample.
 
 import { count, sentence, span } from "@splitbrain/shared/format.js";
 import { savedMoment } from "@splitbrain/shared/saved-run.js";

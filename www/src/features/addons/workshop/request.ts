@@ -35,7 +35,10 @@ export class RequestDialog extends Dialog {
     super.show();
   }
 
-  /** Selects the request named `what`, and fills in the value that the program's own `client(…)` call gives it, if there is one. */
+  /**
+   * Selects the request named `what`, and fills in the value that the program's own `client(…)` call gives it, if there
+   * is one.
+   */
   #choose(what: string) {
     this.what = what;
     this.value = plannedValue(this.layout.workshop.working.code, what);

@@ -16,8 +16,8 @@ export class ProtocolRun {
   #lastSeenRun = 0;
   #isOpening = false;
   /**
-   * The saved run whose actions each new version replays, so that an action which one version must drop can return in the next. It is
-   * valid while the connection's run is still `recorded`, that is until the user adds an action.
+   * The saved run whose actions each new version replays, so that an action which one version must drop can return in
+   * the next. It is valid while the connection's run is still `recorded`, that is until the user adds an action.
    */
   #base: { readonly script: string; readonly recorded: string | null } | null = null;
   /** The user's own run, while that of a search or of a challenge is on the stage. */
@@ -29,7 +29,10 @@ export class ProtocolRun {
     private readonly onShown: () => void,
   ) {}
 
-  /** Whether the stage shows the run of a search or a challenge, whose requests are not those that the protocol plans with `client(…)`. */
+  /**
+   * Whether the stage shows the run of a search or a challenge, whose requests are not those that the protocol plans
+   * with `client(…)`.
+   */
   get isVisiting(): boolean {
     const { whole, code } = this.document.working;
     // `quiet` is set in a run whose client leaves out the planned requests.
@@ -50,7 +53,10 @@ export class ProtocolRun {
     return isForeign;
   }
 
-  /** Shows a new version at the same moment and with the same actions as the one before. `whole` is `text` with any exam. */
+  /**
+   * Shows a new version at the same moment and with the same actions as the one before. `whole` is `text` with any
+   * exam.
+   */
   async update(text: string, whole: string, nodes: number): Promise<void> {
     const { connection } = this;
     if (!connection.view?.config.protocol) return;
@@ -78,7 +84,10 @@ export class ProtocolRun {
     await this.show(script, savedMoment(script) ?? { at: 0 });
   }
 
-  /** Returns a run with the requests of the `client(…)` lines. It has the user's earlier faults after a visit, and else no faults. */
+  /**
+   * Returns a run with the requests of the `client(…)` lines. It has the user's earlier faults after a visit, and else
+   * no faults.
+   */
   async plannedScript(): Promise<string> {
     const { working, source } = this.document;
     const usersRun = this.isVisiting ? this.#usersRun : null;
@@ -105,7 +114,9 @@ export class ProtocolRun {
     return violation ? connection.playTo(violation.at, violation.step) : connection.play();
   }
 
-  /** Opens a saved run at the moment `to`, and makes its protocol the `working` version. Throws if it cannot be opened. */
+  /**
+   * Opens a saved run at the moment `to`, and makes its protocol the `working` version. Throws if it cannot be opened.
+   */
   async show(script: string, to: { at: number; step?: number }): Promise<void> {
     const { connection, document } = this;
     const before = document.working;

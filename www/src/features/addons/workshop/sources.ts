@@ -1,4 +1,5 @@
-// What the editor can begin with: an example, the starter, a challenge, a file, or the code of a run that came with a link.
+// What the editor can begin with: an example, the starter, a challenge, a file, or the code of a run that came with a
+// link.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { dateNow, tracked } from "../../../engine/clock.js";
@@ -64,7 +65,10 @@ export function freeTitle(title: string): string {
   return free;
 }
 
-/** Returns the code against which the editor marks lines as changed: the example that the source copies, or else its own first code. */
+/**
+ * Returns the code against which the editor marks lines as changed: the example that the source copies, or else its own
+ * first code.
+ */
 export const originalOf = ({ example, code }: Source): string => example ?? code;
 
 export function fileNameOf({ title }: Pick<Source, "title">): string {
@@ -73,8 +77,8 @@ export function fileNameOf({ title }: Pick<Source, "title">): string {
 }
 
 /**
- * Returns the key of a source's draft. `scope` names the element if it is embedded in an author's page. Its drafts then never are those of
- * the laboratory: a program that came with a story or a link is known by its code.
+ * Returns the key of a source's draft. `scope` names the element if it is embedded in an author's page. Its drafts then
+ * never are those of the laboratory: a program that came with a story or a link is known by its code.
  */
 export function draftKeyOf({ key, code }: Source, scope: string): string {
   if (scope === "" || key === scope) return key;
@@ -106,8 +110,8 @@ export async function sourceNamed(key: string): Promise<Source> {
 }
 
 /**
- * Returns the source for the code of a file or a link. It has a new key, so that it never takes the place of what the user has written.
- * Code that begins like an example is offered the changes of that one.
+ * Returns the source for the code of a file or a link. It has a new key, so that it never takes the place of what the
+ * user has written. Code that begins like an example is offered the changes of that one.
  */
 export async function ownSource(code: string, nodes: number, title?: string): Promise<Source> {
   const firstLine = (text: string) => text.split("\n", 1)[0];

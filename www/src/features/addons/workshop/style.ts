@@ -1,4 +1,5 @@
-// The layout while the nodes run a protocol: the column is wide and holds the editor, and the properties stand below the stage.
+// The layout while the nodes run a protocol: the column is wide and holds the editor, and the properties stand below
+// the stage.
 
 import { css } from "lit";
 

@@ -1,5 +1,5 @@
-// Tries each version of a protocol in a few short runs before the stage shows it. Trials have their own worker, so the run on the stage
-// continues meanwhile.
+// Tries each version of a protocol in a few short runs before the stage shows it. Trials have their own worker, so the
+// run on the stage continues meanwhile.
 
 import { sentence } from "@splitbrain/shared/format.js";
 import type { Config } from "splitbrain";
@@ -62,7 +62,10 @@ async function interpreter(): Promise<Extras> {
   return worker.extras;
 }
 
-/** Tries a protocol in a few short runs, on `chosen` nodes unless it sets its own number. One that crashes the engine is refused too. */
+/**
+ * Tries a protocol in a few short runs, on `chosen` nodes unless it sets its own number. One that crashes the engine is
+ * refused too.
+ */
 export async function tryProtocol(code: string, chosen: number): Promise<Trial> {
   const extras = await interpreter();
   try {
@@ -97,7 +100,10 @@ export const refusal = (mistake: ProtocolMistake | null): Error =>
 const describe = ({ line, message }: ProtocolMistake): string =>
   sentence(line === null ? message : `line ${line}: ${message}`);
 
-/** Returns the configuration of a run in which `nodes` nodes run the protocol `code`, without Raft servers, clients or workers. */
+/**
+ * Returns the configuration of a run in which `nodes` nodes run the protocol `code`, without Raft servers, clients or
+ * workers.
+ */
 export const configOf = (code: string, nodes: number): Partial<Config> => ({
   servers: 0,
   clients: 0,

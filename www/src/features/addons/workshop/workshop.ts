@@ -1,4 +1,5 @@
-// The commands of the protocol editor. They coordinate the document, its trials, the run on the stage and the search. This file draws nothing.
+// The commands of the protocol editor. They coordinate the document, its trials, the run on the stage and the search.
+// This file draws nothing.
 
 import type { ReactiveControllerHost } from "lit";
 import type { ProtocolMistake } from "splitbrain/extras";
@@ -97,7 +98,10 @@ export class Workshop {
     return result?.code === this.text && result.nodes === this.document.nodes ? result : null;
   }
 
-  /** The error in the editor's text, or null. `where`: the text does not load, or a node crashed on the stage or in the trial. */
+  /**
+   * The error in the editor's text, or null. `where`: the text does not load, or a node crashed on the stage or in the
+   * trial.
+   */
   get mistake(): (ProtocolMistake & { readonly where: "loading" | "stage" | "trial" }) | null {
     const trial = this.trials.of(this.text);
     if (trial?.mistake && !trial.runs) return { ...trial.mistake, where: "loading" };
@@ -109,8 +113,8 @@ export class Workshop {
   // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * Puts a source into the editor, with the user's changes, and plays it from the start. If that text cannot run, the stage shows its
-   * last working version, or else `otherwise`. Throws if nothing can run.
+   * Puts a source into the editor, with the user's changes, and plays it from the start. If that text cannot run, the
+   * stage shows its last working version, or else `otherwise`. Throws if nothing can run.
    */
   open(source: Source, otherwise?: Source): Promise<void> {
     return this.#enqueue(async () => {
@@ -141,7 +145,9 @@ export class Workshop {
     if (wasOpen) await this.open(await sourceNamed(ownProtocols()[0]?.key ?? STARTER.key), STARTER);
   }
 
-  /** Loads the protocol of a run that a link, a lesson or a reload has opened. Call it after each change of the view. */
+  /**
+   * Loads the protocol of a run that a link, a lesson or a reload has opened. Call it after each change of the view.
+   */
   follow(): void {
     const { view } = this.connection;
     if (!view || !this.run.noticeForeignRun(view.opened)) return;
@@ -165,7 +171,10 @@ export class Workshop {
     this.trials.record(await tryProtocol(underSameExam(text, whole), document.nodes), text);
   }
 
-  /** Puts a source into the editor, and drops the trial, the search and the saved runs of the previous one. Runs nothing. */
+  /**
+   * Puts a source into the editor, and drops the trial, the search and the saved runs of the previous one. Runs
+   * nothing.
+   */
   setSource(source: Source, nodes: number): void {
     this.document.load(source, nodes);
     this.trials.reset();
@@ -236,7 +245,10 @@ export class Workshop {
     if (found) await this.#enqueue(() => this.run.visit(found.script, true));
   }
 
-  /** Starts the search for the needed assumptions, unless this text has its table already. Returns false if the text cannot run. */
+  /**
+   * Starts the search for the needed assumptions, unless this text has its table already. Returns false if the text
+   * cannot run.
+   */
   async findNeeds(): Promise<boolean> {
     if (this.currentNeeds) return true;
     const subject = await this.#prepareSearch();

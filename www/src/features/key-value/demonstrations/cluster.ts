@@ -15,7 +15,10 @@ interface Cast {
   readonly clients: readonly [NodeId, ...NodeId[]];
 }
 
-/** Repairs earlier faults, suspends the steady traffic, and waits until all servers follow one leader and all clients are idle. */
+/**
+ * Repairs earlier faults, suspends the steady traffic, and waits until all servers follow one leader and all clients
+ * are idle.
+ */
 export function* calm(staging: ServiceStaging, clientsNeeded = 1): Script<Cast> {
   const { config, frame } = staging.scene;
   const clients = frame.nodes.filter(({ kind }) => kind === "client");
@@ -52,7 +55,10 @@ export function* calm(staging: ServiceStaging, clientsNeeded = 1): Script<Cast> 
   return { leader, followers, clients: ids } as unknown as Cast;
 }
 
-/** Switches a rule off once all servers have applied the same entries. Else some would apply an earlier entry with it, and some without. */
+/**
+ * Switches a rule off once all servers have applied the same entries. Else some would apply an earlier entry with it,
+ * and some without.
+ */
 export function* switchOff(staging: ServiceStaging, rule: string): Script {
   const { leader, followers } = yield* calm(staging);
   const applied = (id: NodeId) => staging.node(id).server?.lastApplied;

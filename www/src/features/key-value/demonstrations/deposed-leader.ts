@@ -1,4 +1,5 @@
-// A leader is cut off with one client, and does not learn that it was replaced. It must not answer that client's read (Raft §8).
+// A leader is cut off with one client, and does not learn that it was replaced. It must not answer that client's read
+// (Raft §8).
 
 import type { NodeId } from "splitbrain";
 import { calm, complete, elect, put, verdict } from "./cluster.js";

@@ -1,4 +1,5 @@
-// A leader commits a write and is cut off with its reply. The client's retry puts the write into the log a second time (Raft §8).
+// A leader commits a write and is cut off with its reply. The client's retry puts the write into the log a second time
+// (Raft §8).
 
 import type { PathEvent } from "splitbrain";
 import { CannotStage } from "../../../engine/demonstrations/staging.js";

@@ -5,7 +5,9 @@ import { CannotStage } from "../../../engine/demonstrations/staging.js";
 import { calm, complete, put } from "./cluster.js";
 import type { Demonstration } from "./staging.js";
 
-/** Returns the actions by which every running server takes a snapshot, if it has applied something since its last one. */
+/**
+ * Returns the actions by which every running server takes a snapshot, if it has applied something since its last one.
+ */
 export const snapshotNow = ({ nodes }: Frame): Action[] =>
   nodes
     .filter(({ status, server }) => status === "up" && server && server.lastApplied > server.base)

@@ -1,4 +1,5 @@
-// Stages a demonstration of Raft or the key/value service: it sends operations, and plays slowly while their messages travel.
+// Stages a demonstration of Raft or the key/value service: it sends operations, and plays slowly while their messages
+// travel.
 
 import type { Micros, NodeId, OperationId, Way } from "splitbrain";
 import type { Producer } from "../../../engine/demonstrations/runner.js";
@@ -14,7 +15,9 @@ export interface Demonstration extends Outline {
   script(staging: ServiceStaging): Script<string>;
 }
 
-/** The real milliseconds for which a message travels, if the user is to follow it, to notice it, or only to wait for it. */
+/**
+ * The real milliseconds for which a message travels, if the user is to follow it, to notice it, or only to wait for it.
+ */
 const MESSAGE_MS = { slow: 400, brisk: 90, fast: 25 } as const;
 type Pace = keyof typeof MESSAGE_MS;
 /** The real milliseconds for the longest election timeout, while the cluster only waits for a timer. */
@@ -50,8 +53,8 @@ export class ServiceStaging extends Staging<Demonstration, Scene> {
   }
 
   /**
-   * Plays until `find` returns something, and returns that. `failure` is the reason if it never does. The messages of the node `watched`
-   * are shown at `pace`, as those of operations and elections always are.
+   * Plays until `find` returns something, and returns that. `failure` is the reason if it never does. The messages of
+   * the node `watched` are shown at `pace`, as those of operations and elections always are.
    */
   until<T>(find: () => T, failure: string, pace: Pace = "slow", watched?: NodeId): Script<Found<T>> {
     const patience = MAX_TIMEOUTS * this.scene.config.electionTimeout[1];

@@ -1,4 +1,5 @@
-// All that moves in each animation frame: the messages in flight and the servers' timers. It is a function of the frame and the time.
+// All that moves in each animation frame: the messages in flight and the servers' timers. It is a function of the frame
+// and the time.
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { Flight, Frame } from "splitbrain";
@@ -30,7 +31,10 @@ const LETTER = 6.2;
 /** With fewer square pixels of the gutter for each message, the marks would hide each other. */
 const ROOM_FOR_MARK = 1200;
 
-/** Returns the size of the canvas. It covers the routes and the servers' circles, and no more, because it is cleared in every frame. */
+/**
+ * Returns the size of the canvas. It covers the routes and the servers' circles, and no more, because it is cleared in
+ * every frame.
+ */
 export function canvasSize({ layout, ports, view }: Context): { width: number; height: number } {
   const rightmost = Math.max(0, ...[...ports.values()].map((port) => ("x" in port ? port.x + 60 : 0)));
   const width = Math.min(layout.width, Math.max(layout.gutter + layout.server, rightmost));
@@ -123,7 +127,10 @@ function drawTimers(ink: Ink, { layout, view }: Context, { frame, now, theme }: 
   }
 }
 
-/** Marks where the followed operation's request or reply was lost, until the client tries again. A dropped message has no flight to draw. */
+/**
+ * Marks where the followed operation's request or reply was lost, until the client tries again. A dropped message has
+ * no flight to draw.
+ */
 function drawLoss(ink: Ink, context: Context, { frame, theme }: Moment) {
   const { followed, layout } = context;
   const last = followed?.path.findLast(({ kind }) => kind === "sent" || kind.endsWith("-lost") || kind === "returned");

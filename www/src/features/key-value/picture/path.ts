@@ -31,7 +31,10 @@ export function drawPath(
   </div>`;
 }
 
-/** Draws what stands in place of a path while no operation is followed. `isForgotten`: the user has chosen one that is too old. */
+/**
+ * Draws what stands in place of a path while no operation is followed. `isForgotten`: the user has chosen one that is
+ * too old.
+ */
 export function drawInvitation(connection: Connection, view: View, isForgotten: boolean): TemplateResult {
   const client = view.frame.nodes.find((node) => node.client);
   if (hasConcurrentRequests(view.frame))

@@ -1,6 +1,8 @@
-// The picture of the key/value service: the clients, a row for each server, the messages between them, and the path of one operation.
+// The picture of the key/value service: the clients, a row for each server, the messages between them, and the path of
+// one operation.
 //
-// The rows are HTML, and are drawn again only when the engine has sent new logs. In the animation frames between, only the canvas is painted.
+// The rows are HTML, and are drawn again only when the engine has sent new logs. In the animation frames between, only
+// the canvas is painted.
 
 import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -153,7 +155,10 @@ export class Service extends Connected {
     };
   }
 
-  /** Returns where the log is shown: at the user's page, at the entries of the followed operation, or at the last committed entry. */
+  /**
+   * Returns where the log is shown: at the user's page, at the entries of the followed operation, or at the last
+   * committed entry.
+   */
   #logStart({ logs, frame }: View, layout: ServiceLayout, followed: Way | undefined): LogPage {
     const { page } = this;
     if (typeof page === "string") return page;

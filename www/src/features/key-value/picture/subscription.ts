@@ -9,7 +9,10 @@ import type { Context } from "./context.js";
 /** The most keys that the picture shows of one store. */
 const KEYS = 6;
 
-/** Sets what `connection` asks for, and refreshes the view if that has changed. `setsMachines` is false while the dialog of a store does. */
+/**
+ * Sets what `connection` asks for, and refreshes the view if that has changed. `setsMachines` is false while the dialog
+ * of a store does.
+ */
 export function subscribe(
   connection: Connection,
   { view, layout, followed }: Context,

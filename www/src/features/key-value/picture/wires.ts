@@ -11,7 +11,9 @@ import { along, PORT_GAP, portY, routeOf, trunkX } from "../../../model/service/
 import { nameIn } from "../../../model/view.js";
 import type { Context } from "./context.js";
 
-/** More blocked links than this would fill the gutter. Those that the border of a partition explains are then left out. */
+/**
+ * More blocked links than this would fill the gutter. Those that the border of a partition explains are then left out.
+ */
 const MAX_BLOCKED = 6;
 
 export function drawWires(context: Context): TemplateResult {
@@ -64,7 +66,10 @@ export function route({ layout, ports }: Context, from: NodeId, to: NodeId): Poi
 const pathOf = (points: readonly Point[]) =>
   points.map(({ x, y }, i) => `${i === 0 ? "M" : "L"}${n(x)} ${n(y)}`).join("");
 
-/** Draws a cross on a link that is cut, or a pause sign on one that holds messages. If one direction is open, the sign is near the other's sender. */
+/**
+ * Draws a cross on a link that is cut, or a pause sign on one that holds messages. If one direction is open, the sign
+ * is near the other's sender.
+ */
 function drawBlocked(context: Context, a: NodeId, b: NodeId, isBetweenServers: boolean) {
   const { frame } = context.view;
   const points = route(context, a, b);

@@ -1,4 +1,5 @@
-// The visitor's achievements, such as a split vote. They are kept in this browser; without storage they last until the page is closed.
+// The visitor's achievements, such as a split vote. They are kept in this browser; without storage they last until the
+// page is closed.
 
 import type { Feat, Managed } from "splitbrain";
 import { store, stored } from "../../../ui/dom/storage.js";
@@ -19,7 +20,9 @@ export function remember(names: readonly string[]): void {
   store(KEY, JSON.stringify([...known]));
 }
 
-/** Parses the list that `remember` stores. Invalid JSON gives an empty set, and items that are not strings are skipped. */
+/**
+ * Parses the list that `remember` stores. Invalid JSON gives an empty set, and items that are not strings are skipped.
+ */
 export function parse(text: string | null): ReadonlySet<string> {
   try {
     const read: unknown = JSON.parse(text ?? "[]");

@@ -1,4 +1,5 @@
-// The note that announces an achievement in free play, says where to read more, and then fades. It covers no control, and moves none.
+// The note that announces an achievement in free play, says where to read more, and then fades. It covers no control,
+// and moves none.
 
 import { css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";

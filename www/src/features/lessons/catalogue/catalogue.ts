@@ -1,4 +1,5 @@
-// The page Learn: an opening with the next lesson, a table of contents, and a section for each system and each other kind of thing to do.
+// The page Learn: an opening with the next lesson, a table of contents, and a section for each system and each other
+// kind of thing to do.
 
 import { count, errorText } from "@splitbrain/shared/format.js";
 import { html, nothing, type PropertyValues } from "lit";
@@ -189,7 +190,10 @@ export class Learn extends Connected {
     this.query = textOf(event);
   };
 
-  /** A link to the section that the address names already changes nothing, but the user may have scrolled or searched since. */
+  /**
+   * A link to the section that the address names already changes nothing, but the user may have scrolled or searched
+   * since.
+   */
   #returnTo(id: string) {
     if (id !== this.section) return;
     this.query = "";

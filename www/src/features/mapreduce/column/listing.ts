@@ -1,4 +1,5 @@
-// A program to read at a glance. Its comments are left to the editor, and its colours come when the parser has been downloaded.
+// A program to read at a glance. Its comments are left to the editor, and its colours come when the parser has been
+// downloaded.
 
 import { isPython } from "@splitbrain/shared/jobs/language.js";
 import { css, html, type PropertyValues } from "lit";

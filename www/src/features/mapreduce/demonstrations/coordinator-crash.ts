@@ -1,11 +1,15 @@
-// The coordinator crashes. Alone, it takes the job with it (MapReduce §3.3). With its state replicated, a standby goes on.
+// The coordinator crashes. Alone, it takes the job with it (MapReduce §3.3). With its state replicated, a standby goes
+// on.
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Action } from "splitbrain";
 import type { Script } from "../../../engine/demonstrations/staging.js";
 import type { Demonstration, JobStaging } from "./staging.js";
 
-/** Crashes the coordinator in charge as soon as it has counted a map. Returns it, with the number of maps that were done. */
+/**
+ * Crashes the coordinator in charge as soon as it has counted a map. Returns it, with the number of maps that were
+ * done.
+ */
 function* crashAfterFirstMap(staging: JobStaging): Script<{ crashed: number; done: number }> {
   const { id } = yield* staging.until(
     () =>

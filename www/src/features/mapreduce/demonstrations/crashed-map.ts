@@ -1,4 +1,5 @@
-// A worker crashes while it writes the output of a map. Its temporary files are never renamed, and the task runs again (MapReduce §3.3).
+// A worker crashes while it writes the output of a map. Its temporary files are never renamed, and the task runs again
+// (MapReduce §3.3).
 
 import { span } from "@splitbrain/shared/format.js";
 import { isAsInPaper } from "../../../model/jobs.js";

@@ -1,4 +1,5 @@
-// A worker that was given up reports its task after another worker has completed it. The first completion wins (MapReduce §3.3, §4.9).
+// A worker that was given up reports its task after another worker has completed it. The first completion wins
+// (MapReduce §3.3, §4.9).
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Demonstration } from "./staging.js";

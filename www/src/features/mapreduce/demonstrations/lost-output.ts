@@ -1,4 +1,5 @@
-// A worker crashes after it has completed a map. The output was on its own disk, so the map runs again (MapReduce §3.3).
+// A worker crashes after it has completed a map. The output was on its own disk, so the map runs again (MapReduce
+// §3.3).
 
 import { count } from "@splitbrain/shared/format.js";
 import { isAsInPaper } from "../../../model/jobs.js";

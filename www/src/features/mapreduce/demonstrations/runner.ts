@@ -1,4 +1,5 @@
-// Begins a demonstration with an ordinary Run. It borrows the settings that it needs, and gives the user's back when it ends.
+// Begins a demonstration with an ordinary Run. It borrows the settings that it needs, and gives the user's back when it
+// ends.
 
 import type { Connection } from "../../../engine/connection.js";
 import { repairs } from "../../../engine/demonstrations/leftovers.js";

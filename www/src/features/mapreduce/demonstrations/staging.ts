@@ -1,4 +1,5 @@
-// Stages a demonstration in a job that has just been submitted. It plays slowly while workers are busy, and quickly through timeouts.
+// Stages a demonstration in a job that has just been submitted. It plays slowly while workers are busy, and quickly
+// through timeouts.
 
 import type { Micros } from "splitbrain";
 import { CannotStage, type Found, type Outline, type Script, Staging } from "../../../engine/demonstrations/staging.js";
@@ -81,8 +82,8 @@ export class JobStaging extends Staging<Demonstration, Scene> {
   }
 
   /**
-   * Plays until `find` returns something, and returns that. `failure` is the reason if the job ends first. `longest` returns the most
-   * virtual time that may pass between two looks.
+   * Plays until `find` returns something, and returns that. `failure` is the reason if the job ends first. `longest`
+   * returns the most virtual time that may pass between two looks.
    */
   until<T>(find: () => T, failure: string, longest = () => Number.POSITIVE_INFINITY): Script<Found<T>> {
     const { maps, reduces } = this.flow;
@@ -131,7 +132,8 @@ export class JobStaging extends Staging<Demonstration, Scene> {
       awaitedMaps(attempt) === 0 &&
       this.node(attempt.worker).status === "up";
     if ([...flow.maps, ...flow.reduces].some(({ attempts }) => attempts.some(isMoving))) return followed;
-    // No stride passes a timeout or the end of a computation, and a task that a worker is about to get is seen from its beginning.
+    // No stride passes a timeout or the end of a computation, and a task that a worker is about to get is seen from its
+    // beginning.
     const due = tasks
       .flatMap(({ attempts }) => attempts.flatMap(({ deadline, activity }) => [deadline, activity?.until]))
       .flatMap((at) => (at && at > now ? [at - now] : []));

@@ -16,7 +16,8 @@ export const straggler: Demonstration = {
   *script(staging) {
     const { flow } = staging;
     const isNearEnd = () => staging.flow.maps.filter(({ state }) => state === "idle").length < flow.workers.length;
-    // The speed applies to a computation that has not begun. A local read takes no time, so the assignment must still be on its way.
+    // The speed applies to a computation that has not begun. A local read takes no time, so the assignment must still
+    // be on its way.
     const assigned = () =>
       staging.flow.maps
         .flatMap(({ number, attempts }) => attempts.map((attempt) => ({ ...attempt, map: number })))

@@ -1,4 +1,5 @@
-// The faults "Crash a worker" and "Slow one down". They wait for a worker that has something to lose, and start a job if none runs.
+// The faults "Crash a worker" and "Slow one down". They wait for a worker that has something to lose, and start a job
+// if none runs.
 
 import { span } from "@splitbrain/shared/format.js";
 import type { Action } from "splitbrain";
@@ -26,7 +27,10 @@ const candidates = (fault: WorkerFault, { flow }: View) =>
 const taskOf = ({ flow }: View, { task }: FlowWorker) =>
   task && (task.phase === "map" ? flow?.maps : flow?.reduces)?.[task.number];
 
-/** Whether the fault changes the worker's present task. A finished task survives a crash, and a computation keeps its first speed. */
+/**
+ * Whether the fault changes the worker's present task. A finished task survives a crash, and a computation keeps its
+ * first speed.
+ */
 function isHit(fault: WorkerFault, view: View, worker: FlowWorker): boolean {
   const { doing } = worker;
   if (taskOf(view, worker)?.state === "done") return false;

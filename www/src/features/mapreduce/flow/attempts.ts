@@ -1,4 +1,5 @@
-// The lines in the box of a task: what became of each attempt, how far a running one is, and the timeout that the coordinator waits for.
+// The lines in the box of a task: what became of each attempt, how far a running one is, and the timeout that the
+// coordinator waits for.
 
 import { count } from "@splitbrain/shared/format.js";
 import { LOCALITIES, type Read } from "@splitbrain/shared/jobs/reads.js";

@@ -49,7 +49,10 @@ function drawRows(pen: Pen, rows: readonly Cell[][]) {
   return html`<div class="rows ${isList ? "list" : ""}">${rows.map(drawRow)}</div>`;
 }
 
-/** Returns the rows of a box that has `room` rows of `width` pixels. With `asList`, each record has its own row if there is room for that. */
+/**
+ * Returns the rows of a box that has `room` rows of `width` pixels. With `asList`, each record has its own row if there
+ * is room for that.
+ */
 function fitted(pen: Pen, cells: readonly Cell[], width: number, room: number, asList: boolean) {
   return shownRows(rowsOf(cells, asList && cells.length <= room ? 0 : width, pen.measure), Math.max(1, room));
 }
@@ -62,7 +65,9 @@ interface FileOptions {
   readonly level?: number;
 }
 
-/** Returns what stands beside a file's title: the number of records that are left out, a file behind it, or its note. */
+/**
+ * Returns what stands beside a file's title: the number of records that are left out, a file behind it, or its note.
+ */
 function asideOf({ note, state, behind }: FileContents, more: number, isNarrow: boolean): string {
   if (more > 0) return isNarrow ? `+${more}` : `+${more} more`;
   if (behind.length > 0) return isNarrow ? "+ temp" : "+ temporary";

@@ -24,7 +24,10 @@ const MAX_LENGTH = 80;
 const MAX_VALUES = 5;
 const WORD = /[\p{L}\p{M}\p{N}]+/gu;
 
-/** Returns a text as one short line. Control characters become their symbols, and marks that change the direction are left out. */
+/**
+ * Returns a text as one short line. Control characters become their symbols, and marks that change the direction are
+ * left out.
+ */
 export function printable(text: string): string {
   const characters = [...text.slice(0, 2 * MAX_LENGTH + 2)];
   return (characters.length > MAX_LENGTH ? `${characters.slice(0, MAX_LENGTH).join("")}…` : text)
@@ -35,8 +38,8 @@ export function printable(text: string): string {
 const STRING = String.raw`"((?:\\.|[^"\\])*)"`;
 
 /**
- * Shortens a key or a value for a box: JSON loses its quotes, an object with several fields their names, and a long fraction its last
- * digits. The tables have the exact text.
+ * Shortens a key or a value for a box: JSON loses its quotes, an object with several fields their names, and a long
+ * fraction its last digits. The tables have the exact text.
  */
 export function brief(text: string): string {
   const hasSeveralFields = /^\[?\{/.test(text) && text.includes(',"');
@@ -72,8 +75,8 @@ export const groupCells = (groups: readonly Group[], followed: string | null): C
   );
 
 /**
- * Cuts a line of input into words. `keys` are those that its map has emitted. `source` says where the followed key comes from in this line:
- * null if it does not, and "unknown" while the map has no output.
+ * Cuts a line of input into words. `keys` are those that its map has emitted. `source` says where the followed key
+ * comes from in this line: null if it does not, and "unknown" while the map has no output.
  */
 export function lineCells(
   text: string,
@@ -100,7 +103,10 @@ export function lineCells(
   return cells;
 }
 
-/** Returns the emitted key that a click on a word means: the word, in any case, or the shortest key around it, such as a URL or the line. */
+/**
+ * Returns the emitted key that a click on a word means: the word, in any case, or the shortest key around it, such as a
+ * URL or the line.
+ */
 function keyAt(line: string, at: number, word: string, keys: ReadonlySet<string>): string {
   const same = [word, word.toLowerCase(), word.toUpperCase()].find((one) => keys.has(one));
   if (same !== undefined) return same;
@@ -133,7 +139,10 @@ export function rowsOf(cells: readonly Cell[], width: number, measure: Measure):
   return rows;
 }
 
-/** Returns the rows that a box shows, among them the first one that is lit, and the number of words or records that it leaves out. */
+/**
+ * Returns the rows that a box shows, among them the first one that is lit, and the number of words or records that it
+ * leaves out.
+ */
 export function shownRows(rows: readonly Cell[][], room: number): { rows: readonly Cell[][]; more: number } {
   const lit = rows.findIndex((row) => row.some(({ isLit }) => isLit));
   const from = Math.max(0, lit + 1 - room);

@@ -1,4 +1,5 @@
-// What the boxes of the detailed drawing hold at one moment: the engine's flow, records and lineage, or the splits of a draft.
+// What the boxes of the detailed drawing hold at one moment: the engine's flow, records and lineage, or the splits of a
+// draft.
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Text } from "splitbrain";
@@ -135,7 +136,9 @@ function pairsOf(map: number, records: AllRecords | null): string {
   return `${written < emitted ? `${emitted} → ` : ""}${count(written, "pair")}`;
 }
 
-/** Returns file number `part` of a task. Until it has its final name, that is the temporary file of the newest attempt. */
+/**
+ * Returns file number `part` of a task. Until it has its final name, that is the temporary file of the newest attempt.
+ */
 function fileOf(
   flow: Flow,
   task: FlowTask,

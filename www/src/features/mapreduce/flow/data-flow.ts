@@ -1,5 +1,6 @@
-// The picture of a MapReduce job: Figure 1 of the paper, at the moment shown. The coordinator and the workers stand above the data. A small job
-// is drawn with its records, and a larger one is summarized. Before a job has run, the picture shows the draft.
+// The picture of a MapReduce job: Figure 1 of the paper, at the moment shown. The coordinator and the workers stand
+// above the data. A small job is drawn with its records, and a larger one is summarized. Before a job has run, the
+// picture shows the draft.
 
 import { errorText } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
@@ -283,7 +284,8 @@ export class DataFlow extends Connected {
     const map = job && isAsInPaper(job) ? headings.files.y + 10 : 0;
     const bottom = { map, reduce: headings.output.y + 10, done: height }[half];
     const top = Math.max(0, bottom * scale - this.body.clientHeight);
-    // A longer headline or a new row pushes the reduce tasks out of sight. A reader who has scrolled away is left there.
+    // A longer headline or a new row pushes the reduce tasks out of sight. A reader who has scrolled away is left
+    // there.
     const isPushed =
       half !== "map" && top > this.#scrolledTop + 1 && Math.abs(this.body.scrollTop - this.#scrolledTop) < 2;
     if (part === this.#scrolledTo && !isPushed) return;

@@ -1,5 +1,5 @@
-// Where the boxes of the detailed drawing stand, in pixels. In a wide box the data flows across, as in Figure 1 of the paper. In a narrow one it
-// flows down, and the drawing scrolls.
+// Where the boxes of the detailed drawing stand, in pixels. In a wide box the data flows across, as in Figure 1 of the
+// paper. In a narrow one it flows down, and the drawing scrolls.
 
 import type { Box } from "../../../model/geometry/layout.js";
 
@@ -85,8 +85,8 @@ const fileHeight = (rows: number, row: number) => titleHeight(row) + rows * row 
 const taskHeight = (lines: number) => HEIGHT.task + lines * HEIGHT.attempt + HEIGHT.foot;
 
 /**
- * Returns how a job is drawn legibly in `size`: its direction, and the factor by which it shrinks. Null if it has too many tasks.
- * With `keepsSize` it shrinks only if it must.
+ * Returns how a job is drawn legibly in `size`: its direction, and the factor by which it shrinks. Null if it has too
+ * many tasks. With `keepsSize` it shrinks only if it must.
  */
 export function fitOf(
   { width, height }: Size,
@@ -178,7 +178,10 @@ export function roomyHeight(width: number, { maps, reduces }: Shape, needs: Need
   return HEADINGS + Math.max(maps * (map + GAP.task), sum(groups));
 }
 
-/** Spreads boxes of the `wanted` sizes evenly over `room`. If they do not fit, each keeps `least` and a share of the rest. */
+/**
+ * Spreads boxes of the `wanted` sizes evenly over `room`. If they do not fit, each keeps `least` and a share of the
+ * rest.
+ */
 function stacked(wanted: readonly number[], room: number, least: number): { middle: number; size: number }[] {
   const spare = Math.max(0, room - sum(wanted)) / wanted.length;
   const share = Math.min(1, (room - least * wanted.length) / (sum(wanted) - least * wanted.length));

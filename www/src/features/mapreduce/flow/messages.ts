@@ -1,4 +1,5 @@
-// The messages between the nodes of the strip, which travel along a line below it. Those that carry records are in the drawing.
+// The messages between the nodes of the strip, which travel along a line below it. Those that carry records are in the
+// drawing.
 
 import { html, nothing } from "lit";
 import type { Flight, NodeId } from "splitbrain";
@@ -9,7 +10,9 @@ import { placed } from "./placed.js";
 /** More messages would hide each other. */
 const MAX_MESSAGES = 24;
 
-/** Returns the middle of each card in the strip; null if the cards are not in one row, and so have no line below them. */
+/**
+ * Returns the middle of each card in the strip; null if the cards are not in one row, and so have no line below them.
+ */
 export function portsIn(strip: HTMLElement): Map<NodeId, number> | null {
   if (strip.querySelector(".tiles, .two-rows")) return null;
   const cards = [...strip.querySelectorAll<HTMLElement>(".node:not(.server)")];

@@ -20,8 +20,8 @@ export class Sources {
   constructor(private readonly changed: () => void) {}
 
   /**
-   * Returns the newest records of a job, and asks for newer ones if its version has changed. Returns undefined before the first answer, and
-   * null if the job has too many. `run` tells the runs of a connection apart.
+   * Returns the newest records of a job, and asks for newer ones if its version has changed. Returns undefined before
+   * the first answer, and null if the job has too many. `run` tells the runs of a connection apart.
    */
   records(
     connection: Connection,

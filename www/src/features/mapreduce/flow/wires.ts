@@ -71,7 +71,8 @@ export function wiresOf({ splits, maps, files, reduces, outputs }: Contents, lay
       flights: flightsOf(task, "reading", 0),
     });
     files[m]?.forEach((file, r) => {
-      // In a narrow drawing the files of a map are one stack, with a place for each partition at its top and its bottom.
+      // In a narrow drawing the files of a map are one stack, with a place for each partition at its top and its
+      // bottom.
       const at = layout.isDown ? spread(r, reduces.length, 0.2) : 0.5;
       const [first, last] = layout.isDown ? [boxes[0], boxes.at(-1)] : [boxes[r], boxes[r]];
       wires.push({

@@ -33,7 +33,10 @@ export class FollowKey extends Panel {
   @query("input") private field!: HTMLInputElement;
   readonly #lineage = new LineageController(this);
   #typing: Timer | undefined;
-  /** The last key that was followed from here. It stays in the field if the job has it in quotes, so that the user can type on. */
+  /**
+   * The last key that was followed from here. It stays in the field if the job has it in quotes, so that the user can
+   * type on.
+   */
   #entered = "";
   #suggestedFor = "";
   /** The key whose steps were last scrolled into sight. */

@@ -18,7 +18,9 @@ export const pythonJson = (text: string): string =>
   JSON.stringify(text).replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 
 class LineageQuery {
-  /** The latest answer about the followed key and the job in view. It stays until that of a newer moment has arrived. */
+  /**
+   * The latest answer about the followed key and the job in view. It stays until that of a newer moment has arrived.
+   */
   value: Lineage | null = null;
   /** How far the first answer is, from 0 to 1; null if none is awaited. */
   progress: number | null = null;

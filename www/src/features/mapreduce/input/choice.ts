@@ -13,7 +13,9 @@ export function inputChange(input: SampleName, program: string): Partial<JobDraf
   return input === "addresses" && exampleNamed(program)?.hasCombiner ? { ...change, combine: true } : change;
 }
 
-/** Returns the change of a draft that selects the user's files. A large input gets more reduce tasks, and a combiner. */
+/**
+ * Returns the change of a draft that selects the user's files. A large input gets more reduce tasks, and a combiner.
+ */
 export function filesChange(files: readonly InputFile[], draft: JobDraft): Partial<JobDraft> {
   const { records, program } = draft;
   const plan = planFor(files, { records, example: exampleNamed(program), combine: draft.combine || undefined });

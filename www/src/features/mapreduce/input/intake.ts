@@ -1,4 +1,5 @@
-// Reads the user's files into the draft. It belongs to the connection, because files can be dropped while the column shows something else.
+// Reads the user's files into the draft. It belongs to the connection, because files can be dropped while the column
+// shows something else.
 
 import { count, list } from "@splitbrain/shared/format.js";
 import { MAX_PAGE_BYTES } from "@splitbrain/shared/jobs/plan.js";
@@ -119,7 +120,10 @@ export class Intake {
     state.chooseInput(state.draft.input === "own" ? filesChange(all, state.draft) : { files: all });
   }
 
-  /** A side file replaces its earlier version. Scripts that come with an input are a whole job, so that replaces the earlier input. */
+  /**
+   * A side file replaces its earlier version. Scripts that come with an input are a whole job, so that replaces the
+   * earlier input.
+   */
   #replacedBy(sources: readonly Source[], hasScripts: boolean): InputFile[] {
     const { draft, sideFileNames } = jobStateOf(this.connection);
     const brought = new Set(sources.map((source) => sideNameOf(source, sideFileNames)));

@@ -13,7 +13,10 @@ import { jobStateOf } from "../state.js";
 import { programFilesOf } from "./commands.js";
 import { withScripts } from "./scripts.js";
 
-/** Makes a file the user's own program, and sets the earlier one aside. Throws an error for the user if the file cannot be read. */
+/**
+ * Makes a file the user's own program, and sets the earlier one aside. Throws an error for the user if the file cannot
+ * be read.
+ */
 export async function openProgramFile(connection: Connection, file: File): Promise<void> {
   const { text, note } = await readText(file, LIMITS.jobProgram);
   const state = jobStateOf(connection);
@@ -23,7 +26,10 @@ export async function openProgramFile(connection: Connection, file: File): Promi
   connection.remark(note);
 }
 
-/** Puts scripts in Python into the user's own program. Throws an error for the user, and changes nothing, if one cannot be read. */
+/**
+ * Puts scripts in Python into the user's own program. Throws an error for the user, and changes nothing, if one cannot
+ * be read.
+ */
 export async function openScripts(
   connection: Connection,
   sources: readonly Source[],

@@ -1,4 +1,5 @@
-// Runs `map` on the first records as the user types. It has a worker of its own, so a program that never ends cannot hold up the run.
+// Runs `map` on the first records as the user types. It has a worker of its own, so a program that never ends cannot
+// hold up the run.
 
 import { errorText } from "@splitbrain/shared/format.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
@@ -103,7 +104,10 @@ export class Previewer implements ReactiveController {
   }
 }
 
-/** Returns the job with as much of its input as a preview of `limit` records needs. One more record tells the engine that there are more. */
+/**
+ * Returns the job with as much of its input as a preview of `limit` records needs. One more record tells the engine
+ * that there are more.
+ */
 function cutForPreview(job: JobInput, limit: number): JobInput {
   const byLine = job.records === "lines";
   const inputs = job.inputs

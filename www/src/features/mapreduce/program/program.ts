@@ -1,4 +1,5 @@
-// The view Program: the editor, beside the preview of `map` and the output. In a narrow box these share the room below the editor.
+// The view Program: the editor, beside the preview of `map` and the output. In a narrow box these share the room below
+// the editor.
 
 import { html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
@@ -62,7 +63,10 @@ export class JobProgram extends Panel {
 
   readonly #job = new JobStateController(this);
   readonly #previewer = new Previewer(this, () => this.#job.state);
-  /** The program in the editor. Each choice gets a new editor, since Undo would write the previous choice over the user's own program. */
+  /**
+   * The program in the editor. Each choice gets a new editor, since Undo would write the previous choice over the
+   * user's own program.
+   */
   #edited = { program: "" };
 
   constructor() {

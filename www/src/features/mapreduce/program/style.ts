@@ -12,7 +12,10 @@ export type Layout = "stacked" | "halves" | "columns";
 export const layoutFor = (width: number): Layout =>
   width <= STACKED_WIDTH ? "stacked" : width < COLUMNS_WIDTH ? "halves" : "columns";
 
-/** Styles for the workspace, which the view adds so that the first load need not carry them. On a phone the editor takes the column's room. */
+/**
+ * Styles for the workspace, which the view adds so that the first load need not carry them. On a phone the editor takes
+ * the column's room.
+ */
 export const layoutAround = css`
   .main:has(sb-job-program) > sb-fault-bar {
     display: none;

@@ -8,7 +8,10 @@ import type { View } from "../../../model/view.js";
 
 type Host = ReactiveControllerHost & { readonly connection: Connection; readonly view: View };
 
-/** While the run plays, a query waits this long after the last one, and at least `REST_FACTOR` times as long as that took. */
+/**
+ * While the run plays, a query waits this long after the last one, and at least `REST_FACTOR` times as long as that
+ * took.
+ */
 const MIN_REST_MS = 300;
 const REST_FACTOR = 4;
 
@@ -26,8 +29,8 @@ export class Answer<T> {
   constructor(private readonly host: Host) {}
 
   /**
-   * Asks again if that is needed; call it before each drawing. Another `subject` or job drops the answer at once. With other `options`, or
-   * at another moment, the answer stays until the new one is there, so that nothing flickers.
+   * Asks again if that is needed; call it before each drawing. Another `subject` or job drops the answer at once. With
+   * other `options`, or at another moment, the answer stays until the new one is there, so that nothing flickers.
    */
   update(subject: unknown, options: unknown, ask: () => Promise<T | null>): void {
     const { view, connection } = this.host;

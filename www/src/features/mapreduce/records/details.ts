@@ -106,7 +106,9 @@ export class JobDetails extends Panel {
   #trail: Opened[] = [];
   #shown: Opened | null = null;
   #takesFocus = false;
-  /** The card stands at the side of the picture that was not clicked, and stays there while the user goes on inside it. */
+  /**
+   * The card stands at the side of the picture that was not clicked, and stays there while the user goes on inside it.
+   */
   #isLeft = false;
   /** The element that gets the focus back. */
   #opener: Element | null = null;

@@ -1,4 +1,5 @@
-// The output of a job over all its files: the comparison with the sequential run, the records, the downloads and the counters.
+// The output of a job over all its files: the comparison with the sequential run, the records, the downloads and the
+// counters.
 
 import { exerciseOf } from "@splitbrain/shared/jobs/samples.js";
 import { css, html, nothing } from "lit";

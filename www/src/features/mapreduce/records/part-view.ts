@@ -1,4 +1,5 @@
-// The base of the views of a task and of a partition: links to other parts of the job, and a list of intermediate files.
+// The base of the views of a task and of a partition: links to other parts of the job, and a list of intermediate
+// files.
 
 import { bytes } from "@splitbrain/shared/format.js";
 import { css, html } from "lit";

@@ -1,4 +1,5 @@
-// The parts of a job that can be opened: their names, the task that each belongs to, their neighbours and their records.
+// The parts of a job that can be opened: their names, the task that each belongs to, their neighbours and their
+// records.
 
 import type { Flow, RecordSource } from "../../../model/job.js";
 import type { Opened } from "../state.js";
@@ -44,7 +45,10 @@ export function exists(part: Opened, { job, maps, reduces }: Flow): boolean {
   return job !== null && hasPartition && isThere(task.index, task.phase === "map" ? maps : reduces);
 }
 
-/** Returns the part of the same kind before or after this one; null at the ends. Intermediate files follow each other row by row. */
+/**
+ * Returns the part of the same kind before or after this one; null at the ends. Intermediate files follow each other
+ * row by row.
+ */
 export function neighbour(part: Opened, step: 1 | -1, flow: Flow): Opened | null {
   if (part.kind === "result" || part.kind === "temporary") return null;
   const partitions = flow.reduces.length;

@@ -1,4 +1,5 @@
-// What the tables of a job share: a key that can be followed, a partition's mark, a bar for a size, counters, and pages.
+// What the tables of a job share: a key that can be followed, a partition's mark, a bar for a size, counters, and
+// pages.
 
 import { cut, inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -39,7 +40,9 @@ export function drawPages(noun: string, total: number, offset: number, size: num
     ${drawStep("›", `Next ${noun}`, end < total ? () => turn(end) : null)}</span>`;
 }
 
-/** Draws a button with a sign. Without `act` it does nothing, but keeps the focus, which a disabled button would lose. */
+/**
+ * Draws a button with a sign. Without `act` it does nothing, but keeps the focus, which a disabled button would lose.
+ */
 export const drawStep = (sign: string, label: string, act: (() => void) | null) =>
   html`<button class="step" aria-label=${label} title=${label} aria-disabled=${act === null} @click=${() => act?.()}>${sign}</button>`;
 

@@ -1,4 +1,5 @@
-// The records of a split or a file as a table. The engine searches, sorts and pages them, so a file of any size costs the page the same.
+// The records of a split or a file as a table. The engine searches, sorts and pages them, so a file of any size costs
+// the page the same.
 
 import { bytes, count } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";

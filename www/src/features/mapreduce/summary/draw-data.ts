@@ -101,7 +101,10 @@ export function drawFiles(pen: Pen, { layout, cells, lit }: Scene): void {
     pen.write([`${r}`], x + (r + 0.5) * cellWidth, top - 6, 30, { colour: colours.soft, size: 9.5, anchor: 0.5 });
 }
 
-/** Draws a band from each group of rows to each reduce task. It fills from the left as that task fetches. `chosen` stands out. */
+/**
+ * Draws a band from each group of rows to each reduce task. It fills from the left as that task fetches. `chosen`
+ * stands out.
+ */
 export function drawShuffle(pen: Pen, { layout, bands, fetched, lit }: Scene, chosen: number | null): void {
   const { ink, colours } = pen;
   const { rows, rowHeight, rowsPerBand, reduces } = layout;
@@ -170,7 +173,8 @@ function traceBand(
   thickness: number,
   part: number,
 ): void {
-  // These are the control points of the whole curve, cut at `part` by de Casteljau's algorithm. x grows evenly along the curve.
+  // These are the control points of the whole curve, cut at `part` by de Casteljau's algorithm. x grows evenly along
+  // the curve.
   const x = (third: number) => left + ((right - left) * part * third) / 3;
   const control = from + (to - from) * part ** 2;
   const end = from + (to - from) * part ** 2 * (3 - 2 * part);

@@ -1,4 +1,5 @@
-// Draws the tasks of a large job: a card with words where that fits, and otherwise a tile. Each state has a shape besides its colour.
+// Draws the tasks of a large job: a card with words where that fits, and otherwise a tile. Each state has a shape
+// besides its colour.
 
 import { bytes } from "@splitbrain/shared/format.js";
 import { LOCALITIES } from "@splitbrain/shared/jobs/reads.js";
@@ -42,7 +43,10 @@ export function drawTasks(pen: Pen, scene: Scene): void {
   for (const [task, { x, y, width, height }] of rings) drawRing(pen, scene, task, x + width / 2, y + height / 2);
 }
 
-/** A map that has read over the network has a stripe where its input enters: half of the edge within a rack, and all of it between racks. */
+/**
+ * A map that has read over the network has a stripe where its input enters: half of the edge within a rack, and all of
+ * it between racks.
+ */
 function drawRead(pen: Pen, task: FlowTask, box: Box): void {
   const locality = leadingAttempt(task)?.read?.locality ?? "local";
   if (locality === "local") return;

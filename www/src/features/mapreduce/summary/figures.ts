@@ -79,8 +79,8 @@ export function sumRows({ matrix, maps, reduces }: Picture, size: number): Float
 }
 
 /**
- * Returns the part of `sums`, which is `sumRows(picture, size)`, that the reduce tasks have fetched. Of a task's attempts the furthest one
- * counts. What a crashed attempt had fetched is gone.
+ * Returns the part of `sums`, which is `sumRows(picture, size)`, that the reduce tasks have fetched. Of a task's
+ * attempts the furthest one counts. What a crashed attempt had fetched is gone.
  */
 export function fetchedOf({ matrix, reduces }: Picture, size: number, sums: Float64Array): Float64Array {
   const columns = reduces.length;

@@ -1,5 +1,5 @@
-// Where the parts of a large job are drawn. A row has the same maps in the first three columns: their splits, their tasks, and their
-// intermediate files, added up for each partition.
+// Where the parts of a large job are drawn. A row has the same maps in the first three columns: their splits, their
+// tasks, and their intermediate files, added up for each partition.
 
 import { largest, type Picture, sum } from "./figures.js";
 

@@ -1,5 +1,5 @@
-// All that one frame of the summary needs. What depends only on the files is kept until a file changes, because a job can have
-// 32,000 of them.
+// All that one frame of the summary needs. What depends only on the files is kept until a file changes, because a job
+// can have 32,000 of them.
 
 import type { Lineage } from "../../../model/job.js";
 import { fetchedOf, type Picture, sumRows } from "./figures.js";

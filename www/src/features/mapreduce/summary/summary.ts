@@ -1,5 +1,6 @@
-// The paper's Figure 1 for a job whose records do not fit into the picture. The items are on a canvas, because there can be thousands.
-// Each column is a list box for the keyboard and for screen readers, with one option: the item that the user is at.
+// The paper's Figure 1 for a job whose records do not fit into the picture. The items are on a canvas, because there
+// can be thousands. Each column is a list box for the keyboard and for screen readers, with one option: the item that
+// the user is at.
 
 import { count } from "@splitbrain/shared/format.js";
 import { LOCALITIES, type Reads, readsOf } from "@splitbrain/shared/jobs/reads.js";

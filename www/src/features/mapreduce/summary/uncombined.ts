@@ -1,5 +1,5 @@
-// Measures how many bytes the maps would have written without their combiner. No worker ever writes those bytes, so the engine must run
-// each map again. That is done by itself for a small input, and otherwise on request.
+// Measures how many bytes the maps would have written without their combiner. No worker ever writes those bytes, so the
+// engine must run each map again. That is done by itself for a small input, and otherwise on request.
 
 import type { ReactiveControllerHost } from "lit";
 import type { Connection } from "../../../engine/connection.js";
@@ -19,7 +19,10 @@ export class Uncombined {
     private readonly host: ReactiveControllerHost & { readonly connection: Connection; readonly view: View },
   ) {}
 
-  /** The result; else the part that is measured, from 0 to 1; else "offered". Null unless all maps are done and have combined. */
+  /**
+   * The result; else the part that is measured, from 0 to 1; else "offered". Null unless all maps are done and have
+   * combined.
+   */
   get state(): { bytes: number } | { fraction: number } | "offered" | null {
     const { job, maps = [] } = this.host.view.flow ?? {};
     if (!job || job.pairsCombined === null || job.mapsDone < maps.length) return null;

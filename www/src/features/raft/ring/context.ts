@@ -1,4 +1,5 @@
-// What the drawing functions of the stage get, the button that every node is drawn in, and the texts and boxes that they share.
+// What the drawing functions of the stage get, the button that every node is drawn in, and the texts and boxes that
+// they share.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
@@ -64,7 +65,10 @@ export function nodeButton(
 export const drawText = (classes: string, x: number, y: number, size: number, text: string) =>
   svg`<text class=${classes} x=${n(x)} y=${n(y)} font-size=${n(size)}>${text}</text>`;
 
-/** Draws one line of the label beside a node. `anchor` is the part of the text that stands at `x`, and `classes` are further CSS classes. */
+/**
+ * Draws one line of the label beside a node. `anchor` is the part of the text that stands at `x`, and `classes` are
+ * further CSS classes.
+ */
 export const drawLabelLine = (x: number, y: number, anchor: string, text: unknown, classes = "") =>
   svg`<text class="term ${classes}" x=${n(x)} y=${n(y)} text-anchor=${anchor}>${text}</text>`;
 

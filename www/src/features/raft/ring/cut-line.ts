@@ -1,5 +1,6 @@
-// The dashed line of a partition, which runs between the servers that cannot reach each other. It is computed from the links that are cut,
-// so it is the same after a replay as after a stroke of the mouse. A line between two sides can be dragged to another place.
+// The dashed line of a partition, which runs between the servers that cannot reach each other. It is computed from the
+// links that are cut, so it is the same after a replay as after a stroke of the mouse. A line between two sides can be
+// dragged to another place.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import { n, type Point, polar } from "../../../model/geometry/geometry.js";
@@ -7,7 +8,10 @@ import { bend, gaps, groups } from "../../../model/partition.js";
 import { ringOf } from "../../../model/view.js";
 import type { Context } from "./context.js";
 
-/** Draws the dashed line of the partition, if there is one. `moved` is the offset in pixels by which the user is dragging it. */
+/**
+ * Draws the dashed line of the partition, if there is one. `moved` is the offset in pixels by which the user is
+ * dragging it.
+ */
 export function drawPartition(context: Context, moved: Point | null): SVGTemplateResult | typeof nothing {
   const angles = cutAngles(context);
   if (angles.length === 0) return nothing;
@@ -28,7 +32,10 @@ export function drawPartition(context: Context, moved: Point | null): SVGTemplat
     <path class="grip" d=${d}><title>Drag the line to change the partition; drag it off the ring to heal the network</title></path><path d=${d} /></g>`;
 }
 
-/** Returns the angles, in radians clockwise from the top, at which the partition passes between two neighbours on the ring. */
+/**
+ * Returns the angles, in radians clockwise from the top, at which the partition passes between two neighbours on the
+ * ring.
+ */
 export function cutAngles(context: Context): number[] {
   const found = groups(context.frame);
   // A stage that shows only a MapReduce job has no ring: its radius is 0.

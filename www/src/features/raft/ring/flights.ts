@@ -15,7 +15,9 @@ export const FINGER = 24;
 /** The marks of Raft's messages and of MapReduce's. */
 export const MARKS = { draw: drawFlights, at: flightAt };
 
-/** Clears the canvas, and draws all messages in flight. `zoom` is the number of CSS pixels for each unit of the layout. */
+/**
+ * Clears the canvas, and draws all messages in flight. `zoom` is the number of CSS pixels for each unit of the layout.
+ */
 function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: Theme, zoom: number): void {
   const { width, height } = context.layout;
   const ink = blank(canvas, width, height, zoom);
@@ -42,7 +44,10 @@ function flightAt(context: Context, at: Point, reach = REACH): Flight | undefine
   return found;
 }
 
-/** Says in a few words what will happen to a message: it is held, will be lost, or arrives some time after `now` (microseconds). */
+/**
+ * Says in a few words what will happen to a message: it is held, will be lost, or arrives some time after `now`
+ * (microseconds).
+ */
 export function fate(flight: Flight, now: number): string {
   if (flight.arrivesAt === null) return "held";
   if (flight.lost) return "will be lost";
@@ -59,7 +64,10 @@ export function place(context: Context, flight: Flight): Spot | null {
   return spot && context.pulled?.flight === flight.id ? { ...spot, at: context.pulled.to, opacity: 1 } : spot;
 }
 
-/** Draws one message at `spot`, in its term's colour: a dot for a heartbeat, else a shape with a letter. A reply is hollow. */
+/**
+ * Draws one message at `spot`, in its term's colour: a dot for a heartbeat, else a shape with a letter. A reply is
+ * hollow.
+ */
 export function drawFlight(
   ink: CanvasRenderingContext2D,
   flight: Flight,
@@ -67,7 +75,8 @@ export function drawFlight(
   context: Pick<Context, "selected" | "still">,
   theme: Theme,
 ): void {
-  // Only Raft's messages have a term. `plain` gives a theme's colour by its name; `fill`, `edge` and `onFill` give a term's colours.
+  // Only Raft's messages have a term. `plain` gives a theme's colour by its name; `fill`, `edge` and `onFill` give a
+  // term's colours.
   const { term } = flight;
   const fillColour = term === null ? plain("ink", theme) : fill(term, theme);
   const outline = term === null ? plain("soft", theme) : edge(term, theme);
@@ -109,7 +118,8 @@ export function drawFlight(
 /** Sets the canvas path to a message's outline, centred at `x`, `y`. The caller fills and strokes it. */
 function traceOutline(ink: CanvasRenderingContext2D, flight: Flight, x: number, y: number): void {
   ink.beginPath();
-  // A disc is a client's request or its answer, a sheet is a message of MapReduce, and a box is any other, such as Raft's.
+  // A disc is a client's request or its answer, a sheet is a message of MapReduce, and a box is any other, such as
+  // Raft's.
   switch (flight.shape) {
     case "disc":
       ink.arc(x, y, 8.5, 0, 2 * Math.PI);

@@ -27,7 +27,10 @@ const MIN_NAME_SIZE = 10.5;
 /** Bold text is about so much wider. */
 const BOLD = 1.15;
 
-/** Returns a node's name as it is drawn. One that is too long for the circle gets a plate of the width `plate`, which is else 0. */
+/**
+ * Returns a node's name as it is drawn. One that is too long for the circle gets a plate of the width `plate`, which is
+ * else 0.
+ */
 export function nameFor({ nodeR: r, at, width }: Layout, { id, name }: Node) {
   const usual = Math.max(7, Math.min(20, r * (r < 18 ? 0.8 : 0.55)));
   if (name.length <= 3) return { text: name, size: usual, plate: 0 };
@@ -48,7 +51,10 @@ export const faultOf = ({ status, stalled }: Node): string =>
 /** Returns the width of a text at the font size `size`, both in pixels. */
 export const widthOf = (text: string, size: number) => textWidth(text, `${size}px ${FONT}`);
 
-/** Cuts a text to `width` pixels at the font size `size`. Returns an empty text if it must be cut and fewer than three characters fit. */
+/**
+ * Cuts a text to `width` pixels at the font size `size`. Returns an empty text if it must be cut and fewer than three
+ * characters fit.
+ */
 export function fitted(text: string, width: number, size: number): string {
   // No letter is narrower than a quarter of its size.
   let shown = cut(text, Math.ceil((4 * width) / size));

@@ -25,7 +25,10 @@ export function caught(path: readonly Point[], servers: readonly Placed[]): [Nod
   return [inside, outside];
 }
 
-/** Returns true if a point is inside the closed path: a ray from it to the right crosses the path an odd number of times. */
+/**
+ * Returns true if a point is inside the closed path: a ray from it to the right crosses the path an odd number of
+ * times.
+ */
 function surrounds(path: readonly Point[], { x, y }: Point): boolean {
   let odd = false;
   path.forEach((a, i) => {

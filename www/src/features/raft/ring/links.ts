@@ -7,7 +7,10 @@ import { nameIn } from "../../../model/view.js";
 import { consume } from "../../../ui/dom/focus.js";
 import type { Context } from "./context.js";
 
-/** Draws each link as a button. `focus` is the index of the link that Tab reaches; `open` opens its menu; `key` gets other keys. */
+/**
+ * Draws each link as a button. `focus` is the index of the link that Tab reaches; `open` opens its menu; `key` gets
+ * other keys.
+ */
 export function drawLinks(
   context: Context,
   focus: number,
@@ -49,7 +52,10 @@ function drawSign(state: Gate, at: Point) {
   return svg`<circle class="sign-back" cx=${n(at.x)} cy=${n(at.y)} r="6.5" /><path class=${`sign ${state}`} d=${d} />`;
 }
 
-/** Describes the state of a link for screen readers. `forward` is the direction from the node named `a` to `b`, `back` the other one. */
+/**
+ * Describes the state of a link for screen readers. `forward` is the direction from the node named `a` to `b`, `back`
+ * the other one.
+ */
 function linkInWords(forward: Gate, back: Gate, a: string, b: string): string {
   const word = { open: "open", cut: "cut", hold: "holding messages" };
   if (forward === back) return word[forward];

@@ -1,4 +1,5 @@
-// The logs of all servers as rows that are aligned by index. The grid fits every row into the box that its parent gives it.
+// The logs of all servers as rows that are aligned by index. The grid fits every row into the box that its parent gives
+// it.
 
 import { html, nothing, type PropertyValues, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -21,7 +22,10 @@ const INDEXES_HEIGHT = 16;
 const TITLE_HEIGHT = 30;
 const FOOT_HEIGHT = 44;
 const MAX_ROW_HEIGHT = 54;
-/** The least width of a column with operations, with the long commands of a user's service, with terms alone, and in a figure. */
+/**
+ * The least width of a column with operations, with the long commands of a user's service, with terms alone, and in a
+ * figure.
+ */
 const COLUMN = { usual: 50, long: 100, terms: 26, figure: 23 };
 
 const MOVES: Readonly<Record<string, readonly [row: number, index: number]>> = {

@@ -1,5 +1,5 @@
-// Draws one server's log as a row of the grid. Committed entries are solid, others dashed, and conflicting ones hatched. What the log has
-// just lost is crossed out, and its snapshot is one block.
+// Draws one server's log as a row of the grid. Committed entries are solid, others dashed, and conflicting ones
+// hatched. What the log has just lost is crossed out, and its snapshot is one block.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { nothing, svg } from "lit";
@@ -34,7 +34,10 @@ const LETTER = 6.7;
 const HEIGHT_FOR_TEXT = 12;
 export const HEIGHT_FOR_MARKS = 28;
 
-/** Returns the left edge of the column of a log index. The index before `first` has the column that stands for all earlier entries. */
+/**
+ * Returns the left edge of the column of a log index. The index before `first` has the column that stands for all
+ * earlier entries.
+ */
 export const columnX = ({ left, first, columnWidth }: Grid, index: number): number =>
   left + (index - first + (first > 1 ? 1 : 0)) * columnWidth;
 
@@ -114,7 +117,10 @@ function drawMissing(grid: Grid, row: LogRow, y: number) {
   return drawBlock(grid, "missing", [from, to], y, `Entries ${row.lastIndex + 1} to ${grid.commit} are missing`, texts);
 }
 
-/** Draws an entry with its term and, if there is room, its operation. `replaces` leaves room for the entry that it has replaced. */
+/**
+ * Draws an entry with its term and, if there is room, its operation. `replaces` leaves room for the entry that it has
+ * replaced.
+ */
 function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaces: boolean) {
   const { entryHeight: height } = grid;
   const x = columnX(grid, entry.index);
@@ -152,7 +158,10 @@ function drawLost(grid: Grid, entry: Entry, y: number) {
     <line x1=${n(x + 2)} x2=${n(x + LOST_WIDTH - 2)} y1=${n(top + height - 2)} y2=${n(top + 2)} /></g>`;
 }
 
-/** Draws a line under the applied entries, and the leader's matchIndex and nextIndex for this server. `y` is the entries' lower edge. */
+/**
+ * Draws a line under the applied entries, and the leader's matchIndex and nextIndex for this server. `y` is the
+ * entries' lower edge.
+ */
 function drawMarks(grid: Grid, row: LogRow, y: number) {
   const { frame } = grid.view;
   const applied = Math.min(row.lastApplied, grid.first + grid.count - 1);
@@ -168,7 +177,10 @@ function drawMarks(grid: Grid, row: LogRow, y: number) {
   }${mark("match", progress?.matchIndex)}${mark("next", progress?.nextIndex)}`;
 }
 
-/** Describes an entry for its tooltip and for screen readers: its index, term and command, and the client's operation if it has one. */
+/**
+ * Describes an entry for its tooltip and for screen readers: its index, term and command, and the client's operation if
+ * it has one.
+ */
 export function entryInWords({ frame }: View, { index, term, text, client, number }: Entry): string {
   const asked = client === null ? "" : `, operation ${number ?? "?"} of ${nameIn(frame, client)}`;
   return `index ${index}, term ${term}${text && `: ${text}`}${asked}`;

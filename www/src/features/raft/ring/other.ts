@@ -1,5 +1,6 @@
-// A node of a kind for which the page has no drawing. The engine says what to show: a role, a number for the colour, and fields.
-// The stage loads this file when a cluster has such nodes, or those of a sharded service or of a user's protocol.
+// A node of a kind for which the page has no drawing. The engine says what to show: a role, a number for the colour,
+// and fields. The stage loads this file when a cluster has such nodes, or those of a sharded service or of a user's
+// protocol.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { type SVGTemplateResult, svg } from "lit";

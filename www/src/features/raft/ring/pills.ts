@@ -1,4 +1,5 @@
-// The messages of a protocol on the stage: pills with their names, in the colour of their senders. One without room is a dot.
+// The messages of a protocol on the stage: pills with their names, in the colour of their senders. One without room is
+// a dot.
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { Flight } from "splitbrain";
@@ -28,7 +29,9 @@ interface Pill extends Spot {
   readonly height: number;
 }
 
-/** Clears the canvas, and draws all messages in flight. `zoom` is the number of CSS pixels for each unit of the layout. */
+/**
+ * Clears the canvas, and draws all messages in flight. `zoom` is the number of CSS pixels for each unit of the layout.
+ */
 export function drawPills(canvas: HTMLCanvasElement, context: Context, theme: Theme, zoom: number): void {
   const ink = blank(canvas, context.layout.width, context.layout.height, zoom);
   if (!ink) return;
@@ -105,7 +108,9 @@ function labelAreas({ frame, layout }: Context): Area[] {
   });
 }
 
-/** Returns where a node's message to itself is drawn now, on a loop at the node's outer side; null if it is not visible. */
+/**
+ * Returns where a node's message to itself is drawn now, on a loop at the node's outer side; null if it is not visible.
+ */
 function spotOnSelfLoop(context: Context, flight: Flight): Spot | null {
   const spot = place(context, flight);
   const { at, ring, timerR } = context.layout;
@@ -118,7 +123,10 @@ function spotOnSelfLoop(context: Context, flight: Flight): Spot | null {
   return { at: { x: out.x + side * 24, y: out.y }, opacity: spot.opacity, heading: angle + (side * Math.PI) / 2 };
 }
 
-/** Draws one pill or dot. A held message has a dashed outline, and a message to or from the client is nearly rectangular. */
+/**
+ * Draws one pill or dot. A held message has a dashed outline, and a message to or from the client is nearly
+ * rectangular.
+ */
 function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, still }: Context, theme: Theme): void {
   const { flight, at, width, height, text, heading } = pill;
   /** Sets the canvas path to the pill's outline, `gap` pixels larger on each side. */
@@ -129,7 +137,8 @@ function draw(ink: CanvasRenderingContext2D, pill: Pill, { frame, selected, stil
       at.y - height / 2 - gap,
       width + 2 * gap,
       height + 2 * gap,
-      // The engine gives the shape "disc" to the client's requests and their answers. Here they get a small corner radius.
+      // The engine gives the shape "disc" to the client's requests and their answers. Here they get a small corner
+      // radius.
       (flight.shape === "disc" ? 4 : height / 2) + gap,
     );
   };

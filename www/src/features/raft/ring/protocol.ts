@@ -1,4 +1,5 @@
-// The stage of a cluster whose nodes run a user's protocol. The protocol's `show` gives each node its colour and its label.
+// The stage of a cluster whose nodes run a user's protocol. The protocol's `show` gives each node its colour and its
+// label.
 
 import { list } from "@splitbrain/shared/format.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";

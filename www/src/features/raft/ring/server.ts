@@ -1,5 +1,6 @@
-// A server on the stage. Its colour is its term, its fill and text show its role, and the arc around it is the time left on its timer.
-// A thin arc inside is the disk write in progress, and a tag at its lower edge has its site and its snapshot.
+// A server on the stage. Its colour is its term, its fill and text show its role, and the arc around it is the time
+// left on its timer. A thin arc inside is the disk write in progress, and a tag at its lower edge has its site and its
+// snapshot.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node, NodeId, Server } from "splitbrain";
@@ -15,7 +16,10 @@ import { type Context, drawLabelLine, drawTag, drawText, nodeButton } from "./co
 /** The least radius for three, two and one line of text in a server. */
 const RADIUS_FOR = { three: 31, two: 19, one: 8 };
 
-/** Draws a Raft server with as much as its size allows: name, role, term, and the end of its log if the logs are not beside the ring. */
+/**
+ * Draws a Raft server with as much as its size allows: name, role, term, and the end of its log if the logs are not
+ * beside the ring.
+ */
 export function drawServer(context: Context, node: Node): SVGTemplateResult {
   const state = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
@@ -87,7 +91,9 @@ function drawCopies(box: Box, at: Point, text: string, short: string) {
   return drawLabel(box, at, shown, "counted");
 }
 
-/** Draws a tag with a server's site and its snapshot. In little room a snapshot has the sign of its block in the logs. */
+/**
+ * Draws a tag with a server's site and its snapshot. In little room a snapshot has the sign of its block in the logs.
+ */
 function drawServerTag({ frame }: Context, node: Node, at: Point, r: number) {
   const base = node.server?.base ?? node.durable?.base ?? 0;
   const site = siteOf(frame, node);
@@ -106,8 +112,9 @@ function drawServerTag({ frame }: Context, node: Node, at: Point, r: number) {
 }
 
 /**
- * Draws the parts that all styles of a server share: circle, timer, crown and votes, with `face` inside the circle. `membership` is
- * its membership, `uncommitted` a leader's first uncommitted entry, and `haloGap` the pixels between the timer and the selection ring.
+ * Draws the parts that all styles of a server share: circle, timer, crown and votes, with `face` inside the circle.
+ * `membership` is its membership, `uncommitted` a leader's first uncommitted entry, and `haloGap` the pixels between
+ * the timer and the selection ring.
  */
 export function serverButton(
   context: Context,
@@ -154,7 +161,10 @@ export function serverInWords(node: Node, membership: Part = "member"): string {
 
 const MEMBERSHIP_WORDS = { joining: "joining", leaving: "leaving", spare: "spare" } as const;
 
-/** Returns the word for a server's state: crashed, paused or its Raft role. A follower that joins, leaves or is a spare says that. */
+/**
+ * Returns the word for a server's state: crashed, paused or its Raft role. A follower that joins, leaves or is a spare
+ * says that.
+ */
 export function roleOf(node: Node, server: Shown, membership: Part) {
   if (node.status !== "up") return node.status === "down" ? "crashed" : "paused";
   return membership !== "member" && server.role === "follower" ? MEMBERSHIP_WORDS[membership] : server.role;
@@ -169,7 +179,10 @@ export interface TileStyle {
   readonly shows: "index" | "term";
 }
 
-/** Draws the last three entries of a server's log inside its circle. An entry that it does not know to be committed is dashed. */
+/**
+ * Draws the last three entries of a server's log inside its circle. An entry that it does not know to be committed is
+ * dashed.
+ */
 export function drawLogTail(context: Context, node: Node, { size, corner, fontSize, baseline, shows }: TileStyle) {
   const at = context.layout.at.get(node.id) as Point;
   const row = context.logs.find((one) => one.server === node.id);
@@ -183,7 +196,10 @@ export function drawLogTail(context: Context, node: Node, { size, corner, fontSi
   });
 }
 
-/** Draws the time left on a server's election or heartbeat timer: an arc that shrinks from a full circle until the timer fires. */
+/**
+ * Draws the time left on a server's election or heartbeat timer: an arc that shrinks from a full circle until the timer
+ * fires.
+ */
 function drawTimer(context: Context, node: Node, at: Point) {
   const ring = svg`<circle class="track" cx=${n(at.x)} cy=${n(at.y)} r=${n(context.layout.timerR)} />`;
   const next =
@@ -194,7 +210,9 @@ function drawTimer(context: Context, node: Node, at: Point) {
   return svg`${ring}<path class=${`timer ${next.name}`} d=${arc(at, context.layout.timerR, fractionLeft)} />`;
 }
 
-/** Draws the progress of the server's disk write, if there is one. If the disk is stalled, the arc is whole and dashed. */
+/**
+ * Draws the progress of the server's disk write, if there is one. If the disk is stalled, the arc is whole and dashed.
+ */
 function drawDiskWrite({ layout, now }: Context, { writes: [write] }: Node, at: Point) {
   if (!write) return nothing;
   const { startedAt, doneAt, what } = write;
@@ -214,15 +232,18 @@ function drawCrown(at: Point, r: number) {
 }
 
 /**
- * Draws a dot for each voter around a candidate or a leader. It shows that voter's vote, or whether it holds the leader's first uncommitted
- * entry (`uncommitted`). Each dot is at the voter's own angle on the ring.
+ * Draws a dot for each voter around a candidate or a leader. It shows that voter's vote, or whether it holds the
+ * leader's first uncommitted entry (`uncommitted`). Each dot is at the voter's own angle on the ring.
  */
 function drawVoterDots(context: Context, node: Node, uncommitted: OnItsWay | null, at: Point) {
   const votes = node.server?.votes ?? [];
   if (node.status !== "up" || (votes.length === 0 && uncommitted === null)) return nothing;
   // While the members change, those after the change have a second circle.
   const { voters, next } = context.frame.members;
-  /** Draws the dot of the voter `id`, `away` pixels outside the server's circle, with a tick for yes and a cross for a refused vote. */
+  /**
+   * Draws the dot of the voter `id`, `away` pixels outside the server's circle, with a tick for yes and a cross for a
+   * refused vote.
+   */
   const drawDot = (id: NodeId, away: number) => {
     const name = nameIn(context.frame, id);
     const { vote, tooltip } = uncommitted ? copyAt(id, uncommitted) : voteOf(id, votes);

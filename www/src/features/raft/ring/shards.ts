@@ -1,4 +1,5 @@
-// Draws a sharded key/value service: the store with its configurations, the controllers and users, and the groups with their shards.
+// Draws a sharded key/value service: the store with its configurations, the controllers and users, and the groups with
+// their shards.
 
 import { count } from "@splitbrain/shared/format.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
@@ -11,7 +12,9 @@ import { hue } from "../../../ui/style/palette.js";
 import { type Context, drawCardBox, nodeButton } from "./context.js";
 import { faultOf, fitted } from "./label.js";
 
-/** The colour class of a group. It skips the colours of the first terms, which the servers of the store usually have. */
+/**
+ * The colour class of a group. It skips the colours of the first terms, which the servers of the store usually have.
+ */
 const colourOf = (group: number) => `h${hue(group + 2)}`;
 
 /** Places the nodes of the sharded service in `frame` on a stage of this size. */
@@ -36,7 +39,10 @@ export function drawShards(context: Context, shards: ShardsFrame, act: (action: 
     })}`;
 }
 
-/** Draws a configuration in one row: its name and number, then the group of each shard. Shards that move since `before` stand out. */
+/**
+ * Draws a configuration in one row: its name and number, then the group of each shard. Shards that move since `before`
+ * stand out.
+ */
 function drawConfiguration(
   name: string,
   configuration: ShardConfiguration | null,
@@ -61,7 +67,10 @@ function drawConfiguration(
     ${owners ?? svg`<text class="soft" x=${n(row.x + labelWidth)} y=${y} font-size="12">no reconfiguration in progress</text>`}`;
 }
 
-/** Draws a group's box with its title, its button and its shards: filled if served, dashed if frozen, and empty if the group lacks them. */
+/**
+ * Draws a group's box with its title, its button and its shards: filled if served, dashed if frozen, and empty if the
+ * group lacks them.
+ */
 function drawGroup(
   context: Context,
   shards: ShardsFrame,

@@ -1,5 +1,5 @@
-// The stage: the picture of the cluster at the moment shown. Nodes and links are SVG, with the messages on a canvas above them. A click
-// selects, and strokes.ts interprets a drag. The stage fills the box that its parent gives it.
+// The stage: the picture of the cluster at the moment shown. Nodes and links are SVG, with the messages on a canvas
+// above them. A click selects, and strokes.ts interprets a drag. The stage fills the box that its parent gives it.
 
 import { html, LitElement, nothing, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -40,7 +40,10 @@ const isClick = ({ from, path, line, flight }: Stroke): boolean =>
   path.every((at) => distance(from, at) < (line || flight !== null ? MIN_DRAG_LENGTH : MIN_STROKE_LENGTH));
 
 interface Stroke extends Strokes.Stroke {
-  /** Whether the run goes on after the stroke. It stands still meanwhile, so that a message does not arrive before the click is over. */
+  /**
+   * Whether the run goes on after the stroke. It stands still meanwhile, so that a message does not arrive before the
+   * click is over.
+   */
   readonly resumes: boolean;
 }
 
@@ -99,7 +102,9 @@ export class Stage extends LitElement {
     return this.look ?? PAGE;
   }
 
-  /** The functions that draw the messages and find the one under a pointer: those of the look, or else the usual ones. */
+  /**
+   * The functions that draw the messages and find the one under a pointer: those of the look, or else the usual ones.
+   */
   get #messagePainter(): typeof MARKS {
     return this.#look.flights ?? MARKS;
   }
@@ -139,7 +144,9 @@ export class Stage extends LitElement {
     };
   }
 
-  /** Counts the nodes of each kind that the layout must place. `others` are nodes that are not Raft's or MapReduce's. */
+  /**
+   * Counts the nodes of each kind that the layout must place. `others` are nodes that are not Raft's or MapReduce's.
+   */
   #shapeOf(view: View): Shape & { readonly others: number } {
     const { config, frame } = view;
     const { clients } = config;
@@ -154,7 +161,10 @@ export class Stage extends LitElement {
     };
   }
 
-  /** The logs have their room from the beginning, so that the ring never jumps. Only a story without any entry goes without them. */
+  /**
+   * The logs have their room from the beginning, so that the ring never jumps. Only a story without any entry goes
+   * without them.
+   */
   #expectsEntries({ opened, logs }: View): boolean {
     const { story, recorded } = this.connection;
     if (this.#entries?.run !== opened) this.#entries = { run: opened, areExpected: writesEntries(recorded) };
@@ -181,7 +191,10 @@ export class Stage extends LitElement {
     send(this, "sb-select", selection);
   }
 
-  /** Draws the links, the partition and the nodes as SVG, with the tooltip and the link menu. `updated` draws the messages. */
+  /**
+   * Draws the links, the partition and the nodes as SVG, with the tooltip and the link menu. `updated` draws the
+   * messages.
+   */
   override render() {
     const context = this.#context;
     if (!context) return html`<div class="box"></div>`;
@@ -419,7 +432,10 @@ export class Stage extends LitElement {
     return html`<div class="tip" aria-hidden="true"><b>${route}</b> ${flight.text}<span>${hint}</span></div>`;
   }
 
-  /** Adds the listeners that keep a drag of a message from scrolling the page, and that swallow the click after a gesture. */
+  /**
+   * Adds the listeners that keep a drag of a message from scrolling the page, and that swallow the click after a
+   * gesture.
+   */
   override firstUpdated() {
     // A finger on a message drags it, and does not scroll the page.
     this.addEventListener("touchstart", (event) => this.stroke?.flight != null && event.preventDefault(), {

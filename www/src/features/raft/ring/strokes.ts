@@ -1,5 +1,5 @@
-// Interprets a drag across the stage. It can move or drop a message, separate servers by a line or a loop, or move the line of a
-// partition. This code is loaded when a pointer first enters the stage.
+// Interprets a drag across the stage. It can move or drop a message, separate servers by a line or a loop, or move the
+// line of a partition. This code is loaded when a pointer first enters the stage.
 
 import { list } from "@splitbrain/shared/format.js";
 import type { Action, NodeId } from "splitbrain";
@@ -29,7 +29,9 @@ export interface StrokeEffect {
   readonly drawn?: string;
 }
 
-/** Interprets a drag gesture: returns the actions that move a message or change the partition, and their description. */
+/**
+ * Interprets a drag gesture: returns the actions that move a message or change the partition, and their description.
+ */
 export function meaning(context: Context, stroke: Stroke): StrokeEffect {
   const servers = context.frame.nodes
     .filter((node) => (node.kind === "server" || node.kind === "node") && context.layout.at.has(node.id))
@@ -50,8 +52,8 @@ export function meaning(context: Context, stroke: Stroke): StrokeEffect {
 }
 
 /**
- * Returns true if a drag that began on a message is meant as a partition line: it is long, leaves the message's path, and has servers on
- * both sides.
+ * Returns true if a drag that began on a message is meant as a partition line: it is long, leaves the message's path,
+ * and has servers on both sides.
  */
 function isPartitionLine(
   { frame, layout }: Context,
@@ -79,7 +81,8 @@ function pullMessage(context: Context, stroke: Stroke, id: number): StrokeEffect
   // A message of a node to itself has no line along which it could be moved.
   if (flight.from === flight.to && !isOnReceiver)
     return { actions: [{ do: "flight", flight: id, fate: "drop" }], description: `${message} is lost` };
-  // A user's protocol draws messages as wide labels, which can be grabbed far from their path. So the drag is shifted to begin on the path.
+  // A user's protocol draws messages as wide labels, which can be grabbed far from their path. So the drag is shifted
+  // to begin on the path.
   const spot = frame.protocol && !isOnReceiver ? spotOf(flight, now, from, to, insets)?.at : undefined;
   const drag = spot
     ? { from: spot, to: { x: spot.x + stroke.to.x - stroke.from.x, y: spot.y + stroke.to.y - stroke.from.y } }
@@ -88,7 +91,10 @@ function pullMessage(context: Context, stroke: Stroke, id: number): StrokeEffect
   return { actions, description: `${message} ${words}` };
 }
 
-/** Interprets a drag of the partition's line: it separates other servers or, if all are on one side of it, heals the network. */
+/**
+ * Interprets a drag of the partition's line: it separates other servers or, if all are on one side of it, heals the
+ * network.
+ */
 function movePartition(context: Context, { from, to }: Stroke, servers: readonly Placed[]): StrokeEffect {
   const old = currentPartitionLine(context);
   const shift = (at: Point): Point => ({ x: at.x + to.x - from.x, y: at.y + to.y - from.y });
@@ -103,8 +109,8 @@ function partition(context: Context, groups: [NodeId[], NodeId[]]): StrokeEffect
 }
 
 /**
- * Returns the straight line between the two sides of the current partition; null unless the partition splits the ring into exactly two
- * arcs.
+ * Returns the straight line between the two sides of the current partition; null unless the partition splits the ring
+ * into exactly two arcs.
  */
 function currentPartitionLine(context: Context): Line | null {
   const angles = cutAngles(context);

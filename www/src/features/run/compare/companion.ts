@@ -1,5 +1,5 @@
-// The second engine of the comparison view. It holds another branch of the run, a story, or the run of another protocol, and goes
-// to the moments that the first one shows.
+// The second engine of the comparison view. It holds another branch of the run, a story, or the run of another
+// protocol, and goes to the moments that the first one shows.
 
 import type { Action } from "splitbrain";
 import { Connection } from "../../../engine/connection.js";
@@ -22,9 +22,9 @@ export class Companion extends Connection {
   }
 
   /**
-   * Moves this second run towards the moment that a view of the first run shows, for at most `BUDGET_MS`. Returns true if it has arrived.
-   * `common` is the last step that both runs share: before it the steps are matched, after it only the times. `ahead` is added to the first
-   * run's time, in microseconds.
+   * Moves this second run towards the moment that a view of the first run shows, for at most `BUDGET_MS`. Returns true
+   * if it has arrived. `common` is the last step that both runs share: before it the steps are matched, after it only
+   * the times. `ahead` is added to the first run's time, in microseconds.
    */
   follow({ now: firstNow, frame, logs }: View, common: number, ahead = 0): Promise<boolean> {
     const now = Math.max(0, firstNow + ahead);
@@ -35,7 +35,10 @@ export class Companion extends Connection {
     return this.seekWithin("following the first run", BUDGET_MS, now, step < common ? step : undefined, withPanels);
   }
 
-  /** A listener for the second run's stage. It blocks clicks and keys there, because the inspector and the menus act only on the first run. */
+  /**
+   * A listener for the second run's stage. It blocks clicks and keys there, because the inspector and the menus act
+   * only on the first run.
+   */
   readonly refuseInput = {
     capture: true,
     /** Blocks a selection or the press of a button, and calls `onRefused`. Other events pass. */

@@ -1,5 +1,5 @@
-// The comparison view: this run and another branch of it at the same moment, their first difference, and their logs entry by entry.
-// A story can stand there in place of the branch. Then each has its headline above it.
+// The comparison view: this run and another branch of it at the same moment, their first difference, and their logs
+// entry by entry. A story can stand there in place of the branch. Then each has its headline above it.
 // A second engine, the companion, holds the other run. `here` is this run's view, and `there` the other's.
 
 import { cut, errorText, seconds, sentence } from "@splitbrain/shared/format.js";
@@ -68,7 +68,9 @@ export class Beside extends Panel {
   #comparedKey = "";
   #comparedConfig: View["config"] | null = null;
 
-  /** Creates the companion, a second engine that holds the other run, and fetches the stories that can be shown there. */
+  /**
+   * Creates the companion, a second engine that holds the other run, and fetches the stories that can be shown there.
+   */
   override connectedCallback() {
     super.connectedCallback();
     this.#companion = new Companion(() =>
@@ -111,8 +113,8 @@ export class Beside extends Panel {
   }
 
   /**
-   * Keeps the other side in step with this run: opens the chosen story or branch if it is not open yet, looks for a branch's first
-   * difference again after a change, and moves it to the moment shown.
+   * Keeps the other side in step with this run: opens the chosen story or branch if it is not open yet, looks for a
+   * branch's first difference again after a change, and moves it to the moment shown.
    */
   protected override willUpdate() {
     const story = this.#story;
@@ -148,7 +150,10 @@ export class Beside extends Panel {
     return openComparedStory(companion, story, this.view.now);
   }
 
-  /** Opens the other side's run by calling `open`. `name` identifies that run. The result is dropped if a newer call was made. */
+  /**
+   * Opens the other side's run by calling `open`. `name` identifies that run. The result is dropped if a newer call was
+   * made.
+   */
   async #openOtherSide(name: string, open: (companion: Companion) => Promise<ComparedStory | null>) {
     const otherRun = { name, isOpen: false };
     this.#otherRun = otherRun;
@@ -166,8 +171,8 @@ export class Beside extends Panel {
   }
 
   /**
-   * Moves the second engine to the moment that this run shows, and draws both. Moments that pass meanwhile are skipped. Errors go to
-   * `problem`.
+   * Moves the second engine to the moment that this run shows, and draws both. Moments that pass meanwhile are skipped.
+   * Errors go to `problem`.
    */
   async #syncOtherSide() {
     if (this.#isSyncing) return;
@@ -180,12 +185,13 @@ export class Beside extends Panel {
         const other = this.#otherBranch;
         const comparedStory = this.comparedStory;
         if (!companion || !(comparedStory || other)) break;
-        // `logsFrom` is the first log index in view. Both branches need the same one, so that their entries can be compared.
+        // `logsFrom` is the first log index in view. Both branches need the same one, so that their entries can be
+        // compared.
         companion.logsFrom = comparedStory ? "latest" : this.connection.logsFrom;
         // The last step that both branches share; -1 beside a story.
         const common = other ? commonStep(here.branches, this.#current, other.id) : -1;
-        // `follow` works for a limited real time, and returns false if it has not arrived yet. Before the step `common` it matches the two
-        // runs by step, and after it by time.
+        // `follow` works for a limited real time, and returns false if it has not arrived yet. Before the step `common`
+        // it matches the two runs by step, and after it by time.
         const isThere = await companion.follow(here, common, comparedStory?.ahead);
         if (isThere && companion.view && otherRun === this.#otherRun)
           this.#setPair(here, companion.view, comparedStory?.ahead ?? 0);
@@ -197,7 +203,10 @@ export class Beside extends Panel {
     }
   }
 
-  /** Whether the pair that is drawn is up to date: it has this run's current view and the current offset between the clocks. */
+  /**
+   * Whether the pair that is drawn is up to date: it has this run's current view and the current offset between the
+   * clocks.
+   */
   get #isPairCurrent(): boolean {
     return this.view === this.pair?.here && this.pair.ahead === (this.comparedStory?.ahead ?? 0);
   }
@@ -210,7 +219,8 @@ export class Beside extends Panel {
   }
 
   /**
-   * Stores the first difference between the current branch and `branch` in `difference`. `compared` is a key that detects outdated results.
+   * Stores the first difference between the current branch and `branch` in `difference`. `compared` is a key that
+   * detects outdated results.
    */
   async #compare(branch: number, compared: string) {
     const config = this.view.config;
@@ -237,7 +247,8 @@ export class Beside extends Panel {
     const { playing } = connection;
     const { now, frame, opened } = this.view;
     this.chosen = String(this.#current);
-    // An action at the end of a run is no branch: it goes on with that run. After one step more it is an action in the past.
+    // An action at the end of a run is no branch: it goes on with that run. After one step more it is an action in the
+    // past.
     if (frame.moment.step >= frame.end.step) {
       await connection.step();
       await connection.seek(now, frame.moment.step);
@@ -267,7 +278,9 @@ export class Beside extends Panel {
     }
   };
 
-  /** Shifts the story's clock, so that its next (1) or previous (-1) paragraph is beside the moment that this run shows. */
+  /**
+   * Shifts the story's clock, so that its next (1) or previous (-1) paragraph is beside the moment that this run shows.
+   */
   #moveStoryParagraph(by: 1 | -1) {
     const { comparedStory, view } = this;
     const to = comparedStory && beatBeside(comparedStory, view.now, by);
@@ -367,8 +380,8 @@ export class Beside extends Panel {
   }
 
   /**
-   * Draws one of the two runs: the heading `name`, the description `what`, and the cluster. `view` is null while it loads.
-   * The other side has no `connection` in an update that was still pending when this element left the page.
+   * Draws one of the two runs: the heading `name`, the description `what`, and the cluster. `view` is null while it
+   * loads. The other side has no `connection` in an update that was still pending when this element left the page.
    */
   #drawSide(name: string, view: View | null, connection: Connection | null, what: unknown) {
     // Beside a story each side has its headline.
@@ -398,7 +411,8 @@ export class Beside extends Panel {
   /** Draws the scene while there is nothing to compare with: buttons that start a second branch or choose a story. */
   #drawEmpty() {
     const { frame } = this.view;
-    // The node that the button offers to crash: the leader or, as a user's protocol has none, its first node that is up.
+    // The node that the button offers to crash: the leader or, as a user's protocol has none, its first node that is
+    // up.
     const target = frame.protocol ? ringOf(frame).find(({ status }) => status === "up") : nodeOf(frame, frame.leader);
     return html`<div class="empty">
       <p>There is only one run so far. Go back in time and do something else: the old run stays as a branch, and both are shown here.</p>

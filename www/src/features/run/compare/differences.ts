@@ -1,6 +1,6 @@
 // Where two runs of one cluster differ: in their branches, nodes and logs, and their first difference in words.
-// `here` is the run on the page, and `there` the other one. A `Difference` has, for each run, the user's action (`act`) and the simulation
-// step (`step`) at which the runs first differ; either may be null.
+// `here` is the run on the page, and `there` the other one. A `Difference` has, for each run, the user's action (`act`)
+// and the simulation step (`step`) at which the runs first differ; either may be null.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
@@ -8,7 +8,10 @@ import type { Branch, Entry, Frame, LogRow, Node, NodeId } from "splitbrain";
 import type { Difference, DifferentStep } from "splitbrain/extras";
 import { nodeOf } from "../../../model/view.js";
 
-/** Returns the number of the last step that the branches with the ids `a` and `b` share; infinity if they are the same branch. */
+/**
+ * Returns the number of the last step that the branches with the ids `a` and `b` share; infinity if they are the same
+ * branch.
+ */
 export function commonStep(branches: readonly Branch[], a: number, b: number): number {
   let step = Number.POSITIVE_INFINITY;
   // A branch has a higher number than the one that it left.
@@ -21,7 +24,10 @@ export function commonStep(branches: readonly Branch[], a: number, b: number): n
   return step;
 }
 
-/** Returns the branch to compare with: number `chosen` if it exists, else the current branch's parent, else the newest other one. */
+/**
+ * Returns the branch to compare with: number `chosen` if it exists, else the current branch's parent, else the newest
+ * other one.
+ */
 export function otherOf(branches: readonly Branch[], chosen: number | null): Branch | undefined {
   const others = branches.filter(({ current }) => !current);
   const parent = branches.find(({ current }) => current)?.parent;
@@ -31,7 +37,8 @@ export function otherOf(branches: readonly Branch[], chosen: number | null): Bra
 /** The nodes that have another role, term or status in the other run. For a user's protocol, all fields count. */
 export function differing(here: Frame, there: Frame): NodeId[] {
   // Joins what is compared of a node into one string.
-  // A server that is down has only the term on its disk (`durable`). `shown.fields` is the state of a node of a user's protocol.
+  // A server that is down has only the term on its disk (`durable`). `shown.fields` is the state of a node of a user's
+  // protocol.
   const comparedState = ({ status, server, durable, shown }: Node) =>
     [status, server?.role, server?.term ?? durable?.term, here.protocol && shown?.fields].join();
   return here.nodes
@@ -81,7 +88,9 @@ export function compareLogs(
   });
 }
 
-/** Returns `count` cells of the log `row` from index `from` on, each compared with the same index in the log `other`. */
+/**
+ * Returns `count` cells of the log `row` from index `from` on, each compared with the same index in the log `other`.
+ */
 function cells(row: LogRow, other: LogRow, from: number, count: number): Cell[] {
   return Array.from({ length: count }, (_, i) => {
     const index = from + i;
@@ -93,7 +102,10 @@ function cells(row: LogRow, other: LogRow, from: number, count: number): Cell[] 
   });
 }
 
-/** Compares `entry` (null if there is none) with the log `other` at `index`. An entry in the other log's snapshot counts as the same. */
+/**
+ * Compares `entry` (null if there is none) with the log `other` at `index`. An entry in the other log's snapshot counts
+ * as the same.
+ */
 function stateAt(index: number, entry: Entry | null, other: LogRow): Cell["state"] {
   if (!entry) return index <= other.lastIndex ? "missing" : "none";
   const otherEntry = entryAt(other, index);
@@ -114,7 +126,9 @@ export function startOf({ here, there }: Difference): { readonly at: number; rea
   return { at: theirs?.at ?? 0 };
 }
 
-/** Draws one side of the first difference: its action and the resulting step. Steps after `now` (microseconds) are pale. */
+/**
+ * Draws one side of the first difference: its action and the resulting step. Steps after `now` (microseconds) are pale.
+ */
 export function drawDifference({ here, there }: Difference, side: keyof Difference, now: number) {
   const { act, step } = side === "here" ? here : there;
   // Draws an action or a step with its time; nothing for null.

@@ -18,7 +18,8 @@ const MAX_CHARS = 6;
 export function drawLogs(here: View, there: View) {
   const longest = Math.max(here.logs.longest, there.logs.longest);
   if (longest === 0) return html`<p class="soft quiet">Every log is empty in both runs.</p>`;
-  // A view has only `WINDOW` entries of each log, from the index `logs.from` on. The table shows the last ones that both views have.
+  // A view has only `WINDOW` entries of each log, from the index `logs.from` on. The table shows the last ones that
+  // both views have.
   const from = Math.max(here.logs.from, there.logs.from);
   const last = Math.min(longest, from + WINDOW - 1);
   const first = Math.max(from, last - COLUMNS + 1);

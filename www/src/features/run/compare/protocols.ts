@@ -1,4 +1,5 @@
-// “Same faults, two protocols”: this run, and beside it the run that another protocol has under the same actions. Both go by one clock.
+// “Same faults, two protocols”: this run, and beside it the run that another protocol has under the same actions. Both
+// go by one clock.
 
 import { count, errorText, seconds, sentence, span } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -20,7 +21,10 @@ export interface OtherProtocol {
 
 const REQUESTS = 6;
 
-/** Returns what the client shows: a summary (`role`), and its requests with their answers (`fields`). Undefined without a client. */
+/**
+ * Returns what the client shows: a summary (`role`), and its requests with their answers (`fields`). Undefined without
+ * a client.
+ */
 const clientOf = ({ frame }: View) => frame.nodes.find(({ kind }) => kind === "caller")?.shown;
 
 @customElement("sb-two-protocols")
@@ -117,17 +121,24 @@ export class TwoProtocols extends Panel {
     void this.#follow();
   }
 
-  /** Whether the other run was made, or is being made, from the current state of this run and the current code of `other`. */
+  /**
+   * Whether the other run was made, or is being made, from the current state of this run and the current code of
+   * `other`.
+   */
   get #isOtherRunCurrent(): boolean {
     return this.#otherRunSource?.config === this.view.config && this.#otherRunSource.code === this.other.code;
   }
 
-  /** Makes the other run anew if this one has changed, and moves it to the moment shown. Moments that pass meanwhile are skipped. */
+  /**
+   * Makes the other run anew if this one has changed, and moves it to the moment shown. Moments that pass meanwhile are
+   * skipped.
+   */
   async #follow() {
     if (this.#isFollowing) return;
     this.#isFollowing = true;
     try {
-      // Repeats until the element is removed, or the other run is current and has either failed or caught up with the view.
+      // Repeats until the element is removed, or the other run is current and has either failed or caught up with the
+      // view.
       while (this.#engines && !(this.#isOtherRunCurrent && (this.problem || this.view === this.pair?.here))) {
         const { companion, worker } = this.#engines;
         if (!this.#isOtherRunCurrent) await this.#openOtherRun(companion, worker);
@@ -171,7 +182,10 @@ export class TwoProtocols extends Panel {
       ${there ? this.#drawAnswers(here, there) : nothing}`;
   }
 
-  /** Draws one cluster with its properties and its costs. `companion` is null for this run, and `view` is null while the other run is made. */
+  /**
+   * Draws one cluster with its properties and its costs. `companion` is null for this run, and `view` is null while the
+   * other run is made.
+   */
   #drawSide(name: string, view: View | null, companion: Companion | null) {
     const refuse = companion?.refuseInput ?? nothing;
     return html`<section role="group" aria-label=${name}>
@@ -202,7 +216,10 @@ export class TwoProtocols extends Panel {
   }
 }
 
-/** Draws a property with a sign: it is violated, it holds, or it has yet to come true. `claim.soNow` says whether it is true at this moment. */
+/**
+ * Draws a property with a sign: it is violated, it holds, or it has yet to come true. `claim.soNow` says whether it is
+ * true at this moment.
+ */
 function drawProperty({ name, violation, claim }: Check) {
   if (violation)
     return html`<li class="broken"><span aria-hidden="true">✕</span> ${name}: violated at ${seconds(violation.at)}</li>`;
@@ -213,7 +230,9 @@ function drawProperty({ name, violation, claim }: Check) {
   return html`<li><span class="good" aria-hidden="true">✓</span> ${name}<span class="hidden-text">: holds</span></li>`;
 }
 
-/** Says how many requests a run has answered so far, how many messages it has sent, and the median wait for an answer. */
+/**
+ * Says how many requests a run has answered so far, how many messages it has sent, and the median wait for an answer.
+ */
 function describeCosts(view: View): string {
   const { messages = 0, median = null } = view.frame.protocol ?? {};
   const waited = median === null ? "" : `median latency ${span(median)}`;

@@ -1,4 +1,5 @@
-// A story beside the run: two-phase commit beside Raft, for example. Both go on by one clock, and each begins at a moment of its own.
+// A story beside the run: two-phase commit beside Raft, for example. Both go on by one clock, and each begins at a
+// moment of its own.
 
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import type { Listed } from "../../../engine/stories.js";
@@ -7,7 +8,9 @@ import type { View } from "../../../model/view.js";
 import { run as runStory } from "../../lessons/program.js";
 import type { Companion } from "./companion.js";
 
-/** The default stories to compare with: `RAFT` for a run of two-phase commit, and `TWO_PHASE_COMMIT` for a run of Raft. */
+/**
+ * The default stories to compare with: `RAFT` for a run of two-phase commit, and `TWO_PHASE_COMMIT` for a run of Raft.
+ */
 const RAFT = "raft/election";
 export const TWO_PHASE_COMMIT = "two-phase-commit/blocked";
 
@@ -21,7 +24,10 @@ export interface ComparedStory {
   readonly ahead: number;
 }
 
-/** Opens a story in the second engine. Its first scene after a fault is aligned with this run's time `now` (microseconds). */
+/**
+ * Opens a story in the second engine. Its first scene after a fault is aligned with this run's time `now`
+ * (microseconds).
+ */
 export async function openComparedStory(companion: Companion, listed: Listed, now: number): Promise<ComparedStory> {
   const story = await runStory(listed);
   // "run" lets the story's protocol run without asking the user. It has run already, in `runStory`.
@@ -38,6 +44,8 @@ export function beatBeside({ scenes, ahead }: ComparedStory, now: number, by: 1 
   return by > 0 ? scenes.find((scene) => scene.at > at) : scenes.findLast((scene) => scene.at < at);
 }
 
-/** Returns the text of the story's latest scene at this run's time `now` (microseconds); empty before its first scene. */
+/**
+ * Returns the text of the story's latest scene at this run's time `now` (microseconds); empty before its first scene.
+ */
 export const narrationAt = ({ scenes, ahead }: ComparedStory, now: number): string =>
   scenes.findLast((scene) => scene.at <= now + ahead)?.paragraphs.join(" ") ?? "";

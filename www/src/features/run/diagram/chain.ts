@@ -1,4 +1,5 @@
-// The causal chain of a protocol's violation in the diagram: which one is shown, which time it needs, and its list of sentences.
+// The causal chain of a protocol's violation in the diagram: which one is shown, which time it needs, and its list of
+// sentences.
 
 import { html } from "lit";
 import type { CausalChain } from "splitbrain/extras";

@@ -16,8 +16,8 @@ const SHADES = 6;
 const KINDS = 256;
 
 /**
- * Draws the density of the events in view as bars. Returns a filter, indexed by kind of message: 1 if the kind is rare enough to be drawn
- * as single arrows, else 0.
+ * Draws the density of the events in view as bars. Returns a filter, indexed by kind of message: 1 if the kind is rare
+ * enough to be drawn as single arrows, else 0.
  */
 export function drawDensity(ink: Ink, picture: Picture, events: Events): Uint8Array {
   const { scale, lanes } = picture;
@@ -43,7 +43,10 @@ export function drawDensity(ink: Ink, picture: Picture, events: Events): Uint8Ar
   return rareKinds(countsByKind);
 }
 
-/** Takes the number of events of each kind. Marks the rarest kinds with 1, as long as they have at most `MAX_RARE_MESSAGES` together. */
+/**
+ * Takes the number of events of each kind. Marks the rarest kinds with 1, as long as they have at most
+ * `MAX_RARE_MESSAGES` together.
+ */
 function rareKinds(countsByKind: Uint32Array): Uint8Array {
   const rare = new Uint8Array(KINDS);
   let drawn = 0;
@@ -58,8 +61,8 @@ function rareKinds(countsByKind: Uint32Array): Uint8Array {
 }
 
 /**
- * Draws density bars for a time window with too many events to fetch them. The engine's `counts` has, for each period of `period`
- * microseconds, one count of events for each of the `nodes` nodes.
+ * Draws density bars for a time window with too many events to fetch them. The engine's `counts` has, for each period
+ * of `period` microseconds, one count of events for each of the `nodes` nodes.
  */
 export function drawCounts(ink: Ink, picture: Picture, { length: period, nodes, counts }: DiagramCounts): void {
   const { scale, lanes } = picture;

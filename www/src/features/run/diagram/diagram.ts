@@ -1,5 +1,5 @@
-// The space-time diagram that engineers draw on paper: a lane for each node, and messages as arrows from the moment of sending to the moment of
-// arrival. It shows what the engine lists and decides nothing.
+// The space-time diagram that engineers draw on paper: a lane for each node, and messages as arrows from the moment of
+// sending to the moment of arrival. It shows what the engine lists and decides nothing.
 
 import { span } from "@splitbrain/shared/format.js";
 import { html, LitElement, nothing } from "lit";
@@ -30,7 +30,10 @@ const FIRST_SPAN = { across: 220_000, down: 130_000 };
 /** The kinds of node that are idle, and not shown, while there is no job. */
 const FOR_JOBS = ["coordinator", "store", "worker"];
 
-/** The selected event: its step and, for a message that did not arrive, its receiver. Unlike a row, these survive a new fetch. */
+/**
+ * The selected event: its step and, for a message that did not arrive, its receiver. Unlike a row, these survive a new
+ * fetch.
+ */
 interface Chosen {
   readonly step: number;
   readonly to: number | null;
@@ -270,7 +273,10 @@ export class Diagram extends LitElement {
         ${chain ? "The button Chain lists the steps that led to the violation." : nothing}</p>`;
   }
 
-  /** The text below the diagram: the chosen event, a hint to zoom in if there are too many events (`isDense`), or the legend. */
+  /**
+   * The text below the diagram: the chosen event, a hint to zoom in if there are too many events (`isDense`), or the
+   * legend.
+   */
   #caption(isDense: boolean) {
     const { description, chosen } = this;
     if (chosen && description) {
@@ -318,7 +324,10 @@ export class Diagram extends LitElement {
     });
   }
 
-  /** Moves the selection to the event that `next` finds from it. Without a selection, selects the first lane's event nearest to now. */
+  /**
+   * Moves the selection to the event that `next` finds from it. Without a selection, selects the first lane's event
+   * nearest to now.
+   */
   #chooseNeighbour(next: Move): void {
     const { events } = this.#source;
     const nodes = this.#lanes.map(({ node }) => node);
@@ -361,7 +370,9 @@ export class Diagram extends LitElement {
 
   // ── Moving ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Multiplies the time in view by `by`, around `pixel`. The default centre is the moment shown, or else the middle. */
+  /**
+   * Multiplies the time in view by `by`, around `pixel`. The default centre is the moment shown, or else the middle.
+   */
   #zoom(by: number, pixel?: number): void {
     if (!this.timeWindow) return;
     const { from, to } = this.timeWindow;

@@ -16,7 +16,10 @@ const MAX_SINGLE_EVENTS = 1_500;
 /** With more events than this there is no room for what is on the lanes. */
 const MAX_EVENTS_WITH_SIGNS = 600;
 
-/** Draws the whole diagram on `ink`, a canvas context or an SVG writer. With many events, their density replaces the details. */
+/**
+ * Draws the whole diagram on `ink`, a canvas context or an SVG writer. With many events, their density replaces the
+ * details.
+ */
 export function drawDiagram(ink: Ink, picture: Picture): void {
   const { scale, events, lit, chain } = picture;
   ink.textBaseline = "middle";
@@ -25,10 +28,12 @@ export function drawDiagram(ink: Ink, picture: Picture): void {
   picture.backdrop?.(ink, picture);
   drawGaps(ink, picture);
   drawTimeGrid(ink, picture);
-  // `firstAt` is the index of the first event at or after a time. `counts` replaces `events` if there were too many to fetch.
+  // `firstAt` is the index of the first event at or after a time. `counts` replaces `events` if there were too many to
+  // fetch.
   const eventsInView = events ? events.firstAt(scale.to) - events.firstAt(scale.from) : 0;
   if (picture.counts) drawCounts(ink, picture, picture.counts);
-  // `drawDensity` returns the kinds of message that are rare enough to be drawn as arrows all the same. Null draws all kinds.
+  // `drawDensity` returns the kinds of message that are rare enough to be drawn as arrows all the same. Null draws all
+  // kinds.
   const rareKinds = events && eventsInView > MAX_SINGLE_EVENTS ? drawDensity(ink, picture, events) : null;
   drawLanes(ink, picture);
   const showsChain = !!chain && chain.from <= scale.to && chain.to >= scale.from;
@@ -48,7 +53,9 @@ export function drawDiagram(ink: Ink, picture: Picture): void {
   if (chain) drawNumbers(ink, picture, numbers);
 }
 
-/** Formats the tick at time `at`. The tick distance `step` and the axis `end` decide the unit. All are in microseconds. */
+/**
+ * Formats the tick at time `at`. The tick distance `step` and the axis `end` decide the unit. All are in microseconds.
+ */
 function timeLabel(at: number, step: number, end: number): string {
   if (step >= 60e6) return `${trim(at / 60e6, 1)} min`;
   if (end >= 1e6) return `${trim(at / 1e6, step >= 1_000 ? 3 : 6)} s`;

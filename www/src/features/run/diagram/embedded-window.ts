@@ -1,4 +1,5 @@
-// How the time window of an embedded diagram follows the run. Its reader does not expect to scroll back, so it keeps the messages in view.
+// How the time window of an embedded diagram follows the run. Its reader does not expect to scroll back, so it keeps
+// the messages in view.
 
 import type { View } from "../../../model/view.js";
 import { panned, type TimeWindow } from "../../../ui/bar-chart/window.js";

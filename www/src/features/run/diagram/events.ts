@@ -47,7 +47,10 @@ export const NO_MESSAGE = 255;
 const orNull = (value: number | undefined) => (value === undefined || value < 0 ? null : value);
 
 export class Events {
-  /** `columns` has an array for each field of the events, in order of time. `words` names the numbers in `what` and `kind`. */
+  /**
+   * `columns` has an array for each field of the events, in order of time. `words` names the numbers in `what` and
+   * `kind`.
+   */
   constructor(
     readonly columns: DiagramEvents,
     readonly words: ColumnNames,
@@ -61,7 +64,10 @@ export class Events {
     return this.words.whats[this.columns.what[place] ?? 0] ?? "fault";
   }
 
-  /** Returns true if the event in row `place` is a message that was lost or is still in flight. Such an event is not a step. */
+  /**
+   * Returns true if the event in row `place` is a message that was lost or is still in flight. Such an event is not a
+   * step.
+   */
   isAstray(place: number): boolean {
     const what = this.what(place);
     return what === "lose" || what === "fly";
@@ -72,7 +78,8 @@ export class Events {
     const what = this.what(place);
     const node = columns.node[place] ?? NO_NODE;
     const other = columns.other[place] ?? NO_NODE;
-    // An event that is no message has a `kind` beyond the list, so it gets no `way`. `other` is the node at a message's other end.
+    // An event that is no message has a `kind` beyond the list, so it gets no `way`. `other` is the node at a message's
+    // other end.
     const kind = words.kinds[columns.kind[place] ?? words.kinds.length];
     // A message that did not arrive is an event of its sender. Any other message is an event of its receiver.
     const isListedAtSender = this.isAstray(place);
@@ -116,7 +123,10 @@ export class Events {
     return row;
   }
 
-  /** Returns the row of a step or, with `to`, of the undelivered message that the step sent to that node; null if there is none. */
+  /**
+   * Returns the row of a step or, with `to`, of the undelivered message that the step sent to that node; null if there
+   * is none.
+   */
   find(step: number, to: number | null): number | null {
     if (to === null) return this.ofStep(step);
     const { columns } = this;
@@ -124,7 +134,9 @@ export class Events {
     return place < 0 ? null : place;
   }
 
-  /** Returns the rows of the messages from the step `sentIn` to the node `to` that had not arrived by the step `last`. */
+  /**
+   * Returns the rows of the messages from the step `sentIn` to the node `to` that had not arrived by the step `last`.
+   */
   notReceivedBy(sentIn: number, to: number, last: number): number[] {
     const { cause, step } = this.columns;
     const found: number[] = [];
@@ -145,8 +157,9 @@ export class Events {
   }
 
   /**
-   * Returns the rows of the direct and indirect effects of the event in row `place`, in order of time, at most `MAX_EFFECTS`. Effects of a
-   * timer that ran out are not followed, because the timer would also have run out without this event.
+   * Returns the rows of the direct and indirect effects of the event in row `place`, in order of time, at most
+   * `MAX_EFFECTS`. Effects of a timer that ran out are not followed, because the timer would also have run out without
+   * this event.
    */
   effects(place: number): number[] {
     if (this.isAstray(place)) return [];
@@ -169,8 +182,8 @@ export class Events {
   }
 
   /**
-   * Returns the row of the nearest event on the previous (-1) or next (1) lane that has one; null if there is none. `nodes` has the node of
-   * each lane.
+   * Returns the row of the nearest event on the previous (-1) or next (1) lane that has one; null if there is none.
+   * `nodes` has the node of each lane.
    */
   beside(place: number, by: 1 | -1, nodes: readonly number[]): number | null {
     const { node, at } = this.event(place);

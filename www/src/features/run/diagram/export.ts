@@ -39,7 +39,10 @@ export function formatChoice(choose: (format: ExportFormat) => void) {
   </select>`;
 }
 
-/** Downloads the part of the diagram that is in view, in the file format `format`. `edit` changes what a text file is made of. */
+/**
+ * Downloads the part of the diagram that is in view, in the file format `format`. `edit` changes what a text file is
+ * made of.
+ */
 export async function save(format: ExportFormat, shown: Picture, edit = (excerpt: Excerpt) => excerpt): Promise<void> {
   // A file does not highlight the selected event (`lit`).
   const picture = { ...shown, lit: null };

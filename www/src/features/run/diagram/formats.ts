@@ -1,10 +1,14 @@
 // The events of the diagram as text for other tools: Mermaid, ShiViz and Perfetto.
-// An event's `what` is its kind: "receive", "miss" (the message came, but was not received), "lose", "fly" (still in flight), or one of
-// `PLAIN`. Its `way` is the route of its message, if it has one, and its `cause` is the step that led to it.
+// An event's `what` is its kind: "receive", "miss" (the message came, but was not received), "lose", "fly" (still in
+// flight), or one of `PLAIN`. Its `way` is the route of its message, if it has one, and its `cause` is the step that
+// led to it.
 
 import type { Event, What } from "./events.js";
 
-/** What the files for other tools are made of: the events of a stretch in the order of time, and the nodes that have a lane. */
+/**
+ * What the files for other tools are made of: the events of a stretch in the order of time, and the nodes that have a
+ * lane.
+ */
 export interface Excerpt {
   readonly events: readonly Event[];
   readonly nodes: readonly { readonly node: number; readonly name: string }[];
@@ -14,8 +18,8 @@ export interface Excerpt {
 const MAX_MERMAID_LENGTH = 50_000;
 
 /**
- * Formats the events as a Mermaid sequence diagram (https://mermaid.js.org/syntax/sequenceDiagram.html). Throws if it is too long for
- * Mermaid.
+ * Formats the events as a Mermaid sequence diagram (https://mermaid.js.org/syntax/sequenceDiagram.html). Throws if it
+ * is too long for Mermaid.
  */
 export function mermaid({ events, nodes }: Excerpt): string {
   const { names, name } = namesOf(nodes);
@@ -70,10 +74,14 @@ export function shiviz({ events, nodes }: Excerpt): string {
 /** The length of a slice in microseconds. A step takes no time, but a flow needs a slice at each end. */
 const SLICE = 1;
 
-/** The events in the Trace Event Format of Perfetto and chrome://tracing. A node is a thread, and a message a flow between two slices. */
+/**
+ * The events in the Trace Event Format of Perfetto and chrome://tracing. A node is a thread, and a message a flow
+ * between two slices.
+ */
 export function trace({ events, nodes }: Excerpt): string {
   const { names, name } = namesOf(nodes);
-  // The fields that place a trace event: on the thread of the node with the number `tid` (threads count from 1), at `ts` microseconds.
+  // The fields that place a trace event: on the thread of the node with the number `tid` (threads count from 1), at
+  // `ts` microseconds.
   const position = (tid: number, ts: number) => ({ pid: 1, tid: tid + 1, ts });
   // The field `ph` is the type of a trace event: "M" for metadata, "i" for an instant, "X" for a slice.
   const metadata: object[] = [{ ph: "M", name: "process_name", pid: 1, args: { name: "Splitbrain" } }];
@@ -96,7 +104,8 @@ export function trace({ events, nodes }: Excerpt): string {
       traceEvents.push(slice);
       return;
     }
-    // Both slices name the flow. A flow event ("s" or "f") would belong to the last slice of its moment, whichever that is.
+    // Both slices name the flow. A flow event ("s" or "f") would belong to the last slice of its moment, whichever that
+    // is.
     const flow = { bind_id: `0x${(id + 1).toString(16)}` };
     const sends = { name: `sends ${way.name} to ${name(way.to)}`, cat: "send", args: { step: cause ?? 0 } };
     traceEvents.push(

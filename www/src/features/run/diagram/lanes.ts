@@ -1,5 +1,5 @@
-// Draws a lane for each node: who leads, who is down, and what matters whether the diagram shows a millisecond or an hour: elections,
-// commits, faults and broken properties.
+// Draws a lane for each node: who leads, who is down, and what matters whether the diagram shows a millisecond or an
+// hour: elections, commits, faults and broken properties.
 
 import { bisect } from "../../../model/bisect.js";
 import { lanesOf, type Stretch } from "../../../model/lanes.js";
@@ -29,12 +29,14 @@ const LABELLED: readonly Sign["kind"][] = ["violation", "fault", "leader", "elec
 export function drawLanes(ink: Ink, picture: Picture): void {
   const { scale, theme, lanes, servers, marks, outages } = picture;
   const knownUntil = Math.min(scale.to, picture.end);
-  // For each server, the stretches of time in which its role and term stay the same. The servers have the lowest node numbers.
+  // For each server, the stretches of time in which its role and term stay the same. The servers have the lowest node
+  // numbers.
   const roles = lanesOf(marks, servers);
   const thicknessScale = Math.min(1, gap(scale) / 22);
   lanes.forEach(({ node }, i) => {
     const lane = across(scale, i);
-    // Fills this lane from time `from` to time `to`, `width` pixels thick, but only as far as the run is known and in view.
+    // Fills this lane from time `from` to time `to`, `width` pixels thick, but only as far as the run is known and in
+    // view.
     const fillLane = (from: number, to: number, width: number) => {
       const start = along(scale, Math.max(from, scale.from, 0));
       const size = along(scale, Math.min(to, knownUntil)) - start;
@@ -55,7 +57,10 @@ export function drawLanes(ink: Ink, picture: Picture): void {
   });
 }
 
-/** Returns the stretches in view, of those that follow each other in time. Of all that end within one pixel it returns the first. */
+/**
+ * Returns the stretches in view, of those that follow each other in time. Of all that end within one pixel it returns
+ * the first.
+ */
 function visible<T extends Pick<Stretch, "from" | "to">>(stretches: readonly T[], scale: Scale): T[] {
   const pixel = timeAt(scale, 1) - timeAt(scale, 0);
   const firstUntil = (time: number) => bisect(stretches, ({ to }) => to === null || to >= time);
@@ -70,7 +75,10 @@ function visible<T extends Pick<Stretch, "from" | "to">>(stretches: readonly T[]
   return found;
 }
 
-/** Returns all marks if they are few. Of many it returns the broken properties and the faults, at most one of each in a few pixels. */
+/**
+ * Returns all marks if they are few. Of many it returns the broken properties and the faults, at most one of each in a
+ * few pixels.
+ */
 function thinned(marks: readonly Sign[], scale: Scale): readonly Sign[] {
   if (marks.length <= MAX_MARKS) return marks;
   const distance = timeAt(scale, 4) - timeAt(scale, 0);
@@ -82,7 +90,10 @@ function thinned(marks: readonly Sign[], scale: Scale): readonly Sign[] {
   });
 }
 
-/** Draws the dashed line of a node that is down between `from` and `to` (microseconds). `lane` is the line's position in pixels. */
+/**
+ * Draws the dashed line of a node that is down between `from` and `to` (microseconds). `lane` is the line's position in
+ * pixels.
+ */
 function drawDashedLane(ink: Ink, { scale, theme }: Picture, lane: number, from: number, to: number): void {
   const start = point(scale, along(scale, Math.max(from, scale.from)), lane);
   const end = point(scale, along(scale, Math.min(to, scale.to)), lane);
@@ -96,7 +107,10 @@ function marksBetween(marks: readonly Sign[], from: number, to: number): readonl
   return marks.slice(firstAt(from), firstAt(to));
 }
 
-/** Draws the notable events in view with their labels: commits, elections, new leaders, faults, jobs and broken properties. */
+/**
+ * Draws the notable events in view with their labels: commits, elections, new leaders, faults, jobs and broken
+ * properties.
+ */
 export function drawMarks(ink: Ink, picture: Picture): void {
   const { scale, theme, lanes } = picture;
   const marksInView = marksBetween(picture.marks, scale.from, scale.to);
@@ -104,10 +118,11 @@ export function drawMarks(ink: Ink, picture: Picture): void {
   const size = Math.min(1, gap(scale) / 24);
   drawCommits(ink, picture, marksInView, lanesByNode);
 
-  // The labels drawn so far. A label that would cover one of them is left out, so the most important kinds are drawn first.
+  // The labels drawn so far. A label that would cover one of them is left out, so the most important kinds are drawn
+  // first.
   const taken: { x: number; y: number; width: number }[] = [];
-  // Draws a label, unless it would stick out at a side or cover an earlier one. `isOpaque` gives it an opaque background.
-  // Returns true if it was drawn.
+  // Draws a label, unless it would stick out at a side or cover an earlier one. `isOpaque` gives it an opaque
+  // background. Returns true if it was drawn.
   const drawLabel = (text: string, x: number, y: number, align: "left" | "center", isOpaque = false) => {
     const width = ink.measureText(text).width;
     const left = align === "left" ? x : x - width / 2;
@@ -177,7 +192,8 @@ function drawLineAcross(ink: Ink, { scale, theme }: Picture, mark: Sign, t: numb
 }
 
 /**
- * Draws each commit as a tick on its leader's lane, but none within 5 pixels of the previous one. `lanes` maps a node to its lane's pixel.
+ * Draws each commit as a tick on its leader's lane, but none within 5 pixels of the previous one. `lanes` maps a node
+ * to its lane's pixel.
  */
 function drawCommits(ink: Ink, picture: Picture, marks: readonly Sign[], lanes: ReadonlyMap<number, number>): void {
   const { scale, theme } = picture;

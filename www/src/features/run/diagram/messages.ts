@@ -31,7 +31,10 @@ interface Arrow {
   readonly lost: boolean;
 }
 
-/** Draws the messages in view as arrows. `kinds` is an optional filter: 1 for each kind of message to draw, 0 for the others. */
+/**
+ * Draws the messages in view as arrows. `kinds` is an optional filter: 1 for each kind of message to draw, 0 for the
+ * others.
+ */
 export function drawMessages(
   ink: Ink,
   picture: Picture,
@@ -99,8 +102,8 @@ const lanePixels = ({ lanes, scale }: Picture): LanePixels =>
   new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
 
 /**
- * Returns a message's arrow in pixels, cut short if the message is lost or in flight. Returns null if the event is not a message between
- * two different lanes.
+ * Returns a message's arrow in pixels, cut short if the message is lost or in flight. Returns null if the event is not
+ * a message between two different lanes.
  */
 function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: LanePixels, event: Event): Arrow | null {
   const { way, what, at } = event;
@@ -173,7 +176,9 @@ const letterPosition = ({ from, to }: Arrow): Pixel => [
   from[1] + (to[1] - from[1]) * 0.42,
 ];
 
-/** Draws the letter of a message's kind in a circle: filled for a request, hollow for a reply. A short arrow gets none. */
+/**
+ * Draws the letter of a message's kind in a circle: filled for a request, hollow for a reply. A short arrow gets none.
+ */
 function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event): void {
   const { from, to } = arrow;
   if (!way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 36) return;
@@ -188,7 +193,10 @@ function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event):
   ink.font = `11px ${FONT}`;
 }
 
-/** Draws the name of each message on or above its arrow, at the first of a few places where it covers no other name and no number. */
+/**
+ * Draws the name of each message on or above its arrow, at the first of a few places where it covers no other name and
+ * no number.
+ */
 function drawNames(
   ink: Ink,
   { theme, scale, now }: Picture,
@@ -196,8 +204,8 @@ function drawNames(
   numbers: readonly ChainNumber[] = [],
 ): void {
   const taken = numbers.map(({ centre: [x, y] }) => ({ x, y, halfWidth: NUMBER_RADIUS / 2 }));
-  // Whether a name at the height `y` would cover a lane's own signs. Always false if lanes are close together or run down, because a name
-  // cannot avoid them then.
+  // Whether a name at the height `y` would cover a lane's own signs. Always false if lanes are close together or run
+  // down, because a name cannot avoid them then.
   const isOnLane = (y: number) =>
     !scale.down && gap(scale) > 30 && Math.abs(y - across(scale, laneAt(scale, y) ?? 0)) < 14;
   ink.textAlign = "center";
@@ -207,7 +215,8 @@ function drawNames(
     if (!event.way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 24) continue;
     const name = cut(event.way.name, MAX_NAME_LENGTH);
     const halfWidth = ink.measureText(name).width / 2 + 1;
-    // The future is drawn pale. So a name stays left of the moment shown, or of its arrow's end if the message has not arrived.
+    // The future is drawn pale. So a name stays left of the moment shown, or of its arrow's end if the message has not
+    // arrived.
     const present = event.at <= now ? Math.min(scale.width, along(scale, now)) : scale.width;
     const right = scale.down ? scale.width : arrow.arrives ? present : to[0];
     // The names of the lanes cover what is left of the time in view.
@@ -240,8 +249,8 @@ function drawNames(
 }
 
 /**
- * Draws events as signs on their lanes: a triangle for a timer that ran out, a square for a write that became durable, a rhombus for a
- * start or a request from outside, a cross for a crash, and a dot for a line of a log.
+ * Draws events as signs on their lanes: a triangle for a timer that ran out, a square for a write that became durable,
+ * a rhombus for a start or a request from outside, a cross for a crash, and a dot for a line of a log.
  */
 export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
   const { scale, theme } = picture;
@@ -269,7 +278,10 @@ export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
   }
 }
 
-/** Returns an event's x and y in pixels: the end of its arrow if it is a message that did not arrive, else its point on its lane. */
+/**
+ * Returns an event's x and y in pixels: the end of its arrow if it is a message that did not arrive, else its point on
+ * its lane.
+ */
 function positionOf(picture: Pick<Picture, "scale" | "now">, places: LanePixels, event: Event): Pixel {
   const { scale } = picture;
   if (event.what === "lose" || event.what === "fly") {
@@ -280,7 +292,10 @@ function positionOf(picture: Pick<Picture, "scale" | "now">, places: LanePixels,
   return point(scale, along(scale, event.at), lane ?? across(scale, -0.5));
 }
 
-/** Highlights the selected event (row `place`) and its causes and effects (rows `related`), each with a line from its own cause. */
+/**
+ * Highlights the selected event (row `place`) and its causes and effects (rows `related`), each with a line from its
+ * own cause.
+ */
 export function drawLit(
   ink: Ink,
   picture: Picture,
@@ -364,7 +379,8 @@ function drawDot(ink: Ink, [x, y]: Pixel, r: number): void {
 }
 
 /**
- * Returns the index of the event or message arrow nearest to a point; null if none is within `reach` pixels, or over 20,000 are in view.
+ * Returns the index of the event or message arrow nearest to a point; null if none is within `reach` pixels, or over
+ * 20,000 are in view.
  */
 export function eventAt(picture: Picture, events: Events, x: number, y: number, reach: number): number | null {
   const { scale } = picture;

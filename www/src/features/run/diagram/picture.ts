@@ -1,5 +1,5 @@
-// What the diagram shows, and where its times and lanes are. On a wide screen time runs to the right, as on the timeline below it.
-// On a narrow one it runs down, because there the height has more room for it.
+// What the diagram shows, and where its times and lanes are. On a wide screen time runs to the right, as on the
+// timeline below it. On a narrow one it runs down, because there the height has more room for it.
 
 import type { Mark } from "splitbrain";
 import type { CausalChain, DiagramCounts, DiagramOutage } from "splitbrain/extras";
@@ -14,7 +14,10 @@ export interface Scale extends TimeWindow {
   readonly height: number;
   readonly down: boolean;
   readonly lanes: number;
-  /** The room at the left for the names of lanes or, if time runs down, for the times, in pixels. The usual room suits a run. */
+  /**
+   * The room at the left for the names of lanes or, if time runs down, for the times, in pixels. The usual room suits a
+   * run.
+   */
   readonly left?: number;
 }
 
@@ -24,7 +27,10 @@ export const NARROW = 560;
 /** A notable event. A `remark` is a few words at a place on a lane. */
 export type Sign = Pick<Mark, "at" | "node" | "term" | "role" | "label"> & { readonly kind: Mark["kind"] | "remark" };
 
-/** A time axis that is not even, because idle time is squeezed. All other times of the picture are then places on this axis. */
+/**
+ * A time axis that is not even, because idle time is squeezed. All other times of the picture are then places on this
+ * axis.
+ */
 export interface Axis {
   ticks(scale: Scale): readonly { readonly at: number; readonly label: string }[];
   /** Returns the squeezed stretches in view, each with its real length as a label. */
@@ -110,11 +116,17 @@ export function laneAt(scale: Scale, pixel: number): number | null {
 
 export const point = (scale: Scale, time: number, lane: number): Pixel => (scale.down ? [lane, time] : [time, lane]);
 
-/** Returns x, y, width and height of the rectangle that begins at the pixels `time` and `lane`, and is `size` long along the time axis. */
+/**
+ * Returns x, y, width and height of the rectangle that begins at the pixels `time` and `lane`, and is `size` long along
+ * the time axis.
+ */
 export const rectangle = (scale: Scale, time: number, lane: number, size: number, thickness: number) =>
   [...point(scale, time, lane), ...point(scale, size, thickness)] as const;
 
-/** Returns the line across all lanes at the pixel `time`. It begins `overhang` pixels before the first lane's outer edge. */
+/**
+ * Returns the line across all lanes at the pixel `time`. It begins `overhang` pixels before the first lane's outer
+ * edge.
+ */
 export const lineAcross = (scale: Scale, time: number, overhang = 0): Line => [
   point(scale, time, across(scale, -0.5) - overhang),
   point(scale, time, across(scale, scale.lanes - 0.5)),
@@ -133,8 +145,8 @@ export function revealed(timeWindow: TimeWindow, at: number): TimeWindow {
 }
 
 /**
- * Scrolls the time window after the time shown has changed from `was` to `now` (microseconds), if `was` was in view. With
- * `reducedMotion` (reduced motion) the window jumps instead of gliding.
+ * Scrolls the time window after the time shown has changed from `was` to `now` (microseconds), if `was` was in view.
+ * With `reducedMotion` (reduced motion) the window jumps instead of gliding.
  */
 export function followed(timeWindow: TimeWindow, was: number, now: number, reducedMotion: boolean): TimeWindow {
   const { from, to } = timeWindow;

@@ -20,7 +20,10 @@ export function drawLines(ink: Ink, lines: readonly Line[], colour: string, widt
   ink.setLineDash([]);
 }
 
-/** Draws a circle of radius `r`, filled with the colour `inside`. Its outline has the colour `outline`, and is `width` pixels thick. */
+/**
+ * Draws a circle of radius `r`, filled with the colour `inside`. Its outline has the colour `outline`, and is `width`
+ * pixels thick.
+ */
 export function drawCircle(ink: Ink, [x, y]: Pixel, r: number, inside: string, outline: string, width: number): void {
   ink.fillStyle = inside;
   ink.strokeStyle = outline;

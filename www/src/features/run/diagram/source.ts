@@ -1,4 +1,5 @@
-// The events that the diagram shows. An engine of its own goes through the run again, so that the run on the page is never held up.
+// The events that the diagram shows. An engine of its own goes through the run again, so that the run on the page is
+// never held up.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
 import type { CausalChain, DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/extras";
@@ -13,7 +14,9 @@ import { Events } from "./events.js";
 
 /** The events around the stretch in view are fetched too: at least so much time before and after it. */
 const MARGIN = 60_000;
-/** The engine rests for this many times as long as its last answer took, but not longer than `MAX_REST_MS` milliseconds. */
+/**
+ * The engine rests for this many times as long as its last answer took, but not longer than `MAX_REST_MS` milliseconds.
+ */
 const REST = 3;
 const MAX_REST_MS = 500;
 
@@ -22,7 +25,9 @@ export class Source {
   events: Events | null = null;
   counts: DiagramCounts | null = null;
   outages: readonly DiagramOutage[] = [];
-  /** What led to the latest violation that the page has shown. It stays when the user steps back to look at the causes. */
+  /**
+   * What led to the latest violation that the page has shown. It stays when the user steps back to look at the causes.
+   */
   chain: CausalChain | null = null;
   /** How much of the run the diagram has gone through, from 0 to 1. */
   progress = 0;
@@ -44,7 +49,9 @@ export class Source {
     this.#changed = changed;
   }
 
-  /** Fetches the events of the time window `stretch` in the background, unless they are loaded. The newest request wins. */
+  /**
+   * Fetches the events of the time window `stretch` in the background, unless they are loaded. The newest request wins.
+   */
   want(connection: Connection, view: View, stretch: TimeWindow): void {
     this.#wanted = { connection, view, stretch };
     if (!this.#isFetching) void this.#serveRequests();
@@ -104,8 +111,8 @@ export class Source {
   }
 
   /**
-   * Fetches the events of a time window with a margin into this object's fields, and returns true. Returns false if they are loaded
-   * already, or if the run is missing or has failed before.
+   * Fetches the events of a time window with a margin into this object's fields, and returns true. Returns false if
+   * they are loaded already, or if the run is missing or has failed before.
    */
   async #fetchWindow(connection: Connection, view: View, { from, to }: TimeWindow): Promise<boolean> {
     const { recorded: script } = connection;

@@ -16,7 +16,9 @@ const TITLES: Readonly<Record<keyof JobBytes, string>> = { input: "Input", shuff
 const SECOND: Micros = 1_000_000;
 const STAGES: readonly (keyof JobBytes)[] = ["input", "shuffle", "output"];
 
-/** Returns megabytes per second for each interval between two samples. A rate is negative when finished work was lost. */
+/**
+ * Returns megabytes per second for each interval between two samples. A rate is negative when finished work was lost.
+ */
 export const ratesOf = ({ samples }: JobCourse, stage: keyof JobBytes): number[] =>
   samples.slice(1).map((sample, i) => (sample[stage] - (samples[i]?.[stage] ?? 0)) / SAMPLE_EVERY);
 
@@ -98,7 +100,10 @@ export class RateChart extends Styled {
       <path class="rate" d="M${MARGIN.left},${y(0)}${steps.join("")}V${y(0)}" />`;
   }
 
-  /** Draws a line through all rows. Its label stands in the row of the output, which is empty while the maps run, or at the top. */
+  /**
+   * Draws a line through all rows. Its label stands in the row of the output, which is empty while the maps run, or at
+   * the top.
+   */
   #drawEvent(at: Micros, kind: "killed" | "done", label: string, bottom: number) {
     const x = this.#x(at);
     const isLeft = x + 48 > this.width;

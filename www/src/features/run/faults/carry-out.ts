@@ -8,7 +8,10 @@ import { send } from "../../../ui/dom/dom.js";
 /** How many steps are taken to wait for a write. */
 const MAX_WAIT_STEPS = 600;
 
-/** Applies an effect to the run of `connection`. `from` is an element of the page, which sends the events for a dialog and for a job. */
+/**
+ * Applies an effect to the run of `connection`. `from` is an element of the page, which sends the events for a dialog
+ * and for a job.
+ */
 export async function carryOut(effect: Effect, connection: Connection, from: EventTarget): Promise<void> {
   if (effect === "partition") send(from, "sb-partition", null);
   else if (effect === "crash-worker" || effect === "slow-worker") send(from, "sb-worker-fault", effect);

@@ -1,5 +1,6 @@
-// The bar at the lower edge of the picture: the state of the network, the main faults of a system, the repairs, and the menu of all faults.
-// A repair appears when something is broken, and no other button moves for it. A task shows only what it allows.
+// The bar at the lower edge of the picture: the state of the network, the main faults of a system, the repairs, and the
+// menu of all faults. A repair appears when something is broken, and no other button moves for it. A task shows only
+// what it allows.
 
 import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";

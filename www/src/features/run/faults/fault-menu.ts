@@ -1,4 +1,5 @@
-// The menu of all faults that apply to the run. It opens below its button, over the time controls, so that the cluster stays in sight.
+// The menu of all faults that apply to the run. It opens below its button, over the time controls, so that the cluster
+// stays in sight.
 
 import { css, html } from "lit";
 import { customElement, property, query } from "lit/decorators.js";

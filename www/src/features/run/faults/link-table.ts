@@ -93,8 +93,8 @@ export function linkTable(
 }
 
 /**
- * Draws a drop-down list with the value `current` selected. If `current` is not among the choices, it is added under the name
- * `customName`. `isHighlighted` highlights the list, and `onChoose` receives the value that the user chooses.
+ * Draws a drop-down list with the value `current` selected. If `current` is not among the choices, it is added under
+ * the name `customName`. `isHighlighted` highlights the list, and `onChoose` receives the value that the user chooses.
  */
 export function choiceList<T>(
   label: string,

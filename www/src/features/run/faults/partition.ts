@@ -150,7 +150,8 @@ export class PartitionDialog extends Dialog {
 
   #applyPartition() {
     this.close();
-    // A partition does not change the links of nodes on no side, so links that an earlier partition cut are opened first.
+    // A partition does not change the links of nodes on no side, so links that an earlier partition cut are opened
+    // first.
     const heal = (this.view?.frame.links.length ?? 0) > 0 ? [{ do: "heal" as const }] : [];
     void this.connection.act(...heal, { do: "partition", groups: this.#groups });
   }

@@ -1,5 +1,5 @@
-// The sentence above the picture, with a hint. The box has a fixed height, so the picture never moves. The text flows around the
-// element's children.
+// The sentence above the picture, with a hint. The box has a fixed height, so the picture never moves. The text flows
+// around the element's children.
 
 import { inWords, list } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";

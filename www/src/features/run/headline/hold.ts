@@ -34,7 +34,10 @@ export const readingTime = ({ text, isDecisive }: Sentence): number =>
 const isRecount = (one: Sentence, other: Sentence) =>
   other.isProgress && one.text.replace(/\d+/g, "") === other.text.replace(/\d+/g, "");
 
-/** Returns what to show at the real time `now`, when the run's own sentence is `current`. With `held` null, that is `current`. */
+/**
+ * Returns what to show at the real time `now`, when the run's own sentence is `current`. With `held` null, that is
+ * `current`.
+ */
 export function hold<S extends Sentence>(held: Held<S> | null, current: S, now: number): Held<S> {
   if (!held) return { shown: current, since: now, waiting: [] };
   const { shown, since } = held;

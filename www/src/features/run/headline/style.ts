@@ -1,4 +1,5 @@
-// The sentence and the hint share the lines of the box. At the smallest size all lines are equally high, so the box cuts none in half.
+// The sentence and the hint share the lines of the box. At the smallest size all lines are equally high, so the box
+// cuts none in half.
 
 import { css } from "lit";
 

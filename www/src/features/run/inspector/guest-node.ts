@@ -1,4 +1,5 @@
-// Inside a server that runs the visitor's own Raft: what it printed, where it stands in the source code, and its state as Go prints it.
+// Inside a server that runs the visitor's own Raft: what it printed, where it stands in the source code, and its state
+// as Go prints it.
 
 import { seconds } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type PropertyValues } from "lit";
@@ -48,7 +49,8 @@ export class InsideView extends Connected {
   @state() private open = false;
 
   /**
-   * While the run is paused, fetches the data again after a change of the server, the step or the folding, and when playing has stopped.
+   * While the run is paused, fetches the data again after a change of the server, the step or the folding, and when
+   * playing has stopped.
    */
   protected override updated(changed: PropertyValues<this>) {
     const triggers: ReadonlySet<PropertyKey> = new Set(["node", "step", "playing", "open"]);

@@ -1,4 +1,5 @@
-// The inspector: what can be done to the selected node or message, and its state. In a wide window a server's main actions appear beside it.
+// The inspector: what can be done to the selected node or message, and its state. In a wide window a server's main
+// actions appear beside it.
 
 import { span } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type TemplateResult } from "lit";
@@ -119,7 +120,10 @@ export class Inspector extends Panel {
     this.#placeActions();
   }
 
-  /** Moves the main actions next to the selected server. They stay here if the picture does not show it, or is too small. */
+  /**
+   * Moves the main actions next to the selected server. They stay here if the picture does not show it, or is too
+   * small.
+   */
   #placeActions() {
     const actions = this.renderRoot.querySelector<HTMLElement>(".actions");
     if (!actions) return;
@@ -174,7 +178,10 @@ export class Inspector extends Panel {
     return this.connection.story?.allowed(this.view) ?? null;
   }
 
-  /** Draws the button for an action. If the action is impossible or the lesson forbids it, the button is disabled and says why. */
+  /**
+   * Draws the button for an action. If the action is impossible or the lesson forbids it, the button is disabled and
+   * says why.
+   */
   #actionButton({ name, title, key, actions, why }: ActionButton) {
     const disabledReason = why ?? this.#allowed?.refusal(actions) ?? null;
     /** Applies the button's actions. During a task in a narrow window, also closes the inspector. */
@@ -249,8 +256,8 @@ export class Inspector extends Panel {
   }
 
   /**
-   * Draws the state and the timers of a node of a user's protocol and, with `asks`, the form for a request. The first call imports that
-   * element's code.
+   * Draws the state and the timers of a node of a user's protocol and, with `asks`, the form for a request. The first
+   * call imports that element's code.
    */
   #drawProtocolNode(node: Node, asks: boolean) {
     this.#protocolNodeImport ??= tracked(import("./protocol-node.js")).catch(() =>
@@ -295,11 +302,15 @@ export class Inspector extends Panel {
       ${this.#drawSpeedSettings(node, null)} ${this.#wipe(node)}`;
   }
 
-  /** Draws the drop-down lists for a node's disk speed, handling delay and clock. With `allowed`, only those that the task allows. */
+  /**
+   * Draws the drop-down lists for a node's disk speed, handling delay and clock. With `allowed`, only those that the
+   * task allows.
+   */
   #drawSpeedSettings(node: Node, allowed: Allowed | null) {
     const { config } = this.view;
     const { id, name } = node;
-    // Both are ranges of a write's duration, compared as text. In the list `DISKS`, null stands for the configured range.
+    // Both are ranges of a write's duration, compared as text. In the list `DISKS`, null stands for the configured
+    // range.
     const usualDisk = String(node.disk) === String(config.diskLatency);
     /** Returns true if no task is open, or if it allows the kind of action with this keyword. */
     const isAllowed = (word: string) => !allowed || allowed.some(word);
@@ -325,7 +336,10 @@ export class Inspector extends Panel {
       </div>`;
   }
 
-  /** Draws the button that erases the disk of a server or of a protocol's node, with a warning. Draws nothing for other nodes. */
+  /**
+   * Draws the button that erases the disk of a server or of a protocol's node, with a warning. Draws nothing for other
+   * nodes.
+   */
   #wipe({ kind, id, name }: Node) {
     if (kind !== "server" && kind !== "node") return nothing;
     return html`<details><summary>Wipe its disk…</summary>

@@ -61,7 +61,10 @@ export class Facts extends Panel {
   @property({ attribute: false }) node!: Node;
   @property({ type: Boolean }) playing = false;
 
-  /** Draws the node's state: the tables of Figure 2 for a running Raft server, and a list of the fields that apply for any other node. */
+  /**
+   * Draws the node's state: the tables of Figure 2 for a running Raft server, and a list of the fields that apply for
+   * any other node.
+   */
   override render() {
     const { node } = this;
     if (node.server) return this.#server(node, node.server);
@@ -76,8 +79,8 @@ export class Facts extends Panel {
   }
 
   /**
-   * Draws a field that `read` takes from the state `current`. While paused, it adds the field's value in the state `previous` before
-   * the step, if that differs.
+   * Draws a field that `read` takes from the state `current`. While paused, it adds the field's value in the state
+   * `previous` before the step, if that differs.
    */
   #drawWithChange<T>(previous: T | null | undefined, current: T, read: (one: T) => string) {
     const is = read(current);
@@ -85,17 +88,23 @@ export class Facts extends Panel {
     return html`${is}${was === is ? nothing : html` <span class="was">was ${was}</span>`}`;
   }
 
-  /** Draws the state of a server as in Figure 2 of the Raft paper. The persistent fields are shown both in memory and on disk. */
+  /**
+   * Draws the state of a server as in Figure 2 of the Raft paper. The persistent fields are shown both in memory and on
+   * disk.
+   */
   #server(node: Node, server: Server) {
     const { view } = this;
     const { frame } = view;
     const previous = view.before?.find((one) => one.id === node.id)?.server;
-    /** Draws the row `name` with the value that `read` takes from the server, and its value before the step if that differs. */
+    /**
+     * Draws the row `name` with the value that `read` takes from the server, and its value before the step if that
+     * differs.
+     */
     const fact = (name: string, read: (server: Server) => string) =>
       html`<dt>${name}</dt><dd>${this.#drawWithChange(previous, server, read)}</dd>`;
     /**
-     * Draws a persistent field as a table row: its value in memory (`volatile`) and on disk (`durable`), marked if they differ. The disk of
-     * a user's own Raft cannot be read (`known` is false).
+     * Draws a persistent field as a table row: its value in memory (`volatile`) and on disk (`durable`), marked if they
+     * differ. The disk of a user's own Raft cannot be read (`known` is false).
      */
     const persistentRow = (name: string, volatile: (server: Server) => string, durable: (disk: Durable) => string) => {
       if (!server.durable.known)
@@ -110,13 +119,16 @@ export class Facts extends Panel {
           title=${differsFromDisk ? "A crash now would lose the difference" : nothing}
         >${this.#drawWithChange(previous, server, (one) => durable(one.durable))}</td></tr>`;
     };
-    /** Describes a log by its range of indexes and its last term, if known. `base` is the last index in the snapshot; 0 without one. */
+    /**
+     * Describes a log by its range of indexes and its last term, if known. `base` is the last index in the snapshot; 0
+     * without one.
+     */
     const describeLog = (base: number, last: number, term: number | null) =>
       last === 0 ? "empty" : `${base > 0 ? `${base + 1} ` : ""}to ${last}${term === null ? "" : `, term ${term}`}`;
     /** Describes a snapshot by the last index that it covers; 0 means that there is none. */
     const base = (index: number) => (index === 0 ? "none" : `to ${index}`);
-    // `config.maxRaftState` is set if the servers take snapshots. `server.waiting` lists the clients' requests that await a reply, and
-    // `server.receiving` counts the bytes that have arrived of a snapshot.
+    // `config.maxRaftState` is set if the servers take snapshots. `server.waiting` lists the clients' requests that
+    // await a reply, and `server.receiving` counts the bytes that have arrived of a snapshot.
     return html`
       <table class="state" aria-label="Persistent state of ${node.name}">
         <thead><tr><th scope="col">Figure 2</th><th scope="col">in memory</th><th scope="col">on disk</th></tr></thead>
@@ -211,8 +223,8 @@ export class Facts extends Panel {
 
   /** Draws the rows that any node can have: timers, disk writes, slowness, clock drift and restarts. */
   #drawCommonRows(node: Node) {
-    // `node.disk` is the range of a write's duration; it is compared as text, and shown only if it differs from the run's setting.
-    // `incarnation` counts the node's boots.
+    // `node.disk` is the range of a write's duration; it is compared as text, and shown only if it differs from the
+    // run's setting. `incarnation` counts the node's boots.
     const { now, config } = this.view;
     return html`
       ${timersOf(node).map(

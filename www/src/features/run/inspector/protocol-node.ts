@@ -69,7 +69,10 @@ export class ProtocolNode extends Panel {
     return html`${this.asks ? this.#form() : nothing}${this.node.kind === "caller" ? this.#requests() : this.#state()}`;
   }
 
-  /** Draws the form for a request to this node or, at the client, to any node. A protocol that takes no requests has none. */
+  /**
+   * Draws the form for a request to this node or, at the client, to any node. A protocol that takes no requests has
+   * none.
+   */
   #form() {
     // The kind `caller` is the protocol's client. `ringOf` lists the nodes that run the protocol.
     const nodes = this.node.kind === "caller" ? ringOf(this.view.frame) : [this.node];
@@ -120,7 +123,10 @@ export class ProtocolNode extends Panel {
     return this.#fields("Requests", fields.length > 0 ? `${role}, newest first` : "", fields, "None so far.");
   }
 
-  /** Draws a list of fields under a heading, or the sentence `none`. After a step, a field that has changed says what it was. */
+  /**
+   * Draws a list of fields under a heading, or the sentence `none`. After a step, a field that has changed says what it
+   * was.
+   */
   #fields(heading: string, remark: string, fields: readonly Field[], none: string) {
     // `view.before` has the nodes as they were before the last step, by id.
     const before = new Map(this.playing ? [] : this.view.before?.[this.node.id]?.shown?.fields);

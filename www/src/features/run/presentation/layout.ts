@@ -10,8 +10,9 @@ import {
 } from "../../../model/geometry/layout.js";
 
 /**
- * The smallest size of the drawing. It is enlarged to fill its room, so that its smallest text, of 10 pixels, is read from afar. In a
- * window of 1280 × 720 the subtitle may then have two lines and a question with its choices, and a cluster has room for its logs beside it.
+ * The smallest size of the drawing. It is enlarged to fill its room, so that its smallest text, of 10 pixels, is read
+ * from afar. In a window of 1280 × 720 the subtitle may then have two lines and a question with its choices, and a
+ * cluster has room for its logs beside it.
  */
 const CLUSTER = { width: 400, height: 264 };
 const MARGIN = 16;
@@ -35,8 +36,9 @@ export function layout(width: number, height: number, shape: Shape): Layout {
 type Size = Pick<Box, "width" | "height">;
 
 /**
- * Places the servers and any nodes of a user's protocol (`others`) on an ellipse, and the clients in a column to its right. In the result,
- * `at` is the point where a node's messages start and end, `inset` their distance from it, and `nodeR` and `timerR` are radii.
+ * Places the servers and any nodes of a user's protocol (`others`) on an ellipse, and the clients in a column to its
+ * right. In the result, `at` is the point where a node's messages start and end, `inset` their distance from it, and
+ * `nodeR` and `timerR` are radii.
  */
 function clusterLayout({ width, height }: Size, shape: Shape): Layout {
   const { servers, clients } = shape;

@@ -1,4 +1,5 @@
-// The logs as a presentation shows them: the last entries of each server with their terms, large enough for the back of a room.
+// The logs as a presentation shows them: the last entries of each server with their terms, large enough for the back of
+// a room.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -16,7 +17,10 @@ const LETTERS = 4;
 export const haveNews = ({ logs: { rows } }: View): boolean =>
   rows.some((row) => row.lastIndex > row.commitIndex) || divergent(rows).size > 0;
 
-/** Draws a table with a row for each server and the last `COLUMNS` indexes of the longest log, and sentences on lost entries. */
+/**
+ * Draws a table with a row for each server and the last `COLUMNS` indexes of the longest log, and sentences on lost
+ * entries.
+ */
 export function drawLogs({ logs, frame, now }: View) {
   const last = Math.max(COLUMNS, logs.longest);
   const indexes = Array.from({ length: COLUMNS }, (_, i) => last - COLUMNS + 1 + i);
@@ -30,7 +34,10 @@ export function drawLogs({ logs, frame, now }: View) {
     ${gone.map((text) => html`<p>${text}</p>`)}</div>`;
 }
 
-/** Draws the entry at `index` of a server's log. An entry that was lost there shortly before `now` (microseconds) is struck out. */
+/**
+ * Draws the entry at `index` of a server's log. An entry that was lost there shortly before `now` (microseconds) is
+ * struck out.
+ */
 function drawEntry(row: LogRow, index: number, now: number) {
   const entry = row.entries.find((one) => one.index === index);
   const lost = lostBy(row, now)?.entries.find((one) => one.index === index);

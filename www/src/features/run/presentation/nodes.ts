@@ -38,8 +38,8 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
             : svg`<text class="name" x=${n(centre.x)} y=${n(radius < 26 ? centre.y + 4 : centre.y - radius * 0.12)}
               font-size=${n(Math.max(12, radius * 0.48))}>${node.name}</text>`
         }`;
-  // `serverButton` adds the circle, the timer, the crown and the votes around `face`. `haloGap` is the pixels between the timer and the
-  // selection ring, and "member" draws every server as a full member of the cluster.
+  // `serverButton` adds the circle, the timer, the crown and the votes around `face`. `haloGap` is the pixels between
+  // the timer and the selection ring, and "member" draws every server as a full member of the cluster.
   const haloGap = 3;
   return serverButton(context, node, "member", replication, face, haloGap);
 }

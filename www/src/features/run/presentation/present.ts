@@ -1,4 +1,5 @@
-// A run on a projector: the cluster fills the window, the story or the headline is its subtitle, and the arrow keys lead through it.
+// A run on a projector: the cluster fills the window, the story or the headline is its subtitle, and the arrow keys
+// lead through it.
 
 import { inWords, seconds } from "@splitbrain/shared/format.js";
 import { encode, isReachable, MAX_QR_LENGTH, PREFIX } from "@splitbrain/shared/link.js";
@@ -25,7 +26,10 @@ const LOOK: Look = { layout, server: drawLargeServer, client: drawLargeClient };
 /** Beside the logs the servers need not show the ends of theirs. */
 const LOOK_BESIDE_LOGS: Look = { ...LOOK, server: (context, node) => drawLargeServer(context, node, false) };
 
-/** The keys of the page that work in a presentation: those of time, faults and dialogs. Others would change what is hidden behind it. */
+/**
+ * The keys of the page that work in a presentation: those of time, faults and dialogs. Others would change what is
+ * hidden behind it.
+ */
 const PAGE_KEYS = " ,.a[]pmhcitns?";
 
 /** What the subtitle says at once. */
@@ -203,7 +207,8 @@ export class Present extends Panel {
   #page: HTMLElement | null = null;
 
   /**
-   * Sets the CSS variable `--presented`, which enlarges the page's dialogs so that their smallest text is as large as the presentation's.
+   * Sets the CSS variable `--presented`, which enlarges the page's dialogs so that their smallest text is as large as
+   * the presentation's.
    */
   readonly #scaleDialogs = () => {
     this.#page ??= (this.getRootNode() as ShadowRoot).host as HTMLElement;
@@ -218,8 +223,8 @@ export class Present extends Panel {
   }
 
   /**
-   * Returns the slides of a story at this moment, in order: the answer to its last question, the scene's paragraphs, then the next question
-   * or, at the end, the conclusion and the task.
+   * Returns the slides of a story at this moment, in order: the answer to its last question, the scene's paragraphs,
+   * then the next question or, at the end, the conclusion and the task.
    */
   #slides(story: OpenStory): Slide[] {
     const { view } = this;
@@ -248,8 +253,8 @@ export class Present extends Panel {
   }
 
   /**
-   * Whether the logs are shown. They appear for a story about logs or at an uncommitted or conflicting entry. Reading this records that in
-   * `#runWithLogs`, so that they stay for the rest of the run.
+   * Whether the logs are shown. They appear for a story about logs or at an uncommitted or conflicting entry. Reading
+   * this records that in `#runWithLogs`, so that they stay for the rest of the run.
    */
   get #showsLogs(): boolean {
     const { view } = this;
@@ -333,7 +338,10 @@ export class Present extends Panel {
     if (moment) this.#timer = clock.after(REST_MS, () => void this.#makeLink(moment));
   }
 
-  /** Encodes the run as the link for the QR code. The link is dropped if `moment` is no longer the key of the moment shown. */
+  /**
+   * Encodes the run as the link for the QR code. The link is dropped if `moment` is no longer the key of the moment
+   * shown.
+   */
   async #makeLink(moment: string) {
     const script = await this.connection.script().catch(() => null);
     // A run that is too long for a link is too long for a code as well.
@@ -347,7 +355,10 @@ export class Present extends Panel {
     else this.wantsQrCode = !this.wantsQrCode;
   };
 
-  /** Goes to the next (1) or previous (-1) slide of the story, or by one step without a story. While playing, 1 skips to the next stop. */
+  /**
+   * Goes to the next (1) or previous (-1) slide of the story, or by one step without a story. While playing, 1 skips to
+   * the next stop.
+   */
   #go(by: 1 | -1) {
     const { connection, view } = this;
     const story = this.#story;

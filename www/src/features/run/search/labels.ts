@@ -4,7 +4,10 @@ import { count, inWords, list, sentence } from "@splitbrain/shared/format.js";
 import { cannotTell, NO_RUNS, runsLeftOut, verdictWithoutFailure } from "@splitbrain/shared/search-verdict.js";
 import type { View } from "../../../model/view.js";
 
-/** Returns the name of a property for the beginning of a sentence. A protocol's property is quoted as its author wrote it. */
+/**
+ * Returns the name of a property for the beginning of a sentence. A protocol's property is quoted as its author wrote
+ * it.
+ */
 export const propertyName = (view: View, name: string): string => (view.config.protocol ? `“${name}”` : inWords(name));
 
 /** How many runs a search has tried, and how many of them it could not check to their end. */

@@ -33,7 +33,10 @@ const KINDS = [
 type Result = OrdersProgress & { readonly limits: OrderLimits };
 
 class ModelChecker extends RunSearch<Result> {
-  /** Searches from the moment at which a run was saved, or if `quiet` from the next one at which no message is in flight. */
+  /**
+   * Searches from the moment at which a run was saved, or if `quiet` from the next one at which no message is in
+   * flight.
+   */
   begin(run: SavedRun, quiet: boolean, limits: OrderLimits): Promise<void> {
     return this.start(run.script, null, async ([extras]) => {
       await this.advance(await new extras.Orders(run.script, await prepare(extras, run), quiet, limits), (reached) => {
@@ -114,7 +117,10 @@ export class ModelCheckingPanel extends SearchPanel {
     await checkerOf(this.connection).begin(await this.startHere(), this.quiet, this.limits);
   };
 
-  /** Draws the result of the search: a property is violated, it was cancelled, it reached its limit of states, or all states are safe. */
+  /**
+   * Draws the result of the search: a property is violated, it was cancelled, it reached its limit of states, or all
+   * states are safe.
+   */
   #drawResult({ from, states, depth, done, complete, found, limits }: Result) {
     const all = count(states, "state");
     if (found)

@@ -1,4 +1,5 @@
-// Random search (Monte Carlo): simulates many random continuations of the run from the moment shown, and reports how they end.
+// Random search (Monte Carlo): simulates many random continuations of the run from the moment shown, and reports how
+// they end.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
 import { addFaults, type FaultCount } from "@splitbrain/shared/search-verdict.js";
@@ -46,7 +47,10 @@ const COUNTS = [200, 2_000, 10_000];
 /** How many runs a worker simulates between two reports. */
 const BATCH_SIZE = 10;
 
-/** For `trace`: the steps sampled before it bisects, the runs that each worker simulates from a step, and their length in microseconds. */
+/**
+ * For `trace`: the steps sampled before it bisects, the runs that each worker simulates from a step, and their length
+ * in microseconds.
+ */
 const FIRST_SAMPLED_STEPS = 9;
 const RUNS_PER_WORKER = 30;
 const SAMPLE_DURATION = 5_000_000;
@@ -116,8 +120,8 @@ class RandomSearch extends RunSearch<Result> {
   }
 
   /**
-   * Finds the step after which a failure was hard to avoid. It samples random runs from evenly spaced steps before the failure, then
-   * bisects to the step at which the share of failing runs reaches a half.
+   * Finds the step after which a failure was hard to avoid. It samples random runs from evenly spaced steps before the
+   * failure, then bisects to the step at which the share of failing runs reaches a half.
    */
   trace(saved: SavedRun, failure: Failure): Promise<void> {
     this.samples = [];
@@ -150,7 +154,10 @@ class RandomSearch extends RunSearch<Result> {
     });
   }
 
-  /** Simulates the run of one seed again, and returns it as a saved run. It uses another worker, so a running search is not disturbed. */
+  /**
+   * Simulates the run of one seed again, and returns it as a saved run. It uses another worker, so a running search is
+   * not disturbed.
+   */
   async script({ start, options }: Result, seed: number): Promise<string> {
     const { extras, engine } = new ExtrasWorker(this.timeoutMs, { showsProgress: true });
     try {
@@ -171,7 +178,10 @@ class RandomSearch extends RunSearch<Result> {
   }
 }
 
-/** Returns the items, each with the `share` that its `hits` among `of` runs give: an estimate with a confidence interval. */
+/**
+ * Returns the items, each with the `share` that its `hits` among `of` runs give: an estimate with a confidence
+ * interval.
+ */
 async function withShares<T extends { readonly hits: number }>(extras: Extras, items: readonly T[], of: number) {
   const shares = await extras.shares(new Uint32Array(items.map(({ hits }) => hits)), of);
   return items.map((item, i) => ({ ...item, share: shares[i] as Share }));
@@ -340,7 +350,9 @@ export class RandomSearchPanel extends SearchPanel {
     await searchOf(this.connection).begin(await this.startHere(), options, this.runCount);
   };
 
-  /** Draws how the runs ended: the violations, the final leaders or a protocol's costs, and the clients' longest waits. */
+  /**
+   * Draws how the runs ended: the violations, the final leaders or a protocol's costs, and the clients' longest waits.
+   */
   #drawResult(result: Result) {
     const { start, options, outcomes, violations, costs, counts, faults } = result;
     if (outcomes.length === 0 && violations.length === 0) return nothing;

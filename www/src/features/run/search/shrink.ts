@@ -11,7 +11,10 @@ import { Connected } from "../../../ui/panel.js";
 import { statusOf } from "../../../ui/search-panel.js";
 
 class Shrinker extends RunSearch<{ readonly property: string; readonly shrunk: Shrunk | null }> {
-  /** Shrinks the saved run `script` so that it still violates `property`. Does nothing while another run is being shrunk. */
+  /**
+   * Shrinks the saved run `script` so that it still violates `property`. Does nothing while another run is being
+   * shrunk.
+   */
   async begin(script: string, property: string): Promise<void> {
     if (this.isRunning) return;
     await this.start(script, { property, shrunk: null }, async ([extras]) => {

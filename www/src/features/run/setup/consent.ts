@@ -27,11 +27,17 @@ export class ConsentDialog extends Dialog {
 
   protected readonly heading = "This run contains code";
   @property({ attribute: false }) run!: NonNullable<Connection["awaitingConsent"]>;
-  /** Whether the user can agree. This comes late, so that a click on something that was here before does not count as consent. */
+  /**
+   * Whether the user can agree. This comes late, so that a click on something that was here before does not count as
+   * consent.
+   */
   @state() private ready = false;
   @state() private editor = hasEditor();
 
-  /** Opens the dialog, enables the buttons that open the run after `READ_FIRST_MS`, and loads the editor that shows the code. */
+  /**
+   * Opens the dialog, enables the buttons that open the run after `READ_FIRST_MS`, and loads the editor that shows the
+   * code.
+   */
   protected override firstUpdated() {
     this.show();
     clock.after(READ_FIRST_MS, () => {
@@ -93,7 +99,10 @@ export class ConsentDialog extends Dialog {
     }</div>`;
   }
 
-  /** Closes the dialog and opens the run. `how` says whether its programs may run. A protocol is tried first; a notice shows any error. */
+  /**
+   * Closes the dialog and opens the run. `how` says whether its programs may run. A protocol is tried first; a notice
+   * shows any error.
+   */
   async #open(how: "run" | "refuse") {
     const { connection, run } = this;
     const { json, open, agreed } = run;

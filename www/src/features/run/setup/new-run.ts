@@ -21,9 +21,9 @@ import {
 } from "./settings.js";
 
 /**
- * Returns the form's initial configuration: `defaults`, with the values of the run `last` for the settings that the form shows,
- * and with its user's Raft, if any. Other settings are not copied: the new run would inherit a switched-off rule unseen. Nothing is copied
- * from a test's run.
+ * Returns the form's initial configuration: `defaults`, with the values of the run `last` for the settings that the
+ * form shows, and with its user's Raft, if any. Other settings are not copied: the new run would inherit a switched-off
+ * rule unseen. Nothing is copied from a test's run.
  */
 function initialConfig(fields: readonly FormField[], defaults: Config, last: Config | null): Config {
   const base = withDefaults(structuredClone(defaults), fields);
@@ -162,7 +162,10 @@ export class NewRun extends Dialog {
     return html`<label title=${title ?? nothing}>${label}${field}</label>`;
   }
 
-  /** Draws a number input. Its value `current` and the value for `set` are in the engine's units; null means an empty field. */
+  /**
+   * Draws a number input. Its value `current` and the value for `set` are in the engine's units; null means an empty
+   * field.
+   */
   #numberField(
     { min = 0, max = 60_000, unit = 1, empty, isWhole }: Setting,
     label: string,

@@ -82,7 +82,10 @@ export class Steps extends Panel {
     this.renderRoot.querySelector<HTMLElement>(".why")?.scrollIntoView({ block: "nearest" });
   }
 
-  /** Draws the chain of causes if the user asked for one, the buttons that filter by kind, and the latest steps of those kinds. */
+  /**
+   * Draws the chain of causes if the user asked for one, the buttons that filter by kind, and the latest steps of those
+   * kinds.
+   */
   override render() {
     const { steps, frame } = this.view;
     const matching = steps.filter((step) => !this.hiddenKinds.has(step.kind) || (isNoted(step) && frame.protocol));

@@ -46,9 +46,13 @@ export interface StepOptions {
   readonly now?: boolean;
 }
 
-/** Draws a step as a list item. `go` and `why` add buttons, `detail` adds the state changes, and `now` marks the current step. */
+/**
+ * Draws a step as a list item. `go` and `why` add buttons, `detail` adds the state changes, and `now` marks the current
+ * step.
+ */
 export function stepRow(step: ToldStep, { why, go, detail = false, now = false }: StepOptions = {}): TemplateResult {
-  // `changes` describes the state that the step changed, and `notes` are the reasons that the node gave for its decisions.
+  // `changes` describes the state that the step changed, and `notes` are the reasons that the node gave for its
+  // decisions.
   const facts = detail ? [...step.changes, ...step.notes] : [];
   const time = html`<time class="mono soft">${seconds(step.at)}</time>`;
   return html`<li class="${step.kind} ${now ? "now" : ""}" aria-current=${now ? "step" : nothing} data-step=${step.number}>

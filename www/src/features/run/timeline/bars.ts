@@ -77,7 +77,10 @@ export interface Known {
   readonly until: Micros;
 }
 
-/** The engine lists only the past. After the user has gone back, the list `before` is kept, because those bars will come again. */
+/**
+ * The engine lists only the past. After the user has gone back, the list `before` is kept, because those bars will come
+ * again.
+ */
 export const stillKnown = (before: Known | null, now: Micros): Known | null =>
   before && before.from <= now && now < before.until ? before : null;
 

@@ -1,5 +1,6 @@
-// A scale on which bars can be read. An operation takes some 50 ms of a run of many seconds, so idle time gets only a few pixels, and a
-// long wait not many more than a short one. The order of all times is kept, and with it which operations overlap.
+// A scale on which bars can be read. An operation takes some 50 ms of a run of many seconds, so idle time gets only a
+// few pixels, and a long wait not many more than a short one. The order of all times is kept, and with it which
+// operations overlap.
 
 import type { Micros } from "splitbrain";
 import { type Scale, scaleThrough, timeAt, xOf } from "./scale.js";
@@ -18,8 +19,8 @@ const MAX_AFTER_FAULT = 110;
 const MAX_IDLE = 44;
 
 /**
- * Returns a scale from `start` to `end` that begins at pixel 0 and is as wide as it needs. It has a knot at each end of a bar and at each
- * time in `faults`.
+ * Returns a scale from `start` to `end` that begins at pixel 0 and is as wide as it needs. It has a knot at each end of
+ * a bar and at each time in `faults`.
  */
 export function compress(bars: readonly Span[], faults: readonly Micros[], start: Micros, end: Micros): Scale {
   const opened = new Map<Micros, number>([[start, 0]]);
@@ -49,7 +50,10 @@ export function compress(bars: readonly Span[], faults: readonly Micros[], start
   return scaleThrough(times, xs, x);
 }
 
-/** Returns the part of `whole` from the time `start` on that fits between two pixels, with each of its pixels `zoom` wide. */
+/**
+ * Returns the part of `whole` from the time `start` on that fits between two pixels, with each of its pixels `zoom`
+ * wide.
+ */
 export function windowOf(whole: Scale, start: Micros, left: number, right: number, zoom: number): Scale {
   const origin = xOf(whole, start);
   const end = Math.max(start + 1, timeAt(whole, origin + (right - left) / zoom));
@@ -73,8 +77,8 @@ export const breaksOf = ({ times, xs }: Scale): Span[] =>
 const AFTER_TURN = 0.65;
 
 /**
- * Returns the time at which a window of `width` pixels begins. It stays at `start` while `now` is in it, and then turns like a page: text
- * that scrolls cannot be read.
+ * Returns the time at which a window of `width` pixels begins. It stays at `start` while `now` is in it, and then turns
+ * like a page: text that scrolls cannot be read.
  */
 export function pageStart(whole: Scale, start: Micros, now: Micros, width: number): Micros {
   if (whole.right <= width) return whole.start;

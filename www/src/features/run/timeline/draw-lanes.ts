@@ -20,7 +20,10 @@ const MIN_OUTLINED_HEIGHT = 14;
 
 const timeOf = ({ at }: Mark) => at;
 
-/** Draws a lane for each server. The thickness shows its Raft role, the colour its term, dots a crash, and ticks its commits. */
+/**
+ * Draws a lane for each server. The thickness shows its Raft role, the colour its term, dots a crash, and ticks its
+ * commits.
+ */
 export function drawRoles(ink: Ink, picture: Picture): void {
   const { scale, theme, marks, nodes, known } = picture;
   const laneHeight = Math.min(18, picture.rows.laneHeight);

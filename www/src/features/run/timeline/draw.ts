@@ -1,4 +1,5 @@
-// Paints the timeline: the lanes with their names, the marks of faults and violations, branches, the axis, and the time that the page shows.
+// Paints the timeline: the lanes with their names, the marks of faults and violations, branches, the axis, and the time
+// that the page shows.
 
 import { seconds, span, tickLabel, ticks } from "@splitbrain/shared/format.js";
 import type { Mark } from "splitbrain";
@@ -135,7 +136,10 @@ function drawBranches(ink: Ink, { scale, rows, theme, branches }: Picture): void
   ink.setLineDash([]);
 }
 
-/** Fades what comes after the time shown. Covers the part that an open story has not reached, and writes the reason on it. */
+/**
+ * Fades what comes after the time shown. Covers the part that an open story has not reached, and writes the reason on
+ * it.
+ */
 function drawFuture(ink: Ink, { scale, rows, theme, now, known, hidden }: Picture): void {
   const here = xOf(scale, now);
   if (now < known) {
@@ -189,7 +193,9 @@ function drawTimeLabels(ink: Ink, picture: Picture): void {
   }
 }
 
-/** Draws the whole run as a thin strip, like a scroll bar: its commits, its faults, and the part that the lanes show. */
+/**
+ * Draws the whole run as a thin strip, like a scroll bar: its commits, its faults, and the part that the lanes show.
+ */
 function drawOverview(ink: Ink, { whole, scale, rows, theme, marks, known }: Picture): void {
   const top = rows.height - 6;
   ink.fillStyle = plain("line", theme);

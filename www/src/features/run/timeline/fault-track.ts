@@ -1,5 +1,5 @@
-// The faults of the run as bars in the timeline. A bar can be moved, ended at another time or removed; then the run diverges from
-// there, as a new branch.
+// The faults of the run as bars in the timeline. A bar can be moved, ended at another time or removed; then the run
+// diverges from there, as a new branch.
 
 import { count, seconds, span } from "@splitbrain/shared/format.js";
 import { html, LitElement, nothing, type PropertyValues } from "lit";
@@ -76,7 +76,10 @@ export class FaultTrack extends LitElement {
     this.#rows = packed(this.#periods, scale, furthest(this.view), this.room, widthOf);
   }
 
-  /** The faults that have begun by the furthest moment of this branch. The list is cached until the saved run or that moment changes it. */
+  /**
+   * The faults that have begun by the furthest moment of this branch. The list is cached until the saved run or that
+   * moment changes it.
+   */
   get #allPeriods(): Period[] {
     const { frame, config, marks } = this.view;
     const script = this.connection.recorded;
@@ -148,8 +151,8 @@ export class FaultTrack extends LitElement {
   }
 
   /**
-   * Positions the bars in their rows, tells the timeline their rows and times (`sb-track`) if those changed, and focuses a menu that has
-   * just opened.
+   * Positions the bars in their rows, tells the timeline their rows and times (`sb-track`) if those changed, and
+   * focuses a menu that has just opened.
    */
   protected override updated(changed: PropertyValues) {
     const list = this.#periods;
@@ -229,7 +232,9 @@ export class FaultTrack extends LitElement {
     this.draft = null;
   };
 
-  /** Handles a click, unless it is the end of a drag. A screen reader clicks without a pointer, and `detail` is then 0. */
+  /**
+   * Handles a click, unless it is the end of a drag. A screen reader clicks without a pointer, and `detail` is then 0.
+   */
   #onClick(event: MouseEvent, index: number) {
     if (!this.#wasDragged || event.detail === 0) this.#toggleMenu(index);
   }
@@ -241,7 +246,10 @@ export class FaultTrack extends LitElement {
 
   // ── Keys ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Handles keys on bar `index`: ← → move it (with Shift, its end), ↑ ↓ go to another bar, Enter opens its menu, Delete removes it. */
+  /**
+   * Handles keys on bar `index`: ← → move it (with Shift, its end), ↑ ↓ go to another bar, Enter opens its menu, Delete
+   * removes it.
+   */
   #onKey(event: KeyboardEvent, period: Period, index: number) {
     const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     const next = { ArrowUp: index - 1, ArrowDown: index + 1 }[event.key];
@@ -283,7 +291,8 @@ export class FaultTrack extends LitElement {
   }
 
   #focusBar(index: number) {
-    // The run may have taken a while to change. A menu that was opened meanwhile keeps the focus, without which it would close.
+    // The run may have taken a while to change. A menu that was opened meanwhile keeps the focus, without which it
+    // would close.
     if (this.menu) return;
     this.focused = index;
     void this.updateComplete.then(() => {
@@ -293,14 +302,18 @@ export class FaultTrack extends LitElement {
 
   // ── Changing the run ───────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Whether the pointer last dragged a bar. The click that follows is then ignored; that of a finger may come much later. */
+  /**
+   * Whether the pointer last dragged a bar. The click that follows is then ignored; that of a finger may come much
+   * later.
+   */
   #wasDragged = false;
   /** Whether the run is being changed. The bar's draft is still shown, and must not be applied again. */
   #isChanging = false;
 
   /**
-   * Sets `draft`, the preview of the bar `period`. It takes the times of `from`, and shifts the whole bar or only its end by `by`, within
-   * the run. `from` differs from `period` when keys move a preview further. The run does not change yet.
+   * Sets `draft`, the preview of the bar `period`. It takes the times of `from`, and shifts the whole bar or only its
+   * end by `by`, within the run. `from` differs from `period` when keys move a preview further. The run does not change
+   * yet.
    */
   #previewMove(from: Period, grabbed: Grabbed, by: Micros, period = from) {
     const minDuration = (this.scale.end - this.scale.start) / 500;
@@ -326,7 +339,10 @@ export class FaultTrack extends LitElement {
     if (draft) this.#branchWithChange(draft.period, draft.to);
   }
 
-  /** Starts a branch in which a fault has the times `to`, or is removed if `to` is null. Then goes to the moment that changed. */
+  /**
+   * Starts a branch in which a fault has the times `to`, or is removed if `to` is null. Then goes to the moment that
+   * changed.
+   */
   async #branchWithChange(period: Period, to: FaultTimes) {
     this.menu = false;
     this.#isChanging = true;
@@ -334,7 +350,8 @@ export class FaultTrack extends LitElement {
     // The new end if only the end has moved, else the new start, or the old start of a removed fault.
     const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
     try {
-      // `moved` rewrites the saved run. `from` is the time of the first difference; later actions on single messages are dropped.
+      // `moved` rewrites the saved run. `from` is the time of the first difference; later actions on single messages
+      // are dropped.
       const {
         json,
         from,

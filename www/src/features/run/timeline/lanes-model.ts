@@ -1,4 +1,5 @@
-// Decides what the timeline's lanes show, asks the engine for it, and keeps the place of the window on the clients' operations.
+// Decides what the timeline's lanes show, asks the engine for it, and keeps the place of the window on the clients'
+// operations.
 
 import type { Micros, Node } from "splitbrain";
 import { tracked } from "../../../engine/clock.js";

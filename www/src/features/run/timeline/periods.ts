@@ -1,5 +1,5 @@
-// The faults of a run as periods, such as a crash until the restart. They are read from the saved run. A period that is moved
-// or removed gives another saved run.
+// The faults of a run as periods, such as a crash until the restart. They are read from the saved run. A period that is
+// moved or removed gives another saved run.
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Action, Config, Micros, NodeId } from "splitbrain";
@@ -91,9 +91,9 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
 }
 
 /**
- * Rewrites the saved run `json`, so that a fault has the times `to` (null removes it) and the run ends at `end`. Also returns
- * `from`, the time of the first difference, and `left`, the number of later actions on single messages. Those actions are dropped,
- * because messages have other numbers in the new run.
+ * Rewrites the saved run `json`, so that a fault has the times `to` (null removes it) and the run ends at `end`. Also
+ * returns `from`, the time of the first difference, and `left`, the number of later actions on single messages. Those
+ * actions are dropped, because messages have other numbers in the new run.
  */
 export function moved(
   json: string,
@@ -104,7 +104,8 @@ export function moved(
   // The fingerprint is a hash of the old run's steps. It is left out, because the new run would not match it.
   const { fingerprint, ...script } = JSON.parse(json) as { acts: Recorded[]; fingerprint?: unknown };
   const { begun, ended, isAlone, repair } = period;
-  // The new time of each action of this fault, by its index; null removes the action. An ending action that other faults share is not removed.
+  // The new time of each action of this fault, by its index; null removes the action. An ending action that other
+  // faults share is not removed.
   const newTimes = new Map<number, Micros | null>(begun.map((index) => [index, to?.at ?? null]));
   for (const index of ended) if (to || isAlone) newTimes.set(index, to?.until ?? null);
   const changes = [...newTimes].filter(([index, at]) => script.acts[index]?.at !== at);
@@ -132,12 +133,18 @@ export function moved(
 /** Returns the effect of an action that repairs exactly these parts of the cluster, and breaks none. */
 const repairing = (...parts: string[]): Effect => ({ breaks: [], isRepaired: (part) => parts.includes(part) });
 
-/** Returns the effect of an action that breaks these parts, and repairs those in `repairs`. `repair` is the action that undoes it. */
+/**
+ * Returns the effect of an action that breaks these parts, and repairs those in `repairs`. `repair` is the action that
+ * undoes it.
+ */
 function breaking(text: string, breaks: readonly string[], repair: Action, repairs: readonly string[] = []): Effect {
   return { ...repairing(...repairs), text, breaks, repair };
 }
 
-/** Returns which parts of the cluster an action breaks and repairs, and the action that undoes it; null if it is not tracked. */
+/**
+ * Returns which parts of the cluster an action breaks and repairs, and the action that undoes it; null if it is not
+ * tracked.
+ */
 function effectOf(act: Action, { config, nodes, name, site }: Cluster): Effect | null {
   switch (act.do) {
     case "crash":
@@ -210,7 +217,10 @@ function effectOf(act: Action, { config, nodes, name, site }: Cluster): Effect |
   }
 }
 
-/** Returns the value that an action gives to a setting of a node, the setting's usual value, and the words for a wrong one. */
+/**
+ * Returns the value that an action gives to a setting of a node, the setting's usual value, and the words for a wrong
+ * one.
+ */
 function settingOf(act: Extract<Action, { do: "slow" | "drift" | "disk" }>, config: Config) {
   if (act.do === "slow") return { what: " slow", value: act.by, usual: { by: 0 } };
   if (act.do === "drift") return { what: "'s clock wrong", value: act.ppm, usual: { ppm: 0 } };
@@ -219,7 +229,9 @@ function settingOf(act: Extract<Action, { do: "slow" | "drift" | "disk" }>, conf
 
 const MEASURES = { latency: "slow", loss: "lossy", duplication: "duplicating", reordering: "out of order" } as const;
 
-/** Returns the effect of a change of link quality. A value that differs from the run's configuration counts as a fault. */
+/**
+ * Returns the effect of a change of link quality. A value that differs from the run's configuration counts as a fault.
+ */
 function qualityEffect(act: Extract<Action, { do: "quality" }>, config: Config, name: Cluster["name"]): Effect {
   const { from = null, to = null } = act;
   const measuresSet = (Object.keys(MEASURES) as (keyof typeof MEASURES)[]).filter(
@@ -236,7 +248,10 @@ function qualityEffect(act: Extract<Action, { do: "quality" }>, config: Config, 
       : to === null
         ? `Links of ${name(from)}`
         : `${name(from)} → ${name(to)}`;
-  /** Whether the action sets the measure and the link of this part, such as `loss 0>3`, and so ends an earlier fault there. */
+  /**
+   * Whether the action sets the measure and the link of this part, such as `loss 0>3`, and so ends an earlier fault
+   * there.
+   */
   const covers = (part: string) => {
     const [measure, ends = ""] = part.split(" ");
     const [a, b] = ends.split(">");

@@ -1,4 +1,5 @@
-// All that the timeline's canvas shows, and the heights of its parts: the lanes, the faults below them, and the axis at the bottom.
+// All that the timeline's canvas shows, and the heights of its parts: the lanes, the faults below them, and the axis at
+// the bottom.
 
 import type { Branch, Micros } from "splitbrain";
 import type { MarkIndex } from "../../../model/mark-index.js";

@@ -14,9 +14,9 @@ export interface Row {
 }
 
 /**
- * Returns the row and the label's position for each bar, so that bars cover neither each other nor a label. `list` must be sorted by start,
- * and open bars last until `end`. No label goes beyond the pixel `edge`. If `maxRows` are not enough, bars overlap and covered labels
- * are left out.
+ * Returns the row and the label's position for each bar, so that bars cover neither each other nor a label. `list` must
+ * be sorted by start, and open bars last until `end`. No label goes beyond the pixel `edge`. If `maxRows` are not
+ * enough, bars overlap and covered labels are left out.
  */
 export function packed(
   list: readonly Pick<Period, "at" | "until" | "text">[],

@@ -1,4 +1,5 @@
-// Maps virtual time to pixels. A scale is linear between its knots, so it can give much room to an operation and little to idle time.
+// Maps virtual time to pixels. A scale is linear between its knots, so it can give much room to an operation and little
+// to idle time.
 
 import type { Micros } from "splitbrain";
 import { bisect } from "../../../model/bisect.js";
@@ -43,7 +44,10 @@ function interpolate(from: readonly number[], to: readonly number[], value: numb
 /** The axis is at least this long, so that the time does not race across it at first. */
 const MIN_AXIS_TIME = 500_000;
 
-/** Returns the end of an axis that has room for the time `known`. It grows in large steps, so that the marks seldom move while playing. */
+/**
+ * Returns the end of an axis that has room for the time `known`. It grows in large steps, so that the marks seldom move
+ * while playing.
+ */
 export function axisEnd(known: Micros): Micros {
   let end = MIN_AXIS_TIME;
   while (known > end * 0.98) end *= end < 2 * MIN_AXIS_TIME ? 2 : 1.5;
@@ -52,7 +56,10 @@ export function axisEnd(known: Micros): Micros {
 
 export const furthest = ({ frame, now }: View): Micros => Math.max(frame.end.at, now);
 
-/** Calls `visit` for the items between two times, but only for the first one within any `pixels`. The cost does not grow with the list. */
+/**
+ * Calls `visit` for the items between two times, but only for the first one within any `pixels`. The cost does not grow
+ * with the list.
+ */
 export function forVisible<T>(
   items: readonly T[],
   timeOf: (item: T) => Micros,

@@ -1,4 +1,5 @@
-// The controls of time: play, step, speed and jumps, with the verdict of the checks at the right. Each has a fixed width and never moves.
+// The controls of time: play, step, speed and jumps, with the verdict of the checks at the right. Each has a fixed
+// width and never moves.
 
 import { cut, seconds } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";

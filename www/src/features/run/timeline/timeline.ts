@@ -1,4 +1,5 @@
-// The run over time: lanes of servers, clients or workers, and the faults. The lanes are also the slider that moves the run in time.
+// The run over time: lanes of servers, clients or workers, and the faults. The lanes are also the slider that moves the
+// run in time.
 
 import { seconds } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
@@ -265,7 +266,10 @@ export class Timeline extends Connected {
     this.#release();
   };
 
-  /** An arrow moves the run by a hundredth of the whole axis, Page Up or Down by a tenth. The input itself would move by a microsecond. */
+  /**
+   * An arrow moves the run by a hundredth of the whole axis, Page Up or Down by a tenth. The input itself would move by
+   * a microsecond.
+   */
   readonly #onSliderKey = (event: KeyboardEvent) => {
     const picture = this.#picture;
     const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -10, PageUp: 10 }[event.key];

@@ -38,7 +38,8 @@ export function verdictOf({ frame, checks, config, history }: View, lanes: "serv
       violation: first?.violation ?? null,
     };
   }
-  // The answers of a user's own service are checked by its tests and in its history, so they are not among these properties.
+  // The answers of a user's own service are checked by its tests and in its history, so they are not among these
+  // properties.
   const isOwnService = !!config.seating?.service;
   const isLinearizable = lanes === "clients" && frame.linearizability.verdict === "linearizable";
   const text = isLinearizable

@@ -1,4 +1,5 @@
-// The assumptions in the card of properties: those that the run has breached, each with its event, and those that it has kept.
+// The assumptions in the card of properties: those that the run has breached, each with its event, and those that it
+// has kept.
 
 import { span } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";

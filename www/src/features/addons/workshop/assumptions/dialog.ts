@@ -1,4 +1,5 @@
-// The dialog “Which assumptions does it need?”: a table with a verdict for each assumption, and the evidence for the chosen row.
+// The dialog “Which assumptions does it need?”: a table with a verdict for each assumption, and the evidence for the
+// chosen row.
 
 import { count, sentence } from "@splitbrain/shared/format.js";
 import { ALL_ASSUMPTIONS, NEEDS_QUESTION, runsLeftOut } from "@splitbrain/shared/search-verdict.js";

@@ -55,7 +55,10 @@ export interface Needs extends Subject {
   isComplete: boolean;
 }
 
-/** Returns the row whose counterexample keeps all assumptions. With one, the other rows say nothing about what is needed. */
+/**
+ * Returns the row whose counterexample keeps all assumptions. With one, the other rows say nothing about what is
+ * needed.
+ */
 export const brokenRow = ({ rows }: Needs) => rows.find(({ verdict }) => verdict?.kind === "broken");
 
 export class NeedsSearch extends RunSearch<Needs> {

@@ -1,5 +1,6 @@
-// The six challenges, as core/example-protocols/challenges has them: each with its task, its levels, a starter, a solution and an exam.
-// The exam is code that sends the requests and checks the answers; `proctor.js` is the part that runs any exam.
+// The six challenges, as core/example-protocols/challenges has them: each with its task, its levels, a starter, a
+// solution and an exam. The exam is code that sends the requests and checks the answers; `proctor.js` is the part that
+// runs any exam.
 
 import type { Terms } from "splitbrain/extras";
 import list from "../../../../../../core/example-protocols/challenges/challenges.json";
@@ -8,7 +9,10 @@ import { withExam } from "./exam.js";
 /** What a level can set a limit for. All but `messages` are in milliseconds. */
 export type Figure = "messages" | "medianWait" | "longestWait" | "medianSpread" | "longestSpread";
 
-/** A cluster, its faults, and the limits that a solution must stay under. The rules of the challenge hold at every level. */
+/**
+ * A cluster, its faults, and the limits that a solution must stay under. The rules of the challenge hold at every
+ * level.
+ */
 export interface Level {
   readonly name: string;
   readonly nodes: number;
@@ -56,7 +60,10 @@ export const credit = "After Gossip Glomers, the challenges by Fly.io and Kyle K
 
 export const challengeNamed = (name: string): Challenge | undefined => CHALLENGES.find((one) => one.name === name);
 
-/** Joins `code` and the exam of a level into one protocol. With `isWatched` its run can stop at the first wrong answer, but is slower. */
+/**
+ * Joins `code` and the exam of a level into one protocol. With `isWatched` its run can stop at the first wrong answer,
+ * but is slower.
+ */
 export function examined(code: string, challenge: Challenge, level: Level, isWatched: boolean): string {
   /** Returns a bundled file's code without its last semicolon, so that it can stand inside an expression. */
   const expression = (path: string) => file(path).trimEnd().replace(/;$/, "");

@@ -4,7 +4,10 @@ import type { Future, Terms } from "splitbrain/extras";
 import type { Extras } from "../../../../engine/worker/contract.js";
 import { type Challenge, examined, type Figure, type Level } from "./challenges.js";
 
-/** The exam's last check. It fails on purpose when all others have held, with the exam's figures as JSON in its reason: see proctor.js. */
+/**
+ * The exam's last check. It fails on purpose when all others have held, with the exam's figures as JSON in its reason:
+ * see proctor.js.
+ */
 const OVER = "the exam is over";
 
 export interface Violation {
@@ -26,7 +29,10 @@ export interface Verdict {
   readonly figures: Readonly<Partial<Record<Figure, Reached>>>;
 }
 
-/** Returns the limits of a level, each with its worst value and whether that is under the limit. Both are undefined if not measured. */
+/**
+ * Returns the limits of a level, each with its worst value and whether that is under the limit. Both are undefined if
+ * not measured.
+ */
 export function goalsOf(level: Level, verdict?: Verdict) {
   return (Object.entries(level.under ?? {}) as [Figure, number][]).map(([figure, limit]) => {
     const reached = verdict?.figures[figure];
@@ -62,7 +68,10 @@ async function missingHandler(extras: Extras, { nodes, requests }: Challenge, co
   return requests.find(({ ask }) => !handled.includes(ask))?.ask;
 }
 
-/** Runs the code under the exam of a level, once for each seed, until a run breaks a rule. `onRun` is called after each run. */
+/**
+ * Runs the code under the exam of a level, once for each seed, until a run breaks a rule. `onRun` is called after each
+ * run.
+ */
 export async function testLevel(
   extras: Extras,
   challenge: Challenge,
@@ -87,7 +96,8 @@ export async function testLevel(
 
 /** Returns one run of a level as a saved run. It opens at the step that broke a rule, or else at its end. */
 export async function scriptOf(extras: Extras, challenge: Challenge, level: Level, code: string, seed: number) {
-  // With `true`, the exam checks the answers during the run, so that the run can stop at the first wrong one. That is slower.
+  // With `true`, the exam checks the answers during the run, so that the run can stop at the first wrong one. That is
+  // slower.
   const run = await openCluster(extras, level, examined(code, challenge, level, true));
   const script = await extras.future(run, runSettingsOf(level), seed);
   await run.free();
@@ -122,8 +132,8 @@ const runSettingsOf = ({ lasts, troubles = [] }: Level): Terms => ({
 });
 
 /**
- * Returns the rule that a run has broken; null if all held. Every run that reaches its end breaks at least `OVER`. So a run that broke
- * nothing was given up for having too many steps, which counts as a violation too.
+ * Returns the rule that a run has broken; null if all held. Every run that reaches its end breaks at least `OVER`. So a
+ * run that broke nothing was given up for having too many steps, which counts as a violation too.
  */
 function violationIn({ seed, broken, costs }: Future): Violation | null {
   if (broken) return broken.property === OVER ? null : { seed, rule: broken.property, why: broken.why };

@@ -1,7 +1,9 @@
-// Joins a user's code and the exam of a challenge into one protocol, and splits them again. The user's lines keep their numbers.
-// The exam is our code that sends the challenge's requests and checks the answers.
+// Joins a user's code and the exam of a challenge into one protocol, and splits them again. The user's lines keep their
+// numbers. The exam is our code that sends the challenge's requests and checks the answers.
 
-/** Stands before the first line. It switches off the user's own requests and properties, which would disturb the exam. */
+/**
+ * Stands before the first line. It switches off the user's own requests and properties, which would disturb the exam.
+ */
 const BEFORE = "const client = () => {}, always = client, eventually = client; ";
 
 /** Stands between the user's code and the exam. */

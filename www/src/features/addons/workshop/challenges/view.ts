@@ -57,7 +57,9 @@ class Tester extends Search {
   tested: { readonly challenge: Challenge; readonly code: string } | null = null;
   readonly verdicts = new Map<Level, Verdict>();
 
-  /** Tests every level in turn, and fills `verdicts`. Each pass is stored in the browser, and then `onPass` is called. */
+  /**
+   * Tests every level in turn, and fills `verdicts`. Each pass is stored in the browser, and then `onPass` is called.
+   */
   async begin(challenge: Challenge, code: string, onPass: () => void): Promise<void> {
     this.tested = { challenge, code };
     this.verdicts.clear();
@@ -223,7 +225,9 @@ export class ChallengeView extends LitElement {
     return tester.tested?.challenge === this.challenge;
   }
 
-  /** Says how many levels the last tests have passed or, until all have run, how many were ever passed in this browser. */
+  /**
+   * Says how many levels the last tests have passed or, until all have run, how many were ever passed in this browser.
+   */
   #summary(): string {
     const { levels } = this.challenge;
     const verdicts = levels.flatMap((level) => {
@@ -269,7 +273,10 @@ export class ChallengeView extends LitElement {
       ?disabled=${isTesting} @click=${() => void this.#open(level, seed)}>Open this run</button></span>`;
   }
 
-  /** Makes the run with this seed again, and asks the page to open it. A narrow window scrolls to the stage. Stops if there is no run. */
+  /**
+   * Makes the run with this seed again, and asks the page to open it. A narrow window scrolls to the stage. Stops if
+   * there is no run.
+   */
   async #open(level: Level, seed: number) {
     const name = `${this.challenge.title}: ${level.name}, run ${seed}`;
     const script = await tester.script(level, seed);

@@ -1,5 +1,5 @@
-// The protocol API as `protocol.d.ts` declares it, and the names that a program makes itself. The editor completes and explains
-// from these, and the reference lists them.
+// The protocol API as `protocol.d.ts` declares it, and the names that a program makes itself. The editor completes and
+// explains from these, and the reference lists them.
 
 /** A function, a constant or a field, with its explanation. */
 export interface Builtin {
@@ -40,7 +40,10 @@ export function parseApi(types: string): Api {
   return { groups: groups.filter((group) => group.length > 0), asked: fieldsOf("Asked") };
 }
 
-/** Returns the fields of an object in a call. `path` has the function's name, and then the keys of the objects around this one. */
+/**
+ * Returns the fields of an object in a call. `path` has the function's name, and then the keys of the objects around
+ * this one.
+ */
 export const optionsAt = ({ groups }: Api, path: readonly string[]): readonly Builtin[] =>
   path.reduce((all, key) => all.filter(({ name }) => name === key).flatMap(({ options }) => options), groups.flat());
 
@@ -57,12 +60,14 @@ function withoutTypes(parameters: string): string {
 export const expectsNode = (before: string): boolean =>
   /\b(?:(?:send|isUp)\(|client\([^,]+,|at:|(?:me|from) [!=]==) *(?:\[(?:[^\]]*, *)?)?["'][\w-]*$/.test(before);
 
-/** For each built-in that takes a name, the built-in that declares such names: `send(to, "ping")` needs `on("ping", …)`. */
+/**
+ * For each built-in that takes a name, the built-in that declares such names: `send(to, "ping")` needs `on("ping", …)`.
+ */
 const DECLARED_BY = { send: "on", reply: "on", after: "timer", stop: "timer", client: "ask" } as const;
 
 /**
- * Returns the completions for a string that is being typed, as in `send(to, "pi`: the names of the messages, timers or requests that
- * `program` declares. `before` is the text before the cursor.
+ * Returns the completions for a string that is being typed, as in `send(to, "pi`: the names of the messages, timers or
+ * requests that `program` declares. `before` is the text before the cursor.
  */
 export function namesAfter(before: string, program: string): string[] {
   const unfinishedCall =
@@ -74,8 +79,8 @@ export function namesAfter(before: string, program: string): string[] {
 }
 
 /**
- * Returns the source text of `value` in the program's first line `client(time, node, name, value)` with this name; empty if there is
- * none.
+ * Returns the source text of `value` in the program's first line `client(time, node, name, value)` with this name;
+ * empty if there is none.
  */
 export function plannedValue(program: string, name: string): string {
   const planned = program.matchAll(/^client\(\d+, "[\w-]+", "([^"]+)", (.+?)(?:, \{ retry: \w+ \})?\);/gm);

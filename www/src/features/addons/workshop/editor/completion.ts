@@ -26,15 +26,17 @@ export interface Knowledge {
 
 const WORD = /^\w*$/;
 
-/** Returns the completion and the explanations of the editor. `known` is asked each time, because the program changes. */
+/**
+ * Returns the completion and the explanations of the editor. `known` is asked each time, because the program changes.
+ */
 export const assistance = (known: () => Knowledge): Extension => [
   autocompletion({ override: [(context) => complete(known(), context), localCompletionSource], icons: false }),
   hoverTooltip((view, at) => explain(known(), view, at)),
 ];
 
 /**
- * Returns the suggestions at the caret: inside quotes the program's node, message, timer or request names, after a dot the fields, else the
- * built-ins. Returns null where nothing is to be suggested, as in a comment.
+ * Returns the suggestions at the caret: inside quotes the program's node, message, timer or request names, after a dot
+ * the fields, else the built-ins. Returns null where nothing is to be suggested, as in a comment.
  */
 function complete({ api, nodes, fields, aboutField }: Knowledge, context: CompletionContext): CompletionResult | null {
   const { state, pos } = context;
@@ -60,7 +62,9 @@ function complete({ api, nodes, fields, aboutField }: Knowledge, context: Comple
   return { from, options: isRequestField ? api.asked.map(builtinCompletion) : options, validFor: WORD };
 }
 
-/** Returns `["assume", "clocks"]` inside `assume({ clocks: { … } })`, and `[""]` outside an object that is an argument. */
+/**
+ * Returns `["assume", "clocks"]` inside `assume({ clocks: { … } })`, and `[""]` outside an object that is an argument.
+ */
 function objectPath(state: EditorState, at: number): string[] {
   const keys: string[] = [];
   const textOf = (node?: { from: number; to: number } | null) => (node ? state.sliceDoc(node.from, node.to) : "");

@@ -1,5 +1,5 @@
-// The left half of the workshop: the editor, its status line, and the API reference. A wide page shows the counterexample here too, so
-// that the stage keeps its size.
+// The left half of the workshop: the editor, its status line, and the API reference. A wide page shows the
+// counterexample here too, so that the stage keeps its size.
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -151,7 +151,10 @@ export class EditorPane extends LitElement {
     }
   };
 
-  /** When a search has just ended, closes the reference to make room for its result. A counterexample also scrolls to the user's first change. */
+  /**
+   * When a search has just ended, closes the reference to make room for its result. A counterexample also scrolls to
+   * the user's first change.
+   */
   protected override willUpdate() {
     const { searchResult, source, text } = this.layout.workshop;
     const isNew = searchResult !== this.#lastResult;
@@ -182,7 +185,10 @@ export class EditorPane extends LitElement {
     this.wantsReference = !this.#showsReference;
   };
 
-  /** Whether the reference is open. Until the user chooses, it is open only for the starter program, while no search has a result. */
+  /**
+   * Whether the reference is open. Until the user chooses, it is open only for the starter program, while no search has
+   * a result.
+   */
   get #showsReference(): boolean {
     const { source, searchResult } = this.layout.workshop;
     return this.wantsReference ?? (source?.code === STARTER.code && !searchResult);
@@ -280,7 +286,10 @@ export class EditorPane extends LitElement {
     return html`<span class="soft">Runs again at each pause in typing, with the same faults.</span>`;
   }
 
-  /** Returns the error to mark in the editor; null if no line has one. An unchanged error is the same object, which avoids a redraw. */
+  /**
+   * Returns the error to mark in the editor; null if no line has one. An unchanged error is the same object, which
+   * avoids a redraw.
+   */
   #currentProblem(): ScriptProblem | null {
     const { mistake, text } = this.layout.workshop;
     const line = mistake?.line ?? null;

@@ -1,5 +1,5 @@
-// The editor for a protocol. It fills its place, completes and explains the API, and marks lines: the running handler, the user's
-// changes, and an error with its sentence.
+// The editor for a protocol. It fills its place, completes and explains the API, and marks lines: the running handler,
+// the user's changes, and an error with its sentence.
 
 import { type Extension, type Range, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, MatchDecorator, ViewPlugin, WidgetType } from "@codemirror/view";
@@ -117,9 +117,13 @@ export class ProtocolCode extends Code {
   /** The user may be typing somewhere else. */
   protected override readonly scrollsToProblem = false;
 
-  /** Returns the CodeMirror extensions that this editor adds to `Code`: marked lines, coloured built-in calls, suggestions, tooltips. */
+  /**
+   * Returns the CodeMirror extensions that this editor adds to `Code`: marked lines, coloured built-in calls,
+   * suggestions, tooltips.
+   */
   protected override more(): Extension {
-    // Captures the name in a call such as `send(`. Comments and strings match too, so that calls inside them are skipped.
+    // Captures the name in a call such as `send(`. Comments and strings match too, so that calls inside them are
+    // skipped.
     const words = new MatchDecorator({
       regexp: /\/\/.*|"[^"]*"|(?<![\w.])(\w+)(?=\()/g,
       decoration: ([, name]) =>

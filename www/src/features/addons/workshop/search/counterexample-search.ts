@@ -1,4 +1,5 @@
-// The workshop's search for a counterexample: random runs from time zero under the protocol's assumptions, followed by shrinking.
+// The workshop's search for a counterexample: random runs from time zero under the protocol's assumptions, followed by
+// shrinking.
 
 import { count } from "@splitbrain/shared/format.js";
 import type { SearchTotals } from "@splitbrain/shared/search-verdict.js";

@@ -1,4 +1,5 @@
-// Divides the seeds of a protocol's random runs among the workers, and adds up their results. It can be continued with a higher limit.
+// Divides the seeds of a protocol's random runs among the workers, and adds up their results. It can be continued with
+// a higher limit.
 
 import { addBatch, NO_RUNS, type SearchTotals } from "@splitbrain/shared/search-verdict.js";
 import type { SearchFind } from "splitbrain/extras";

@@ -1,4 +1,5 @@
-// The visible part of a server's log. An entry has the colour of its term, and is dashed until the server knows that it is committed.
+// The visible part of a server's log. An entry has the colour of its term, and is dashed until the server knows that it
+// is committed.
 
 import { count } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";

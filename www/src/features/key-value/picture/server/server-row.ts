@@ -1,4 +1,5 @@
-// The row of a server: its circle, its snapshot and log, its store and its table. The canvas draws the timer around the circle.
+// The row of a server: its circle, its snapshot and log, its store and its table. The canvas draws the timer around the
+// circle.
 
 import { html, nothing, svg, type TemplateResult } from "lit";
 import type { LogRow, Node } from "splitbrain";
@@ -38,7 +39,10 @@ export function drawRow(context: Context, row: LogRow, position: number): Templa
   </div>`;
 }
 
-/** Draws a server's circle in its term's colour, and its state in words. Tab reaches the first server, and the arrow keys all else. */
+/**
+ * Draws a server's circle in its term's colour, and its state in words. Tab reaches the first server, and the arrow
+ * keys all else.
+ */
 function drawServer(context: Context, node: Node, isTabStop: boolean) {
   const { frame } = context.view;
   const { radius, centre, words, row, isPhone } = context.layout;

@@ -49,7 +49,10 @@ export function barsOf({ job, maps, reduces }: Flow): AttemptBar[] {
   return isAsInPaper(job) ? stacked(all) : all;
 }
 
-/** Gives a map and a reduce task that run on one worker at the same time half of its lane each. The others keep room for a label. */
+/**
+ * Gives a map and a reduce task that run on one worker at the same time half of its lane each. The others keep room for
+ * a label.
+ */
 function stacked(bars: readonly AttemptBar[]): AttemptBar[] {
   const until = ({ to }: Span) => to ?? Number.POSITIVE_INFINITY;
   const longest = new Map<NodeId, AttemptBar>();

@@ -30,7 +30,9 @@ const LIT: Look = { fill: "lit", text: "ink", outline: "ink" };
 /** A lower bar has no label, and a bar lower than `MIN_OUTLINED_HEIGHT` is filled with the colour of its outline. */
 const MIN_TEXT_HEIGHT = 9;
 const MIN_OUTLINED_HEIGHT = 6;
-/** An attempt that did not commit is drawn at least this wide and high, so that it stands out among a thousand others. */
+/**
+ * An attempt that did not commit is drawn at least this wide and high, so that it stands out among a thousand others.
+ */
 const MIN_FAULT_SIZE = 4;
 
 /** The coordinator gives an attempt up at its timeout, and when a standby takes over. */

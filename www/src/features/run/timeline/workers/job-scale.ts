@@ -1,5 +1,5 @@
-// A scale that fits a job. It is linear while workers begin and end tasks. A long stretch in which nothing changes is shortened, because
-// a timeout of ten seconds would turn tasks of 150 ms into slivers.
+// A scale that fits a job. It is linear while workers begin and end tasks. A long stretch in which nothing changes is
+// shortened, because a timeout of ten seconds would turn tasks of 150 ms into slivers.
 
 import { ticks } from "@splitbrain/shared/format.js";
 import type { Micros } from "splitbrain";
@@ -14,9 +14,13 @@ const BUSY = { linear: 2.5, most: 4.5 };
 const IDLE = { linear: 0.25, most: 0.6 };
 /** The same as `most`, before the first attempt and after the last. */
 const MARGIN = { linear: 0.1, most: 0.35 };
-/** In a long job such a stretch gets at least this part of the time that the tasks take, so that it can still be seen. */
+/**
+ * In a long job such a stretch gets at least this part of the time that the tasks take, so that it can still be seen.
+ */
 const MIN_SHARE = 1 / 30;
-/** While a job runs, the axis has room for at least this many tasks in a row, and grows by this factor when it is full. */
+/**
+ * While a job runs, the axis has room for at least this many tasks in a row, and grows by this factor when it is full.
+ */
 const MIN_TASKS = 6;
 const GROWTH = 1.4;
 /** The least distance of the axis's labels, and the least width of a stretch that gets one. */
@@ -38,7 +42,10 @@ interface Stretch {
   readonly room: number;
 }
 
-/** Returns the scale from time 0 to `end` between two pixels. Open bars last until `until`. With `mayGrow` it leaves room for more. */
+/**
+ * Returns the scale from time 0 to `end` between two pixels. Open bars last until `until`. With `mayGrow` it leaves
+ * room for more.
+ */
 export function jobScale(
   bars: readonly AttemptBar[],
   { until, end, mayGrow }: { until: Micros; end: Micros; mayGrow: boolean },

@@ -28,8 +28,15 @@ impl<C: Command> Raft<C> {
         // N is the last index that some follower, or the leader itself, holds.
         let match_indexes = progress.iter().map(|(_, follower)| follower.match_index);
         let possible = match_indexes.chain(once(self.persistent.log.last_index()));
-        let replicated = possible.filter(|&n| n > self.commit_index && self.is_replicated(n, progress));
-        let Some(n) = replicated.max() else { return };
+        let mut n = self.commit_index;
+        for index in possible {
+            if index > n && self.is_replicated(index, progress) {
+                n = index;
+            }
+        }
+        if n == self.commit_index {
+            return;
+        }
 
         let is_of_current_term = self.persistent.log.term_at(n) == Some(self.persistent.current_term);
         if is_of_current_term || !self.obeys(Rule::CurrentTermCommit) {

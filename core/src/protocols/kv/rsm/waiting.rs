@@ -16,7 +16,8 @@ use alloc::vec::Vec;
 pub(super) struct WaitingTable {
     /// The requests, sorted by their kind of sender and then by position.
     rows: VecDeque<WaitingRequest>,
-    /// The number of the request that each session has added last, while that request waits.
+    /// The number of the request that each stream has added last, while that request waits. The few clients
+    /// are found sooner in `waiters`.
     latest_numbers: Tree<Session, u64>,
     /// The rows of clients, which are the last ones, in the form in which views share them.
     waiters: Rc<Vec<Waiter>>,
@@ -49,9 +50,15 @@ enum Sender {
     Client,
 }
 
+impl Sender {
+    fn of(session: Session) -> Sender {
+        if session.stream() > 0 { Sender::Stream } else { Sender::Client }
+    }
+}
+
 impl WaitingRequest {
     fn sender(&self) -> Sender {
-        if self.command.session.stream() > 0 { Sender::Stream } else { Sender::Client }
+        Sender::of(self.command.session)
     }
 
     fn sort_key(&self) -> (Sender, u64) {
@@ -66,7 +73,11 @@ impl WaitingTable {
 
     /// Returns true if this command is the latest of its session in the table.
     pub(super) fn contains(&self, command: &Command) -> bool {
-        self.latest_numbers.get(&command.session) == Some(&command.number)
+        let &Command { session, number, .. } = command;
+        match Sender::of(session) {
+            Sender::Stream => self.latest_numbers.get(&session) == Some(&number),
+            Sender::Client => self.waiters.iter().any(|one| one.session == session && one.number == number),
+        }
     }
 
     /// Returns the waiting clients for a view, sorted by position.
@@ -86,8 +97,9 @@ impl WaitingTable {
             let place = row - self.first_client_row();
             let waiter = Waiter { index: request.position, term: request.term, session, number };
             Rc::make_mut(&mut self.waiters).insert(place, waiter);
+        } else {
+            self.latest_numbers.insert(session, number);
         }
-        self.latest_numbers.insert(session, number);
         self.rows.insert(row, request);
     }
 
@@ -134,11 +146,12 @@ impl WaitingTable {
     }
 
     fn remove(&mut self, row: usize) -> Option<WaitingRequest> {
-        if let Some(place) = row.checked_sub(self.first_client_row()) {
-            Rc::make_mut(&mut self.waiters).remove(place);
-        }
+        let place_in_waiters = row.checked_sub(self.first_client_row());
         let request = self.rows.remove(row)?;
-        if self.contains(&request.command) {
+
+        if let Some(place) = place_in_waiters {
+            Rc::make_mut(&mut self.waiters).remove(place);
+        } else if self.contains(&request.command) {
             self.latest_numbers.remove(&request.command.session);
         }
         Some(request)

@@ -6,6 +6,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(typescript_custom_section)]
 const CONFIG: &str = CONFIG_TYPE;
 
+#[allow(dead_code, reason = "the lint does not see the use in the custom section")]
 const CONFIG_TYPE: &str = config_type().as_str();
 
 /// Returns the declaration of `Config` in TypeScript.

@@ -3,6 +3,7 @@
 use super::args::Args;
 use super::sums::Sums;
 use serde_json::{Map, Value, json};
+use splitbrain::cluster::config::MapReduce;
 use splitbrain::swarm::recovery::P99_ELECTION_TIME;
 use splitbrain::swarm::{Kind, Profile};
 use std::fmt::Write;
@@ -53,7 +54,9 @@ impl Report {
             "elections" => true,
             "lost" => has_jobs && self.profile.local > 0,
             "backups" => has_jobs && self.profile.backups.0 > 0,
-            "jobs" | "reissues" | "skipped" | "late" => has_jobs,
+            // In the paper's design pings find a failed worker, and no task times out.
+            "reissues" => has_jobs && self.profile.scheduling != Some(MapReduce::Paper),
+            "jobs" | "skipped" | "late" => has_jobs,
             "snapshots" | "installs" if self.profile.snapshots == 0 => false,
             _ => self.profile.clients.1 > 0,
         };
@@ -190,7 +193,7 @@ fn hours(micros: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use splitbrain::swarm::profile::{JOBS, RAFT, SERVICE, SWARM};
+    use splitbrain::swarm::profile::{JOBS, PAPER, RAFT, SERVICE, SWARM};
 
     /// A report on seeds in which nothing was counted.
     fn report(profile: &'static Profile, led_after: Vec<u64>) -> Report {
@@ -207,7 +210,7 @@ mod tests {
             assert!(never.contains(&"elections"));
             of_jobs.iter().filter(|&count| never.contains(count)).count()
         };
-        assert_eq!([&RAFT, &SERVICE, &SWARM, &JOBS].map(missed), [0, 0, 6, 6]);
+        assert_eq!([&RAFT, &SERVICE, &SWARM, &JOBS, &PAPER].map(missed), [0, 0, 6, 6, 5]);
     }
 
     #[test]

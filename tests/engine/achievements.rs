@@ -1,5 +1,5 @@
-//! Tests of the feats of free play: each is recognised in the step in which it happens, once a run, and only
-//! if somebody did something.
+//! Tests of the achievements of free play. Each is recognised in the step in which it happens, once in a run,
+//! and only if the user has acted.
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::achievements::ACHIEVEMENTS;

@@ -1,6 +1,5 @@
-//! The museum of real bugs: each story breaks its property, the same acts break nothing once the mistake is
-//! mended, and the search finds the mistake from a healthy cluster. `stories.rs` compares what the stories
-//! tell.
+//! The museum of real bugs: each story violates its property, the same actions violate nothing once the bug
+//! is fixed, and the search finds the bug from a healthy cluster. `stories.rs` compares the transcripts.
 
 use cpu_time::ThreadTime;
 use splitbrain::check::Property;

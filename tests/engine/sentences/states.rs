@@ -219,8 +219,8 @@ pub(crate) const HEADLINES: &[Judgement] = &[
     ("There is no leader at the moment.", |now, _| now.leader.is_none()),
 ];
 
-/// Whether nothing can be committed until somebody mends something. What is on its way may still change that:
-/// a vote, or a client's request, at which a leader whose disk is stopped falls silent.
+/// Returns true if nothing can be committed until a fault is repaired. A message in flight may still change
+/// that: a vote, or a client's request, at which a leader whose disk is stopped falls silent.
 fn is_stuck(now: &Reading<'_>) -> bool {
     let same_term = now.up().windows(2).all(|pair| now.term(pair[0]) == now.term(pair[1]));
     let is_settled = same_term && now.up().into_iter().all(|node| now.works(node));

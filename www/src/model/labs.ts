@@ -1,0 +1,171 @@
+// What labs 1 to 3 of MIT 6.824 consist of, in the labs' own terms, each with the demonstration that plays it.
+
+import { demonstrationAddress } from "./demonstrations.js";
+
+export interface LabItem {
+  readonly title: string;
+  readonly about: string;
+  /** The part of the lab, as it was called until 2023. */
+  readonly part: string;
+  /** The same part in today's course, 6.5840. */
+  readonly partToday: string;
+  readonly address: string;
+}
+
+export interface Lab {
+  readonly title: string;
+  /** Its number until 2023. */
+  readonly number: number;
+  readonly numberToday: number;
+  readonly items: readonly LabItem[];
+}
+
+export const LABS: readonly Lab[] = [
+  {
+    title: "MapReduce",
+    number: 1,
+    numberToday: 1,
+    items: [
+      {
+        title: "Map and Reduce functions",
+        about: "Your two functions run on many workers.",
+        part: "1",
+        partToday: "1",
+        address: demonstrationAddress("mapreduce", "map-and-reduce"),
+      },
+      {
+        title: "Intermediate files",
+        about: "Map task X writes JSON to mr-X-Y, for reduce task Y.",
+        part: "1",
+        partToday: "1",
+        address: demonstrationAddress("mapreduce", "intermediate-files"),
+      },
+      {
+        title: "Atomic rename",
+        about: "A file gets its final name only when it is complete.",
+        part: "1",
+        partToday: "1",
+        address: demonstrationAddress("mapreduce", "atomic-rename"),
+      },
+      {
+        title: "Worker crash",
+        about: "Its partial output is never read, and its task runs again.",
+        part: "1",
+        partToday: "1",
+        address: demonstrationAddress("mapreduce", "worker-crash"),
+      },
+      {
+        title: "Task timeout",
+        about: "After ten seconds, the coordinator reassigns the task.",
+        part: "1",
+        partToday: "1",
+        address: demonstrationAddress("mapreduce", "task-timeout"),
+      },
+    ],
+  },
+  {
+    title: "Raft",
+    number: 2,
+    numberToday: 3,
+    items: [
+      {
+        title: "Leader election and heartbeats",
+        about: "A follower that hears no heartbeat sends RequestVote.",
+        part: "2A",
+        partToday: "3A",
+        address: demonstrationAddress("raft", "election"),
+      },
+      {
+        title: "Log replication",
+        about: "AppendEntries copies an entry, and a majority commits it.",
+        part: "2B",
+        partToday: "3B",
+        address: demonstrationAddress("raft", "replication"),
+      },
+      {
+        title: "Log repair",
+        about: "The leader backs up nextIndex, and overwrites conflicting entries.",
+        part: "2B",
+        partToday: "3B",
+        address: demonstrationAddress("raft", "log-repair"),
+      },
+      {
+        title: "Split brain",
+        about: "A partition leaves two leaders, and only one can commit.",
+        part: "2B",
+        partToday: "3B",
+        address: demonstrationAddress("raft", "two-leaders"),
+      },
+      {
+        title: "Persistence",
+        about: "currentTerm, votedFor and the log survive a reboot.",
+        part: "2C",
+        partToday: "3C",
+        address: demonstrationAddress("raft", "reboot"),
+      },
+      {
+        title: "InstallSnapshot",
+        about: "A follower needs entries that the leader has discarded.",
+        part: "2D",
+        partToday: "3D",
+        address: demonstrationAddress("kv", "install-snapshot"),
+      },
+      {
+        title: "Stale snapshot",
+        about: "A late snapshot must not undo what is applied (CondInstallSnapshot).",
+        part: "2D",
+        partToday: "3D",
+        address: demonstrationAddress("kv", "stale-snapshot"),
+      },
+    ],
+  },
+  {
+    title: "Key/value service",
+    number: 3,
+    numberToday: 4,
+    items: [
+      {
+        title: "Get, Put and Append",
+        about: "Every operation goes through the Raft log.",
+        part: "3A",
+        partToday: "4B",
+        address: demonstrationAddress("kv", "operations"),
+      },
+      {
+        title: "Wrong leader",
+        about: "After ErrWrongLeader or a timeout, the Clerk tries another server.",
+        part: "3A",
+        partToday: "4B",
+        address: demonstrationAddress("kv", "wrong-leader"),
+      },
+      {
+        title: "Duplicate detection",
+        about: "A request that is sent twice is executed exactly once.",
+        part: "3A",
+        partToday: "4B",
+        address: demonstrationAddress("kv", "retry"),
+      },
+      {
+        title: "No majority",
+        about: "A minority makes no progress, and the client waits.",
+        part: "3A",
+        partToday: "4B",
+        address: demonstrationAddress("kv", "no-majority"),
+      },
+      {
+        title: "Linearizability",
+        about: "One order of the operations must explain every answer.",
+        part: "3A",
+        partToday: "4B",
+        address: demonstrationAddress("kv", "linearizability"),
+      },
+      {
+        title: "Snapshot at maxraftstate",
+        about: "When the log grows too large, a snapshot replaces it.",
+        part: "3B",
+        partToday: "4C",
+        address: demonstrationAddress("kv", "maxraftstate"),
+      },
+    ],
+  },
+];

@@ -93,6 +93,7 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
   test("a duplicate is seen being skipped", async ({ arrive }) => {
     const lab = await enter(await arrive(home), "Key/value");
     await click(lab.button("A lost reply and a retry"));
+    await lab.conclude();
     await seen(conclusion(lab, /skipped the duplicate/));
     await lab.rests();
     await seen(lab.stage.getByRole("button", { name: /^Entry .*duplicate/ }).first());
@@ -102,6 +103,7 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
   test("a snapshot is seen being installed", async ({ arrive }) => {
     const lab = await enter(await arrive(home), "Key/value");
     await click(lab.button("A snapshot for a server that fell behind"));
+    await lab.conclude();
     await seen(conclusion(lab, /installed its snapshot/));
     await lab.rests();
     await seen(lab.button(/snapshot: .*installed from S\d/).filter({ hasText: /from S\d/ }));

@@ -109,9 +109,9 @@ test("a demonstration can be cancelled, and violates linearizability with a rule
   const card = page.getByRole("group", { name: "Demonstration" });
   const traffic = page.getByRole("switch", { name: "Steady traffic" });
   await traffic.click();
-  await lab.button("A snapshot for a server that fell behind").click();
+  await lab.showMe("A snapshot for a server that fell behind");
   await card.getByRole("listitem").filter({ hasText: "A follower crashes: done" }).waitFor();
-  await lab.button("Cancel").click();
+  await lab.button("End the demonstration").click();
   await until(
     async () => (await traffic.isChecked()) && (await lab.servers()).every(({ role }) => role !== "crashed"),
     Boolean,
@@ -119,7 +119,8 @@ test("a demonstration can be cancelled, and violates linearizability with a rule
   );
 
   await page.getByRole("switch", { name: "No local reads" }).click();
-  await lab.button("A read from a deposed leader").click();
+  await lab.showMe("A read from a deposed leader");
+  await lab.conclude();
   await card.getByText(/answered “old” from its own store .* not linearizable/).waitFor();
   await lab.rests();
   expect(await lab.replied("C1", "get doc")).toBe('"old"');
@@ -141,11 +142,13 @@ test("a demonstration repeats without its rule, warns of that, and never undoes 
   await page.keyboard.press("Enter");
   const error = page.getByRole("alert").filter({ hasText: "ptu" });
   await error.waitFor();
-  await lab.button("A lost reply and a retry").click();
+  await lab.showMe("A lost reply and a retry");
+  await lab.conclude();
   await error.waitFor({ state: "hidden" });
   await card.getByText("skipped the duplicate").waitFor();
   await lab.stage.getByText("sent 2 times", { exact: true }).waitFor();
   await lab.button("Try it without “Detect duplicates”").click();
+  await lab.conclude();
   await card.getByText("took effect twice: a get returns “abb”").waitFor();
   await lab.stage.getByText("applied twice", { exact: true }).first().waitFor();
   await lab.transcript.locator("[aria-current=true]").getByText("append x b").waitFor();
@@ -167,7 +170,7 @@ test("a demonstration repeats without its rule, warns of that, and never undoes 
 
   const warning = page.getByText("“Detect duplicates” is off. A property was violated earlier.");
   await warning.waitFor();
-  await lab.button("A read from a deposed leader").click();
+  await lab.showMe("A read from a deposed leader");
   await card.getByText("this is a new one with all rules on").waitFor();
   await lab.button("Go back").click();
   await warning.waitFor();
@@ -182,7 +185,8 @@ test("the users of a sharded service have a console, and one click moves shards"
   await lab.pause();
   await lab.button("Example: put x 1 at 0").click();
   expect(await lab.replied("U1", "put x 1 at 0")).toBe("ok");
-  await lab.button("A shard moves to another group").click();
+  await lab.showMe("A shard moves to another group");
+  await lab.conclude();
   await lab.page.getByText("Group 2 joined and took over 6 shards").waitFor();
   await lab.button("Continue").click();
   await lab.fast();

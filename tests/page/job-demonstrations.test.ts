@@ -11,7 +11,8 @@ test("a demonstration borrows its settings, stops with its conclusion in sight, 
 }) => {
   const { lab } = await atJobs(arrive, { size: "laptop" });
   const combiner = lab.page.getByRole("switch", { name: "Combiner" });
-  await lab.button("With a combiner").click();
+  await lab.showMe("With a combiner");
+  await lab.conclude();
   const card = lab.page.getByRole("group", { name: "Demonstration" });
   await comesIntoSight(card.getByText("emitted 17 pairs, and the shuffle moved only 13 pairs"), "the conclusion");
   await comesIntoSight(card.getByRole("button", { name: "Try it without the combiner" }), "the comparison");

@@ -291,13 +291,15 @@ test("a retried append takes effect once, and twice without the rule, which the 
 }) => {
   const lab = await Lab.paused(await arrive({ hash: "#kv" }));
   const card = lab.page.getByRole("group", { name: "Demonstration" });
-  await lab.button("A lost reply and a retry").click();
+  await lab.showMe("A lost reply and a retry");
+  await lab.conclude();
   await card.getByText("skipped the duplicate").waitFor();
   const leader = lab.stage.getByRole("group", { name: `Server ${(await lab.leader()).name}` });
   await leader.getByText("duplicate: skipped").waitFor();
   await leader.getByText("x: a", { exact: true }).waitFor();
 
   await lab.button("Try it without “Detect duplicates”").click();
+  await lab.conclude();
   await card.getByText("took effect twice: a get returns “abb”").waitFor();
   await lab.rests();
   await lab.show("History");

@@ -55,7 +55,7 @@ class Cluster {
       if (move === null) return { staging, realMs, conclusion: staging.conclusion ?? "", scene: this.scene };
       if ("act" in move) this.act(...move.act);
       else if ("drop" in move) this.run.dropNextReply(move.drop);
-      else this.play(move.play);
+      else if ("play" in move) this.play(move.play);
     }
   }
 
@@ -131,7 +131,7 @@ describe.each([...EVIDENCE.keys()])("$title", (demonstration) => {
         expect(cluster.run.marks(marksBefore).findLast(({ kind }) => kind === "install")?.at).toBeGreaterThan(
           scene.now - 30_000,
         );
-      expect(staging.doneAt).toHaveLength(demonstration.steps.length);
+      expect(staging.stops).toHaveLength(demonstration.steps.length);
       expect(realMs, `seed ${seed}`).toBeLessThan(MAX_REAL_MS);
 
       cluster.finish(staging);
@@ -208,7 +208,7 @@ describe("Raft", () => {
       const cluster = varied(seed, { reads: seed % 4 === 1 ? "lease" : "log", noOp: seed % 2 === 0 });
       const { staging, conclusion, realMs } = cluster.stage(demonstration);
       expect(conclusion, `seed ${seed}`).toMatch(expected);
-      expect(staging.doneAt).toHaveLength(demonstration.steps.length);
+      expect(staging.stops).toHaveLength(demonstration.steps.length);
       expect(realMs, `seed ${seed}`).toBeLessThan(MAX_REAL_MS);
       cluster.finish(staging);
       cluster.play(2_000_000);
@@ -313,7 +313,7 @@ describe.each(["one-data-centre", "three-regions"] as const)("in %s, with concur
       cluster.act(keepOpen(4, { requests: 10, writes: 1000 }));
       cluster.play(20_000);
       const { staging, scene, realMs } = cluster.stage(demonstration);
-      expect(staging.doneAt).toHaveLength(demonstration.steps.length);
+      expect(staging.stops).toHaveLength(demonstration.steps.length);
       expect(realMs).toBeLessThan(2 * MAX_REAL_MS);
       expect(scene.frame.nodes[4]?.client?.concurrent).toBeUndefined();
       cluster.finish(staging);

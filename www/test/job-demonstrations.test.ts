@@ -51,7 +51,7 @@ function stage(
   for (let realMs = 0; ; realMs += FRAME_MS) {
     const move = staging.next(run.scene, FRAME_MS);
     if (move === null) {
-      expect(staging.doneAt).toHaveLength(demonstration.steps.length);
+      expect(staging.stops).toHaveLength(demonstration.steps.length);
       expect(realMs, JSON.stringify(which)).toBeLessThan(MAX_REAL_MS);
       return { run, staging, conclusion: staging.conclusion ?? "" };
     }

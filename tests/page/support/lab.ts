@@ -194,6 +194,30 @@ export class Lab {
     return this.page.getByRole("region", { name: "Story", exact: true });
   }
 
+  /** The card of the open demonstration. */
+  get demonstration(): Locator {
+    return this.page.getByRole("group", { name: "Demonstration", exact: true });
+  }
+
+  /** Starts a demonstration by its button, which may be under “More”. */
+  async showMe(title: string) {
+    await this.page.getByRole("group", { name: "Show me" }).waitFor();
+    if (!(await this.button(title).isVisible())) await this.button("More demonstrations").click();
+    await this.button(title).click();
+  }
+
+  /** Presses Next up to the conclusion of the open demonstration, and calls `atStop` at every stop. */
+  async conclude(atStop: () => Promise<void> = async () => {}) {
+    const next = this.demonstration.getByRole("button", { name: "Next", exact: true });
+    await next.waitFor();
+    for (;;) {
+      await this.rests();
+      await atStop();
+      if (!(await next.isVisible())) return;
+      await next.click();
+    }
+  }
+
   /** The button that plays or pauses, by what it would do now. */
   playButton(name: "Play" | "Pause"): Locator {
     return this.page.locator("sb-time-bar button.play").filter({ hasText: name });

@@ -120,8 +120,7 @@ async function keyValue(lab: Lab, look: Look) {
   await lab.button("Details").click();
 
   await lab.button(/lost reply/i).click();
-  await page.getByRole("group", { name: "Demonstration" }).getByRole("button", { name: "Continue" }).waitFor();
-  await lab.pause();
+  await lab.conclude();
   await look("a demonstration");
 }
 

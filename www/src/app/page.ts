@@ -139,6 +139,7 @@ export class Page extends LitElement {
     workspace.observer = {
       changed: () => {
         this.router.followStory(workspace);
+        this.router.followDemonstration(workspace);
         if (this.#drawn !== this.#stateOfRun()) this.requestUpdate();
       },
       relinked: (link) => this.router.followLink(workspace, link),
@@ -181,6 +182,10 @@ export class Page extends LitElement {
     if (route.section) {
       const { openExample } = await tracked(import("../features/mapreduce/example.js"));
       workspace.scenes.chosen = openExample(connection, route.section);
+    }
+    if (route.demonstration) {
+      const { openDemonstration } = await tracked(import("./navigation/demonstration.js"));
+      if (this.route === route) await openDemonstration(connection, place, route.demonstration);
     }
     if (!isFirst) return;
     // A restored run is paused, and the first screen shows a living cluster.

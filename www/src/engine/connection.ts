@@ -64,6 +64,10 @@ export class Connection {
    */
   draftScope = "";
   subject: Subject | null = null;
+  /** The demonstration that is open. */
+  demonstration: { readonly subject: Subject | null; finish(): Promise<void> } | null = null;
+  /** The name of the demonstration that an address asks for, until the place's tools have started it. */
+  askedDemonstration: string | null = null;
   /** Called after the user has done something to the cluster. */
   acted: (actions: readonly Action[]) => void = () => {};
   /** Returns further stretches of time in which automatic speed is slow. The workshop sets it. */
@@ -151,6 +155,12 @@ export class Connection {
   }
   get story(): ActiveStory | null {
     return this.#stories.story;
+  }
+  get isOwnRun() {
+    return this.#loader.isOwnRun;
+  }
+  set isOwnRun(isOwn: boolean) {
+    this.#loader.isOwnRun = isOwn;
   }
   get replacedRuns() {
     return this.#loader.left;

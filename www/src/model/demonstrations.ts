@@ -16,10 +16,10 @@ export const DEMONSTRATIONS = {
   },
   raft: {
     election: "Elect a new leader",
-    replication: "Replicate a command",
     "log-repair": "Repair a log",
     reboot: "Reboot a server",
     "two-leaders": "Make two leaders",
+    replication: "Replicate a command",
     "split-vote": "Split the vote",
     "hand-over": "Hand over leadership",
   },

@@ -105,6 +105,8 @@ export interface Route {
   readonly origin?: Origin;
   /** Without it, the run has its usual picture. */
   readonly scene?: Scene;
+  /** What follows `/show/`: the name of a demonstration of the place. */
+  readonly demonstration?: string;
   /** What a link selects and follows. */
   readonly emphasis?: Emphasis;
   /**
@@ -156,6 +158,7 @@ export function routeOf(address: string): Route | null {
   if (inner === "drawing" || inner === "practice") return { place: inner, section: more.slice(1).join("/") };
   if (place === "learn" || place === "experiments" || (place === "mapreduce" && more[0] === "example"))
     return { place, section: rest };
+  if (place && hasRun(place) && more[0] === "show" && more[1]) return { place, demonstration: more[1] };
   const scene = SCENES.find((name) => name === rest);
   return place && hasRun(place) && scene ? { place, scene } : null;
 }

@@ -17,6 +17,8 @@ export class Router {
   #bar: AddressBar = new MemoryAddress("");
   /** Counts the addresses that were followed, so that a slow one cannot replace a later one. */
   #turn = 0;
+  /** The last turn whose address has taken effect. */
+  #shownTurn = 0;
   /** The lesson that the address was last set for. */
   #story: OpenStory | null = null;
 
@@ -56,6 +58,7 @@ export class Router {
     const route = known?.link?.startsWith(PREFIX) ? await withFittingPlace(known, known.link) : known;
     if (turn !== this.#turn) return;
     await this.page.show(route ?? { place: "home" }, isNew && !this.#continues(route));
+    this.#shownTurn = Math.max(this.#shownTurn, turn);
     if (!route && turn === this.#turn)
       this.page.connection.say(`There is no page at “${address.slice(0, 60)}”. This is the home page.`, "error");
   }
@@ -89,6 +92,15 @@ export class Router {
       else if (!isLinked) opener.link = "";
     }
     if (isNew || (connection.awaitingConsent && this.page.workspace === null)) this.#arrive(workspace, "push");
+  }
+
+  /** Leaves the address of a demonstration that has ended, so that a reload keeps the run. */
+  followDemonstration({ connection, place }: Workspace): void {
+    const { route } = this.page;
+    if (!route?.demonstration || route.place !== place || this.#shownTurn !== this.#turn) return;
+    if (connection.demonstration || connection.askedDemonstration) return;
+    this.page.route = { place };
+    this.#bar.replace(addressOf({ place }));
   }
 
   /** Changes the address when the editor has opened another protocol. */

@@ -1,12 +1,14 @@
-// Drives a demonstration in the page. It plays through the page's own player, so Pause, Play and the timeline keep
-// working meanwhile.
+// Drives a demonstration in the page, from one stop to the next. It plays through the page's own player, so Pause, Play
+// and the timeline keep working meanwhile.
 
 import type { Action, Micros } from "splitbrain";
+import type { Subject } from "../../model/headline.js";
 import type { View } from "../../model/view.js";
 import { clock } from "../clock.js";
 import type { Connection } from "../connection.js";
 import { type Leftovers, leftoversOf, remaining, repairs } from "./leftovers.js";
 import { CannotStage, isViolated, type Staging } from "./staging.js";
+import { isBefore, type Position, positionOf, stopsReached } from "./stops.js";
 
 /** How a system puts its demonstrations on the stage. */
 export interface Producer<S extends Staging> {
@@ -20,11 +22,8 @@ export interface Producer<S extends Staging> {
 /** An animation frame counts as at most this much real time, so that a pause does not make the run jump. */
 const MAX_FRAME_MS = 200;
 
-/** The runner that staged last in each run. The tools of two systems can be open at once. */
-const lastRunners = new WeakMap<Connection, { finish(): Promise<void> }>();
-
 export class Runner<S extends Staging> {
-  /** The demonstration that is playing, or standing at its decisive moment. */
+  /** The demonstration that is playing, or waiting at a stop. */
   staging: S | null = null;
   /** Why the last demonstration stopped early; empty if it did not. */
   failure = "";
@@ -39,8 +38,14 @@ export class Runner<S extends Staging> {
   #opened = 0;
   /** The branch of the demonstration; null while its own action may be starting one. */
   #branch: number | null = null;
-  /** The latest time that the demonstration has seen. */
-  #reached: Micros = 0;
+  /** The latest moment that the script has seen. Before it, the run replays what was recorded. */
+  #latest: Position = { at: 0, step: 0 };
+  /** The number of the stop that the reader has asked for, from 1. */
+  #wanted = 0;
+  /** Whether the reader has pressed Next again on the way to a stop. */
+  #isHurrying = false;
+  /** Whether the user has changed the run. A demonstration's actions do not make it the user's own. */
+  #isOwnRun = false;
   #lastFrameAt = 0;
   /** Tells the demonstration's own actions from the user's. */
   #isActing = false;
@@ -62,9 +67,9 @@ export class Runner<S extends Staging> {
     this.cleanRun = null;
     this.#isOpening = true;
     try {
-      const last = lastRunners.get(connection);
-      lastRunners.set(connection, this);
-      if (last && last !== this) await last.finish();
+      // The tools of two systems can be open at once.
+      await connection.demonstration?.finish();
+      this.#isOwnRun = connection.isOwnRun;
       if (isViolated(view.frame)) {
         const kept = connection.replacedRuns.at(-1);
         await connection.openAside({ ...view.config, without: [] });
@@ -78,6 +83,68 @@ export class Runner<S extends Staging> {
     }
   }
 
+  /** The number of stops that the reader has reached. */
+  get reached(): number {
+    const { view } = this.connection;
+    return view && this.staging ? stopsReached(this.staging.stops, positionOf(view), this.#wanted) : 0;
+  }
+
+  /** The conclusion, while the reader is at the last stop. */
+  get conclusion(): string | null {
+    return this.reached === this.staging?.stops.length ? this.staging.conclusion : null;
+  }
+
+  /**
+   * The headline, which changes only at a stop. It is null where the run's own says more: at a violation, after a single
+   * step, and outside the demonstration.
+   */
+  get subject(): Subject | null {
+    const { staging, reached } = this;
+    const { view, playing } = this.connection;
+    if (!staging || !view || view.before || isViolated(view.frame)) return null;
+    const position = positionOf(view);
+    const isOutside = isBefore(position, staging.beginning) || isBefore(this.#latest, position);
+    if (isOutside && !playing) return null;
+
+    const { title, steps } = staging.demonstration;
+    const text = staging.stops[reached - 1]?.sentence ?? title;
+    const hint = reached > 0 ? `${title}: ${reached} of ${steps.length}` : "";
+    return { name: text, text, hint, section: null };
+  }
+
+  /** Plays to the next stop. On the way there, it gets there sooner. */
+  next(): void {
+    const { connection } = this;
+    this.#lastFrameAt = clock.now();
+    if (!connection.playing) connection.play();
+    else if (connection.playsOn) this.#isHurrying = true;
+    else void connection.arrive();
+  }
+
+  /** Goes to the stop before the moment that is shown. */
+  async back(): Promise<void> {
+    const { staging, connection, reached } = this;
+    const last = staging?.stops[reached - 1];
+    if (!last || !connection.view) return;
+    const hasLeftStop = isBefore(last, positionOf(connection.view));
+    await this.#goTo(hasLeftStop ? reached : reached - 1);
+  }
+
+  /** Plays the same run again, from its beginning to the first stop. */
+  async replay(): Promise<void> {
+    await this.#goTo(0);
+    if (this.reached === 0) this.next();
+  }
+
+  async #goTo(stop: number): Promise<void> {
+    const { staging, connection } = this;
+    if (!staging) return;
+    const { at, step } = staging.stops[stop - 1] ?? staging.beginning;
+    this.#wanted = stop;
+    connection.pause();
+    await connection.seek(at, step);
+  }
+
   /** Ends the demonstration, and reopens the run that it replaced. */
   goBack(): Promise<void> {
     this.#release();
@@ -88,6 +155,7 @@ export class Runner<S extends Staging> {
   async healLeftovers(): Promise<void> {
     const { connection, leftovers } = this;
     if (!leftovers || !connection.view) return;
+    this.#isOwnRun = connection.isOwnRun;
     await this.#act(remaining(leftovers, connection.view.frame).map(({ repair }) => repair));
     connection.play();
   }
@@ -100,7 +168,10 @@ export class Runner<S extends Staging> {
     this.leftovers = null;
     this.#opened = view.opened;
     this.#branch = view.frame.moment.branch;
-    this.#reached = view.now;
+    this.#latest = positionOf(view);
+    this.#isHurrying = false;
+    this.connection.isOwnRun = this.#isOwnRun;
+    this.connection.demonstration = this;
     this.#lastFrameAt = clock.now();
     // Pausing drops the target at which playing would stop.
     this.connection.pause();
@@ -117,9 +188,10 @@ export class Runner<S extends Staging> {
     const { staging, connection } = this;
     if (!staging) return;
     const opened = this.#opened;
+    const latest = this.#latest;
     this.#release();
     // An action in the past would begin a branch without the demonstration.
-    if ((connection.view?.now ?? 0) < this.#reached) await connection.seek(this.#reached);
+    if (connection.view && isBefore(positionOf(connection.view), latest)) await connection.seek(latest.at, latest.step);
     await connection.dropNextReply(null);
     // Another run may have been opened meanwhile, which the repairs would not fit.
     if (connection.view?.opened !== opened) return;
@@ -151,13 +223,16 @@ export class Runner<S extends Staging> {
   #yieldToUser(): void {
     const { staging, connection } = this;
     if (!staging || this.#isActing) return;
+    const last = staging.stops[this.reached - 1];
+    const isAtStop = last?.at === connection.view?.now;
+    this.#isOwnRun = true;
     if (staging.hasActed && connection.view)
       this.leftovers = leftoversOf(staging.demonstration.title, connection.view.frame);
     this.#release();
     if (connection.view?.frame.dropping) void connection.dropNextReply(null);
     if (staging.restore.length > 0) void connection.act(...staging.restore);
-    // The pause at the decisive moment was not the user's, and would hide what the action does.
-    if (staging.conclusion !== null) connection.play();
+    // The pause at a stop was not the user's, and would hide what the action does.
+    if (isAtStop) connection.play();
   }
 
   /** Gives the demonstration up if the user has gone to another run or branch. That one is not ours to repair. */
@@ -171,25 +246,38 @@ export class Runner<S extends Staging> {
 
   #release(): void {
     this.staging = null;
+    this.connection.demonstration = null;
     this.connection.direct(null);
     this.changed();
   }
 
   #direct(view: View): Micros | null {
-    const realMs = Math.min(clock.now() - this.#lastFrameAt, MAX_FRAME_MS);
+    const realMs = this.#isHurrying ? MAX_FRAME_MS : Math.min(clock.now() - this.#lastFrameAt, MAX_FRAME_MS);
     this.#lastFrameAt = clock.now();
     this.leaveIfReplaced(view);
     const { staging, connection } = this;
-    // After a rewind the run replays what was recorded.
-    if (!staging || view.now < this.#reached) return null;
-    this.#reached = view.now;
+    if (!staging || !connection.playsOn) return null;
+    const recorded = staging.stops[this.reached];
+    if (recorded) {
+      this.#wanted = this.reached + 1;
+      connection.playTo(recorded.at, recorded.step);
+      return null;
+    }
+    if (isBefore(positionOf(view), this.#latest)) {
+      void connection.seek(this.#latest.at, this.#latest.step);
+      return 0;
+    }
+
+    this.#latest = positionOf(view);
     if (staging.conclusion !== null) {
       void this.finish();
       return 0;
     }
     try {
       const move = staging.next(view, realMs);
-      if (move === null) {
+      if (move === null || "stop" in move) {
+        this.#wanted = staging.stops.length;
+        this.#isHurrying = false;
         connection.pause();
         this.changed();
       } else if ("play" in move) return move.play;
@@ -203,6 +291,7 @@ export class Runner<S extends Staging> {
 
   async #act(actions: readonly Action[]): Promise<void> {
     await this.connection.act(...actions);
+    this.connection.isOwnRun = this.#isOwnRun;
     // What a demonstration brings about is no achievement of the user.
     this.connection.hideAchievementsUpTo(Number.POSITIVE_INFINITY);
   }

@@ -3,12 +3,17 @@
 
 import type { Action, Config, Frame, Micros, Node, NodeId, ReplyDrop } from "splitbrain";
 import { nameIn, nodeOf, type View } from "../../model/view.js";
+import { type Position, positionOf, type Stop } from "./stops.js";
 
 /** What every demonstration sees of the run. */
 export type Scene = Pick<View, "config" | "frame" | "now">;
 
-/** What the driver must do next: apply actions, have the next reply dropped, or let virtual time pass. */
-export type Move = { readonly act: Action[] } | { readonly drop: ReplyDrop } | { readonly play: Micros };
+/** What the driver must do next: apply actions, have the next reply dropped, let virtual time pass, or wait for the reader. */
+export type Move =
+  | { readonly act: Action[] }
+  | { readonly drop: ReplyDrop }
+  | { readonly play: Micros }
+  | { readonly stop: Stop };
 
 /** A part of a demonstration. It is resumed after each move. */
 export type Script<Result = void> = Generator<Move, Result, void>;
@@ -33,13 +38,13 @@ export class CannotStage extends Error {}
 
 /** A wait plays faster and faster. After this much real time it has twice its speed. */
 const TWICE_AS_FAST_MS = 2_000;
-/** The run stands still for this long after a step, so that the user can read it. */
-const READING_MS = 450;
 
 /** Each system has a subclass, which knows how fast its events must be played. */
 export abstract class Staging<Shown extends Outline = Outline, Seen extends Scene = Scene> {
-  /** The virtual time at which each step was done. */
-  readonly doneAt: Micros[] = [];
+  /** One for each line that has happened. */
+  readonly stops: Stop[] = [];
+  /** Where a replay begins. */
+  beginning: Position;
   /** Set at the decisive moment. */
   conclusion: string | null = null;
   /** The actions that give back what the demonstration has suspended. */
@@ -55,7 +60,9 @@ export abstract class Staging<Shown extends Outline = Outline, Seen extends Scen
     readonly demonstration: Shown,
     public scene: Seen,
     readonly without?: string,
-  ) {}
+  ) {
+    this.beginning = positionOf(scene);
+  }
 
   /** Plays up to the decisive moment, and returns the conclusion. Throws `CannotStage`. */
   protected abstract play(): Script<string>;
@@ -67,12 +74,18 @@ export abstract class Staging<Shown extends Outline = Outline, Seen extends Scen
     this.#script ??= this.play();
     const next = this.#script.next();
     if (!next.done) {
-      this.hasActed ||= !("play" in next.value);
+      this.hasActed ||= "act" in next.value || "drop" in next.value;
       return next.value;
     }
     this.conclusion = next.value;
-    this.doneAt.push(scene.frame.moment.at);
+    this.#addStop(`${this.demonstration.steps[this.stops.length]}.`);
     return null;
+  }
+
+  #addStop(sentence: string): Stop {
+    const stop = { ...positionOf(this.scene), sentence };
+    this.stops.push(stop);
+    return stop;
   }
 
   // What scripts are made of
@@ -90,10 +103,9 @@ export abstract class Staging<Shown extends Outline = Outline, Seen extends Scen
     if (actions.length > 0) yield { act: actions };
   }
 
-  /** Ticks off a step. The last one is ticked off by the conclusion. */
-  *stepDone(): Script {
-    this.doneAt.push(this.scene.frame.moment.at);
-    for (let waited = 0; waited < READING_MS; waited += this.#realMs) yield { play: 0 };
+  /** Ends a line, and stops with `sentence` as the headline. The conclusion ends the last line. */
+  *stepDone(sentence = `${this.demonstration.steps[this.stops.length]}.`): Script {
+    yield { stop: this.#addStop(sentence) };
   }
 
   /**

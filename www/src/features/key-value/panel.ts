@@ -124,10 +124,7 @@ export class KeyValue extends Panel {
           : nothing
       }
       ${
-        isFreePlay
-          ? html`<sb-show-me .connection=${connection} .view=${view} .runner=${runner} .staging=${runner.staging}
-              .conclusion=${runner.staging?.conclusion ?? null} .failure=${runner.failure} .leftovers=${runner.leftovers}></sb-show-me>`
-          : nothing
+        isFreePlay ? html`<sb-show-me .connection=${connection} .view=${view} .runner=${runner}></sb-show-me>` : nothing
       }
       ${isFreePlay && !frame.shards ? drawWhatIf(view, act) : nothing}
       ${isFreePlay && !isStaging ? drawWarning(view, isViolated(frame), "Start a clean run", () => void runner.startClean()) : nothing}

@@ -1,6 +1,6 @@
 // The demonstrations that Raft offers, and the rules that change how they end.
 
-import { css, nothing } from "lit";
+import { css } from "lit";
 import { customElement } from "lit/decorators.js";
 import { ShowMe } from "../../ui/show-me/show-me.js";
 import type { ServiceStaging } from "../key-value/demonstrations/staging.js";
@@ -18,7 +18,6 @@ export const WHAT_IF: Readonly<Record<string, string>> = {
 export class RaftShowMe extends ShowMe<ServiceStaging> {
   static override styles = css`
     .choices {
-      grid-auto-flow: row;
       grid-template-columns: auto auto;
     }
     .choices button {
@@ -28,9 +27,10 @@ export class RaftShowMe extends ShowMe<ServiceStaging> {
     }
   `;
 
-  protected readonly offered = [replication, splitVote, handOver, twoLeaders];
-
-  protected drawCardEnd() {
-    return nothing;
-  }
+  protected readonly offered = {
+    "two-leaders": twoLeaders,
+    replication,
+    "split-vote": splitVote,
+    "hand-over": handOver,
+  };
 }

@@ -105,8 +105,7 @@ export class RaftTools extends Panel {
         ${isFreePlay && !staging ? askLink : nothing}
         ${
           isFreePlay
-            ? html`<sb-raft-show-me .connection=${connection} .view=${view} .runner=${runner} .staging=${staging}
-                .conclusion=${staging?.conclusion ?? null} .failure=${runner.failure} .leftovers=${runner.leftovers}></sb-raft-show-me>`
+            ? html`<sb-raft-show-me .connection=${connection} .view=${view} .runner=${runner}></sb-raft-show-me>`
             : nothing
         }
         ${staging ? nothing : this.#drawCommands()}

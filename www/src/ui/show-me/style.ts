@@ -24,7 +24,18 @@ export const warning = css`
 `;
 
 export const showMeStyle = css`
+  .offer {
+    display: grid;
+    grid-template-columns: 1fr auto;
+    align-items: baseline;
+  }
+  .offer > .link {
+    min-width: var(--touch);
+    min-height: var(--touch);
+    font-size: 12px;
+  }
   .choices {
+    grid-column: 1 / -1;
     display: grid;
     gap: 4px;
   }
@@ -42,6 +53,7 @@ export const showMeStyle = css`
     clip-path: polygon(0 0, 100% 50%, 0 100%);
   }
   .card {
+    position: relative;
     border: 1px solid var(--accent);
     border-radius: 10px;
     padding: 8px;
@@ -56,6 +68,31 @@ export const showMeStyle = css`
   }
   header button {
     flex: none;
+  }
+  header .close {
+    min-width: var(--touch);
+    border-color: transparent;
+  }
+  .pace {
+    display: flex;
+    gap: 4px;
+    margin-bottom: 6px;
+  }
+  .pace .primary {
+    flex: auto;
+  }
+  .onward {
+    display: flex;
+    justify-content: space-between;
+    gap: 8px;
+    margin: 6px 0 0;
+    font-size: 12px;
+  }
+  .onward a {
+    display: flex;
+    align-items: center;
+    min-height: max(24px, var(--touch));
+    color: var(--accent);
   }
   .without button {
     width: 100%;
@@ -92,10 +129,6 @@ export const showMeStyle = css`
     background: var(--lit);
     line-height: 1.35;
   }
-  .conclusion:empty {
-    margin: 0;
-    padding: 0;
-  }
   .ended {
     margin-bottom: 8px;
     border-color: var(--hold);
@@ -113,15 +146,31 @@ export const showMeStyle = css`
       display: none;
     }
     .card {
-      padding: 4px 4px 8px 8px;
+      padding: 4px;
     }
-    header {
-      margin: 0;
+    /* The headline has the title and the number of the stop, so the card needs only the present line. */
+    .card:not(.ended) header {
+      float: right;
+      margin: 0 0 0 4px;
+    }
+    .card:not(.ended) h3,
+    li:not([aria-current]),
+    .card:has(.conclusion) ol {
+      display: none;
+    }
+    .onward {
+      margin: 0 4px;
+    }
+    .offer {
+      align-items: start;
+      column-gap: 4px;
+    }
+    .offer > .link {
+      grid-area: 1 / 2;
     }
     .choices {
-      grid-auto-flow: column;
-      grid-auto-columns: auto;
-      gap: 4px;
+      grid-area: 1 / 1;
+      grid-template-columns: 1fr 1fr;
     }
     .choices button {
       gap: 4px;

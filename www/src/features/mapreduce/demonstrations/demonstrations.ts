@@ -6,7 +6,6 @@ import { customElement } from "lit/decorators.js";
 import type { Runner } from "../../../engine/demonstrations/runner.js";
 import { Panel } from "../../../ui/panel.js";
 import { ShowMe } from "../../../ui/show-me/show-me.js";
-import { PHONE } from "../../../ui/show-me/style.js";
 import { withCombiner } from "./combiner.js";
 import { loneCoordinator } from "./coordinator-crash.js";
 import { crashedMap } from "./crashed-map.js";
@@ -16,7 +15,14 @@ import { jobRunner } from "./runner.js";
 import type { Demonstration, JobStaging } from "./staging.js";
 import { straggler } from "./straggler.js";
 
-const OFFERED = [crashedMap, straggler, lateReport, lostOutput, loneCoordinator, withCombiner];
+const OFFERED = {
+  "worker-crash": crashedMap,
+  "task-timeout": lateReport,
+  straggler,
+  "lost-output": lostOutput,
+  "coordinator-crash": loneCoordinator,
+  combiner: withCombiner,
+};
 
 @customElement("sb-job-show-me")
 export class JobShowMe extends ShowMe<JobStaging> {
@@ -35,27 +41,15 @@ export class JobShowMe extends ShowMe<JobStaging> {
       background: var(--sunk);
       font-weight: 500;
     }
-    @container ${PHONE} {
-      h2 {
-        display: block;
-      }
-      .choices {
-        grid-auto-flow: row;
-      }
-      /* Below the picture there is room for the steps or for the conclusion. */
-      .card:has(.conclusion:not(:empty)) ol {
-        display: none;
-      }
-    }
   `;
 
   protected get offered() {
     return OFFERED;
   }
 
-  protected drawCardEnd({ counterpart }: Demonstration) {
-    const without = this.staging?.without;
-    const [label, other] = (this.conclusion && counterpart?.()) || [];
+  protected override drawCardEnd({ counterpart }: Demonstration) {
+    const without = this.runner.staging?.without;
+    const [label, other] = (this.runner.conclusion && counterpart?.()) || [];
     return html`${without ? html`<p class="warning hold">“${inWords(without)}” is off until this demonstration ends.</p>` : nothing}
       ${other ? html`<div class="without small"><button @click=${() => void this.runner.goOnWith(other)}>${label}</button></div>` : nothing}`;
   }
@@ -77,7 +71,6 @@ export class JobDemonstrations extends Panel {
     const runner = this.#runner;
     // A story stages its own events.
     if (!runner || (connection.story && !connection.story.isQuiz)) return nothing;
-    return html`<sb-job-show-me .connection=${connection} .view=${view} .runner=${runner} .staging=${runner.staging}
-      .conclusion=${runner.staging?.conclusion ?? null} .failure=${runner.failure} .leftovers=${runner.leftovers}></sb-job-show-me>`;
+    return html`<sb-job-show-me .connection=${connection} .view=${view} .runner=${runner}></sb-job-show-me>`;
   }
 }

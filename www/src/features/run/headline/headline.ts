@@ -56,7 +56,8 @@ export class HeadlineBox extends Styled {
       return;
     }
     const { frame } = view;
-    const { recorded, subject } = connection;
+    const { recorded } = connection;
+    const subject = connection.demonstration?.subject ?? connection.subject;
     const context = [
       connection,
       view.opened,

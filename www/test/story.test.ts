@@ -2,7 +2,7 @@ import type { Question } from "splitbrain/extras";
 import { describe, expect, test } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import type { Listed } from "../src/engine/stories.js";
-import { firstUnfinished, isChallenge, type Lesson, lessons, minutes } from "../src/features/lessons/contents.js";
+import { isChallenge, type Lesson, lessons, lessonToContinue, minutes } from "../src/features/lessons/contents.js";
 import { OpenStory } from "../src/features/lessons/open-story.js";
 import { nextPosition, sceneAt, scenes } from "../src/model/narration.js";
 import type { View } from "../src/model/view.js";
@@ -151,7 +151,7 @@ describe("the course", () => {
   ];
   const all = lessons({ course, stories: ["a", "b", "c", "d"].map((name) => listed(name)) });
   const next = (...done: string[]) =>
-    firstUnfinished(all, { done: new Map(done.map((name) => [name, null])) })?.story.name;
+    lessonToContinue(all, { ...parse(null), done: new Map(done.map((name) => [name, null])) })?.story.name;
 
   test("goes on with the first lesson that is not done", () => {
     expect(all.map(({ story, number }: Lesson) => `${story.name}${number}`)).toEqual(["a1", "b2", "c1"]);
@@ -159,6 +159,13 @@ describe("the course", () => {
     expect(next("b")).toBe("a");
     expect(next("a", "c")).toBe("b");
     expect(next("a", "b", "c")).toBeUndefined();
+  });
+  test("prefers the latest half-done lesson, and then the one that was opened last", () => {
+    const bookmark = { answers: [[0, 1]], unread: null, hints: 0, at: 5, step: 1, checksum: 7 };
+    const chosen = (stored: object) => lessonToContinue(all, parse(JSON.stringify(stored)))?.story.name;
+    expect(chosen({ last: "a", bookmarks: ["c", "b", "d"].map((name) => [name, bookmark]) })).toBe("b");
+    expect(chosen({ last: "c" })).toBe("c");
+    expect(chosen({ last: "c", done: [["c", null]] })).toBe("a");
   });
   test("a story with a task and no question is a challenge, and takes some minutes", () => {
     expect(isChallenge(listed("a", { questions: 0, goal: "Do it." }))).toBe(true);
@@ -171,15 +178,17 @@ describe("the course", () => {
 });
 
 test("damaged progress is read as far as it is sound", () => {
-  const none = { done: new Map(), last: null, quiz: false };
+  const none = { done: new Map(), bookmarks: new Map(), last: null, quiz: false };
   for (const text of [null, "", "{", "null", "7", '"x"', "[]", "{}", '{"done":{"a":1},"last":3,"quiz":"yes"}'])
     expect(parse(text)).toEqual(none);
-  const text = '{"done":[["a",2],["b",null],["c"],["d","2"],7,null,[3,4]],"last":"a","quiz":true}';
+  const text =
+    '{"done":[["a",2],["b",null],["c"],["d","2"],7,null,[3,4]],"bookmarks":[["e",{"at":1}],["f"],7],"last":"a","quiz":true}';
   expect(parse(text)).toEqual({
     done: new Map([
       ["a", 2],
       ["b", null],
     ]),
+    bookmarks: new Map(),
     last: "a",
     quiz: true,
   });

@@ -1,26 +1,37 @@
 // The visitor's progress through the lessons. It is kept in this browser; without storage it lasts until the page is
 // closed.
 
+import { type Bookmark, isBookmark } from "../model/bookmark.js";
 import { store, stored } from "./dom/storage.js";
 import { LESSONS_KEY } from "./visitor.js";
 
 export interface Progress {
   /** The finished stories by name. For a story with a goal, the fewest actions with which it was solved. */
   readonly done: ReadonlyMap<string, number | null>;
+  /** The stories that are started but not finished, by name. The one that was read most recently comes last. */
+  readonly bookmarks: ReadonlyMap<string, Bookmark>;
+  /** The lesson that was opened last. */
   readonly last: string | null;
   /** Whether the page asks questions in free play. */
   readonly quiz: boolean;
 }
 
-const NONE: Progress = { done: new Map(), last: null, quiz: false };
+const NONE: Progress = { done: new Map(), bookmarks: new Map(), last: null, quiz: false };
 
-let cached: Progress | undefined;
+let cached = NONE;
+/** What local storage held when it was last read. */
+let lastRead: string | null = null;
 
-/** Returns the visitor's progress. It is read from local storage at the first call. */
+/** Returns the visitor's progress, including what other tabs have saved. */
 export function progress(): Progress {
-  cached ??= parse(stored(LESSONS_KEY));
+  const text = stored(LESSONS_KEY);
+  if (text !== lastRead) cached = parse(text);
+  lastRead = text;
   return cached;
 }
+
+/** Returns true if the story with this name is started but not finished. */
+export const isStarted = (name: string): boolean => progress().bookmarks.has(name);
 
 /**
  * Returns true if this page is the full application. A cluster that is embedded in an author's page stores no progress.
@@ -30,7 +41,16 @@ export const isLaboratory = () => document.querySelector('split-brain[controls="
 /** Merges `change` into the progress. Only the full application also writes it to local storage. */
 export function saveProgress(change: Partial<Progress>): void {
   cached = { ...progress(), ...change };
-  if (isLaboratory()) store(LESSONS_KEY, JSON.stringify({ ...cached, done: [...cached.done] }));
+  if (isLaboratory())
+    store(LESSONS_KEY, JSON.stringify({ ...cached, done: [...cached.done], bookmarks: [...cached.bookmarks] }));
+}
+
+/** Saves where a story opens next time. With null, or if the story is finished, that is its beginning. */
+export function saveBookmark(name: string, bookmark: Bookmark | null): void {
+  const bookmarks = new Map(progress().bookmarks);
+  bookmarks.delete(name);
+  if (bookmark && !progress().done.has(name)) bookmarks.set(name, bookmark);
+  saveProgress({ bookmarks });
 }
 
 /**
@@ -42,6 +62,7 @@ export function finish(name: string, actions: number | null): void {
   const before = done.get(name);
   done.set(name, actions === null ? (before ?? null) : Math.min(actions, before ?? actions));
   saveProgress({ done });
+  saveBookmark(name, null);
 }
 
 /** Parses the JSON that `saveProgress` stores. Missing or invalid parts get their initial values. */
@@ -53,12 +74,15 @@ export function parse(text: string | null): Progress {
     return NONE;
   }
   if (typeof parsed !== "object" || parsed === null) return NONE;
-  const { done, last, quiz } = parsed as Record<keyof Progress, unknown>;
+  const { done, bookmarks, last, quiz } = parsed as Record<keyof Progress, unknown>;
   /** Returns true for a valid entry of `done`: a story's name with a number of actions or null. */
   const isEntry = (entry: unknown): entry is [string, number | null] =>
     Array.isArray(entry) && typeof entry[0] === "string" && (entry[1] === null || Number.isFinite(entry[1]));
+  const isNamedBookmark = (entry: unknown): entry is [string, Bookmark] =>
+    Array.isArray(entry) && typeof entry[0] === "string" && isBookmark(entry[1]);
   return {
     done: new Map(Array.isArray(done) ? done.filter(isEntry) : []),
+    bookmarks: new Map(Array.isArray(bookmarks) ? bookmarks.filter(isNamedBookmark) : []),
     last: typeof last === "string" ? last : null,
     quiz: quiz === true,
   };

@@ -93,6 +93,16 @@ export const isChallenge = ({ questions, goal }: Pick<Listed, "questions" | "goa
 export const firstUnfinished = (all: readonly Lesson[], { done }: Pick<Progress, "done">): Lesson | null =>
   all.find(({ story }) => !done.has(story.name)) ?? null;
 
+/**
+ * Returns the lesson that Continue opens: the half-done one that was read most recently, else the one that was opened
+ * last, else the first one. It skips finished lessons, and returns null if all are finished.
+ */
+export function lessonToContinue(all: readonly Lesson[], { done, bookmarks, last }: Progress): Lesson | null {
+  const unfinished = all.filter(({ story }) => !done.has(story.name));
+  const visited = [last, ...bookmarks.keys()].flatMap((name) => unfinished.filter(({ story }) => story.name === name));
+  return visited.at(-1) ?? unfinished[0] ?? null;
+}
+
 /** The words read in a minute, and the seconds that a question, a task and each line of its solution take. */
 const WORDS_PER_MINUTE = 160;
 const SECONDS_PER_QUESTION = 25;

@@ -1,0 +1,37 @@
+// Where a reader is in a story, in the form that the browser stores. A question is named by its index in the story.
+
+import type { RunPosition } from "./narration.js";
+
+/** What the reader has answered and seen. */
+export interface Reading {
+  /** Each answered question with the index of the reader's choice, or with null if it was skipped. */
+  readonly answers: readonly (readonly [question: number, choice: number | null])[];
+  /** The question whose verdict the reader has yet to read. */
+  readonly unread: number | null;
+  /** The number of hints that are shown. */
+  readonly hints: number;
+}
+
+/** The place at which an unfinished story opens again, in the story's own run. */
+export interface Bookmark extends Reading, RunPosition {
+  /** The checksum of the story's text. In another text, the moments and choices may mean something else. */
+  readonly checksum: number;
+}
+
+/** What a reload keeps beside the run, which may differ from the story's own. */
+export interface SuspendedStory extends Reading {
+  /** The beginning of the scene in which the reader changed the run. */
+  readonly divergedAt: RunPosition | null;
+  readonly showsSolution: boolean;
+}
+
+export const checksumOf = (text: string): number =>
+  [...text].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) >>> 0, 0);
+
+const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
+const isAnswer = (value: unknown): boolean => Array.isArray(value) && isCount(value[0]) && isCount(value[1] ?? 0);
+
+export function isBookmark(value: unknown): value is Bookmark {
+  const { answers, unread, hints, at, step, checksum } = (value ?? {}) as Record<keyof Bookmark, unknown>;
+  return [unread ?? 0, hints, at, step, checksum].every(isCount) && Array.isArray(answers) && answers.every(isAnswer);
+}

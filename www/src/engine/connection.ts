@@ -99,7 +99,10 @@ export class Connection {
         this.#editor.demonstrated = new Demonstrated();
       },
       mismatch: (difference) => this.#reportMismatch(difference),
-      changed,
+      changed: () => {
+        notices.dropOutdated(this.view);
+        changed();
+      },
     });
     const player = new Player(queue, store, notices, (view) => this.followed(view), changed);
     this.#changed = changed;
@@ -173,6 +176,7 @@ export class Connection {
   // Notices
 
   readonly say = (text: string, kind?: Notice["kind"]) => this.#notices.say(text, kind);
+  readonly sayWhile: Notices["sayWhile"] = (...all) => this.#notices.sayWhile(...all);
   readonly remark = (note: string) => this.#notices.append(note);
   readonly showError = (error: unknown) => this.#notices.showError(error);
   readonly dismiss = () => this.#notices.dismiss();

@@ -1,7 +1,7 @@
 // The notice and the progress bar that the page shows over the cluster.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
-import type { Busy, Notice } from "../model/view.js";
+import type { Busy, Notice, View } from "../model/view.js";
 
 /** An error that a notice has shown already. */
 export class Handled extends Error {
@@ -23,12 +23,25 @@ export function ignoreHandled(event: PromiseRejectionEvent): void {
 export class Notices {
   notice: Notice | null = null;
   busy: Busy | null = null;
+  #applies: ((view: View) => boolean) | null = null;
 
   constructor(private readonly changed: () => void) {}
 
   say(text: string, kind: Notice["kind"] = "info"): void {
     this.notice = { kind, text };
+    this.#applies = null;
     this.changed();
+  }
+
+  /** Shows a notice until the first view to which it no longer `applies`. */
+  sayWhile(text: string, applies: (view: View) => boolean): void {
+    this.say(text);
+    this.#applies = applies;
+  }
+
+  /** Removes the notice without a redraw, if it does not apply to `view`. */
+  dropOutdated(view: View | null): void {
+    if (view && this.#applies?.(view) === false) this.notice = null;
   }
 
   /** Appends a note to the notice that is shown, unless the note is empty. */

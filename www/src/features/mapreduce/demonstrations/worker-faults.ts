@@ -8,6 +8,7 @@ import type { WorkerFault } from "../../../model/fault-table.js";
 import type { FlowWorker } from "../../../model/job.js";
 import type { View } from "../../../model/view.js";
 import { runDraft } from "../run.js";
+import { type JobState, jobStateOf } from "../state.js";
 
 /** The speed of a worker that was slowed down, in percent. A small task then takes a second. */
 const SLOW = 2;
@@ -18,6 +19,7 @@ const MAX_STEPS_AT_WORK = 80;
 const LARGE_INPUT = 100_000;
 /** How much virtual time the input of a job may take to load. */
 const MAX_LOADING = 600_000_000;
+const NO_WORKER = "No worker is left for that. Restart one, or choose More faults, Repair all.";
 
 const isRunning = ({ flow }: View) => !!flow?.job && flow.job.doneAt === null && flow.job.control !== "aborted";
 
@@ -47,54 +49,100 @@ function hasWritten(view: View, worker: FlowWorker): boolean {
 const actionOn = (fault: WorkerFault, { id: node }: FlowWorker): Action =>
   fault === "crash-worker" ? { do: "crash", node } : { do: "speed", node, percent: SLOW };
 
+/** Returns the worker that loses most by the fault; undefined if no worker can have it. */
+function victimOf(fault: WorkerFault, view: View): FlowWorker | undefined {
+  const all = candidates(fault, view);
+  const busy = all.filter((worker) => isHit(fault, view, worker));
+  return busy.find((worker) => hasWritten(view, worker)) ?? busy[0] ?? all.find(({ task }) => task) ?? all[0];
+}
+
 export async function injectWorkerFault(fault: WorkerFault, connection: Connection): Promise<void> {
   connection.flow = true;
   if (!connection.view?.flow) await connection.refresh();
-  if (!connection.view) return;
-  // A story brings its own job, and waiting would use up the time of its task.
-  const isStory = connection.story !== null && !connection.story.isQuiz;
-  const startsJob = !isStory && !isRunning(connection.view);
-  if (startsJob && !(await runDraft(connection))) return;
-  const playsOn = connection.playing;
-  const { opened } = connection.view;
-  const hit = (view: View) => {
-    const busy = candidates(fault, view).filter((worker) => isHit(fault, view, worker));
-    return busy.find((worker) => hasWritten(view, worker)) ?? busy[0];
-  };
+  const { view, story } = connection;
+  if (!view) return;
 
-  if (!isStory) {
-    const isLoaded = ({ flow }: View) => flow?.job?.phase !== "loading";
-    const loaded = ({ flow }: View) =>
-      (flow?.splits.filter((split) => split.loaded).length ?? 0) / (flow?.splits.length || 1);
-    // Running ahead may pass over the tasks of a small job, whose input is loaded within a few steps.
-    if ((connection.view.flow?.job?.inputBytes ?? 0) > LARGE_INPUT && !isLoaded(connection.view))
-      await connection.runUntil("Loading the input", isLoaded, MAX_LOADING, loaded);
-    if (connection.view.opened !== opened) return;
-    const since = connection.view.now;
-    let stepsAtWork = 0;
-    // A crash shows most when the task has files to leave behind, but a large task takes long to get there.
-    const isRipe = (view: View, worker: FlowWorker) =>
-      fault === "slow-worker" || hasWritten(view, worker) || stepsAtWork++ > MAX_STEPS_AT_WORK;
-    const isSettled = (view: View) => {
-      const worker = hit(view);
-      return worker ? isRipe(view, worker) : (view.flow?.job?.doneAt ?? 0) > since;
-    };
-    await connection.actWhen("Waiting for a busy worker", (view) => (isSettled(view) ? [] : null), MAX_WAIT_STEPS);
+  // A story brings its own job, and waiting would use up the time of its task.
+  if (story && !story.isQuiz) {
+    const worker = victimOf(fault, view);
+    if (worker) await connection.act(actionOn(fault, worker));
+    else connection.say(NO_WORKER);
+    return;
   }
 
-  const { view } = connection;
-  if (view.opened !== opened) return;
-  const all = candidates(fault, view);
-  const worker = hit(view) ?? all.find(({ task }) => task) ?? all[0];
-  if (!worker) return connection.say("No worker is left for that. Restart one, or choose More faults, Repair all.");
-  const step = view.frame.moment.step;
-  await connection.act(actionOn(fault, worker));
-  if (playsOn && !isStory) connection.play();
-  // A task may have refused the action, and has then said why.
-  if (!isStory && connection.view.frame.moment.step > step)
-    connection.say(
-      `${startsJob ? "No job was running, so a new one was started. " : ""}${describe(fault, worker, view)}`,
-    );
+  const state = jobStateOf(connection);
+  if (state.submission.kind === "preparing") {
+    if (await isSubmitted(state)) await hitBusyWorker(fault, connection);
+  } else if (isRunning(view)) {
+    await hitBusyWorker(fault, connection);
+  } else if (await runDraft(connection)) {
+    await hitBusyWorker(fault, connection, "No job was running, so a new one was started. ");
+  }
+}
+
+/** Waits for the job that Run is preparing. Returns false if it was refused. */
+function isSubmitted(state: JobState): Promise<boolean> {
+  return new Promise((resolve) => {
+    const unsubscribe = state.subscribe(() => {
+      if (state.submission.kind === "preparing") return;
+      unsubscribe();
+      resolve(state.submission.kind === "none");
+    });
+  });
+}
+
+/**
+ * Waits for a busy worker, injects the fault, and describes it after `preface`. The wait and the fault are one task of
+ * the engine's queue, so that a later click, such as Run to the end, cannot move the run between them.
+ */
+async function hitBusyWorker(fault: WorkerFault, connection: Connection, preface = ""): Promise<void> {
+  const { view: start, playing } = connection;
+  if (!start) return;
+  const hasJobEnded = ({ flow }: View) => (flow?.job?.doneAt ?? 0) > start.now;
+  const isDue = dueTest(fault);
+  let moment = start;
+  let worker: FlowWorker | undefined;
+  const choose = (view: View): Action[] | null => {
+    moment = view;
+    if (view.opened !== start.opened || hasJobEnded(view)) return [];
+    if (!isDue(view)) return null;
+    worker = victimOf(fault, view);
+    return worker ? [actionOn(fault, worker)] : [];
+  };
+
+  skipLoading(connection, start);
+  const waiting = connection.actWhen("Waiting for a busy worker", choose, MAX_WAIT_STEPS);
+  // Playback resumes when the queue is empty, unless the user has paused by then.
+  if (playing) connection.play();
+  const isCancelled = !(await waiting);
+  if (isCancelled || moment.opened !== start.opened) return;
+  if (!worker)
+    return connection.say(hasJobEnded(moment) ? "The job ended before the fault could hit a worker." : NO_WORKER);
+
+  connection.acted([actionOn(fault, worker)]);
+  connection.sayWhile(preface + describe(fault, worker, moment), (view) => view.now >= moment.now && isRunning(view));
+}
+
+/** Runs ahead until a large input is stored. In a small job, running ahead could pass over all tasks. */
+function skipLoading(connection: Connection, view: View): void {
+  const isLoaded = ({ flow }: View) => flow?.job?.phase !== "loading";
+  const loaded = ({ flow }: View) =>
+    (flow?.splits.filter((split) => split.loaded).length ?? 0) / (flow?.splits.length || 1);
+  if ((view.flow?.job?.inputBytes ?? 0) > LARGE_INPUT && !isLoaded(view))
+    void connection.runUntil("Loading the input", isLoaded, MAX_LOADING, loaded);
+}
+
+/** Returns a function that is called at each step of a wait, and says whether the fault should come now. */
+function dueTest(fault: WorkerFault): (view: View) => boolean {
+  let steps = 0;
+  let stepsAtWork = 0;
+  return (view) => {
+    const worker = victimOf(fault, view);
+    if (!worker || ++steps >= MAX_WAIT_STEPS) return true;
+    if (!isHit(fault, view, worker)) return false;
+    // A crash shows most when the task has files to leave behind, but a large task takes long to get there.
+    return fault === "slow-worker" || hasWritten(view, worker) || stepsAtWork++ > MAX_STEPS_AT_WORK;
+  };
 }
 
 function describe(fault: WorkerFault, worker: FlowWorker, view: View): string {

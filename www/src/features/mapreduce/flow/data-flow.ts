@@ -21,6 +21,7 @@ import { LineageController } from "../follow/lineage.js";
 import { JobStateController } from "../state.js";
 import "../records/details.js";
 import type { DraftShape } from "../summary/figures.js";
+import { drawFirstLines, resultStyle } from "../summary/result.js";
 import "../summary/summary.js";
 import { attemptLines } from "./attempts.js";
 import type { Pen } from "./boxes.js";
@@ -53,7 +54,7 @@ const FIGURE = { summary: 320, across: 520 };
 
 @customElement("sb-data-flow")
 export class DataFlow extends Connected {
-  static override styles = [hues, frameStyle, drawingStyle, recordStyle];
+  static override styles = [hues, frameStyle, drawingStyle, recordStyle, resultStyle];
 
   @property({ attribute: false }) view: View | null = null;
   @property({ attribute: false }) selected: Selection = null;
@@ -182,7 +183,7 @@ export class DataFlow extends Connected {
       job.inputBytes <= MAX_DETAILED_BYTES &&
       this.#fitIn(room, { maps: flow.maps.length, reduces: flow.reduces.length });
     const records = fit ? this.#sources.records(this.connection, view.opened, job) : null;
-    if (!fit || records === null) return this.#drawSummary(view, null);
+    if (!fit || records === null) return this.#drawSummary(view, null, room);
     // What was drawn before stays for the moment until the records are there.
     if (records === undefined) return this.#contents ? this.#drawContents(view, this.#contents.value, room) : nothing;
     const following = this.#following;
@@ -202,7 +203,7 @@ export class DataFlow extends Connected {
     const { reduceTasks } = state.draft;
     const isSmall = inputs.reduce((bytes, { text }) => bytes + text.length, 0) <= MAX_DETAILED_BYTES;
     if (!isSmall || !this.#fitIn(room, { maps: inputs.length, reduces: reduceTasks }))
-      return this.#drawSummary(view, this.#sources.shapeOf(inputs, reduceTasks));
+      return this.#drawSummary(view, this.#sources.shapeOf(inputs, reduceTasks), room);
     const from = [inputs, reduceTasks, state.followedKey];
     return this.#drawContents(
       view,
@@ -251,8 +252,15 @@ export class DataFlow extends Connected {
     return drawDetailed(pen, contents, this.#following, view);
   }
 
-  #drawSummary(view: View, draft: DraftShape | null) {
-    return html`<sb-flow-summary ?figure=${this.figure} .connection=${this.connection} .view=${view} .theme=${this.theme} .draft=${draft}></sb-flow-summary>`;
+  #drawSummary(view: View, draft: DraftShape | null, room: Size) {
+    const { connection, figure } = this;
+    const job = view.flow?.job;
+    // In a chain, only the last job has `doneAt`.
+    const hasResult = job?.phase === "done" && job.doneAt !== null && !figure;
+    return html`<div class="summarized">
+      <sb-flow-summary ?figure=${figure} .connection=${connection} .view=${view} .theme=${this.theme} .draft=${draft}></sb-flow-summary>
+      ${hasResult ? drawFirstLines(connection, view, job, room) : nothing}
+    </div>`;
   }
 
   protected override updated(changed: Map<PropertyKey, unknown>) {

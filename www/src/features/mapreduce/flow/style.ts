@@ -99,10 +99,6 @@ export const frameStyle = css`
   :host([figure]) .heading:is(.splits, .shuffle) span:not(.lit) {
     display: none;
   }
-  sb-flow-summary {
-    position: absolute;
-    inset: 0;
-  }
   .empty {
     margin-top: 24px;
   }

@@ -4,17 +4,16 @@
 import { exerciseOf } from "@splitbrain/shared/jobs/samples.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { FlowJob, RecordSource } from "../../../model/job.js";
+import type { FlowJob } from "../../../model/job.js";
 import { Panel } from "../../../ui/panel.js";
 import { jobStateOf } from "../state.js";
 import "../column/remarks.js";
 import { outputAsInput } from "./as-input.js";
 import { downloadOutput, type Format } from "./download.js";
+import { WHOLE_OUTPUT } from "./parts.js";
 import { drawCounters, piecesStyle } from "./pieces.js";
 import { SEQUENTIAL_RUN, whyEmpty, whyIncomplete } from "./words.js";
 import "./table.js";
-
-const ALL_FILES: RecordSource = { kind: "output", reduce: null };
 
 const FORMATS: readonly (readonly [Format, name: string, about: string])[] = [
   ["text", "One text file", "The lines of all files together"],
@@ -80,7 +79,7 @@ export class JobOutputTable extends Panel {
     const useAsInput = html`<button title="The next job reads these files" @click=${() => void outputAsInput(connection)}>Use as input</button>`;
     return html`${incomplete ? html`<p class="soft">${incomplete}</p>` : this.outdated || isChallenge ? nothing : drawVerdict(job)}
       <sb-job-remarks .connection=${connection} .view=${view}></sb-job-remarks>
-      <sb-job-records .connection=${connection} .view=${view} .source=${ALL_FILES} label="Output" searchLabel="Search the output"
+      <sb-job-records .connection=${connection} .view=${view} .source=${WHOLE_OUTPUT} label="Output" searchLabel="Search the output"
         .empty=${incomplete ? "The files so far are empty." : whyEmpty(job)} class="small">
         ${counters.length > 0 ? this.#drawToggle("counters", "Counters", "What the library and the program counted (§4.9)") : nothing}
         ${incomplete ? nothing : this.#drawToggle("formats", "Download", "As text, as CSV, or the files as they are")}

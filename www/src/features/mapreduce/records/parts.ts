@@ -4,6 +4,8 @@
 import type { Flow, RecordSource } from "../../../model/job.js";
 import type { Opened } from "../state.js";
 
+export const WHOLE_OUTPUT: RecordSource = { kind: "output", reduce: null };
+
 export function nameOf(part: Opened): string {
   switch (part.kind) {
     case "result":

@@ -12,6 +12,7 @@ import { JobStateController } from "../state.js";
 import { Answer } from "./answer.js";
 import { outputOrderOf } from "./download.js";
 import { drawKey, drawPages, drawSwatch, piecesStyle } from "./pieces.js";
+import { recordNoun } from "./words.js";
 
 const PAGE_ROWS = 50;
 
@@ -126,7 +127,7 @@ export class JobRecords extends Panel {
 
   #drawPage(page: RecordPage & { offset: number; search: string }) {
     const { kind } = this.source;
-    const noun = kind === "split" || kind === "output" ? "line" : kind === "groups" ? "group" : "pair";
+    const noun = recordNoun(this.source);
     const size = kind === "groups" || kind === "emitted" ? "" : ` · ${bytes(page.bytes)}`;
     const all = count(page.total, noun);
     const tally = page.search ? `${page.matching.toLocaleString("en")} of ${all}` : all + size;

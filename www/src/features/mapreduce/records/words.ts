@@ -3,7 +3,7 @@
 import { count, list, seconds, sentence, span } from "@splitbrain/shared/format.js";
 import type { Read } from "@splitbrain/shared/jobs/reads.js";
 import type { NodeId } from "splitbrain";
-import type { FlowAttempt, FlowJob, FlowSplit, FlowTask } from "../../../model/job.js";
+import type { FlowAttempt, FlowJob, FlowSplit, FlowTask, RecordSource } from "../../../model/job.js";
 import { endOf, isAsInPaper } from "../../../model/jobs.js";
 import type { View } from "../../../model/view.js";
 
@@ -13,6 +13,12 @@ export function percent(part: number, whole: number): string {
   if (part >= whole) return "100%";
   const rounded = Math.round((100 * part) / whole);
   return rounded === 0 ? "<1%" : `${Math.min(99, rounded)}%`;
+}
+
+/** Returns what one record of a source is called. */
+export function recordNoun({ kind }: RecordSource): string {
+  if (kind === "split" || kind === "output") return "line";
+  return kind === "groups" ? "group" : "pair";
 }
 
 export function linesOf({ firstLine, lines }: Pick<FlowSplit, "firstLine" | "lines">): string {

@@ -72,12 +72,20 @@ export class JobPanel {
     return this.page.getByRole("radio", { name: `as in the ${mode}` });
   }
 
+  /** Unfolds the form, which a phone folds at first and after each Run. */
+  async showForm() {
+    const button = this.page.getByRole("button", { name: "Edit job", expanded: false });
+    if (await button.isVisible()) await button.click();
+  }
+
   /** Chooses a program, and with it its sample, unless the input is the user's own. */
   async choose(program: string) {
+    await this.showForm();
     await this.choice("Program").selectOption(program);
   }
 
   async input(sample: string) {
+    await this.showForm();
     await this.choice("Input").selectOption(sample);
   }
 
@@ -89,6 +97,7 @@ export class JobPanel {
 
   /** Unfolds Cluster, changes the settings with these labels, and folds it again. */
   async set(settings: Record<string, string | number | boolean>) {
+    await this.showForm();
     const cluster = this.page.locator("sb-mapreduce details.cluster");
     await cluster.locator("summary").click();
     for (const [name, value] of Object.entries(settings)) {
@@ -103,6 +112,7 @@ export class JobPanel {
 
   /** Opens the view Program. */
   async edit() {
+    await this.showForm();
     const edit = this.page.getByRole("button", { name: "Edit", exact: true });
     await edit.or(this.editor).first().waitFor();
     if (await edit.isVisible()) await edit.click();
@@ -164,7 +174,7 @@ export class JobPanel {
 
   /** Downloads the output, and returns its lines that contain `part`, in order. */
   async lines(part = ""): Promise<string[]> {
-    const button = this.page.locator("sb-mapreduce").getByRole("button", { name: "Download output" });
+    const button = this.page.locator("sb-run-bar").getByRole("button", { name: "Download output" });
     const [download] = await Promise.all([this.page.waitForEvent("download"), button.click()]);
     const lines = (await readAll(await download.createReadStream())).split("\n");
     return lines.filter((line) => line !== "" && line.includes(part)).sort();

@@ -1,4 +1,5 @@
-// The column beside the picture: a story's card, the place's tools, and a dock with the inspector and the details.
+// The side of a workspace. Its rows are the column with a story's card and the place's tools, the messages, a job's
+// buttons, and a dock with the inspector and the details.
 
 import { count, seconds } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
@@ -9,31 +10,55 @@ import type { View } from "../../model/view.js";
 import { consume, indexAfterKey } from "../../ui/dom/focus.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
-import { drawSection } from "./sections.js";
+import { drawMessages } from "./messages.js";
+import { drawRunBar, drawSection } from "./sections.js";
 
-/** Draws what scrolls in the column; `nothing` for an embedded cluster that has no use for a column. */
-export function drawColumn(workspace: Workspace, theme: Theme) {
-  const { connection, place, panels, selection, workshop } = workspace;
+/** Returns `nothing` for an embedded cluster that has no use for a side. */
+export function drawSide(workspace: Workspace, theme: Theme) {
+  const { place, panels } = workspace;
+  const column = drawColumn(workspace, theme);
+  if (column === nothing) return nothing;
+
+  const { hasCard } = panels.cardRoom;
+  const dock = drawDock(workspace, theme);
+  // Below the picture there is room for one pane, so the dock scrolls with the tools unless a card must stay in sight.
+  const isOnePane = panels.isNarrow && !hasCard;
+  return html`<div class="side ${hasCard ? "with-card" : ""}" role=${place ? "region" : nothing} aria-label=${place ? "Tools" : nothing}>
+    <div class="column" role="group" aria-label="Tools" tabindex="0">${column}${isOnePane ? dock : nothing}</div>
+    ${drawMessages(workspace)} ${drawRunBar(place ? panels.tools : panels.tab, workspace)} ${isOnePane ? nothing : dock}</div>`;
+}
+
+function drawColumn(workspace: Workspace, theme: Theme) {
+  const { connection, place, panels, workshop } = workspace;
   const { view } = panels;
   if (workspace.isHome) return html`<sb-home></sb-home>`;
   if (!view) return place ? drawHead(workspace, place) : nothing;
   const card = connection.story
     ? html`<sb-narrator part="story" .connection=${connection} .view=${connection.view} ?embedded=${!place}></sb-narrator>`
     : nothing;
-  const inspector = selection.selected
-    ? html`<sb-inspector part=${place ? nothing : "panel"} .connection=${connection} .view=${view}
-        .selected=${selection.selected} .playing=${connection.playing}
-        .scene=${place && !workspace.presenter.isOn ? workspace.scenes.shown : null} ?readonly=${workspace.asks}></sb-inspector>`
-    : nothing;
   const editor = workshop.layout?.tools(view) ?? nothing;
   if (!place) {
-    const parts = [card, inspector, editor, drawTabs(workspace, view, theme)];
+    const parts = [card, drawInspector(workspace, view), editor, drawTabs(workspace, view, theme)];
     return parts.every((part) => part === nothing) ? nothing : parts;
   }
   const { tools } = panels;
+  const keepCard = (event: CustomEvent<HTMLElement | null>) => panels.cardRoom.keep(event.detail);
   return html`${workspace.story ? nothing : drawHead(workspace, place)} ${card} ${editor}
-    ${tools ? html`<div class="tools" part="panel" id="section-${tools}">${drawSection(tools, workspace, view, theme)}</div>` : nothing}
-    <div class="dock">${inspector}${drawDetails(workspace, view, theme)}</div>`;
+    ${tools ? html`<div class="tools" part="panel" id="section-${tools}" @sb-card=${keepCard}>${drawSection(tools, workspace, view, theme)}</div>` : nothing}`;
+}
+
+function drawDock(workspace: Workspace, theme: Theme) {
+  const { view } = workspace.panels;
+  if (!view || !workspace.place || workspace.isHome) return nothing;
+  return html`<div class="dock">${drawInspector(workspace, view)}${drawDetails(workspace, view, theme)}</div>`;
+}
+
+function drawInspector(workspace: Workspace, view: View) {
+  const { connection, place, selection } = workspace;
+  if (!selection.selected) return nothing;
+  return html`<sb-inspector part=${place ? nothing : "panel"} .connection=${connection} .view=${view}
+    .selected=${selection.selected} .playing=${connection.playing}
+    .scene=${place && !workspace.presenter.isOn ? workspace.scenes.shown : null} ?readonly=${workspace.asks}></sb-inspector>`;
 }
 
 const SIBLINGS: readonly PlaceId[] = ["kv", "shards"];
@@ -85,7 +110,7 @@ function drawDetails(workspace: Workspace, view: View, theme: Theme) {
     ${
       open
         ? html`<div class="detail" part="panel" id="section-${open.id}" role="group" aria-label=${open.name}
-            tabindex="0">${drawSection(open.id, workspace, view, theme)}</div>`
+            tabindex="0">${drawSection(open.id, workspace, view, theme)}</div>${drawRunBar(open.id, workspace)}`
         : nothing
     }`;
 }

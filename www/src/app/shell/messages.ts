@@ -7,6 +7,11 @@ import { doneAfter } from "../../features/lessons/achievements/achievements.js";
 import { bisect } from "../../model/bisect.js";
 import type { Workspace } from "../workspace.js";
 
+export function drawMessages(workspace: Workspace) {
+  const { connection } = workspace;
+  return html`<div class="messages">${drawBusy(connection)}${drawNotice(connection)}${drawAchievement(workspace)}</div>`;
+}
+
 export function drawNotice(connection: Connection) {
   if (!connection.notice || connection.notice.kind === "failure") return nothing;
   const { kind, text } = connection.notice;
@@ -24,11 +29,7 @@ export function drawBusy(connection: Connection) {
     <progress max="1" .value=${fraction} aria-label=${label}></progress></div>`;
 }
 
-/** The width in pixels from which the time bar has a gap for an achievement. */
-const WIDTH_WITH_GAP = 1_200;
-
-/** Draws a new achievement if `where` is its place: the time bar if that has room, and else the foot of the column. */
-export function drawAchievement(workspace: Workspace, where: "bar" | "column") {
+function drawAchievement(workspace: Workspace) {
   const { connection, place, isHome } = workspace;
   const { view, story, achievementsAfter } = connection;
   if (!view || story || !place || isHome) return nothing;
@@ -37,6 +38,6 @@ export function drawAchievement(workspace: Workspace, where: "bar" | "column") {
   const done = doneAfter(view.feats, achievementsAfter).filter(
     ({ managed }) => !connection.isDemonstrated(timeOf(managed.step)),
   );
-  if (done.length === 0 || where !== (workspace.clientWidth > WIDTH_WITH_GAP ? "bar" : "column")) return nothing;
-  return html`<sb-feat where=${where} .connection=${connection} .view=${view} .done=${done}></sb-feat>`;
+  if (done.length === 0) return nothing;
+  return html`<sb-feat .connection=${connection} .view=${view} .done=${done}></sb-feat>`;
 }

@@ -9,12 +9,17 @@ import { PLACES } from "../../model/places.js";
 import { DETAILS, type Section, toolsOf } from "../../model/sections.js";
 import type { View } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
+import { Resized } from "../../ui/dom/resized.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
+import type { Workspace } from "../workspace.js";
+import { CardRoom } from "./card-room.js";
 import { Controller, redraws } from "./controller.js";
 import { loadLater } from "./load-later.js";
 
 /** Panels are drawn at most this often while playing; the picture is drawn in every animation frame. */
 const PANELS_EVERY_MS = 100;
+/** Up to this width in pixels the column is below the picture. */
+const MAX_NARROW_WIDTH = 820;
 
 /** Where the visitor goes who asks for a section that the place does not have. */
 const ELSEWHERE: Partial<Record<Tab | Section, string>> = {
@@ -30,11 +35,21 @@ export class Panels extends Controller {
   /** The detail that is open. An embedded cluster shows it under its tab. */
   @redraws detail: Section | null = null;
   @redraws view: View | null = null;
+  /** Whether the column is below the picture. */
+  @redraws isNarrow = false;
+  readonly cardRoom = new CardRoom(this.workspace);
   /** When `view` was set, on the page's clock. */
   #viewAt = 0;
   /** The story that was open at the last change of the connection. */
   #story: OpenStory | null = null;
   #wasPlaying = false;
+
+  constructor(workspace: Workspace) {
+    super(workspace);
+    new Resized(workspace, (width) => {
+      this.isNarrow = width <= MAX_NARROW_WIDTH;
+    });
+  }
 
   /** The section that is always open in this place. */
   get tools(): Section | null {

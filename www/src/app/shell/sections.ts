@@ -1,6 +1,6 @@
 // The element of each section of the column. Their code is loaded after the first picture.
 
-import { html } from "lit";
+import { html, nothing } from "lit";
 import type { Section } from "../../model/sections.js";
 import type { View } from "../../model/view.js";
 import type { Theme } from "../../ui/style/palette.js";
@@ -17,8 +17,7 @@ export function drawSection(section: Section, { connection, selection, scenes }:
     case "history":
       return html`<sb-history .connection=${connection} .view=${view} .theme=${theme}></sb-history>`;
     case "mapreduce":
-      return html`<sb-mapreduce .connection=${connection} .view=${view} .latest=${connection.view?.frame.job ?? null}
-        ?editing=${scenes.shown === "program"}></sb-mapreduce>`;
+      return html`<sb-mapreduce .connection=${connection} .view=${view} ?editing=${scenes.shown === "program"}></sb-mapreduce>`;
     case "checks":
       return html`<sb-checks .connection=${connection} .view=${view}></sb-checks>`;
     case "steps":
@@ -28,4 +27,12 @@ export function drawSection(section: Section, { connection, selection, scenes }:
     case "labs":
       return html`<sb-labs .connection=${connection} .view=${view}></sb-labs>`;
   }
+}
+
+/** Draws a job's buttons if `section` is its form. They stand outside the form, so that they do not scroll with it. */
+export function drawRunBar(section: Section | null, { connection, panels, scenes }: Workspace) {
+  const { view } = panels;
+  if (section !== "mapreduce" || !view || view.frame.protocol || view.config.workers === 0) return nothing;
+  return html`<sb-run-bar part="panel" .connection=${connection} .view=${view} .latest=${connection.view?.frame.job ?? null}
+    .busy=${connection.busy} ?editing=${scenes.shown === "program"} ?folds=${panels.isNarrow && section === panels.tools}></sb-run-bar>`;
 }

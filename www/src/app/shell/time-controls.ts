@@ -5,7 +5,6 @@ import type { Control } from "../../model/parts.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 import { drawHeal } from "./faults.js";
-import { drawAchievement } from "./messages.js";
 import "../../features/run/timeline/time-bar.js";
 import "../../features/run/timeline/timeline.js";
 
@@ -15,7 +14,7 @@ export function drawTime(workspace: Workspace, theme: Theme) {
   const { connection, parts, panels, selection, isHome, system } = workspace;
   const lanes = system === "kv" ? "clients" : "servers";
   return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls}
-      .lanes=${lanes}>${drawHeal(workspace)}${drawAchievement(workspace, "bar")}</sb-time-bar>
+      .lanes=${lanes}>${drawHeal(workspace)}</sb-time-bar>
     ${
       parts.controls.has("timeline")
         ? html`<sb-timeline role=${workspace.place ? "region" : "group"} aria-label="Timeline" .connection=${connection} .view=${panels.view} .theme=${theme}

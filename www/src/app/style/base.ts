@@ -28,7 +28,7 @@ export const baseStyle = css`
   }
   .messages {
     flex: none;
-    max-height: 60%;
+    max-height: 30dvh;
     overflow: auto;
   }
   .notice,
@@ -40,7 +40,7 @@ export const baseStyle = css`
   .notice {
     --kind: var(--accent);
     display: flex;
-    gap: 12px;
+    gap: 8px;
     align-items: start;
     background: color-mix(in oklab, var(--kind) 9%, var(--card));
     box-shadow: inset 4px 0 var(--kind);
@@ -50,7 +50,10 @@ export const baseStyle = css`
   }
   .notice p {
     flex: 1;
-    margin: 4px 0;
+    margin: 0;
+    align-self: center;
+    font-size: 13px;
+    line-height: 1.35;
     overflow-wrap: anywhere;
   }
   @container (max-width: 820px) {

@@ -1,5 +1,5 @@
-// The column beside the picture, whose tools scroll behind the dock with the inspector and the details. Messages stay
-// at its foot.
+// The rows beside the picture. None lies over another: each takes the height that it needs, and the column scrolls in
+// the rest.
 
 import { css } from "lit";
 
@@ -21,15 +21,12 @@ export const columnStyle = css`
     overflow: hidden auto;
     overscroll-behavior: contain;
     scrollbar-width: thin;
-    /* The height of the dock, above which a tool can stay in sight. */
-    --column-foot: 0px;
-    scroll-padding-bottom: var(--column-foot);
     /* Text for screen readers is positioned relative to the column, so that it does not make the page scroll. */
     position: relative;
   }
-  /* A job's buttons stick to either edge. */
-  .column:has(sb-mapreduce) {
-    scroll-padding-block: 56px calc(var(--column-foot) + 56px);
+  .with-card > .column {
+    min-height: min(var(--card-height, 0px) + 8px, 55dvh);
+    scroll-padding-block: 4px;
   }
   .column:focus-visible {
     outline-offset: -2px;
@@ -86,14 +83,13 @@ export const columnStyle = css`
     font-weight: 600;
     box-shadow: inset 0 -2px var(--accent);
   }
-  .column > .dock {
+  .dock {
     display: flex;
     flex-direction: column;
     margin-top: auto;
     background: var(--card);
   }
   .dock > * {
-    --column-foot: 0px;
     position: relative;
     border-top: 1px solid var(--line);
   }
@@ -119,35 +115,30 @@ export const columnStyle = css`
     color: var(--accent);
     box-shadow: inset 0 -2px;
   }
+  .side > .dock {
+    min-height: 0;
+    max-height: 56%;
+  }
+  .told .side > .dock {
+    max-height: 44%;
+  }
+  .side > .dock > :is(.detail, sb-inspector) {
+    overflow: hidden auto;
+    scrollbar-width: thin;
+  }
+  /* The inspector and a detail share the dock equally. */
+  .side > .dock:has(.detail) {
+    height: 480px;
+  }
+  .side > .dock:has(.detail) > :is(.detail, sb-inspector) {
+    flex: 1;
+  }
   @container (min-width: 821px) {
-    .column:has(.details) {
-      --column-foot: 37px;
-    }
-    .column:has(.dock > :is(.detail, sb-inspector)) {
-      --column-foot: min(54dvh, 480px);
-    }
-    .told .column:has(.dock > :is(.detail, sb-inspector)) {
-      --column-foot: 40dvh;
-    }
-    /* Otherwise the tools would scroll when a control of the dock gets the focus. */
-    .column:has(.dock:is(:hover, :focus-within)) {
-      scroll-padding: 0;
-    }
-    .dock {
-      position: sticky;
-      bottom: 0;
-      z-index: 3;
-      max-height: var(--column-foot);
+    .side:has(> .dock):not(.with-card) > .column {
+      min-height: 22%;
     }
     .dock:has(.detail, sb-inspector) {
       box-shadow: 0 -4px 12px rgb(0 0 0 / 0.12);
-    }
-    .dock > :is(.detail, sb-inspector) {
-      overflow: hidden auto;
-      scrollbar-width: thin;
-    }
-    .detail {
-      height: 54dvh;
     }
   }
   :host([home]) .side {
@@ -160,15 +151,36 @@ export const columnStyle = css`
       border-right: 0;
       border-top: 1px solid var(--line);
     }
+    .notice {
+      padding: 4px 8px 4px 12px;
+    }
+    .notice p {
+      font-size: 12px;
+    }
     .head {
       padding: 4px 8px 4px 12px;
     }
     /* The column scrolls to a detail before its content has arrived from the engine. */
-    .detail {
+    .column .detail {
       min-height: 40dvh;
     }
-    .column:has(sb-mapreduce) {
-      scroll-padding-block: 62px;
+    /* A pane asks the layout only for its least height. */
+    .column:has(> .tools) {
+      flex-basis: 0px;
+    }
+    .side:not(.with-card) > .column:has(> .tools) {
+      min-height: 14dvh;
+    }
+    .side.with-card > .dock {
+      flex: none;
+      max-height: 20dvh;
+    }
+    /* The picture gets the room of a folded form, and of what a demonstration does not need. */
+    .side:not(.with-card):has(> [folded]) > .column:not(:has(.detail, sb-inspector)),
+    .side:not(.with-card):has(> [folded]) :is(.head, .tools),
+    .with-card > .dock:not(:has(.detail)) > .details,
+    .with-card > sb-run-bar {
+      display: none;
     }
     :host([home]) .side {
       min-height: auto;

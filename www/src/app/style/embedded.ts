@@ -43,7 +43,8 @@ export const embeddedStyle = css`
   .column {
     overscroll-behavior: auto;
   }
-  .column > * {
+  .column > *,
+  sb-run-bar {
     width: var(--column);
     max-width: 100%;
   }

@@ -143,9 +143,19 @@ export const workspaceStyle = css`
     .layout {
       grid-template: "main" minmax(0, 62fr) "side" minmax(0, 38fr) "time" auto / minmax(0, 1fr);
     }
-    /* The records of a job need rows that a finger can hit. */
-    .layout:has(sb-data-flow):where(:not(.told)) {
-      grid-template-rows: minmax(0, 69fr) minmax(0, 31fr) auto;
+    /* The side takes its share of the height, or more if its rows need that. If even that is too little, the whole layout scrolls. */
+    .layout:where(:has(.column > .tools)) {
+      --side-share: 38fr;
+      grid-template-rows: minmax(38dvh, 62fr) minmax(min-content, var(--side-share)) auto;
+      overflow: hidden auto;
+    }
+    .layout:has(sb-run-bar[folds]) {
+      --side-share: 58fr;
+    }
+    /* A folded form and a demonstration leave the picture all the room that they can. */
+    .layout:has(sb-run-bar[folded]):not(:has(.detail, sb-inspector)),
+    .layout:has(.side.with-card) {
+      --side-share: 0fr;
     }
     /* A lesson needs more room for its words. */
     .layout.told {

@@ -1,18 +1,16 @@
-// The column of the MapReduce place: the program, the input and the cluster of the next job, the button that runs it,
-// and the followed key.
+// The column of the MapReduce place: the program, the input and the cluster of the next job, the followed key, and the
+// demonstrations.
 
 import { html, nothing } from "lit";
-import { customElement, property } from "lit/decorators.js";
-import type { Job } from "splitbrain";
-import { fractionDone } from "../../model/jobs.js";
+import { customElement, property, state } from "lit/decorators.js";
+import { beforePaint } from "../../engine/clock.js";
 import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
 import { isLaboratory } from "../../ui/progress.js";
 import { drawCluster, drawCombiner, drawCombinerNote, drawMode } from "./column/cluster-options.js";
 import { drawEdit, drawProgram } from "./column/program-choice.js";
-import { drawNotes, drawRunBar } from "./column/run-bar.js";
 import { columnLook } from "./column/style.js";
-import "./column/remarks.js";
+import "./column/run-bar.js";
 import "./column/trouble.js";
 import "./demonstrations/demonstrations.js";
 import "./follow/follow-key.js";
@@ -25,12 +23,7 @@ export class MapReduce extends Panel {
 
   /** Whether the view Program is shown, which has the code and its errors. */
   @property({ type: Boolean }) editing = false;
-  /** The job as the picture has it. `view` can be some frames older, and its counts would differ from the picture's. */
-  @property({
-    attribute: false,
-    hasChanged: (job: Job | null, old?: Job | null) => fractionDone(job) !== fractionDone(old ?? null),
-  })
-  latest: Job | null = null;
+  @state() private isDemonstrating = false;
 
   readonly #job = new JobStateController(this);
 
@@ -40,11 +33,20 @@ export class MapReduce extends Panel {
     void this.connection.refresh();
   }
 
-  readonly #showMe = () => {
+  async goToDemonstrations(): Promise<void> {
+    this.#job.state.showForm(true);
+    await beforePaint();
     const demonstrations = this.renderRoot.querySelector<HTMLElement>("sb-job-demonstrations");
     demonstrations?.scrollIntoView({ block: "nearest" });
     const choices = demonstrations?.shadowRoot?.querySelector("sb-job-show-me");
-    choices?.shadowRoot?.querySelector("button")?.focus({ preventScroll: true });
+    choices?.shadowRoot?.querySelector<HTMLElement>(".choices button")?.focus({ preventScroll: true });
+  }
+
+  readonly #onCard = ({ detail: card }: CustomEvent<HTMLElement | null>) => {
+    const hasEnded = this.isDemonstrating && !card;
+    this.isDemonstrating = card !== null;
+    // The focus goes back to the list of demonstrations, which a folded form would hide.
+    if (hasEnded) this.#job.state.showForm(true);
   };
 
   override render() {
@@ -53,15 +55,12 @@ export class MapReduce extends Panel {
     if (view.frame.protocol) return onlyRaft("MapReduce jobs");
     if (view.config.workers === 0)
       return drawEmpty("This cluster has no MapReduce workers. Start a new run (n) with some: three are enough.");
-    return html`<div class="tools">
-      <div class="program"><div class="heading"><h2>Program</h2>${drawCombiner(state)}${drawEdit(state, editing)}</div>
+    return html`<div class="tools ${this.isDemonstrating ? "demonstrating" : ""}" @sb-card=${this.#onCard}>
+      <div class="form program"><div class="heading"><h2>Program</h2>${drawCombiner(state)}${drawEdit(state, editing)}</div>
         ${drawProgram(state, editing)}${drawCombinerNote(state)}</div>
-      <div><div class="heading"><h2>Input</h2></div><sb-job-input .connection=${connection}></sb-job-input></div>
-      <div><div class="heading"><h2>Cluster</h2>${drawMode(state, view)}</div>
+      <div class="form"><div class="heading"><h2>Input</h2></div><sb-job-input .connection=${connection}></sb-job-input></div>
+      <div class="form"><div class="heading"><h2>Cluster</h2>${drawMode(state, view)}</div>
         ${drawCluster(state, view, isLaboratory() && !connection.story)}</div>
-      ${drawRunBar(connection, view, this.latest, this.#showMe)}
-      ${editing ? nothing : html`<sb-job-remarks .connection=${connection} .view=${view}></sb-job-remarks>`}
-      ${"problem" in state.submission ? nothing : drawNotes(view)}
       ${editing ? nothing : html`<sb-job-trouble .connection=${connection} .view=${view}></sb-job-trouble>`}
       <div><div class="heading"><h2>Follow a key</h2></div><sb-follow-key .connection=${connection} .view=${view}></sb-follow-key></div>
       <sb-job-demonstrations .connection=${connection} .view=${view}></sb-job-demonstrations>

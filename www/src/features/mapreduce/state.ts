@@ -57,6 +57,7 @@ export class JobState {
   #draft: JobDraft;
   #followedKey: string | null = null;
   #opened: Opened | null = null;
+  #isFormOpen = false;
   #submission = NO_SUBMISSION;
   #splits: { readonly from: readonly unknown[]; readonly texts: Promise<Text[]> } | null = null;
   readonly #listeners = new Set<() => void>();
@@ -137,6 +138,16 @@ export class JobState {
     return this.#submission;
   }
 
+  /** Whether a phone shows the form, which takes room from the picture. A wider window always shows it. */
+  get isFormOpen(): boolean {
+    return this.#isFormOpen;
+  }
+
+  showForm(isOpen: boolean): void {
+    this.#isFormOpen = isOpen;
+    this.#notify();
+  }
+
   /** Returns the part of the draft that is no longer that of `job`; null if there is none. */
   changedSince(job: Job | null): "program" | "input" | null {
     if (!job) return null;
@@ -154,7 +165,10 @@ export class JobState {
     this.#followRun();
     this.#brought = [];
     const isChanged = (part: keyof JobDraft) => part in change && change[part] !== this.#draft[part];
-    if (isChanged("program") || isChanged("input") || isChanged("files")) this.#stopFollowing();
+    if (isChanged("program") || isChanged("input") || isChanged("files")) {
+      this.#stopFollowing();
+      this.#isFormOpen = true;
+    }
     this.#set(change);
     store(this.#storageKey, entryOf(this.#draft, this.#lastFingerprint));
   }
@@ -221,6 +235,7 @@ export class JobState {
     if (this.#followedIn !== "" && this.#followedIn !== `${program} ${input}`) this.#followedKey = null;
     this.#followedIn = `${program} ${input}`;
     this.#opened = null;
+    this.#isFormOpen = false;
     this.#lastFingerprint = fingerprintOf(app, inputs);
     this.#lastInput = this.#inputParts;
     this.change({ cluster: {} });

@@ -23,6 +23,8 @@ interface PageEvents {
   "sb-highlight": Highlight | null;
   /** A template to show in place of the run, or null for the run. */
   "sb-cover": unknown;
+  /** Keeps the card of a demonstration in sight; null when the demonstration has ended. */
+  "sb-card": HTMLElement | null;
   /** Shows the causes of a step by its number. */
   "sb-why": number;
   /** Opens the dialog that shares the run. */

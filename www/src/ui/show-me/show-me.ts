@@ -7,6 +7,7 @@ import { type Leftovers, remaining } from "../../engine/demonstrations/leftovers
 import type { Runner } from "../../engine/demonstrations/runner.js";
 import type { Staging } from "../../engine/demonstrations/staging.js";
 import { LABS } from "../../model/labs.js";
+import { send } from "../dom/dom.js";
 import { Panel } from "../panel.js";
 import { heading, showMeStyle, warning } from "./style.js";
 
@@ -49,6 +50,7 @@ export abstract class ShowMe<S extends Staging> extends Panel {
     if (reached === this.#reachedBefore) return;
     const hasOpenedLink = this.#reachedBefore === null && this.#linked !== null;
     this.#reachedBefore = reached;
+    send(this, "sb-card", staging ? this : null);
     this.reveal(reached ? reached - 1 : null);
 
     const hasLostFocus = this.#hadFocus && !this.matches(":focus-within");

@@ -12,17 +12,8 @@ import { type Achieved, remember } from "./achievements.js";
 export class AchievementCard extends Panel {
   static override styles = [
     css`
-      :host {
-        flex: 1;
-        align-self: start;
-        position: relative;
-        min-width: 0;
-      }
       .line {
-        position: absolute;
-        inset: 0 0 auto;
-        z-index: 3;
-        max-width: max-content;
+        margin: 4px 6px;
         min-height: 32px;
         box-sizing: border-box;
         display: flex;
@@ -35,11 +26,6 @@ export class AchievementCard extends Panel {
         border: 1px solid var(--good);
         border-radius: 8px;
         animation: fade 1s 14s both;
-      }
-      :host([where="column"]) .line {
-        position: static;
-        max-width: none;
-        margin: 4px 6px;
       }
       /* It stays while it is being read or used. */
       .line:is(:hover, :focus-within) {
@@ -62,6 +48,7 @@ export class AchievementCard extends Panel {
       a {
         color: var(--accent);
         text-underline-offset: 3px;
+        white-space: nowrap;
       }
       .star {
         color: var(--good);

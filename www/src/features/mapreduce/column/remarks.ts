@@ -1,5 +1,6 @@
 // What there is to say about a finished job of a user's program: the result of a challenge, and the engine's notes.
 
+import { count } from "@splitbrain/shared/format.js";
 import { firstWrongRecord } from "@splitbrain/shared/jobs/exercises.js";
 import { exerciseOf } from "@splitbrain/shared/jobs/samples.js";
 import { css, html, nothing } from "lit";
@@ -23,8 +24,13 @@ export class JobRemarks extends Panel {
     }
     p {
       margin: 0 0 4px;
-      font-size: 13px;
+      font-size: 12px;
       overflow-wrap: anywhere;
+    }
+    summary {
+      padding: 0;
+      font-size: 12px;
+      line-height: max(24px, var(--touch));
     }
   `;
 
@@ -42,7 +48,7 @@ export class JobRemarks extends Panel {
     const { notes = [], wrong } = this.#answer.value ?? {};
     return html`${wrong === null ? html`<p class="good" role="status"><b>✓ Solved.</b> Every record is right.</p>` : nothing}
       ${wrong ? html`<p class="hold" role="status"><b>Not solved yet.</b> ${wrong}</p>` : nothing}
-      ${[...state.splitNotes, ...notes].map((note) => html`<p class="hold" role="note">${note}</p>`)}`;
+      ${drawFolded([...state.splitNotes, ...notes])}`;
   }
 
   async #ask(input: string): Promise<Remarks> {
@@ -57,4 +63,10 @@ export class JobRemarks extends Panel {
     if (wrong === null) finish(input, null);
     return { notes, wrong };
   }
+}
+
+function drawFolded(notes: readonly string[]) {
+  if (notes.length === 0) return nothing;
+  return html`<details><summary class="hold">${count(notes.length, "note")} on your program</summary>
+    ${notes.map((note) => html`<p role="note">${note}</p>`)}</details>`;
 }

@@ -1,52 +1,95 @@
-// The buttons that run a job, with its progress. They stay in sight while the column scrolls.
+// The buttons that run a job, below its progress and outcome. The bar grows upwards, so the buttons never move.
 
 import { count, span } from "@splitbrain/shared/format.js";
 import { withTotals } from "@splitbrain/shared/jobs/chain.js";
 import { readsInWords, readsOf } from "@splitbrain/shared/jobs/reads.js";
 import { html, nothing } from "lit";
+import { customElement, property } from "lit/decorators.js";
 import type { Job, Task } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
-import { countDone, keyOf, repetitions } from "../../../model/jobs.js";
-import { isClaiming, isInCharge, type View } from "../../../model/view.js";
+import { countDone, fractionDone, keyOf, repetitions } from "../../../model/jobs.js";
+import { type Busy, isClaiming, isInCharge, type View } from "../../../model/view.js";
+import { Panel } from "../../../ui/panel.js";
 import { breakdownOf, isUnderWay } from "../cluster.js";
+import type { MapReduce } from "../panel.js";
 import { downloadOutput } from "../records/download.js";
 import { SEQUENTIAL_RUN } from "../records/words.js";
 import { cancelJob, runDraft, runToEnd } from "../run.js";
-import { jobStateOf } from "../state.js";
+import { JobStateController } from "../state.js";
+import { runBarLook } from "./style.js";
+import "./remarks.js";
 
-/** `latest` is the job as the picture has it. `showMe` leads to the demonstrations. */
-export function drawRunBar(connection: Connection, view: View, latest: Job | null, showMe: () => void) {
-  const job = view.frame.job && (latest ?? view.frame.job);
-  const { kind } = jobStateOf(connection).submission;
-  const isPreparing = kind === "preparing";
-  // The column's view can be some frames old, and the earlier job's result must not pass for that of the new one.
-  const isStale = isPreparing || keyOf(view) !== keyOf(connection.view ?? view);
-  const isRunning = isUnderWay(view) || awaitsStandby(view);
-  const isEarlier = !isStale && jobStateOf(connection).changedSince(job) !== null;
-  const title = isRunning ? "Cancel this job, and start the one above" : "Submit the job to the coordinator";
-  return html`<div class="bar ${job && !isRunning && !isEarlier ? "ended" : ""}">
-    <div class="buttons">
-      <button class="primary" title=${title} aria-disabled=${isPreparing} @click=${() => void runDraft(connection)}
-        >${(job || isRunning) && !isEarlier ? "Run again" : "Run"}</button>
-      ${isRunning && !connection.busy ? drawRunning(connection, view) : nothing}
-      ${
-        job?.phase === "done" && !isStale
-          ? html`<button title="Save the output as a text file" @click=${() => void downloadOutput(connection)}>Download output</button>`
-          : nothing
-      }
-      ${
-        job || isRunning || isPreparing || connection.story
-          ? nothing
-          : html`<button title="Go to the demonstrations: a crash, a straggler, a combiner and more"
-              @click=${showMe}>Show me… <span aria-hidden="true">↓</span></button>`
-      }
-      ${isPreparing && !job ? html`<span class="fine" role="status">Getting ready…</span>` : nothing}
-    </div>
-    ${job ? drawProgress(job) : nothing}
-    ${isEarlier && kind === "none" ? html`<p class="fine hold" role="note">The earlier job is still shown. Click Run.</p>` : nothing}
-  </div>
-  ${job && !(isEarlier && job.phase === "done") ? html`<div class="phase">${isStale ? html`<p>Getting ready…</p>` : drawPhase(job)}</div>` : nothing}`;
+@customElement("sb-run-bar")
+export class RunBar extends Panel {
+  static override styles = runBarLook;
+
+  /** The job as the picture has it. `view` can be some frames older, and its counts would differ from the picture's. */
+  @property({
+    attribute: false,
+    hasChanged: (job: Job | null, old?: Job | null) => fractionDone(job) !== fractionDone(old ?? null),
+  })
+  latest: Job | null = null;
+  @property({ attribute: false }) busy: Busy | null = null;
+  /** Whether the view Program is shown, which has the remarks on the program. */
+  @property({ type: Boolean }) editing = false;
+  /** Whether the form can be folded. The workspace hides it while this element has the attribute `folded`. */
+  @property({ type: Boolean }) folds = false;
+
+  readonly #job = new JobStateController(this);
+
+  protected override willUpdate() {
+    this.toggleAttribute("folded", this.folds && !this.#job.state.isFormOpen);
+  }
+
+  override render() {
+    const { connection, view } = this;
+    const { state } = this.#job;
+    const job = view.frame.job && (this.latest ?? view.frame.job);
+    const isPreparing = state.submission.kind === "preparing";
+    // The column's view can be some frames old, and the earlier job's result must not pass for that of the new one.
+    const isStale = isPreparing || keyOf(view) !== keyOf(connection.view ?? view);
+    const isRunning = isUnderWay(view) || awaitsStandby(view);
+    const isEarlier = !isStale && state.changedSince(job) !== null;
+    const isUnused = !job && !isRunning && !isPreparing && !connection.story;
+    const title = isRunning ? "Cancel this job, and start the one above" : "Submit the job to the coordinator";
+    return html`<div class="outcome">
+        ${isStale ? html`<div class="phase"><p role="status">Getting ready…</p></div>` : this.#drawOutcome(job, isEarlier)}</div>
+      ${job && !isStale ? drawProgress(job) : nothing}
+      <div class="buttons">
+        <button class="primary" title=${title} aria-disabled=${isPreparing} @click=${() => void runDraft(connection)}
+          >${(job || isRunning) && !isEarlier ? "Run again" : "Run"}</button>
+        ${isRunning && !this.busy ? drawRunning(connection, view) : nothing}
+        ${job?.phase === "done" && !isStale ? drawDownload(connection) : nothing}
+        ${this.folds && isUnused ? this.#drawShowMe() : nothing} ${this.folds ? this.#drawFold() : nothing}
+      </div>`;
+  }
+
+  /** `isEarlier`: the user has changed the form since `job` was submitted. */
+  #drawOutcome(job: Job | null, isEarlier: boolean) {
+    const { connection, view } = this;
+    const { submission } = this.#job.state;
+    const isOutdated = isEarlier && job?.phase === "done";
+    return html`${isEarlier && submission.kind === "none" ? html`<p class="fine hold" role="note">The earlier job is still shown. Click Run.</p>` : nothing}
+      ${job && !isOutdated ? html`<div class="phase">${drawPhase(job)}</div>` : nothing}
+      ${"problem" in submission || isOutdated ? nothing : drawNotes(view)}
+      ${this.editing ? nothing : html`<sb-job-remarks .connection=${connection} .view=${view}></sb-job-remarks>`}`;
+  }
+
+  #drawShowMe() {
+    const go = () => this.parentElement?.querySelector<MapReduce>("sb-mapreduce")?.goToDemonstrations();
+    return html`<button title="Go to the demonstrations: a crash, a straggler, a combiner and more" @click=${go}>Show me…</button>`;
+  }
+
+  #drawFold() {
+    const { state } = this.#job;
+    const { isFormOpen } = state;
+    return html`<button title="The program, the input, the cluster and the followed key" aria-expanded=${isFormOpen}
+      @click=${() => state.showForm(!isFormOpen)}>Edit job <span aria-hidden="true">${isFormOpen ? "▾" : "▴"}</span></button>`;
+  }
 }
+
+const drawDownload = (connection: Connection) =>
+  html`<button title="Save the output as a text file" @click=${() => void downloadOutput(connection)}>Download output</button>`;
 
 const drawRunning = (connection: Connection, view: View) =>
   html`<button title="Skip ahead to the result" ?disabled=${breakdownOf(view) !== null}
@@ -77,9 +120,11 @@ const awaitsStandby = ({ frame, flow }: View): boolean =>
   !isInCharge(frame) && flow?.job?.control === "waiting" && flow.job.doneAt === null;
 
 /** Draws what the job waits for, or what it has cost. */
-export function drawNotes(view: View) {
-  const notes = [waitOf(view), ...resultsOf(view)].filter(Boolean);
-  return notes.length > 0 ? html`<p class="fine notes" role="note">${notes.join(" ")}</p>` : nothing;
+function drawNotes(view: View) {
+  const wait = waitOf(view);
+  const results = resultsOf(view).filter(Boolean).join(" ");
+  return html`${wait ? html`<p class="fine" role="note">${wait}</p>` : nothing}
+    ${results ? html`<p class="fine results" role="note">${results}</p>` : nothing}`;
 }
 
 function waitOf(view: View): string | null {

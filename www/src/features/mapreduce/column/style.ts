@@ -1,4 +1,4 @@
-// The look of the column of the MapReduce place.
+// The look of a job's form, and of the bar that runs it.
 
 import { css } from "lit";
 
@@ -112,81 +112,20 @@ export const columnLook = css`
     min-height: max(28px, var(--touch));
     padding-block: 2px;
   }
-  /* It sticks to the column's upper edge, or above the row of details. */
-  .bar {
-    position: sticky;
-    inset-block: 0 var(--column-foot, 0px);
-    z-index: 1;
-    margin: -2px -16px -4px;
-    padding: 6px 16px;
-    background: var(--card);
-    container-type: scroll-state;
+  /* The card of a demonstration takes the place of the form. */
+  .demonstrating .form {
+    display: none;
   }
-  /* An edge shows that the column goes on behind the bar. */
-  @container scroll-state(stuck: bottom) {
-    .bar::before {
-      content: "";
-      position: absolute;
-      inset: 0 0 auto;
-      border-top: 1px solid var(--line);
-    }
-  }
-  /* The steps of a followed key need the room. */
-  .tools:has(sb-follow-key[following]) .bar {
-    top: auto;
-  }
-  .buttons {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-  }
-  .buttons button {
-    padding-inline: 8px;
-  }
-  .buttons .primary {
-    flex: 1;
-    font-weight: 600;
-  }
-  .buttons [aria-disabled="true"] {
-    opacity: 0.6;
-    cursor: progress;
-  }
-  .progress,
-  .phase {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 6px;
-  }
-  .progress progress {
-    height: 3px;
-    margin: 4px 0 -2px;
-  }
-  .phase {
-    color: var(--soft);
-    font-size: 12px;
-    line-height: 16px;
-    font-variant-numeric: tabular-nums;
-  }
-  .phase p {
-    grid-column: 1 / 3;
-    margin: 0;
-  }
-  .notes {
-    margin: 0;
-  }
-  .phase + .notes {
-    margin-top: -4px;
+  .demonstrating sb-job-demonstrations {
+    order: -1;
+    margin-top: 4px;
   }
   @container (max-width: 820px) {
-    /* A phone's column can be so low that the bar would cover all of it. */
-    .bar.ended {
-      position: static;
-    }
     .tools {
       --listing: 145px;
       padding-inline: 12px;
     }
-    /* The choice of a program and Run are both in sight at first. */
+    /* The heading, the choice and Edit share one line. */
     .program {
       display: grid;
       grid-template-columns: auto minmax(0, 1fr) auto;
@@ -208,10 +147,63 @@ export const columnLook = css`
     .program .choice ~ * {
       grid-column: 1 / 4;
     }
-    .bar {
-      margin: 4px -12px 0;
-      padding: 4px 12px;
-      box-shadow: 0 0 0 1px var(--line);
-    }
+  }
+`;
+
+export const runBarLook = css`
+  :host {
+    flex: none;
+    box-sizing: border-box;
+    padding: 6px 16px;
+    border-top: 1px solid var(--line);
+  }
+  p {
+    margin: 0;
+  }
+  .outcome {
+    max-height: 20dvh;
+    overflow: auto;
+    scrollbar-width: thin;
+  }
+  .progress,
+  .phase {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 6px;
+  }
+  .progress progress {
+    height: 3px;
+    margin-bottom: 4px;
+  }
+  .phase {
+    margin-bottom: 2px;
+    color: var(--soft);
+    font-size: 12px;
+    line-height: 16px;
+    font-variant-numeric: tabular-nums;
+  }
+  .phase p {
+    grid-column: 1 / 3;
+  }
+  .buttons {
+    display: flex;
+    gap: 6px;
+  }
+  .buttons button {
+    padding-inline: 8px;
+  }
+  .buttons .primary {
+    flex: 1;
+    font-weight: 600;
+  }
+  .buttons [aria-disabled="true"] {
+    opacity: 0.6;
+    cursor: progress;
+  }
+  :host([folds]) {
+    padding: 4px 8px;
+  }
+  :host([folded]) .results {
+    display: none;
   }
 `;

@@ -5,6 +5,7 @@ import { pastedFiles } from "@splitbrain/shared/jobs/splits.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Job } from "splitbrain";
+import { clock } from "../../../engine/clock.js";
 import type { Problem } from "../../../model/job.js";
 import { keyOf, whatNext } from "../../../model/jobs.js";
 import { send } from "../../../ui/dom/dom.js";
@@ -81,7 +82,9 @@ export class Trouble extends Panel {
     const isNew = isShown && !this.hasAttribute("shown");
     this.toggleAttribute("shown", isShown);
     // In an author's page this would scroll the text that the reader is at.
-    if (isNew && !this.editing && this.connection.draftScope === "") this.scrollIntoView({ block: "nearest" });
+    if (!isNew || this.editing || this.connection.draftScope !== "") return;
+    this.#job.state.showForm(true);
+    clock.beforePaint(() => this.scrollIntoView({ block: "nearest" }));
   }
 
   override render() {

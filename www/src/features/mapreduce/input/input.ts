@@ -63,11 +63,6 @@ export class JobInputElement extends Connected {
       padding: 6px 8px;
       resize: vertical;
     }
-    /* Run stands over the end of the column, with a note below it. */
-    .advice,
-    .table {
-      scroll-margin-bottom: 20px;
-    }
     .advice {
       display: grid;
       gap: 4px;

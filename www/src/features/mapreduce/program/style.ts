@@ -24,11 +24,8 @@ export const layoutAround = css`
     .layout.layout.layout:has(sb-job-program):not(.told) {
       grid-template-rows: minmax(0, 1fr) auto auto;
     }
-    .layout:has(sb-job-program):not(.told) .column {
+    .layout:has(sb-job-program):not(.told) .side > :not(.messages) {
       display: none;
-    }
-    .layout:has(sb-job-program):not(.told) .messages {
-      max-height: 30vh;
     }
   }
 `;

@@ -66,3 +66,37 @@ test("the users of a sharded service have no locks", () => {
     error: "“lock” is not an operation here. Try put x 1, get x, put x 1 at 0 or del x.",
   });
 });
+
+test.each([
+  ['Append("x", "y")', { do: "append", key: "x", value: "y" }],
+  ['C2 ck.Put("a, b", "c); d=e");', { do: "put", key: "a, b", value: "c); d=e" }],
+  ['v := ck.Get( "x" )', { do: "get", key: "x" }],
+  ["Put (“x”, “”)", { do: "put", key: "x", value: "" }],
+  ["cas(x,nothing,2)", { do: "cas", key: "x", expected: null, value: "2" }],
+])("%s is read as a call of the labs' Clerk", (line, operation) => {
+  expect(parse(line)).toMatchObject({ requests: [{ operation }] });
+});
+
+test("a call of Put can name a version, where keys have one", () => {
+  const line = 'ck.Put("x", "at", 3)';
+  const operation = { do: "put-at", key: "x", value: "at", version: 3 };
+  expect(parseLine(line, ["C1"], "versions")).toEqual({ requests: [{ operation }] });
+  expect(parse(line)).toEqual({ error: expect.stringContaining("Keys have no versions here") });
+});
+
+test("parentheses in a key or a value make no call", () => {
+  expect(parse("put (a) f(1); x=f(1)")).toMatchObject({
+    requests: [{ operation: { key: "(a)", value: "f(1)" } }, { operation: { key: "x", value: "f(1)" } }],
+  });
+});
+
+test.each([
+  ['Apend("x", "y")', "“Apend” is not an operation here."],
+  ['FETCH"x"', '“FETCH"x"” is not an operation here.'],
+  ['Append("x", "y"', '“Append("x", "y"” must end with a closing parenthesis.'],
+  ['Put("x" "y")', '“Put("x" "y")” needs one comma between its arguments.'],
+  ['Append("x")', 'Append takes a key and a value. Try Append("x", "1").'],
+  ["Get()", 'Get takes one key. Try Get("x").'],
+])("the error for %s quotes what was typed", (line, error) => {
+  expect(parse(line)).toEqual({ error: expect.stringContaining(error) });
+});

@@ -1,9 +1,10 @@
 // The typed line of the key/value console. A service with sessions knows `get x`, `put x 1`, `append x more`,
 // `cas x 1 2` and `delete x`; a service with versions `get x`, `put x 1`, `put x 1 at 0`, `lock l` and `unlock l`. In
-// both `x=1` is short for a put.
+// both `x=1` is short for a put, and each operation can be written as a call: `Put("x", "1")`.
 
 import { cut, list } from "@splitbrain/shared/format.js";
 import type { Config } from "splitbrain";
+import { type Call, parseCall } from "./console-call.js";
 import { QUOTED, quote, splitCommands, splitWords, type Word } from "./shell-words.js";
 
 /** A sharded service has versions, but no locks. */
@@ -70,6 +71,7 @@ export type Operation =
 
 /** The word in a `cas` line for a key that must not exist yet; the engine uses the same. */
 const NOTHING = "nothing";
+const VERSION = /^\d{1,15}$/;
 
 /** Returns what the sender of an operation may not expect; usually an empty string. */
 export function warning(operation: Operation, service: Service = "sessions"): string {
@@ -125,41 +127,66 @@ export function parseLine(line: string, clients: readonly string[], service?: Se
 
 /** Parses an operation, such as `put x 1`. The value is all the remaining words. `error` is a sentence for the user. */
 export function parseOperation(command: string, service: Service = "sessions"): Operation | { error: string } {
+  const call = parseCall(command);
+  if (call) return "error" in call ? call : operationOfCall(call, service);
+
   const [first, second, ...rest] = splitWords(command.replace(ASSIGNMENT, (_, verb = "put", key) => `${verb} ${key} `));
   if (!first) return { error: "Type an operation, such as put x 1 or get x." };
   const known = commandsOf(service).find(({ verb }) => verb === unalias(first.text));
-  if (!known) return { error: unknownVerbError(unalias(first.text), service) };
+  if (!known) return { error: unknownVerbError(first.typed, service) };
   const { verb, example } = known;
   if (!second?.text) return { error: `The key is missing. Try ${example}.` };
   const key = second.text;
-  const start = `${verb} ${cut(second.typed, 24)}`;
+  const start = `${first.typed} ${cut(second.typed, 24)}`;
   if (takesOnlyKey(verb))
     return rest.length === 0
       ? { do: verb, key }
-      : { error: `${verb} takes only a key. If the key has spaces, put it in quotes.` };
+      : { error: `${first.typed} takes only a key. If the key has spaces, put it in quotes.` };
   if (verb === "cas") {
     const [expected, ...value] = rest;
     if (!expected || value.length === 0)
       return { error: `cas needs the old and the new value. Try ${start} 1 2, or ${start} nothing 2 for a new key.` };
-    return { do: verb, key, expected: expected.typed === NOTHING ? null : expected.text, value: joined(value) };
+    return { do: verb, key, expected: expectedValue(expected), value: joined(value) };
   }
   if (rest.length === 0) return { error: `The value is missing. Try ${start} 1.` };
   const namesVersion = service !== "sessions" && rest.slice(-2).some(({ typed }) => typed.toLowerCase() === "at");
   if (!namesVersion) return { do: verb, key, value: joined(rest) };
   const version = rest.at(-1)?.text ?? "";
-  if (rest.length < 3 || !/^\d{1,15}$/.test(version))
+  if (rest.length < 3 || !VERSION.test(version))
     return {
       error: `“at” goes between a value and a version: ${start} 1 at 0. If it is part of the value, use quotes.`,
     };
   return { do: "put-at", key, value: joined(rest.slice(0, -2)), version: Number(version) };
 }
 
+function operationOfCall({ method, args }: Call, service: Service): Operation | { error: string } {
+  const verb = verbsOf(service).find((one) => one === unalias(method));
+  if (!verb) return { error: unknownVerbError(method, service) };
+  const usage = (takes: string, example: string) => ({ error: `${method} takes ${takes}. Try ${method}(${example}).` });
+  const [key, second = "", third = ""] = args.map(({ text }) => text);
+
+  if (takesOnlyKey(verb)) return key && args.length === 1 ? { do: verb, key } : usage("one key", '"x"');
+  if (verb === "cas") {
+    if (!key || args.length !== 3) return usage("a key, the old value and the new value", '"x", "1", "2"');
+    return { do: verb, key, expected: expectedValue(args[1] as Word), value: third };
+  }
+  if (key && args.length === 2) return { do: verb, key, value: second };
+
+  const namesVersion = verb === "put" && args.length === 3 && VERSION.test(third);
+  if (!key || !namesVersion) return usage("a key and a value", '"x", "1"');
+  if (service === "sessions")
+    return { error: "Keys have no versions here. Leave the version out, or choose versions in “New run”." };
+  return { do: "put-at", key, value: second, version: Number(third) };
+}
+
+const expectedValue = ({ typed, text }: Word): string | null => (typed === NOTHING ? null : text);
+
 const joined = (words: readonly Word[]) => words.map(({ gap, text }, i) => (i > 0 ? gap : "") + text).join("");
 
 /** Returns the error for a line whose first word, `typed`, is no operation of `service`. */
 function unknownVerbError(typed: string, service: Service): string {
   const other = verbsOf(service === "versions" ? "sessions" : "versions");
-  if (service !== "shards" && other.some((one) => one === typed)) {
+  if (service !== "shards" && other.some((one) => one === unalias(typed))) {
     const needed = service === "versions" ? "a service with sessions" : "keys with versions";
     return `“${typed}” needs ${needed}: choose that in “New run”.`;
   }

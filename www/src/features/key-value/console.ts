@@ -198,6 +198,7 @@ export class Console extends Panel {
       ${commandsOf(this.#service).map(({ example, meaning }) => html`<dt>${example}</dt><dd>${meaning}</dd>`)}
       <dt>${other} get x</dt><dd>sends the command from ${other}</dd>
       <dt>put x "a b"</dt><dd>quotes work as in a shell</dd>
+      <dt>Get("x")</dt><dd>any command can be written as a call, as in the labs</dd>
       <dt>x=1; get x</dt><dd>sends one after the other</dd>
       <dt>↑ ↓</dt><dd>recall earlier lines</dd>
       <dt>Tab</dt><dd>completes a command or a key</dd></dl>`;

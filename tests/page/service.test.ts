@@ -125,3 +125,27 @@ test("nine servers under load fit the box; the log is paged, and a store is sear
   await lab.rests();
   expect(await row.getByRole("button", { name: /store, \d+ keys, (k.*, )?needle = found/ }).count()).toBe(1);
 });
+
+test("operations, a crash and its repair work by keyboard, and the focus stays on a control", async ({ arrive }) => {
+  const lab = await Lab.paused(await arrive({ hash: "#kv" }));
+  const { page } = lab;
+  const hasFocus = (control: Locator) => control.evaluate((element) => element.matches(":focus"));
+  const prompt = page.getByRole("textbox", { name: "Operation" });
+  await lab.send("C1", 'Put("x", "a"); Append("x", "y"); Get("x")');
+  expect(await hasFocus(prompt)).toBe(true);
+  await lab.button(/Run to the answer/).press("Enter");
+  expect(await lab.replied("C1", "get x")).toBe('"ay"');
+  expect(await hasFocus(prompt)).toBe(true);
+  await lab.rests();
+
+  const crash = lab.button("Crash the leader");
+  await crash.press("Enter");
+  await lab.button(/^Restart S/).waitFor();
+  expect([await crash.isDisabled(), await hasFocus(crash)]).toEqual([true, true]);
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("Enter");
+  expect(await hasFocus(lab.button("Restart"))).toBe(true);
+  await page.keyboard.press("Tab");
+  expect(await hasFocus(crash)).toBe(true);
+  expect(await lab.button("Restart").isVisible()).toBe(false);
+});

@@ -11,6 +11,7 @@ import { choicesFor, commandsOf, completed, parseLine, type Service, warning } f
 import { followedWay, type OperationRef } from "../../model/operation-trace.js";
 import { nameIn, nodeOf } from "../../model/view.js";
 import { send, textOf } from "../../ui/dom/dom.js";
+import { addFocusFallback } from "../../ui/dom/focus-fallback.js";
 import { Panel } from "../../ui/panel.js";
 import { consoleStyle } from "./console-style.js";
 import { LineHistory } from "./line-history.js";
@@ -42,6 +43,11 @@ export class Console extends Panel {
   readonly #history = new LineHistory();
   /** Whether the run plays only until the user's operations are answered. */
   #pausesAtAnswer = false;
+
+  constructor() {
+    super();
+    addFocusFallback(this, "input");
+  }
 
   override focus() {
     this.input?.focus();

@@ -24,6 +24,7 @@ import { sitesOf } from "../../../model/sites.js";
 import { hasConcurrentRequests, type View } from "../../../model/view.js";
 import { onPictureKey } from "../../../ui/dom/arrow-keys.js";
 import { send } from "../../../ui/dom/dom.js";
+import { addFocusFallback } from "../../../ui/dom/focus-fallback.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { Connected } from "../../../ui/panel.js";
 import { hues } from "../../../ui/style/controls.js";
@@ -79,6 +80,7 @@ export class Service extends Connected {
 
   constructor() {
     super();
+    addFocusFallback(this, ".server");
     new Resized(this, (width, height) => {
       this.width = Math.floor(width);
       this.height = Math.floor(height);

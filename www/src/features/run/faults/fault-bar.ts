@@ -8,6 +8,7 @@ import { tracked } from "../../../engine/clock.js";
 import { faultsOf, mainSystemOf, type Offer, type System } from "../../../model/fault-table.js";
 import { heal, networkInWords, restart } from "../../../model/repairs.js";
 import type { View } from "../../../model/view.js";
+import { addFocusFallback } from "../../../ui/dom/focus-fallback.js";
 import { Connected, DOWNLOAD_FAILED } from "../../../ui/panel.js";
 import { carryOut } from "./carry-out.js";
 import type { FaultMenu } from "./fault-menu.js";
@@ -47,7 +48,13 @@ export class FaultBar extends Connected {
     .repair {
       color: var(--accent);
     }
-    .repair:disabled {
+    .bar button[aria-disabled="true"] {
+      border-color: var(--line);
+      background: var(--card);
+      opacity: 0.45;
+      cursor: default;
+    }
+    .repair[aria-disabled="true"]:not(:focus) {
       visibility: hidden;
     }
     .restart {
@@ -103,6 +110,12 @@ export class FaultBar extends Connected {
   @query("sb-fault-menu") private menu!: FaultMenu | null;
   @query(".more") private more!: HTMLElement | null;
 
+  constructor() {
+    super();
+    // A lesson's task removes the buttons that it no longer allows.
+    addFocusFallback(this, ".bar");
+  }
+
   /** Opens the menu of all faults, or closes it if it is open. */
   async show(): Promise<void> {
     if (this.isMenuOpen) return this.menu?.close();
@@ -126,7 +139,7 @@ export class FaultBar extends Connected {
     const needsMenu = !allowed || all.length > 2 || allowed.some("flush", "reseed");
     const faults = needsMenu ? main.filter(isOffered) : all;
     const repair = (offer: Offer, classes: string) => (isOffered(offer) ? this.#drawButton(offer, classes) : nothing);
-    return html`<div class="bar" role="group" aria-label="Break and repair">
+    return html`<div class="bar" role="group" tabindex="-1" aria-label="Break and repair">
       <div class="state"><p class="hold">${view.frame.dropping ? "The next reply will be dropped" : networkInWords(view.frame)}</p></div>
       ${repair(heal(view), "repair")} ${repair(restart(view), "repair restart")}
       ${faults.slice(0, this.brief ? 1 : undefined).map((fault) => this.#drawButton(fault, "fault"))}
@@ -142,11 +155,12 @@ export class FaultBar extends Connected {
       }`;
   }
 
+  /** A button is never `disabled`, because it would lose the focus as soon as it is pressed. */
   #drawButton(offer: Offer, classes: string) {
     return html`<button
       class=${classes}
       title=${offer.hint}
-      ?disabled=${offer.effect === null}
+      aria-disabled=${offer.effect === null}
       aria-pressed=${offer.effect === "next-reply" ? !!this.view?.frame.dropping : nothing}
       @click=${() => this.#choose(offer)}
     ><span>${offer.label}</span></button>`;

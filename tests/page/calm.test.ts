@@ -61,7 +61,7 @@ test("the servers of a violation are marked", async ({ arrive }) => {
 
 test("Compare can be left while it has an update pending", async ({ arrive }) => {
   const lab = new Lab(await arrive({ hash: "#raft/compare" }));
-  await lab.button("Reseed from here").click();
+  await lab.button("Continue with a new seed").click();
   await lab.page.getByRole("group", { name: "The other branch" }).locator("[data-node]").first().waitFor();
   // The visit fails on any error of the page.
   await lab.page.locator("sb-beside").evaluate(async (beside: HTMLElement & { requestUpdate(): void }) => {

@@ -90,7 +90,7 @@ const TO_A_NODE: readonly ActionButton[] = [
   ["a slow disk", /S1's writes now take 100 ms/, (at) => at.hand.choose(at.select("Disk of S1"), "100–200 ms")],
   ["a stalled disk", /S1's disk stalled/, (at) => at.hand.press(at.button("Stall its disk"))],
   ["a disk that goes on", /S1's disk resumed/, (at) => at.hand.press(at.button("Resume its disk"))],
-  ["isolation", /S1 was cut off from all others/, (at) => at.hand.press(at.button(/^Isolate/))],
+  ["isolation", /S1 was cut off from all others/, (at) => at.hand.press(at.button(/^Cut off(?! the)/))],
   ["reconnection", /The link from (.* to S1|S1 to .*) was opened/, (at) => at.hand.press(at.button(/^Reconnect/))],
   [
     "a link cut one way",
@@ -168,9 +168,9 @@ const TO_THE_CLUSTER: readonly ActionButton[] = [
   ["a slow network", /The quality of every link was changed/, fromTheMenu("Slow network")],
   ["a bridge", /The network was split: S1 S2 \| S4 S5\./, fromTheMenu("Build a bridge")],
   ["healing", /The network healed/, (at) => at.hand.press(at.lab.button("Heal"))],
-  ["links cut one way", /The link from S\d to S\d was cut/, fromTheMenu("Deafen the leader")],
+  ["links cut one way", /The link from S\d to S\d was cut/, fromTheMenu("Block messages to the leader")],
   ["everything repaired", /The network healed|The quality .* was changed/, fromTheMenu("Repair all")],
-  ["a new seed", /The run was reseeded with \d+/, fromTheMenu("Reseed from here")],
+  ["a new seed", /The run was reseeded with \d+/, fromTheMenu("Continue with a new seed")],
   [
     "three sets",
     /The network was split: S2 S3 \| S1 S4 \| S5 C1\./,

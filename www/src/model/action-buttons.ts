@@ -5,7 +5,7 @@ import type { Action, Flight, Frame, Node } from "splitbrain";
 import { travelled } from "./geometry/flight.js";
 import { HOLD_PART, retimed } from "./message-drag.js";
 import { isolated, timersOf, toggles, whyNothing } from "./toggles.js";
-import { nameIn } from "./view.js";
+import { displayName, nameIn } from "./view.js";
 
 export interface ActionButton {
   readonly name: string;
@@ -30,10 +30,11 @@ function whyNotAsked({ status, name, server }: Node, what: string): string | nul
     : null;
 }
 
-/** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, isolate, and pause. */
+/** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, cut off, and pause. */
 export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
-  const { id, name, status } = node;
-  // The actions of the keys c and i: crash or restart, and isolate or reconnect, as the node's state requires.
+  const { id, status } = node;
+  const name = displayName(node);
+  // The actions of the keys c and i: crash or restart, and cut off or reconnect, as the node's state requires.
   const keyActions = toggles(frame, id);
   const isDown = status === "down";
   const timers = timersOf(node);
@@ -49,7 +50,7 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
   // The requests of a protocol have a value, and the inspector has a form for them.
   const requests = ((!frame.protocol && node.asks) || []).map((ask) => ({
     name: ask.title,
-    title: ask.name === "snapshot" ? "It replaces the entries that it has applied by a snapshot (§7)" : ask.title,
+    title: ask.name === "snapshot" ? "It replaces the entries that it has applied with a snapshot (§7)" : ask.title,
     actions: [{ do: "ask" as const, node: id, what: ask.name }],
     why: whyNotAsked(node, ask.name),
   }));
@@ -68,7 +69,7 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
     ...timers.map((timer, i) => fire(timer.name, i === 0 ? "t" : undefined)),
     isolated(frame, id)
       ? { name: "Reconnect", title: "Open all its links", key: "i", actions: keyActions.isolate }
-      : { name: "Isolate", title: "Cut all its links", key: "i", actions: keyActions.isolate },
+      : { name: "Cut off", title: "Cut all its links", key: "i", actions: keyActions.isolate },
     status === "paused"
       ? {
           name: `Resume ${name}`,
@@ -87,12 +88,12 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
 
 /** Returns the less common buttons for a node: postpone a timer, and the faults of its disk. */
 export function moreNodeButtons(node: Node): ActionButton[] {
-  const { id, kind, stalled, status, name } = node;
+  const { id, kind, stalled, status } = node;
   const timers = timersOf(node).map((timer) => ({
     name: `Postpone its ${timer.name} timer by ${span(POSTPONE_BY)}`,
     title: "It fires that much later",
     actions: [{ do: "postpone" as const, node: id, timer: timer.name, by: POSTPONE_BY }],
-    why: status === "up" ? null : `${name} is not running.`,
+    why: status === "up" ? null : `${displayName(node)} is not running.`,
   }));
   if (kind === "client" || kind === "caller") return timers;
   return [

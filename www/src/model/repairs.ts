@@ -5,7 +5,7 @@ import type { Action, Frame, Node, NodeId } from "splitbrain";
 import { setClock } from "./clock.js";
 import type { Offer } from "./fault-table.js";
 import { groups } from "./partition.js";
-import { nameIn, type View } from "./view.js";
+import { displayName, nameIn, type View } from "./view.js";
 
 type Run = Pick<View, "frame" | "config">;
 
@@ -17,11 +17,11 @@ export function restart({ frame }: Pick<View, "frame">): Offer {
   const paused = frame.nodes.find(({ status }) => status === "paused");
   if (down) {
     const effect: Action[] = [{ do: "restart", node: down.id }];
-    return { group, label: `Restart ${down.name}`, hint: "It comes back with what is on its disk", effect };
+    return { group, label: `Restart ${displayName(down)}`, hint: "It comes back with what is on its disk", effect };
   }
   if (paused) {
     const effect: Action[] = [{ do: "resume", node: paused.id }];
-    return { group, label: `Resume ${paused.name}`, hint: "It continues where it stopped", effect };
+    return { group, label: `Resume ${displayName(paused)}`, hint: "It continues where it stopped", effect };
   }
   return { group, label: "Restart", hint: "No node has crashed", effect: null };
 }
@@ -53,7 +53,7 @@ export function repairAll(run: Run): Offer {
 
 export const RESEED: Offer = {
   group: "Run",
-  label: "Reseed from here",
+  label: "Continue with a new seed",
   hint: "New random numbers from this moment on",
   effect: "reseed",
 };

@@ -33,7 +33,7 @@ const KEYS: Rows = [
   ["m", "Change the members of the cluster…"],
   ["h", "Heal the network"],
   ["c", "Crash or restart the selected node"],
-  ["i", "Isolate the selected node"],
+  ["i", "Cut off the selected node"],
   ["t", "Force a timeout on the selected server"],
   ["3, 5, 6, 7", "Open or close History, Checks, Steps, Rules"],
   ["d", "Next view: Ring, Service, Diagram, Compare"],

@@ -305,7 +305,7 @@ export class Beside extends Panel {
     const what = (side: keyof Difference, view: View | null) =>
       this.difference ? drawDifference(this.difference, side, view?.now ?? 0) : nothing;
     const reseed = html`<button title="Start a branch with new random numbers from this moment on"
-      @click=${this.#branchWithNewSeed}>Reseed from here</button>`;
+      @click=${this.#branchWithNewSeed}>Continue with a new seed</button>`;
     return html`
       <div class="row small bar">
         ${this.#drawChoice()}
@@ -417,7 +417,7 @@ export class Beside extends Panel {
     return html`<div class="empty">
       <p>There is only one run so far. Go back in time and do something else: the old run stays as a branch, and both are shown here.</p>
       <p class="row">
-        <button class="primary" @click=${this.#branchWithNewSeed}>Reseed from here</button>
+        <button class="primary" @click=${this.#branchWithNewSeed}>Continue with a new seed</button>
         ${
           target
             ? html`<button @click=${() => void this.#actOnNewBranch({ do: "crash", node: target.id })}>What if ${target.name} crashed now?</button>`

@@ -117,7 +117,7 @@ export class PartitionDialog extends Dialog {
           title="One server reaches both sides, which cannot reach each other"
           @click=${() => this.#suggestBridge()}
         >Bridge</button>
-        <button title="No server reaches any other" @click=${() => this.#setSides(this.#servers.map((node) => [node.id]))}>Isolate all</button>
+        <button title="No server reaches any other" @click=${() => this.#setSides(this.#servers.map((node) => [node.id]))}>Cut off all</button>
         ${
           this.count < Math.min(LETTERS.length, this.#servers.length)
             ? html`<button title="Add another side" @click=${() => this.count++}>Add a side</button>`

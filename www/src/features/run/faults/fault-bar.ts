@@ -12,6 +12,7 @@ import { addFocusFallback } from "../../../ui/dom/focus-fallback.js";
 import { Connected, DOWNLOAD_FAILED } from "../../../ui/panel.js";
 import { carryOut } from "./carry-out.js";
 import type { FaultMenu } from "./fault-menu.js";
+import { drawOffer, offerStyle } from "./offer-button.js";
 
 @customElement("sb-fault-bar")
 export class FaultBar extends Connected {
@@ -48,12 +49,7 @@ export class FaultBar extends Connected {
     .repair {
       color: var(--accent);
     }
-    .bar button[aria-disabled="true"] {
-      border-color: var(--line);
-      background: var(--card);
-      opacity: 0.45;
-      cursor: default;
-    }
+    ${offerStyle}
     .repair[aria-disabled="true"]:not(:focus) {
       visibility: hidden;
     }
@@ -106,6 +102,8 @@ export class FaultBar extends Connected {
   @property() system: System | null = null;
   /** Whether only the first fault and the repairs are offered. */
   @property({ type: Boolean }) brief = false;
+  /** The label of a fault that has its button elsewhere. The menu still lists it. */
+  @property() omits = "";
   @state() private isMenuOpen = false;
   @query("sb-fault-menu") private menu!: FaultMenu | null;
   @query(".more") private more!: HTMLElement | null;
@@ -137,12 +135,13 @@ export class FaultBar extends Connected {
     const all = faultsOf(view).filter(isOffered);
     const main = chosen.length > 0 ? chosen : faultsOf(view, mainSystemOf(view.frame));
     const needsMenu = !allowed || all.length > 2 || allowed.some("flush", "reseed");
-    const faults = needsMenu ? main.filter(isOffered) : all;
-    const repair = (offer: Offer, classes: string) => (isOffered(offer) ? this.#drawButton(offer, classes) : nothing);
+    const faults = (needsMenu ? main.filter(isOffered) : all).filter(({ label }) => label !== this.omits);
+    const button = (offer: Offer, classes: string) => drawOffer(offer, this.connection, classes);
+    const repair = (offer: Offer, classes: string) => (isOffered(offer) ? button(offer, classes) : nothing);
     return html`<div class="bar" role="group" tabindex="-1" aria-label="Break and repair">
       <div class="state"><p class="hold">${view.frame.dropping ? "The next reply will be dropped" : networkInWords(view.frame)}</p></div>
       ${repair(heal(view), "repair")} ${repair(restart(view), "repair restart")}
-      ${faults.slice(0, this.brief ? 1 : undefined).map((fault) => this.#drawButton(fault, "fault"))}
+      ${faults.slice(0, this.brief ? 1 : undefined).map((fault) => button(fault, "fault"))}
       <button class="more" ?hidden=${this.brief || !needsMenu} aria-haspopup="menu" aria-expanded=${this.isMenuOpen}
         title="All available faults (f)" @click=${this.show}
         ><span>More faults <span aria-hidden="true">▾</span></span></button>
@@ -153,17 +152,6 @@ export class FaultBar extends Connected {
               @sb-close=${this.#onMenuClosed}></sb-fault-menu>`
           : nothing
       }`;
-  }
-
-  /** A button is never `disabled`, because it would lose the focus as soon as it is pressed. */
-  #drawButton(offer: Offer, classes: string) {
-    return html`<button
-      class=${classes}
-      title=${offer.hint}
-      aria-disabled=${offer.effect === null}
-      aria-pressed=${offer.effect === "next-reply" ? !!this.view?.frame.dropping : nothing}
-      @click=${() => this.#choose(offer)}
-    ><span>${offer.label}</span></button>`;
   }
 
   readonly #choose = ({ effect }: Offer) => {

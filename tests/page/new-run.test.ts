@@ -11,6 +11,8 @@ test("a new run shows the settings of its place first, and can mix the systems",
   await lab.button("New run").click();
   expect(await field("Servers").inputValue()).toBe("3");
   expect([await field("Reads").isVisible(), await field("Pre-votes").isVisible()]).toEqual([true, false]);
+  expect(await field("MapReduce workers").isVisible()).toBe(false);
+  await dialog.getByText("More settings").click();
   await field("MapReduce workers").fill("2");
   await dialog.getByRole("button", { name: "Start" }).click();
   await lab.show("Job");

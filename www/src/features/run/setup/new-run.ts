@@ -3,7 +3,6 @@
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Config, FormField } from "splitbrain";
-import { DEFAULT_GUEST_OPTIONS } from "../../../engine/guest.js";
 import type { System } from "../../../model/fault-table.js";
 import { Dialog } from "../../../ui/dialog.js";
 import { textOf } from "../../../ui/dom/dom.js";
@@ -14,41 +13,10 @@ import {
   type GroupName,
   groupOf,
   HEADINGS,
+  initialConfig,
   type Setting,
   SHARD_NODES,
-  settingOf,
-  withDefaults,
 } from "./settings.js";
-
-/**
- * Returns the form's initial configuration: `defaults`, with the values of the run `last` for the settings that the
- * form shows, and with its user's Raft, if any. Other settings are not copied: the new run would inherit a switched-off
- * rule unseen. Nothing is copied from a test's run.
- */
-function initialConfig(fields: readonly FormField[], defaults: Config, last: Config | null): Config {
-  const base = withDefaults(structuredClone(defaults), fields);
-  if (!last || last.protocol || last.host === "tester") return base;
-  if (Boolean(last.others?.replica) !== Boolean(base.others?.replica)) return base;
-  // A number above the form's maximum is not copied.
-  const copied = fields.filter((field) => {
-    const value = last[field.name];
-    const { max } = settingOf(field);
-    return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
-  });
-  const ownRaft = last.program
-    ? { program: last.program, host: last.host, seating: last.seating?.service ? last.seating : DEFAULT_GUEST_OPTIONS }
-    : {};
-  const names = [...copied.map(({ name }) => name), ...(last.others?.replica ? ["others"] : [])];
-  // The form does not show the places of single nodes, and these may not exist in the new run.
-  const { bandwidth = null, diskBandwidth = null, topology = null } = last;
-  const deployment = { bandwidth, diskBandwidth, topology: topology && { ...topology, placement: {} } };
-  return {
-    ...base,
-    ...Object.fromEntries(names.map((name) => [name, last[name as keyof Config]])),
-    ...deployment,
-    ...ownRaft,
-  };
-}
 
 @customElement("sb-new-run")
 export class NewRun extends Dialog {
@@ -70,6 +38,9 @@ export class NewRun extends Dialog {
       margin-bottom: 6px;
       font-size: 13px;
       font-weight: 600;
+    }
+    .fields .fields {
+      display: contents;
     }
     details > fieldset {
       margin-top: 12px;
@@ -109,7 +80,7 @@ export class NewRun extends Dialog {
     return html`
       <form @submit=${this.#submit}>
         <fieldset class="fields nodes"><legend>${isSharded ? "Sharded service" : "Nodes"}</legend>
-          ${isSharded ? this.#drawShardNodes(config) : this.#drawSettings(groupOf(this.#fields, "nodes"))}</fieldset>
+          ${isSharded ? this.#drawShardNodes(config) : this.#drawNodes()}</fieldset>
         <sb-deployment .connection=${this.connection} .config=${config} .choose=${(change: Partial<Config>) => this.#set(change)}></sb-deployment>
         ${this.#drawGroup(first, config)}
         <details><summary>More settings</summary>${others.map((name) => this.#drawGroup(name, config))}</details>
@@ -134,10 +105,21 @@ export class NewRun extends Dialog {
     return html`${fields}${this.#drawSettings({ seed })}`;
   }
 
-  #drawGroup(name: GroupName, { workers }: Config) {
-    // A group that disappeared would move the button that is being clicked.
-    return html`<fieldset class="fields" ?disabled=${name === "mapreduce" && workers === 0}>
-      <legend>${HEADINGS[name]}</legend>${this.#drawSettings(groupOf(this.#fields, name))}</fieldset>`;
+  #drawNodes() {
+    const all = groupOf(this.#fields, "nodes");
+    const { workers: _, ...others } = all;
+    return this.#drawSettings(this.system === "mapreduce" ? all : others);
+  }
+
+  #drawGroup(name: GroupName, config: Config) {
+    // Outside MapReduce's place, the number of workers is folded away with the other settings of MapReduce.
+    const hasWorkers = name === "mapreduce" && this.system !== "mapreduce";
+    const { workers } = groupOf(this.#fields, "nodes");
+    // Fields that disappeared would move the button that is being clicked.
+    const isUnused = name === "mapreduce" && config.workers === 0;
+    return html`<fieldset class="fields"><legend>${HEADINGS[name]}</legend>
+      ${hasWorkers ? this.#drawSettings({ workers }) : nothing}
+      <fieldset class="fields" role="none" ?disabled=${isUnused}>${this.#drawSettings(groupOf(this.#fields, name))}</fieldset></fieldset>`;
   }
 
   #drawSettings(group: Group) {

@@ -2,6 +2,7 @@
 // (core/src/cluster/config/table.rs) has the label and the limits of each.
 
 import type { Config, FormField } from "splitbrain";
+import { DEFAULT_GUEST_OPTIONS } from "../../../engine/guest.js";
 import type { System } from "../../../model/fault-table.js";
 
 /** A field of the form. Its limits are in the unit that its label names. */
@@ -63,7 +64,7 @@ export function groupOf(fields: readonly FormField[], group: FormField["group"])
 }
 
 /** Converts a field of the engine, whose limits are in the engine's units. */
-export function settingOf(field: FormField): Setting {
+function settingOf(field: FormField): Setting {
   const inUnit = (limit: number | null) => (limit === null ? undefined : limit / (field.unit ?? 1));
   return {
     label: field.label,
@@ -85,4 +86,33 @@ function choicesOf(field: FormField): Setting["choices"] {
 export function withDefaults(config: Config, fields: readonly FormField[]): Config {
   const defaults = fields.filter((field) => field.default !== null).map((field) => [field.name, field.default]);
   return { ...Object.fromEntries(defaults), ...config };
+}
+
+/**
+ * Returns the form's initial configuration: `defaults`, with the values of the run `last` for the settings that the
+ * form shows, and with its user's Raft, if any. Other settings are not copied: the new run would inherit a switched-off
+ * rule unseen. Nothing is copied from a test's run.
+ */
+export function initialConfig(fields: readonly FormField[], defaults: Config, last: Config | null): Config {
+  const base = withDefaults(structuredClone(defaults), fields);
+  if (!last || last.protocol || last.host === "tester") return base;
+  if (Boolean(last.others?.replica) !== Boolean(base.others?.replica)) return base;
+  // A number above the form's maximum is not copied.
+  const copied = fields.filter(({ name, max }) => {
+    const value = last[name];
+    return value !== undefined && !(typeof value === "number" && max !== null && value > max);
+  });
+  const ownRaft = last.program
+    ? { program: last.program, host: last.host, seating: last.seating?.service ? last.seating : DEFAULT_GUEST_OPTIONS }
+    : {};
+  const names = [...copied.map(({ name }) => name), ...(last.others?.replica ? ["others"] : [])];
+  // The form does not show the places of single nodes, and these may not exist in the new run.
+  const { bandwidth = null, diskBandwidth = null, topology = null } = last;
+  const deployment = { bandwidth, diskBandwidth, topology: topology && { ...topology, placement: {} } };
+  return {
+    ...base,
+    ...Object.fromEntries(names.map((name) => [name, last[name as keyof Config]])),
+    ...deployment,
+    ...ownRaft,
+  };
 }

@@ -40,12 +40,15 @@ for (const size of EVERY_SIZE) {
     ).toBe(0);
     await expectReadable(rowOf(lab, old).getByText("deposed"));
     await expectReadable(rowOf(lab, old).getByText("cut off"));
+    await expectReadable(rowOf(lab, old).getByText("no answer"));
+    await expectReadable(lab.stage.getByText("not the leader"));
+    await expectReadable(row.getByText("replied"));
     const stops = await lab.page
       .getByRole("list", { name: "Path of append x b" })
       .getByRole("button")
       .allTextContents();
     expect(stops.join(" → ")).toMatch(
-      /^sent to S\d → committed at 2 → reply lost → sent again, to S\d → committed at 3 → duplicate: skipped → ok$/,
+      /^sent to S\d → committed at 2 → reply lost → S\d: not the leader → sent again, to S\d → committed at 3 → duplicate: skipped → ok$/,
     );
     expect(await misplaced(lab.page)).toEqual([]);
     expect(await barriers(lab.page)).toEqual([]);
@@ -148,4 +151,24 @@ test("operations, a crash and its repair work by keyboard, and the focus stays o
   await page.keyboard.press("Tab");
   expect(await hasFocus(crash)).toBe(true);
   expect(await lab.button("Restart").isVisible()).toBe(false);
+});
+
+test("both pictures show on which side of a partition each client is", async ({ arrive }) => {
+  const run = new ServiceRun({ servers: 5 }).put("x", "1");
+  run.act({
+    do: "partition",
+    groups: [
+      [1, 2, 5],
+      [0, 3, 4, 6],
+    ],
+  });
+  const lab = await Lab.paused(await arrive({ hash: await run.link() }));
+  await expectReadable(lab.server("C1").getByText("reaches only S2 and S3"));
+  await expectReadable(lab.server("C2").getByText("cut off from S2 and S3"));
+
+  await lab.view("Ring");
+  const leftOf = async (name: string) => (await lab.server(name).boundingBox())?.x ?? Number.NaN;
+  expect(await leftOf("C1")).toBeGreaterThan(await leftOf("S3"));
+  expect(await leftOf("C2")).toBeLessThan(await leftOf("S1"));
+  expect(await misplaced(lab.page)).toEqual([]);
 });

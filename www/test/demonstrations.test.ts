@@ -285,13 +285,13 @@ test("groups join until all are members, and then one leaves", PATIENT, () => {
   }
 });
 
-test("the console says what an operation waits for, and how many tries it took", () => {
+test("the console says what an operation waits for, and how many attempts it took", () => {
   const cluster = new Cluster({});
   const printed = () => answerTo(newest(cluster.scene), cluster.scene);
   cluster.stage(lostReply);
   expect(printed()).toBe("waiting: the reply is on its way");
   cluster.play(100_000);
-  expect(printed()).toBe("ok, after 2 tries");
+  expect(printed()).toBe("ok, after 3 attempts");
   cluster.stage(deposedLeader);
   expect(printed()).toMatch(/^waiting: S\d needs a majority$/);
   cluster.act({ do: "crash", node: newest(cluster.scene).client });

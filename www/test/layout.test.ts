@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { type Box, distance, nearestIn, overlap } from "../src/model/geometry/geometry.js";
+import { type Box, distance, middleOf, nearestIn, overlap, type Point } from "../src/model/geometry/geometry.js";
 import { type Layout, layout, type Shape } from "../src/model/geometry/layout.js";
+import { withClientsOnTheirSides } from "../src/model/geometry/sides.js";
 import { columnsOf, writesEntries } from "../src/model/log-window.js";
 
 /** A laptop, a desk, a phone, half of a comparison, and some boxes in an author's page. */
@@ -39,6 +40,13 @@ function misplaced(place: Layout, servers: number): string[] {
   return found;
 }
 
+/** Returns the server that would be nearest to a client's card if the ring were not stretched. */
+function nearestServer({ cards, at, ring }: Layout, client: number, servers: number[]) {
+  const round = ({ x, y }: Point) => ({ x: x / (ring.wide ?? 1), y });
+  const away = (id: number) => distance(round(middleOf(cards.get(client) as Box)), round(at.get(id) as Point));
+  return servers.toSorted((a, b) => away(a) - away(b))[0];
+}
+
 describe.each(SIZES)("a stage of %i × %i", (width, height) => {
   test.each<Partial<Shape>>([{}, { logs: true }, { jobNodes: 9 }])(
     "is filled, and nothing overflows or overlaps, with %o",
@@ -52,6 +60,17 @@ describe.each(SIZES)("a stage of %i × %i", (width, height) => {
       }
     },
   );
+
+  test.each([3, 5])("has each client on its own side of any partition of %i servers", (servers) => {
+    const usual = layout(width, height, { servers, clients: 2, logs: true });
+    const ids = Array.from({ length: servers }, (_, id) => id);
+    for (let subset = 1; subset < 2 ** servers - 1; subset++) {
+      const sides = new Map([0, 1].map((bit) => [servers + bit, ids.filter((id) => ((subset >> id) & 1) === bit)]));
+      const place = withClientsOnTheirSides(usual, sides);
+      expect(misplaced(place, servers)).toEqual([]);
+      for (const [client, own] of sides) expect(own).toContain(nearestServer(place, client, ids));
+    }
+  });
 
   test("keeps a size for a server, however many there are", () => {
     expect(layout(width, height, { servers: 101, clients: 32, logs: true }).nodeR).toBeGreaterThan(0);

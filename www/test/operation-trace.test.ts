@@ -63,28 +63,28 @@ test("a retry after a lost reply is told without what the next stop implies, and
   expect(stops(...first, ...second).map(({ step }) => step)).toEqual([0, 2, 4, 6, 8, 9, 10]);
 });
 
-test("an entry that was never committed, and a timeout are told, and a redirection only until the next attempt", () => {
+test("an entry that was never committed is told, and so is each server that was asked in vain", () => {
   expect(told(["sent", 0], ["logged", 0, 7], ["timed-out", 0], ["sent", 1], ["redirected", 1], ["sent", 2])).toBe(
-    "sent to S1 → logged at 7 → no reply from S1 → sent again, to S3",
+    "sent to S1 → logged at 7 → S1: no answer → S2: not the leader → sent again, to S3",
   );
-  expect(told(["sent", 1], ["redirected", 1])).toBe("redirected by S2");
-  expect(told(["sent", 1], ["redirected", 1], ["sent", 2])).toBe("sent to S3");
+  expect(told(["sent", 1], ["redirected", 1])).toBe("S2: not the leader");
+  expect(told(["sent", 1], ["request-lost", 1], ["timed-out", 1])).toBe("S2: no answer");
 });
 
-test("many attempts that came to nothing are one stop", () => {
+test("attempts that failed in the same way at the same server are one stop", () => {
   const attempts = Array.from({ length: 20 }, (): Event[] => [
     ["sent", 1],
     ["redirected", 1],
   ]).flat();
   expect(told(["sent", 0], ["timed-out", 0], ...attempts, ["sent", 2], ["read", 2], ["returned", 3])).toBe(
-    "sent to S1 → no reply from S1 → 20 redirects → sent again, to S3 → read at S3, without an entry → ok",
+    "S1: no answer → S2: not the leader ×20 → sent again, to S3 → read at S3, without an entry → ok",
   );
   const silent: Event[] = [
     ["sent", 0],
     ["timed-out", 0],
   ];
   expect(told(...silent, ...silent, ...attempts, ...silent, ["sent", 2])).toBe(
-    "sent to S1 → no reply from S1 → 2 more tries → sent again, to S3",
+    "S1: no answer ×3 → S2: not the leader ×20 → sent again, to S3",
   );
 });
 

@@ -1,6 +1,6 @@
 // The trace of a client's operation: the stops on its path, and the nodes and log entries that are highlighted with it.
 
-import { count, cut } from "@splitbrain/shared/format.js";
+import { cut } from "@splitbrain/shared/format.js";
 import type { Logged, NodeId, PathEvent, Way } from "splitbrain";
 
 export interface Highlight {
@@ -16,18 +16,14 @@ export interface Stop {
   readonly kind: "plain" | "fault" | "duplicate" | "answer";
 }
 
-/** The events of an attempt that has come to nothing. */
-const FRUITLESS: readonly PathEvent["kind"][] = ["sent", "request-lost", "redirected", "timed-out"];
-/** A row of more fruitless attempts than this is told as one stop. */
-const MAX_TOLD_ATTEMPTS = 2;
+/** The events that end an attempt without a result, in words. */
+export const FAILED_ATTEMPTS: Partial<Record<PathEvent["kind"], string>> = {
+  redirected: "not the leader",
+  "timed-out": "no answer",
+};
 
-const timeOuts = (path: readonly PathEvent[]): number => path.filter(({ kind }) => kind === "timed-out").length;
-
-/**
- * Returns how often a client has tried an operation. Being redirected to the leader is no failure, so it is no further
- * try.
- */
-export const triesOf = (way: Way): number => 1 + timeOuts(way.path);
+/** The engine records at most so many attempts of an operation, and so many events of its path. */
+export const MAX_RECORDED = 64;
 
 /**
  * Returns the stops of an operation's path, oldest first. It leaves out what the next stop implies. `name` gives a
@@ -36,48 +32,41 @@ export const triesOf = (way: Way): number => 1 + timeOuts(way.path);
 export function stopsOf(way: Way, name: (node: NodeId) => string): Stop[] {
   const { path } = way;
   const stops: Stop[] = [];
-  for (let i = 0; i < path.length; i++) {
-    const event = path[i] as PathEvent;
-    const { at, step } = event;
-    const attempts = stops.length > 0 && event.kind === "sent" ? fruitlessAttempts(path, i) : [];
-    if (attempts.length > MAX_TOLD_ATTEMPTS) {
-      const end = attempts.at(-1) as number;
-      const tries = timeOuts(path.slice(i, end));
-      const text = tries > 0 ? `${tries} more ${tries === 1 ? "try" : "tries"}` : count(attempts.length, "redirect");
-      stops.push({ at, step, text, kind: "fault" });
-      i = end - 1;
-    } else if (!isImplied(path, i))
-      stops.push({ at, step, ...inWords(way, event, stops.length === 0, name(event.node)) });
+  // During an election a client asks the same servers again and again. Equal failures of one search share a stop.
+  const search = new Map<string, { position: number; attempts: number }>();
+  const orMore = path.length < MAX_RECORDED ? "" : "+";
+  for (const [i, event] of path.entries()) {
+    if (isImplied(path, i)) continue;
+    const { text, kind } = inWords(way, event, stops.length === 0, name(event.node));
+    const earlier = search.get(text);
+    if (earlier) {
+      earlier.attempts += 1;
+      stops[earlier.position] = { ...(stops[earlier.position] as Stop), text: `${text} ×${earlier.attempts}${orMore}` };
+      continue;
+    }
+    if (FAILED_ATTEMPTS[event.kind]) search.set(text, { position: stops.length, attempts: 1 });
+    else search.clear();
+    stops.push({ at: event.at, step: event.step, text, kind });
   }
   return stops;
-}
-
-/** Returns the position after each attempt from position `from` on that ended with nothing but another attempt. */
-function fruitlessAttempts(path: readonly PathEvent[], from: number): number[] {
-  const ends: number[] = [];
-  for (const [i, { kind }] of path.entries()) {
-    if (i <= from) continue;
-    if (!FRUITLESS.includes(kind)) break;
-    if (kind === "sent") ends.push(i);
-  }
-  return ends;
 }
 
 function isImplied(path: readonly PathEvent[], i: number): boolean {
   const { kind, index, node } = path[i] as PathEvent;
   const before = path[i - 1];
   const next = path[i + 1];
+  const isFailure = (event?: PathEvent) => event?.node === node && event.kind in FAILED_ATTEMPTS;
   switch (kind) {
     case "sent":
-      return next?.kind === "redirected" && next.node === node;
-    case "redirected":
-      return next !== undefined;
+      return isFailure(next?.kind === "request-lost" ? path[i + 2] : next);
+    case "request-lost":
+      return isFailure(next);
     case "logged":
       return path.slice(i).some((later) => later.kind === "committed" && later.index === index);
     case "executed":
       return before?.kind === "committed" && next !== undefined;
     case "timed-out":
-      return before?.kind === "reply-lost" || before?.kind === "request-lost";
+      return before?.kind === "reply-lost";
     default:
       return false;
   }
@@ -87,8 +76,8 @@ function inWords(way: Way, { kind, index }: PathEvent, isFirst: boolean, node: s
   const words: Record<PathEvent["kind"], [string, Stop["kind"]]> = {
     sent: [isFirst ? `sent to ${node}` : `sent again, to ${node}`, "plain"],
     "request-lost": ["request lost", "fault"],
-    redirected: [`redirected by ${node}`, "plain"],
-    "timed-out": [`no reply from ${node}`, "fault"],
+    redirected: [`${node}: ${FAILED_ATTEMPTS.redirected}`, "fault"],
+    "timed-out": [`${node}: ${FAILED_ATTEMPTS["timed-out"]}`, "fault"],
     logged: [`logged at ${index}`, "plain"],
     committed: [`committed at ${index}`, "plain"],
     executed: ["applied", "plain"],

@@ -2,6 +2,7 @@
 
 import type { Frame, NodeId } from "splitbrain";
 import { type Point, polar, side } from "./geometry/geometry.js";
+import { stateOf } from "./network.js";
 
 export interface Placed {
   readonly id: NodeId;
@@ -37,6 +38,19 @@ export function groups(frame: Pick<Frame, "nodes" | "links">): NodeId[][] {
       }
     }
     found.push(group.sort((a, b) => a - b));
+  }
+  return found;
+}
+
+/** Returns the servers on each client's side of a partition. A client that reaches several sides, or none, is left out. */
+export function sidesOfClients(frame: Pick<Frame, "nodes" | "links">): Map<NodeId, NodeId[]> {
+  const found = new Map<NodeId, NodeId[]>();
+  const sides = groups(frame);
+  if (sides.length < 2) return found;
+  for (const { id } of frame.nodes.filter(({ kind }) => kind === "client")) {
+    const isLinked = (server: NodeId) => stateOf(frame, id, server) !== "cut" || stateOf(frame, server, id) !== "cut";
+    const [own, another] = sides.filter((servers) => servers.some(isLinked));
+    if (own && !another) found.set(id, own);
   }
   return found;
 }

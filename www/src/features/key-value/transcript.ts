@@ -3,7 +3,7 @@
 import { cut } from "@splitbrain/shared/format.js";
 import type { Frame, NodeId, Way } from "splitbrain";
 import { stateOf } from "../../model/network.js";
-import { triesOf } from "../../model/operation-trace.js";
+import { MAX_RECORDED } from "../../model/operation-trace.js";
 import { nameIn, nodeOf, type View } from "../../model/view.js";
 
 /**
@@ -16,11 +16,13 @@ export const listed = (operations: readonly Way[], followed: Way | undefined): W
 export function answerTo(way: Way, { frame, config }: Pick<View, "frame" | "config">): string {
   if (way.returned) {
     const hasVersions = config.service === "versions";
-    const tries = triesOf(way);
     const { kind, reply: text } = way.returned;
     // The quotes tell the value “nothing” from a missing key. A value with a version has that after it.
     const reply = kind === "value" && !hasVersions ? `"${cut(text, 80)}"` : cut(text, 80);
-    return tries > 1 ? `${reply}, after ${tries} tries` : reply;
+    const attempts = way.attempts.length;
+    // A redirect alone is routine: most clients begin with one.
+    const hasRetried = attempts > 1 && way.path.some((event) => event.kind === "timed-out");
+    return hasRetried ? `${reply}, after ${attempts}${attempts < MAX_RECORDED ? "" : " or more"} attempts` : reply;
   }
   const node = nodeOf(frame, way.client);
   if (node?.status === "down" || (node?.client && node.client.life !== way.life))
@@ -47,7 +49,7 @@ function waitsFor(way: Way, frame: Frame): string {
       return `${server} needs a majority`;
     default:
       if (frame.leader === null) return "there is no leader";
-      if (last.kind === "redirected") return `redirected by ${server}`;
+      if (last.kind === "redirected") return `${server} is not the leader`;
       if (last.kind === "timed-out") return `${server} did not answer`;
       return (
         obstacle(frame, way.client, last.node) ?? (last.kind === "sent" ? `sent to ${server}` : "the request was lost")

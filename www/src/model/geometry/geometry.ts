@@ -23,6 +23,16 @@ export const nearestIn = ({ x, y, width, height }: Box, to: Point): Point => ({
   y: Math.min(Math.max(to.y, y), y + height),
 });
 
+export const middleOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
+
+/** Returns a box that is larger by `gap` on each side. */
+export const padded = ({ x, y, width, height }: Box, gap: number): Box => ({
+  x: x - gap,
+  y: y - gap,
+  width: width + 2 * gap,
+  height: height + 2 * gap,
+});
+
 export const overlap = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 

@@ -1,6 +1,6 @@
 // The position of everything on the stage, in pixels. It depends on the numbers of nodes and the size of the stage,
-// never on what happens, so that a node stays where it was. Node ids run through the servers, the clients, the
-// MapReduce nodes, and then all others.
+// so that a node stays where it was. Only a partition moves nodes (sides.ts). Node ids run through the servers, the
+// clients, the MapReduce nodes, and then all others.
 
 import type { NodeId } from "splitbrain";
 import { type Box, nearestIn, type Point } from "./geometry.js";
@@ -38,6 +38,8 @@ export interface Layout {
   /** The labels of each server, by its id. */
   readonly labels?: readonly Labels[];
   readonly logs?: Box | null;
+  /** The part of the stage for the ring and the cards, if that is not all of it. */
+  readonly room?: Box;
 }
 
 /** Puts the card of a node on the stage, with the point where its messages start and end. */
@@ -91,6 +93,7 @@ export function layout(width: number, height: number, shape: Shape): Layout {
     // Without the logs beside it, a server shows the end of its log, and its term stands outside.
     labels: labelsAround(ringBox, ring, cards, !hasLogs && nodeR >= RADIUS_FOR_LOG),
     logs: rest,
+    room: ringBox,
   };
 }
 

@@ -9,17 +9,18 @@ const MIN_RADIUS = 2;
 /** A smaller server has no room for the end of its log. */
 export const RADIUS_FOR_LOG = 32;
 /** The room around a timer, for the ring that marks a selected server. */
-const HALO = 7;
+export const HALO = 7;
 const TERM = { width: 54, height: 15 };
 const COUNT = { width: 116, height: 15 };
 const CARD = { width: 136, height: 46 };
-const LOW_CARD = { width: 108, height: 30 };
+export const LOW_CARD = { width: 108, height: 30 };
 /** A card that has room only for a name. */
 const NAME_CARD = { width: 48, height: 26 };
 const GAP = 6;
 
-type Size = Pick<Box, "width" | "height">;
+export type Size = Pick<Box, "width" | "height">;
 export type Ring = ReturnType<typeof withPlaces>;
+export type Circles = Pick<Ring, "places" | "timerR">;
 
 /**
  * The boxes of the texts outside a server; null where there is no room. `count` says how many servers hold its
@@ -74,7 +75,7 @@ function ringOf(box: Box, count: number, side: number, nodeR: number): Ring {
   return withPlaces({ centre, r, wide, nodeR, timerR }, count);
 }
 
-const isClear = (box: Box, { places, timerR }: Ring, gap: number) =>
+export const isClear = (box: Box, { places, timerR }: Circles, gap: number): boolean =>
   places.every((place) => distance(place, nearestIn(box, place)) >= timerR + gap);
 
 /** Returns the places for a card in the corners around the ring that no server comes near, the upper ones first. */
@@ -125,7 +126,7 @@ function rows(box: Box, count: number) {
  * Finds the places of each server's labels: inside `box`, clear of all servers, cards and other labels, and outside the
  * ring if possible.
  */
-export function labelsAround(box: Box, ring: Ring, cards: readonly Box[], withTerms: boolean): Labels[] {
+export function labelsAround(box: Box, ring: Circles, cards: readonly Box[], withTerms: boolean): Labels[] {
   const taken = [...cards];
   const isInside = ({ x, y, width, height }: Box) =>
     x >= box.x && y >= box.y && x + width <= box.x + box.width && y + height <= box.y + box.height;

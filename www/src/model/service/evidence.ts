@@ -1,6 +1,7 @@
 // What the key/value picture says about a server: its troubles, and the lines of its store and its table that matter
 // most now.
 
+import { list } from "@splitbrain/shared/format.js";
 import type { Entry, Frame, LogRow, Node, NodeId, StateMachine, Way } from "splitbrain";
 import { stateOf } from "../network.js";
 import { isOperation } from "../operation-trace.js";
@@ -32,6 +33,20 @@ export function cutOff(frame: Frame): NodeId[] {
 /** Returns true if messages pass between two nodes in both directions. */
 export const isOpen = (frame: Pick<Frame, "links">, a: NodeId, b: NodeId): boolean =>
   stateOf(frame, a, b) === "open" && stateOf(frame, b, a) === "open";
+
+/** Says which servers a client reaches, if another client reaches one that it does not. Otherwise it is empty. */
+export function reachInWords(frame: Frame, client: NodeId): string {
+  const servers = frame.nodes.filter(({ kind }) => kind === "server");
+  const blocked = servers.filter(({ id }) => !isOpen(frame, client, id));
+  if (!blocked.some(({ id }) => isReachedByAClient(frame, id))) return "";
+  const reached = servers.filter((server) => !blocked.includes(server));
+  const names = (nodes: Node[]) => list(nodes.map(({ name }) => name));
+  if (reached.length === 0) return "cut off";
+  return reached.length <= blocked.length ? `reaches only ${names(reached)}` : `cut off from ${names(blocked)}`;
+}
+
+export const isReachedByAClient = (frame: Frame, server: NodeId): boolean =>
+  frame.nodes.some(({ id, kind }) => kind === "client" && isOpen(frame, id, server));
 
 export const isEntryOf = (way: Way | undefined, { client, number, life }: Entry): boolean =>
   !!way && way.client === client && way.number === number && way.life === life;

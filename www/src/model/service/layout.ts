@@ -114,7 +114,7 @@ export function layoutOfService(boxWidth: number, boxHeight: number, contents: C
 
   // One line on a phone has room for a few letters of each part.
   const isTight = width < 620 && !isStacked && hasStore;
-  const gutter = clamp(Math.round(width * 0.1), 36, 104);
+  const gutter = clamp(Math.round(width * 0.1), isTight ? 36 : 42, 104);
   const snapshot = snapshotWidth(isCard, isPhone, isTight, hasInstalled);
   const margin = isPhone ? 9 : 14;
   const beside = (has: boolean, tight: number, part: number) =>

@@ -3,12 +3,12 @@
 import { count } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";
 import type { Node } from "splitbrain";
-import { triesOf } from "../../../model/operation-trace.js";
 import type { ClientCard } from "../../../model/service/client-cards.js";
+import { reachInWords } from "../../../model/service/evidence.js";
 import { nodeOf } from "../../../model/view.js";
 import { type Context, classes, isSelected, named } from "./context.js";
 
-/** A narrower card does not say how often its request was sent. */
+/** A narrower card does not say which attempt this is. */
 const ROOM_FOR_ATTEMPTS = 220;
 
 /** Draws the cards. `showOthers` is called by the card that stands for the clients without room. */
@@ -27,11 +27,14 @@ export function drawClients(context: Context, showOthers: () => void): TemplateR
 }
 
 function drawClient(context: Context, node: Node, { isWide, width }: ClientCard) {
-  const { operation, state, isWaiting, number, tries } = activityOf(context, node);
+  const { operation, state, isWaiting, number, attempt } = activityOf(context, node);
   const { followed } = context;
   const isLit = followed?.client === node.id && followed.number === number;
-  const label = [node.name, "client", operation, state, node.site && `in ${node.site}`].filter(Boolean).join(", ");
-  const isTroubled = node.status !== "up" || tries > 1;
+  const reach = reachInWords(context.view.frame, node.id);
+  const label = [node.name, "client", operation, state, reach, node.site && `in ${node.site}`]
+    .filter(Boolean)
+    .join(", ");
+  const isTroubled = node.status !== "up" || attempt > 1;
   const looks = classes(
     "client",
     !isWide && "brief",
@@ -45,6 +48,7 @@ function drawClient(context: Context, node: Node, { isWide, width }: ClientCard)
   const drawing = html`<b>${node.name}</b>
     ${isWide && operation ? html`<span class="command">${operation}</span>` : nothing}
     ${isWide ? html`<span class=${stateLooks}>${shortState}</span>` : nothing}
+    ${isWide && reach ? html`<span class="note reach hold">${reach}</span>` : nothing}
     ${isWide && context.contents.hasSites ? html`<span class="site">${node.site}</span>` : nothing}`;
   return html`<div class=${looks} role="button" tabindex="-1" data-node=${node.id} title=${label}
     aria-pressed=${isSelected(context, node.id)} @click=${() => context.select(node.id)}>${named(label, drawing)}</div>`;
@@ -52,23 +56,18 @@ function drawClient(context: Context, node: Node, { isWide, width }: ClientCard)
 
 /** Returns a client's pending or last operation with its number, and what has become of it. */
 function activityOf({ view }: Context, { id, client, status }: Node) {
-  const idle = { operation: "", isWaiting: false, number: null, tries: 0 };
+  const idle = { operation: "", isWaiting: false, number: null, attempt: 0 };
   if (!client || status !== "up") return { ...idle, state: status === "down" ? "crashed" : "paused" };
   const { pending, queued, locks, load, life } = client;
-  const wayOf = (number: number) =>
-    view.operations.find((way) => way.client === id && way.life === life && way.number === number);
   if (pending) {
-    // `pending.attempt` also counts redirects. The view may lack an old operation of the steady traffic.
-    const way = wayOf(pending.number);
-    const tries = way ? triesOf(way) : 0;
-    const sent = ["waiting", "sent once"][tries] ?? `sent ${tries} times`;
-    const state = `${sent}${queued > 0 ? ` (+${queued})` : ""}`;
-    return { operation: pending.text, state, isWaiting: true, number: pending.number, tries };
+    const { attempt } = pending;
+    const state = `attempt ${attempt}${queued > 0 ? ` (+${queued})` : ""}`;
+    return { operation: pending.text, state, isWaiting: true, number: pending.number, attempt };
   }
   if (client.concurrent) return { ...idle, state: count(client.concurrent.open, "open request") };
   const lock = locks.find(({ held }) => held) ?? locks[0];
   if (lock) return { ...idle, state: `${lock.held ? "has" : "awaits"} lock ${lock.key}` };
-  const last = wayOf(client.next - 1);
+  const last = view.operations.find((way) => way.client === id && way.life === life && way.number === client.next - 1);
   if (!last?.returned) return { ...idle, state: load ? "steady load" : "idle" };
   return { ...idle, operation: last.text, state: `→ ${last.returned.reply || "(empty)"}`, number: last.number };
 }

@@ -19,6 +19,7 @@ import {
   type ServiceLayout,
 } from "../../../model/service/layout.js";
 import { columnsOf, type LogPage, oldestIndex, startShowing } from "../../../model/service/log-columns.js";
+import { searchOf } from "../../../model/service/notes.js";
 import { type Port, trunkX } from "../../../model/service/routes.js";
 import { sitesOf } from "../../../model/sites.js";
 import { hasConcurrentRequests, type View } from "../../../model/view.js";
@@ -36,6 +37,7 @@ import { drawLegend, legendStyle } from "./legend.js";
 import { flightAt, type Moment, paint } from "./motion.js";
 import { drawInvitation, drawPath } from "./path.js";
 import { logStyle } from "./server/log-style.js";
+import { noteStyle } from "./server/notes.js";
 import { rowStyle } from "./server/row-style.js";
 import { drawRow } from "./server/server-row.js";
 import { stateMachineStyle } from "./server/state-machine-style.js";
@@ -53,7 +55,16 @@ const PAGER_WIDTH = 150;
 
 @customElement("sb-service")
 export class Service extends Connected {
-  static override styles = [hues, stopsStyle, serviceStyle, rowStyle, logStyle, stateMachineStyle, legendStyle];
+  static override styles = [
+    hues,
+    stopsStyle,
+    serviceStyle,
+    rowStyle,
+    logStyle,
+    stateMachineStyle,
+    noteStyle,
+    legendStyle,
+  ];
 
   @property({ attribute: false }) view: View | null = null;
   @property({ attribute: false }) selected: Selection = null;
@@ -148,6 +159,7 @@ export class Service extends Connected {
       machines: this.#machines,
       cutOff: cutOff(frame),
       followed,
+      search: searchOf(followed, view.now),
       selected: this.selected,
       select: (node) => send(this, "sb-select", { node }),
       follow: (operation) => send(this, "sb-follow", operation),

@@ -5,7 +5,7 @@ import type { NodeId } from "splitbrain";
 import { n, type Point } from "../../../model/geometry/geometry.js";
 import { pairs, stateOf } from "../../../model/network.js";
 import { groups } from "../../../model/partition.js";
-import { isOpen } from "../../../model/service/evidence.js";
+import { isOpen, isReachedByAClient } from "../../../model/service/evidence.js";
 import { rowTop } from "../../../model/service/layout.js";
 import { along, PORT_GAP, portY, routeOf, trunkX } from "../../../model/service/routes.js";
 import { nameIn } from "../../../model/view.js";
@@ -32,9 +32,10 @@ export function drawWires(context: Context): TemplateResult {
   );
   const [firstCard] = cards;
   const waiting = frame.nodes.flatMap(({ id, client }) => (client?.pending ? [{ a: id, b: client.pending.to }] : []));
+  // Clients share the route to a server, so it gets a sign only if it is blocked for all. Their cards tell the rest.
   const toClients = servers
     .flatMap((b) => cards.map(({ id }) => ({ a: id, b })))
-    .filter(({ a, b }) => !isOpen(frame, a, b));
+    .filter(({ a, b }) => isCutOff(context, a) || !isReachedByAClient(frame, b));
   const trunk = [
     ...(firstCard ? servers.map((server) => route(context, firstCard.id, server)) : []),
     ...cards.map(({ id }) => route(context, id, servers[0] ?? id)),
@@ -63,6 +64,9 @@ export function route({ layout, ports }: Context, from: NodeId, to: NodeId): Poi
   return start && end ? routeOf(layout, start, end) : [];
 }
 
+const isCutOff = ({ view }: Context, client: NodeId): boolean =>
+  view.logs.rows.every(({ server }) => !isOpen(view.frame, client, server));
+
 const pathOf = (points: readonly Point[]) =>
   points.map(({ x, y }, i) => `${i === 0 ? "M" : "L"}${n(x)} ${n(y)}`).join("");
 
@@ -75,8 +79,15 @@ function drawBlocked(context: Context, a: NodeId, b: NodeId, isBetweenServers: b
   const points = route(context, a, b);
   const [forward, back] = [stateOf(frame, a, b), stateOf(frame, b, a)];
   // Clients share most of their route, so the sign stands at the end that is blocked for more of them.
-  const isClientCutOff = context.view.logs.rows.every(({ server }) => !isOpen(frame, a, server));
-  const part = !isBetweenServers ? (isClientCutOff ? 0 : 1) : back === "open" ? 0.25 : forward === "open" ? 0.75 : 0.5;
+  const part = !isBetweenServers
+    ? isCutOff(context, a)
+      ? 0
+      : 1
+    : back === "open"
+      ? 0.25
+      : forward === "open"
+        ? 0.75
+        : 0.5;
   const { x, y } = along(points, part).at;
   const sign = forward === "cut" || back === "cut" ? "m-3-3l6 6m0-6l-6 6" : "m-2-3.5v7m4-7v7";
   const [one, other] = [nameIn(frame, a), nameIn(frame, b)];

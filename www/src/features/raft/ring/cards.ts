@@ -5,10 +5,13 @@ import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
 import { between, distance, n } from "../../../model/geometry/geometry.js";
 import type { Box } from "../../../model/geometry/layout.js";
+import { NARROW_CARD } from "../../../model/geometry/sides.js";
 import { siteOf } from "../../../model/sites.js";
 import { type Context, drawCardBox, drawTag, drawText, nodeButton } from "./context.js";
 
-/** Draws a client's card: its name, its pending operation or lock, and how often it has sent the request. */
+const NARROW_CHARS = 9;
+
+/** Draws a client's card: its name, its pending operation or lock, and the number of its attempt. */
 export function drawClient(context: Context, node: Node): SVGTemplateResult {
   const client = node.client;
   const box = context.layout.cards.get(node.id) as Box;
@@ -16,7 +19,8 @@ export function drawClient(context: Context, node: Node): SVGTemplateResult {
   const site = siteOf(context.frame, node);
   if (node.status === "up" && !isActive(node) && !site)
     return context.bare ? svg`` : drawUnusedClient(context, node, box);
-  const maxChars = Math.max(1, Math.floor((box.width - 22 - 9 * node.name.length) / 7.3));
+  const isNarrow = box.width === NARROW_CARD.width;
+  const maxChars = isNarrow ? NARROW_CHARS : Math.max(1, Math.floor((box.width - 22 - 9 * node.name.length) / 7.3));
   const lock = client?.locks.find((lock) => lock.held) ?? client?.locks[0];
   const activity = pending
     ? cut(pending.text, maxChars)
@@ -32,7 +36,7 @@ export function drawClient(context: Context, node: Node): SVGTemplateResult {
     node.status !== "up"
       ? stateWord(node)
       : pending
-        ? `${pending.attempt === 1 ? "sent once" : `sent ${pending.attempt} times`}${queuedText}`
+        ? `attempt ${pending.attempt}${queuedText}`
         : client?.concurrent
           ? "open requests"
           : "";
@@ -41,9 +45,17 @@ export function drawClient(context: Context, node: Node): SVGTemplateResult {
   const firstLine = isLow && node.status !== "up" ? secondLine : activity;
   const y = isLow || !secondLine ? box.y + box.height / 2 + 4.5 : box.y + 19;
   const title = `${node.name}, client, ${[node.status === "up" && pending ? pending.text : activity, secondLine].filter(Boolean).join(", ")}`;
+  const font = pending && firstLine === activity ? "mono" : "soft";
+  if (isNarrow) {
+    const lines = [
+      drawText("bold", box.x + 6, box.y + 14, 12, node.name),
+      drawText(font, box.x + 6, box.y + 28, 11, firstLine),
+    ];
+    return nodeButton(context, node, "client", title, [drawCardBox(box, 8), lines]);
+  }
   const drawing = svg`${drawCardBox(box, 10)}
       ${drawText("bold", box.x + 10, y, 13, node.name)}
-      ${maxChars < 4 ? nothing : drawText(pending && firstLine === activity ? "mono" : "soft", box.x + 17 + 9 * node.name.length, y, 12, firstLine)}
+      ${maxChars < 4 ? nothing : drawText(font, box.x + 17 + 9 * node.name.length, y, 12, firstLine)}
       ${isLow ? nothing : drawText("soft", box.x + 10, box.y + 36, 11.5, cut(secondLine, Math.floor((box.width - 20) / 6)))}
       ${site && maxChars >= 4 ? drawTag(box.x + box.width / 2, box.y + box.height + 1, site) : nothing}`;
   return nodeButton(context, node, "client", title, drawing);

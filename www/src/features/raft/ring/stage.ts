@@ -8,9 +8,11 @@ import { tracked } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { distance, type Point } from "../../../model/geometry/geometry.js";
 import { type Layout, layout, type Shape } from "../../../model/geometry/layout.js";
+import { withClientsOnTheirSides } from "../../../model/geometry/sides.js";
 import { writesEntries } from "../../../model/log-window.js";
 import { type Pair, pairs } from "../../../model/network.js";
 import type { Highlight } from "../../../model/operation-trace.js";
+import { sidesOfClients } from "../../../model/partition.js";
 import type { Selection } from "../../../model/selection.js";
 import { nameIn, ringOf, type View } from "../../../model/view.js";
 import { violators } from "../../../model/violators.js";
@@ -25,6 +27,7 @@ import type { Context, Look } from "./context.js";
 import { drawPartition } from "./cut-line.js";
 import { FINGER, fate, MARKS } from "./flights.js";
 import { drawLinks } from "./links.js";
+import { drawNotes } from "./notes.js";
 import type * as Others from "./other.js";
 import { drawServer } from "./server.js";
 import type * as Strokes from "./strokes.js";
@@ -120,10 +123,14 @@ export class Stage extends LitElement {
       void this.#importOthers(view.opened);
       return null;
     }
-    const key = [this.width, height, !frame.protocol, frame.shards?.groups.length, ...Object.values(shape)].join();
+    const sides = sidesOfClients(frame);
+    const key = JSON.stringify([this.width, height, !frame.protocol, frame.shards?.groups.length, shape, [...sides]]);
     if (this.#layout?.key !== key) {
       const sharded = frame.shards && this.others?.layoutOfShards(this.width, height, frame);
-      this.#layout = { key, value: sharded ?? this.#look.layout(this.width, height, shape) };
+      this.#layout = {
+        key,
+        value: sharded ?? withClientsOnTheirSides(this.#look.layout(this.width, height, shape), sides),
+      };
     }
     return {
       frame,
@@ -230,6 +237,7 @@ export class Stage extends LitElement {
           </g>
           ${frame.nodes.map((node) => drawWaiting(context, node))} ${drawPartition(context, moved)}
           <g role="group" aria-label="Nodes">${frame.nodes.map((node) => this.#drawNode(context, node))}</g>
+          ${frame.shards || frame.protocol ? nothing : drawNotes(context, this.view?.operations ?? [])}
           ${meaning?.drawn ? svg`<path class="drawing" d=${meaning.drawn} />` : nothing}
         </svg>
         <canvas aria-hidden="true"></canvas>

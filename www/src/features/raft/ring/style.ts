@@ -331,6 +331,17 @@ export const stageStyle = css`
     stroke-width: 1.5;
     stroke-dasharray: 4 4;
   }
+  .note {
+    fill: var(--card);
+    stroke: var(--hold);
+    stroke-width: 1.5;
+    pointer-events: none;
+  }
+  .note text {
+    fill: var(--hold);
+    stroke: none;
+    text-anchor: middle;
+  }
   .start text {
     fill: var(--accent);
   }

@@ -46,12 +46,14 @@ test("an exercise accepts only its right answer", async ({ arrive }) => {
   await check.click();
   await page.getByText("Not quite.").waitFor();
   const winners = await page.getByRole("heading", { name: "Who can win?" }).innerText();
-  for (const name of winners.match(/S\d/g) ?? []) await page.getByRole("checkbox", { name }).check();
+  for (const name of winners.match(/S\d/g) ?? [])
+    await page.getByRole("checkbox", { name: `${name} ← missed` }).check();
   await check.click();
   await page.getByText("Correct.").waitFor();
   await page.getByRole("checkbox", { checked: false }).first().click();
   await check.click();
   await page.getByText("Not quite.").waitFor();
+  await page.getByRole("checkbox", { name: "✗ wrong" }).waitFor();
   await page.getByRole("link", { name: "Next exercise" }).click();
   await page.getByRole("radio", { name: "None" }).waitFor();
 });

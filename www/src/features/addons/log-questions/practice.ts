@@ -44,14 +44,21 @@ const REACHABILITY: Kind = {
   explain: drawReachability,
 };
 
+/** Draws the mark beside a choice after Check. */
+function drawMark(isRight: boolean, isChosen: boolean, input: Kind["input"]) {
+  if (isChosen) return isRight ? html`<b class="good">✓</b>` : html`<b class="hold">✗ wrong</b>`;
+  if (!isRight) return nothing;
+  return input === "checkbox" ? html`<b class="hold">← missed</b>` : html`<b class="good">← right answer</b>`;
+}
+
 @customElement("sb-practice")
 export class Practice extends Connected {
   static override styles = drawingStyle;
 
   @property() section = "";
   @state() private answers: Answers | null = null;
-  /** Whether the user's answer was right; null until it is checked. */
-  @state() private isRight: boolean | null = null;
+  /** The labels that were selected when the user pressed Check; null before that. */
+  @state() private chosen: readonly FormDataEntryValue[] | null = null;
 
   get #seed(): number {
     return /^\d{1,15}$/.test(this.section) ? Number(this.section) : 1;
@@ -67,7 +74,7 @@ export class Practice extends Connected {
 
   async #generate(seed: number): Promise<void> {
     this.answers = null;
-    this.isRight = null;
+    this.chosen = null;
 
     const rows = await extras.rowsOfExercise(seed, this.#kind === REACHABILITY);
     const answers = await extras.askAboutLogs(rows);
@@ -78,20 +85,21 @@ export class Practice extends Connected {
   }
 
   override render() {
-    const { answers, isRight } = this;
+    const { answers, chosen } = this;
     const { question, input, choices, explain } = this.#kind;
     const all = answers ? choices(answers) : [];
     const check = (event: SubmitEvent) => {
       event.preventDefault();
-      const chosen = new FormData(event.currentTarget as HTMLFormElement).getAll("choice");
-      this.isRight = all.every(([label, isRight]) => chosen.includes(label) === isRight);
+      this.chosen = new FormData(event.currentTarget as HTMLFormElement).getAll("choice");
     };
     const fields = all.map(
-      ([label]) =>
-        html`<label class="switch"><input type=${input} name="choice" value=${label} ?required=${input === "radio"} />${label}</label>`,
+      ([label, isRight]) =>
+        html`<label class="switch"><input type=${input} name="choice" value=${label} ?required=${input === "radio"} />${label}
+          ${chosen ? drawMark(isRight, chosen.includes(label), input) : nothing}</label>`,
     );
 
-    const isChecked = isRight !== null;
+    const isChecked = chosen !== null;
+    const isRight = all.every(([label, isWanted]) => chosen?.includes(label) === isWanted);
     const verdict = isRight ? "Correct." : "Not quite.";
     const asker = { connection: this.connection, address: `${PLACES.practice.address}/${this.#seed}` };
     return html`<article class="practice">

@@ -141,7 +141,7 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
   expect(await lab.button("Cut off the leader").count()).toBe(0);
   await lab.server("S1").click();
   await page.keyboard.press("i");
-  await page.getByText("This task does not let you isolate a node. You may crash a node.").waitFor();
+  await page.getByText("This task does not let you cut off a node. You may crash a node.").waitFor();
   expect(await page.getByText(/^Partition: /).count()).toBe(0);
   await lab.play();
   await task.getByRole("alert").getByText("The 30 s are over. Still to do: no server may lead.").waitFor();
@@ -150,7 +150,9 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
 
   const { name } = await lab.leader();
   const others = (await lab.servers()).filter((server) => server.name !== name);
-  for (const server of [name, ...others.slice(0, 2).map((other) => other.name)]) await crash(server);
+  await crash(name);
+  await task.getByText("You may crash a node 3 times (2 left).").waitFor();
+  for (const other of others.slice(0, 2)) await crash(other.name);
   // The wait can be over before this test looks again, so the page notes all that the task says.
   const said = await task.evaluateHandle((group) => {
     const [root, texts] = [group.getRootNode(), [group.textContent]];
@@ -189,9 +191,10 @@ test("a rule that must stay on is called so in a task, and the rest of what is a
   arrive,
 }) => {
   const { story } = new Lab(await arrive({ hash: "#story=challenges/unbreakable" }));
-  const allowed = story.getByRole("list", { name: "Allowed actions" });
-  await allowed.getByText("Rules stay on").waitFor();
-  expect(await allowed.getByText("switch a rule").count()).toBe(0);
+  const allowed = story.getByRole("group", { name: "Allowed actions" });
+  expect(await allowed.innerText()).toBe(
+    "You may restart a node, open a link, heal the network, and do anything else 10 times. All rules stay on.",
+  );
 });
 
 test("two more challenges are solved, with a line through the network and with four timers", async ({ arrive }) => {

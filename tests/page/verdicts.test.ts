@@ -33,7 +33,7 @@ test("a verdict stays although the task begins at the same moment, and the task 
   await task.getByRole("button", { name: "switch a rule" }).click();
   await lab.section("Rules").getByRole("switch").first().click();
   await lab.play();
-  await task.getByText("Solved in 1 action: optimal.").waitFor();
+  await task.getByText("Solved in 1 action. That is optimal.").waitFor();
   expect(await lab.story.getByText("who leads next").count()).toBe(0);
 });
 

@@ -59,8 +59,8 @@ describe("what a task allows", () => {
   test("a link that is cut both ways counts once, as for the judge", () => {
     const allowed = new Allowed(some, [1, 3]);
     expect(allowed.refusal([cut(0, 1), cut(1, 0)])).toBeNull();
-    expect(allowed.refusal([cut(0, 1), cut(0, 2)])).toMatch(/2 times, and no more/);
-    expect(new Allowed(some, [2, 0]).refusal([cut(0, 1)])).toMatch(/2 times, and no more/);
+    expect(allowed.refusal([cut(0, 1), cut(0, 2)])).toMatch(/only twice/);
+    expect(new Allowed(some, [2, 0]).refusal([cut(0, 1)])).toMatch(/only twice/);
   });
   test("“anything” stands for what is not named, and 0 forbids", () => {
     const most = [

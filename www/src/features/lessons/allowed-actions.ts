@@ -41,7 +41,7 @@ const ACTIONS: ReadonlyMap<string, Kind> = new Map([
     resume: "resume a node",
     fire: "fire a timer",
     postpone: "postpone a timer",
-    isolate: "isolate a node",
+    isolate: "cut off a node",
     slow: "slow a node down",
     drift: "change the speed of a clock",
     disk: "change the speed of a disk",
@@ -60,7 +60,7 @@ const ACTIONS: ReadonlyMap<string, Kind> = new Map([
     lie: "make a disk lie",
     flush: "make the disks honest again",
     network: "change the whole network",
-    reseed: "reseed the run",
+    reseed: "change the seed",
   }),
   ...actionsAt("link", {
     cut: "cut a link",
@@ -90,7 +90,7 @@ const ACTIONS: ReadonlyMap<string, Kind> = new Map([
     unlock: "release a lock",
   }),
   ...actionsAt("load", { load: "start a steady load", quiet: "end a steady load" }),
-  ...actionsAt("rules", { rule: "switch a rule" }),
+  ...actionsAt("rules", { rule: "switch a rule on or off" }),
   ...actionsAt("mapreduce", { speed: "change the speed of a worker", submit: "submit a job" }),
 ]);
 
@@ -210,7 +210,7 @@ export class Allowed {
       const uses = (usesByItem.get(item) ?? 0) + 1;
       usesByItem.set(item, uses);
       if (this.left(word) < uses)
-        return `In this task you may ${name} ${times(this.most(word))}, and no more. Press Play, or start again.`;
+        return `In this task you may ${name} only ${times(this.most(word))}. Press Play, or start again.`;
     }
     return null;
   }
@@ -222,5 +222,12 @@ export class Allowed {
   }
 }
 
-/** Says how often in words: “once”, “3 times”. */
-const times = (n: number) => (n === 1 ? "once" : count(n, "time"));
+/** Says how often in words: “once”, “twice”, “3 times”. */
+const times = (n: number): string => ["once", "twice"][n - 1] ?? count(n, "time");
+
+/** Returns what follows an action's name in “You may …”, such as “ twice (1 left)”; nothing if it has no limit. */
+export function limitInWords(most: number | null, spent: number): string {
+  if (most === null) return "";
+  if (spent === 0) return ` ${times(most)}`;
+  return ` ${times(most)} (${spent < most ? `${most - spent} left` : "used"})`;
+}

@@ -8,7 +8,7 @@ import { loaded, mixOf } from "../../model/load.js";
 import { send } from "../../ui/dom/dom.js";
 import { Connected } from "../../ui/panel.js";
 import { isLaboratory } from "../../ui/progress.js";
-import { type ActionTarget, kindOf } from "./allowed-actions.js";
+import { type ActionTarget, kindOf, limitInWords } from "./allowed-actions.js";
 import type { OpenStory } from "./open-story.js";
 import { cardStyle } from "./style.js";
 
@@ -23,24 +23,9 @@ export class Goal extends Connected {
   static override styles = [
     cardStyle,
     css`
-      .allowed {
-        margin: 0 0 8px;
-        gap: 2px 12px;
-        font-size: 13px;
-      }
-      .allowed li {
-        display: inline-flex;
-        align-items: center;
-        gap: 4px;
-        position: relative;
-      }
-      .left {
-        padding: 0 6px;
-        border-radius: 9px;
-        background: var(--sunk);
+      .allowed b {
         color: var(--ink);
-        font-size: 12px;
-        white-space: nowrap;
+        font-weight: 600;
       }
       .state {
         min-height: 1.45em;
@@ -130,25 +115,28 @@ export class Goal extends Connected {
     const frame = this.connection.view?.frame;
     const noun = frame?.protocol ? "node" : frame?.job ? "worker or the coordinator" : "server";
     const onStage = [...places].flatMap((place) => (place === "node" ? `a ${noun}` : (ON_STAGE[place] ?? [])));
-    const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
+    const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click an action to begin.";
     const partitionHint = places.has("partition") ? ` Drag a line through the ring to partition it.` : "";
     const needsRing = this.story.panel === "kv" && (places.has("link") || places.has("partition"));
     const viewHint = needsRing ? " The Ring view shows the links." : "";
-    const menuHint = places.has("menu") ? " The rest is in the bar below the picture." : "";
+    const menuHint = places.has("menu") ? " The other actions are in the bar below the picture." : "";
     return html`<p class="state soft">${where}${viewHint}${partitionHint}${menuHint} You have ${span(goal.within)} of simulated time.</p>`;
   }
 
+  /** Draws what the task allows as a sentence: “You may drop a message once, and cut a link twice (1 left).” */
   #drawAllowedActions() {
-    const { allowance } = this.goal;
-    const forbidden = allowance.filter(({ most }) => most === 0).map(({ what }) => what);
-    return html`<ul class="row soft allowed" aria-label="Allowed actions"><li>You may</li>${allowance.map(
-      ({ what, most }, i) => {
-        if (most === 0) return nothing;
-        // `judged.done` counts the uses of each item of the allowance, in the same order.
-        const spent = this.judged?.done[i] ?? 0;
-        return html`<li>${this.#drawActionName(what)} <span class="left">${most === null ? "unlimited" : `${most - spent} of ${most} left`}</span></li>`;
-      },
-    )}${forbidden.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
+    // `judged.done` counts the uses of each item of the allowance, in the same order.
+    const items = this.goal.allowance.map((item, i) => ({ ...item, spent: this.judged?.done[i] ?? 0 }));
+    const allowed = items.filter(({ most }) => most !== 0);
+    const phrases = allowed.map(({ what, most, spent }, i) => {
+      const lead = i === 0 ? "You may " : i === allowed.length - 1 ? "and " : "";
+      const mark = i === allowed.length - 1 ? "." : ",";
+      return html`${lead}${this.#drawActionName(what)}<b>${limitInWords(most, spent)}</b>${mark} `;
+    });
+    const bans = items
+      .filter(({ most }) => most === 0)
+      .map(({ what }) => (what === "rule" ? "All rules stay on. " : `You may not ${kindOf(what).name}. `));
+    return html`<p class="soft allowed" role="group" aria-label="Allowed actions">${phrases}${bans}</p>`;
   }
 
   /**
@@ -196,19 +184,15 @@ export class Goal extends Connected {
   #drawSolved(spent: number) {
     const { par } = this.goal;
     const comparison =
-      spent < par
-        ? `fewer than the ${par} of our solution!`
-        : spent === par
-          ? "optimal."
-          : `it can be done with ${par}.`;
+      spent < par ? `Our solution needs ${par}!` : spent === par ? "That is optimal." : `It can be done with ${par}.`;
     return html`<div class="card good" role="group" aria-label="Task">
       <h3><span class="mark">★</span> Well done. The task is solved.</h3>
       <p role="status">Solved in ${count(spent, "action")}${
-        this.goal.allowance.some(({ most }) => most === null) ? " (unlimited actions do not count)" : ""
-      }: ${comparison}</p>
+        this.goal.allowance.some(({ most }) => most === null) ? " (actions without a limit do not count)" : ""
+      }. ${comparison}</p>
       <div class="row">
         ${isLaboratory() ? html`<button title="A link that opens this run" @click=${() => send(this, "sb-share", null)}>Share your solution</button>` : nothing}
-        ${spent > par ? this.#againButton("Try with fewer") : nothing}
+        ${spent > par ? this.#againButton("Try with fewer actions") : nothing}
       </div></div>`;
   }
 }

@@ -83,7 +83,7 @@ function whoLeads(view: View, ahead: Ahead, leader: NodeId | null): Question {
     : "As long as the leader's heartbeats arrive, no follower times out.";
   return buildQuestion(view, "Who will lead next?", nextElection ?? endOfLookAhead(ahead), [
     ...servers.map(({ id, name }) => ({
-      text: id === leader ? `${name}: it goes on` : name,
+      text: id === leader ? `${name} stays the leader` : name,
       right: id === winner,
       why: id === winner ? whyWinner : winner === null ? "It cannot get a majority of the votes." : whyLoser,
     })),

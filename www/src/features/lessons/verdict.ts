@@ -72,7 +72,7 @@ export class Answer extends Connected {
     const chosen = answer === null ? undefined : question.choices[answer];
     const right = question.choices.find((choice) => choice.right);
     if (!isKnown)
-      return html`<p class="soft">${question.text} ${chosen ? html`You say: <b>${chosen.text}</b>` : nothing}</p>`;
+      return html`<p class="soft">${question.text} ${chosen ? html`Your answer: <b>${chosen.text}</b>` : nothing}</p>`;
     const step = this.decidingStep;
     return html`<div role="group" aria-label="Answer"><h3>${question.text}</h3>
       <div role="status">

@@ -43,6 +43,9 @@ for (const size of ["laptop", "phone"] satisfies Size[]) {
     for (let presses = 0; (await task.count()) === 0; presses++) {
       expect(presses).toBeLessThan(20);
       if ((await question.count()) > 0) {
+        // The controls stay in place where there is room, without the checks' verdict, which could give an answer away.
+        expect(await page.locator("footer[inert] sb-timeline").isVisible()).toBe(size === "laptop");
+        expect(await page.locator("sb-time-bar .verdict").count()).toBe(0);
         await page.keyboard.press("3");
         await question.getByRole("radio", { checked: true }).waitFor({ state: "attached" });
         await page.keyboard.press("Enter");

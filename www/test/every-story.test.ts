@@ -41,7 +41,14 @@ function read(listed: Listed, told: engine.Story) {
   const go = (at: number, step?: number) => void run.seek(at, step, SLOW.timeout);
   const connection = Object.defineProperty({ playTo: go, goTo: go }, "view", { get: view }) as unknown as Connection;
   const story = new OpenStory(connection, told, { listed, lesson: null, next: null, previous: null });
-  return { story, run, card: () => cardOf(story, view()) };
+  /** Returns the card that the story would show if it were opened again at its bookmark. */
+  const resumedCard = () => {
+    const moment = { ...story.lastStop(view()), branch: 0 };
+    const resumed = new OpenStory(connection, told, story.context);
+    resumed.restore(story.reading, moment);
+    return cardOf(resumed, { frame: { moment, end: moment } } as unknown as View);
+  };
+  return { story, run, card: () => cardOf(story, view()), resumedCard };
 }
 
 /**
@@ -49,12 +56,13 @@ function read(listed: Listed, told: engine.Story) {
  * verdict.
  */
 function answerAll(listed: Listed, told: engine.Story, choice: number) {
-  const { story, run, card } = read(listed, told);
+  const { story, run, card, resumedCard } = read(listed, told);
   const judged: engine.Question[] = [];
   const paragraphs = new Set<string>();
   for (let clicks = 0; ; clicks++) {
     expect(clicks).toBeLessThan(60);
     const shown = card();
+    expect(resumedCard()).toEqual(shown);
     if (shown.shows === "verdict") {
       const { question, answer } = shown.given;
       expect(answer).toBe(question.choices[choice] ? choice : null);
@@ -89,7 +97,7 @@ describe.for(stories)("$name", (listed) => {
   };
 
   if (listed.questions > 0)
-    test("every answer gets a verdict that stays, and hides no narration", SLOW, () => {
+    test("every answer gets a verdict that stays and hides no narration, and every card can be resumed", SLOW, () => {
       const { questions } = told();
       for (const { choices } of questions) expect(choices.filter(({ why }) => !why)).toEqual([]);
       const most = Math.max(...questions.map(({ choices }) => choices.length));

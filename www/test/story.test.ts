@@ -1,12 +1,13 @@
 import type { Question } from "splitbrain/extras";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import type { Connection } from "../src/engine/connection.js";
 import type { Listed } from "../src/engine/stories.js";
+import { bookmarkOf, updateBookmark } from "../src/features/lessons/bookmarks.js";
 import { isChallenge, type Lesson, lessons, lessonToContinue, minutes } from "../src/features/lessons/contents.js";
 import { OpenStory } from "../src/features/lessons/open-story.js";
 import { nextPosition, sceneAt, scenes } from "../src/model/narration.js";
 import type { View } from "../src/model/view.js";
-import { parse } from "../src/ui/progress.js";
+import { finish, isStarted, parse } from "../src/ui/progress.js";
 
 const listed = (name: string, more: Partial<Listed> = {}): Listed => ({
   name,
@@ -86,10 +87,43 @@ describe("an open story", () => {
     };
     Object.assign(connection, { playTo });
     stand(10, 1);
-    const story = new OpenStory(connection, told, { listed: listed("a"), lesson: null, next: null, previous: null });
+    const story = new OpenStory(connection, told, {
+      listed: listed("a"),
+      isInCatalogue: true,
+      lesson: null,
+      next: null,
+      previous: null,
+    });
     return { connection, story, moments, stand, view: () => connection.view as View };
   };
 
+  test("has a bookmark from its first answer until it is finished, which fits only the same text", () => {
+    vi.stubGlobal("document", { querySelector: () => null });
+    const { story, view } = opened();
+    updateBookmark(story, view());
+    expect(isStarted("a")).toBe(false);
+    story.pick(1);
+    story.goOn();
+    updateBookmark(story, view());
+    expect(bookmarkOf(listed("a"))).toMatchObject({ answers: [[0, 1]], unread: 0, at: 30 });
+    expect(bookmarkOf(listed("a", { text: "> Other words." }))).toBeUndefined();
+    finish("a", null);
+    expect(isStarted("a")).toBe(false);
+  });
+  test("does not ask below the answer if an earlier release has kept only its run", () => {
+    const { story, stand, view } = opened();
+    stand(30, 3);
+    story.restore({}, view().frame.moment);
+    expect(story.asked(view())).toBeNull();
+  });
+  test("still knows after a reload that its run was changed, or is the solution", () => {
+    const before = opened().story;
+    before.acted();
+    before.shown = true;
+    const { story, view } = opened();
+    story.restore(before.suspend(), view().frame.moment);
+    expect([story.isFollowed(view()), story.shown]).toEqual([false, true]);
+  });
   test("a right answer gets its verdict, and then the words that explain it", () => {
     const { story, moments, view } = opened();
     expect(story.asked(view())).toBe(question);

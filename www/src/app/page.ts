@@ -109,7 +109,10 @@ export class Page extends LitElement {
 
   /** Terminates the engines' workers. This element cannot be used afterwards. */
   end(): void {
-    for (const { connection } of this.#workspaces.values()) connection.end();
+    for (const { connection, opener } of this.#workspaces.values()) {
+      opener.keeper?.stopListening();
+      connection.end();
+    }
   }
 
   /** For tests only: makes the engine trap, so that the recovery can be tested. */
@@ -241,7 +244,7 @@ export class Page extends LitElement {
   };
 
   readonly #saveForReload = () => {
-    for (const { opener } of this.#workspaces.values()) opener.saveForReload();
+    for (const { opener } of this.#workspaces.values()) opener.keeper?.save();
   };
 
   readonly #ownKeys = keys({

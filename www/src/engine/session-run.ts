@@ -2,6 +2,7 @@
 
 import { PREFIX } from "@splitbrain/shared/link.js";
 import type { Branch, Micros } from "splitbrain";
+import type { SuspendedStory } from "../model/bookmark.js";
 import { hasRun, placeFor, type RunPlace, routeOf } from "../model/places.js";
 import type { Consent } from "./consent.js";
 
@@ -21,50 +22,87 @@ export interface SavedSession {
   readonly left: readonly SuspendedRun[];
   /** The text of the story that was open. */
   readonly story: string | null;
+  /** The answers in that story. Releases up to 1.2 stored none. */
+  readonly reading?: SuspendedStory;
   /** The link that the run was opened from; empty if there is none. */
   readonly hash: string;
   /** Set if the storage had no room for the other branches. */
   readonly isPruned?: boolean;
 }
 
-/** Releases up to 1.0 kept their only run under this key. */
-const KEY = "splitbrain.run";
+/** What session storage has in place of a script that is in IndexedDB. */
+interface StoredScript {
+  readonly entry: string;
+}
+
+/** The scripts that were read from IndexedDB, by the keys of their entries. */
+type ReadScripts = ReadonlyMap<string, string | undefined>;
+
+/** The prefix of the keys. Releases up to 1.0 kept their only run under this key itself. */
+export const SESSION_KEY = "splitbrain.run";
 const TOO_LARGE = "too large";
 
+/** Returns the script of every branch of every run in a session. */
+export function scriptsOf({ run, left }: SavedSession): string[] {
+  const branches = [run, ...left].flatMap((one) => [one, ...(one.branches ?? [])]);
+  return branches.flatMap(({ script }) => script ?? []);
+}
+
 /**
- * Saves a place's run in `sessionStorage` for the next reload. If it does not fit, saves only its current branch, or
- * else "too large".
+ * Saves a place's run in `sessionStorage` for the next reload. `written` has the keys of the scripts that are in
+ * IndexedDB. If the run does not fit, saves only its current branch, or else "too large", and returns false.
  */
-export function saveSession(place: RunPlace, session: SavedSession): void {
+export function saveSession(place: RunPlace, session: SavedSession, written?: ReadonlyMap<string, string>): boolean {
+  const withKeys = (field: string, value: string): StoredScript | string => {
+    const entry = field === "script" && written?.get(value);
+    return entry ? { entry } : value;
+  };
   const prune = (run: SuspendedRun) => ({ ...run, branches: run.branches?.filter(({ current }) => current) });
   const pruned = { ...session, run: prune(session.run), left: session.left.map(prune), isPruned: true };
   for (const kept of [session, pruned, null]) {
     try {
-      sessionStorage.setItem(`${KEY}/${place}`, kept ? JSON.stringify(kept) : TOO_LARGE);
-      return;
+      sessionStorage.setItem(`${SESSION_KEY}/${place}`, kept ? JSON.stringify(kept, withKeys) : TOO_LARGE);
+      return kept === session;
     } catch {
       // Without storage a reload begins anew.
     }
   }
+  return false;
+}
+
+/** Returns the keys of the entries in IndexedDB that a place's saved run needs. */
+export function entriesOf(place: RunPlace): string[] {
+  try {
+    const session = JSON.parse(sessionStorage.getItem(`${SESSION_KEY}/${place}`) ?? "");
+    const scripts: unknown[] = scriptsOf(session);
+    return scripts.filter(isStored).map(({ entry }) => entry);
+  } catch {
+    return [];
+  }
 }
 
 /**
- * Returns what `saveSession` saved for a place; "too large" if the run did not fit; null if nothing readable was saved.
+ * Returns what `saveSession` saved for a place; "too large" if the run did not fit, or if `scripts` lacks one of its
+ * entries; null if nothing readable was saved.
  */
-export function savedSession(place: RunPlace): SavedSession | typeof TOO_LARGE | null {
+export function savedSession(place: RunPlace, scripts?: ReadScripts): SavedSession | typeof TOO_LARGE | null {
+  if (entriesOf(place).some((entry) => !scripts?.get(entry))) return TOO_LARGE;
   try {
-    const own = parse(sessionStorage.getItem(`${KEY}/${place}`));
+    const own = parse(sessionStorage.getItem(`${SESSION_KEY}/${place}`), scripts);
     if (own) return own;
-    const released = parse(sessionStorage.getItem(KEY));
+    const released = parse(sessionStorage.getItem(SESSION_KEY));
     return released && placeOf(released) === place ? released : null;
   } catch {
     return null;
   }
 }
 
-function parse(text: string | null): SavedSession | typeof TOO_LARGE | null {
+const isStored = (value: unknown): value is StoredScript => typeof (value as StoredScript | null)?.entry === "string";
+
+function parse(text: string | null, scripts?: ReadScripts): SavedSession | typeof TOO_LARGE | null {
   if (text === TOO_LARGE) return text;
-  const read = JSON.parse(text ?? "null") as SavedSession | null;
+  const withScripts = (_: string, value: unknown) => (isStored(value) ? scripts?.get(value.entry) : value);
+  const read = JSON.parse(text ?? "null", withScripts) as SavedSession | null;
   return typeof read?.run.script === "string" ? read : null;
 }
 

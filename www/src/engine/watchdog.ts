@@ -3,6 +3,7 @@
 import { address } from "virtual:files";
 import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { type Remote, wrap } from "comlink";
+import { missingFeature } from "./browser-support.js";
 import { clock, realClock } from "./clock.js";
 import { downloadError } from "./download.js";
 import { guest } from "./guest.js";
@@ -113,6 +114,7 @@ export class Engine {
   }
 
   async #start() {
+    if (missingFeature) throw new Error(`${missingFeature.problem} ${missingFeature.advice}`);
     const abortController = this.#abortController;
     const code = await address("worker");
     const worker = workerAt(code ?? "");

@@ -10,12 +10,12 @@ import type { Workspace } from "../workspace.js";
 
 const hasBar = ({ controls }: Parts) => controls.has("crash") || controls.has("break");
 
-export function drawFaults({ connection, panels, parts, scenes, system }: Workspace) {
+export function drawFaults({ connection, panels, parts, scenes, system, asks }: Workspace) {
   const { controls } = parts;
   if (!hasBar(parts)) return nothing;
   const shownSystem = scenes.shown === "flow" ? "mapreduce" : system;
   return html`<sb-fault-bar .connection=${connection} .view=${panels.view} .system=${shownSystem}
-    ?brief=${!controls.has("break")}></sb-fault-bar>`;
+    ?inert=${asks} ?brief=${!controls.has("break")}></sb-fault-bar>`;
 }
 
 /**

@@ -20,5 +20,6 @@ import "../../features/raft/members-dialog.js";
 import "../../features/run/faults/partition.js";
 import "../share/share.js";
 
+export { removeOldRuns } from "../../engine/large-runs.js";
 export { openLinked, reopen } from "../../features/lessons/linked.js";
 export { watch } from "../../features/lessons/quiz.js";

@@ -16,9 +16,13 @@ export const loadWorkshop = () =>
  */
 const LOAD_REST_AFTER_MS = 4_000;
 
-/** After a while, loads the remaining code and enables the quiz. */
+/** After a while, loads the remaining code, enables the quiz and cleans up the storage. */
 export function loadRestSoon({ connection }: Workspace): void {
-  clock.after(LOAD_REST_AFTER_MS, async () => (await loadLater())?.watch(connection));
+  clock.after(LOAD_REST_AFTER_MS, async () => {
+    const later = await loadLater();
+    later?.watch(connection);
+    await later?.removeOldRuns();
+  });
 }
 
 /**

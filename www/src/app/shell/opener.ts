@@ -1,13 +1,13 @@
 // Decides which run a workspace opens: the one before a reload, the one in a link, or a new one.
 
 import { tracked } from "../../engine/clock.js";
-import { savedSession } from "../../engine/session-run.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { SHARDS_MIX, startLoad } from "../../model/load.js";
 import { PLACES, type Route, type RunPlace } from "../../model/places.js";
+import { isStarted } from "../../ui/progress.js";
 import { openLink } from "./address.js";
-import { Controller } from "./controller.js";
-import { restoreRun, saveRun } from "./reload.js";
+import { Controller, redraws } from "./controller.js";
+import { RunKeeper } from "./reload.js";
 
 const FIRST_PROTOCOL = `${PROTOCOL}paxos`;
 
@@ -16,30 +16,44 @@ export class Opener extends Controller {
   link = "";
   /** Whether a link or a saved run is being opened. */
   isOpening = false;
-  /** A run that is only partly restored must not overwrite the saved one. */
-  #isRestoring = false;
+  /** Whether a lesson is on its way, so that the run before it must not be shown. */
+  @redraws isLoadingLesson = false;
+  #keeper: RunKeeper | null = null;
   /** Ends when all earlier runs are open. */
   #queue: Promise<void> = Promise.resolve();
 
+  /** Keeps the run for a reload; null in an author's page. */
+  get keeper(): RunKeeper | null {
+    const { place, connection } = this.workspace;
+    this.#keeper ??= place && new RunKeeper(place, connection, () => this.link);
+    return this.#keeper;
+  }
+
   /**
    * Makes sure that the place has a run, and that it is the one of `link`, if there is a link. `anew` opens the link
-   * even if the run came from it. A notice shows any error.
+   * even if the run came from it, except in a half-done lesson. A notice shows any error.
    */
   open(place: RunPlace, { link, emphasis }: Route, anew: boolean): Promise<void> {
     this.#queue = this.#queue.then(async () => {
       const { connection } = this.workspace;
       this.isOpening = true;
+      this.isLoadingLesson = place === "lesson" && !connection.view;
       if (!connection.view && !connection.awaitingConsent) await this.#restore(place, link);
       const wanted = link ?? (place === "protocol" && !connection.view?.config.protocol ? FIRST_PROTOCOL : "");
-      if (wanted && (anew || wanted !== this.link)) await this.#follow(wanted, emphasis);
+      const restarts = anew && !isStarted(connection.story?.context.listed?.name ?? "");
+      if (wanted && (restarts || wanted !== this.link)) await this.#follow(wanted, emphasis);
       await this.startDefault();
+      this.isLoadingLesson = false;
       this.isOpening = false;
     });
     return this.#queue;
   }
 
   async #follow(link: string, emphasis: Route["emphasis"]): Promise<void> {
-    const { connection } = this.workspace;
+    const { connection, place } = this.workspace;
+    this.isLoadingLesson = place === "lesson";
+    // The link that has the focus disappears with the previous lesson.
+    if (this.isLoadingLesson && this.workspace.matches(":focus-within")) this.workspace.focus({ preventScroll: true });
     const before = this.link;
     this.link = link;
     try {
@@ -77,26 +91,17 @@ export class Opener extends Controller {
   /** Reopens the run that the place had before a reload. If `link` then replaces it, the visitor can go back to it. */
   async #restore(place: RunPlace, link: string | undefined): Promise<void> {
     const { connection } = this.workspace;
-    const saved = savedSession(place);
-    if (saved === "too large")
-      return connection.say(
-        "Your last run was too large for the browser to keep. Share can save such a run as a file.",
-      );
+    const saved = await this.keeper?.read();
     // Another lesson or protocol replaces the saved one for good.
     const isReplaced = (place === "lesson" || place === "protocol") && link !== undefined && link !== saved?.hash;
     if (!saved || isReplaced) return;
-    this.#isRestoring = true;
     try {
-      await restoreRun(connection, saved);
+      await this.keeper?.restore(saved);
       this.link = saved.hash;
+      // A large run has new keys now.
+      this.keeper?.save();
     } catch (error) {
       connection.showError(error);
     }
-    this.#isRestoring = false;
-  }
-
-  saveForReload(): void {
-    const { connection, place } = this.workspace;
-    if (place && !this.#isRestoring) saveRun(place, connection, this.link);
   }
 }

@@ -13,7 +13,9 @@ const ONLY_PLAY: ReadonlySet<Control> = new Set();
 export function drawTime(workspace: Workspace, theme: Theme) {
   const { connection, parts, panels, selection, isHome, system } = workspace;
   const lanes = system === "kv" ? "clients" : "servers";
-  return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls}
+  // The verdict of the checks could give away the answer to a lesson's question.
+  const controls = workspace.asks ? new Set([...parts.controls].filter((one) => one !== "checks")) : parts.controls;
+  return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : controls}
       .lanes=${lanes}>${drawHeal(workspace)}</sb-time-bar>
     ${
       parts.controls.has("timeline")

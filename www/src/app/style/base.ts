@@ -26,6 +26,16 @@ export const baseStyle = css`
     place-content: center;
     color: var(--soft);
   }
+  .starting[role="alert"] {
+    gap: 8px;
+    max-width: 480px;
+    margin: auto;
+    padding: 16px;
+  }
+  .starting b {
+    color: var(--ink);
+    font-size: 16px;
+  }
   .messages {
     flex: none;
     max-height: 30dvh;

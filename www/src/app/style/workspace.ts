@@ -109,8 +109,11 @@ export const workspaceStyle = css`
   footer:has([slim]:not([unfolded])) {
     --jumps: none;
   }
-  /* These keep their room, so that the picture stays in place when the question is answered. */
-  .asks :is(sb-fault-bar, footer, .scenes, .scene-choice) {
+  /* At a question the controls stay in place, disabled. A lesson that begins with a question only keeps their room. */
+  .asks :is(sb-fault-bar, footer > *) {
+    opacity: 0.35;
+  }
+  .asks.untouched :is(sb-fault-bar, footer, .scenes, .scene-choice) {
     visibility: hidden;
   }
   :host([home]) .layout {
@@ -157,14 +160,16 @@ export const workspaceStyle = css`
     .layout:has(.side.with-card) {
       --side-share: 0fr;
     }
-    /* A lesson needs more room for its words. */
+    /* A lesson needs more room for its words. A question also takes that of the controls, so the picture keeps its size. */
     .layout.told {
-      grid-template-rows: minmax(0, 56fr) minmax(0, 44fr) auto;
+      --fault-bar: 50px;
+      grid-template-rows: calc(44% + var(--fault-bar)) minmax(0, 1fr) auto;
     }
     .layout.asks {
-      grid-template-rows: minmax(44%, 1fr) minmax(0, auto) 0;
+      grid-template-rows: 44% minmax(0, 1fr) 0;
     }
     .layout.asks :is(sb-fault-bar, footer) {
+      visibility: hidden;
       height: 0;
       padding: 0;
       border: 0;

@@ -3,9 +3,11 @@
 import { STORY } from "@splitbrain/shared/link.js";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
+import type { SavedSession } from "../../engine/session-run.js";
 import { type Chapter, type Listed, type Listing, listing } from "../../engine/stories.js";
 import { operationNamed } from "../../model/emphasis.js";
 import { isLaboratory, type Progress, saveProgress } from "../../ui/progress.js";
+import { bookmarkOf } from "./bookmarks.js";
 import type { Entry } from "./entries.js";
 import { OpenStory } from "./open-story.js";
 import { jobProgramsOf, programOf, run as runStory } from "./program.js";
@@ -123,14 +125,14 @@ export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questi
 }
 
 /**
- * Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one
- * opened. A stranger's code in it runs only after the user agrees; `listed.program` is set for code that needs no such
- * question.
+ * Opens a story as a run: as `session` had it before a reload, else at its bookmark, else at its beginning. If the story
+ * is a lesson, saves it as the last one opened. A stranger's code in it runs only after the user agrees;
+ * `listed.program` is set for code that needs no such question.
  */
 export async function openStory(
   connection: Connection,
   listed: Listed,
-  from: "beginning" | "task" = "beginning",
+  session?: Pick<SavedSession, "run" | "reading">,
 ): Promise<void> {
   // An embedded story has no place in the course, which saves it the download.
   const [program, list] = await Promise.all([programOf(listed), isLaboratory() ? listing() : null]);
@@ -146,7 +148,7 @@ export async function openStory(
         config: { protocol: program && { nodes: program.nodes, script: { code: program.code } } },
       }),
       programs: [...new Set(codes)].map((code) => ({ code, times: [] })),
-      open: () => openStory(connection, { ...listed, program: {} }, from),
+      open: () => openStory(connection, { ...listed, program: {} }, session),
     });
     return;
   }
@@ -154,8 +156,10 @@ export async function openStory(
   const story = await runStory(listed);
   const all = list ? lessons(list) : [];
   const lessonIndex = all.findIndex((lesson) => lesson.story.name === listed.name);
+  const isInCatalogue = list?.stories.some(({ name }) => name === listed.name);
   const open = new OpenStory(connection, story, {
     listed,
+    isInCatalogue,
     lesson: all[lessonIndex] ?? null,
     next: (lessonIndex >= 0 && all[lessonIndex + 1]) || null,
     previous: all[lessonIndex - 1] ?? null,
@@ -164,12 +168,29 @@ export async function openStory(
   // it.
   watch(connection);
   if (lessonIndex >= 0) saveProgress({ last: listed.name });
-  await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
+  if (session) await reopenRun(connection, open, session);
+  else {
+    const bookmark = isInCatalogue ? bookmarkOf(listed) : undefined;
+    if (bookmark) open.restore(bookmark, bookmark);
+    await connection.openStory(open, story.script, bookmark ?? open.beginning);
+  }
   if (connection.view?.config.workers) await followKeyOf(open, connection);
   // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story
   // shows it.
-  if (story.corrected && list && !list.stories.some(({ name }) => name === listed.name))
-    connection.say(story.corrected);
+  if (story.corrected && list && !isInCatalogue) connection.say(story.corrected);
+}
+
+/** Gives a story the run and the answers that it had before a reload. */
+async function reopenRun(
+  connection: Connection,
+  story: OpenStory,
+  { run, reading }: Pick<SavedSession, "run" | "reading">,
+): Promise<void> {
+  story.restore(reading ?? {}, run);
+  // The reader may have gone back from a verdict, which is shown only once the run has reached it.
+  const end = run.branches?.find(({ current }) => current)?.end ?? run;
+  await connection.openStory(story, run.script, end);
+  await connection.seek(run.at, run.step);
 }
 
 /** Follows the key in the story's line `follow`. What the previous story had followed or opened is dropped. */

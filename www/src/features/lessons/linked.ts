@@ -80,16 +80,15 @@ async function findBuiltIn(reference: string): Promise<Listed> {
 /** Reopens a run after a reload of the page, together with its story and the user's own Raft, if it had them. */
 export async function reopen(
   connection: Connection,
-  { run, story: text }: Pick<SavedSession, "run" | "story">,
+  session: Pick<SavedSession, "run" | "story" | "reading">,
 ): Promise<void> {
+  const { run, story: text } = session;
   await (await tracked(import("../addons/go-labs/guest-tests.js"))).restoreGuest();
   if (text === null) return connection.restore(run);
   const { stories } = await listing();
   // The story was open before the reload, so its code was allowed to run.
-  await openStory(connection, stories.find((story) => story.text === text) ?? { ...listedAs(text), program: {} });
-  // The story has opened at its beginning. This replaces its run by the saved one, at the saved moment (`run.at` and
-  // `run.step`).
-  if (connection.story) await connection.openStory(connection.story, run.script, run);
+  const listed = stories.find((story) => story.text === text) ?? { ...listedAs(text), program: {} };
+  await openStory(connection, listed, session);
 }
 
 /**

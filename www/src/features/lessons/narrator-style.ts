@@ -62,6 +62,15 @@ export const narratorStyle = css`
     min-height: max(24px, var(--touch));
     white-space: nowrap;
   }
+  header button.link.restart {
+    justify-content: center;
+    min-width: max(24px, var(--touch));
+    font-size: 16px;
+    text-decoration: none;
+  }
+  header button.link.restart:disabled {
+    visibility: hidden;
+  }
   h2 {
     font-size: 16px;
     line-height: 1.3;

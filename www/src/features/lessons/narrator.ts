@@ -6,6 +6,7 @@ import type { Action } from "splitbrain";
 import { isReached } from "../../model/narration.js";
 import { isNarrow, send } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
+import { updateBookmark } from "./bookmarks.js";
 import { type Card, cardOf, suggestion } from "./card.js";
 import { addressOf, EXPERIMENTS, isChallenge, type Lesson, sectionOf } from "./contents.js";
 import "./goal.js";
@@ -95,12 +96,13 @@ export class Narrator extends Panel {
     this.toggleAttribute("asks", this.#card?.shows === "question");
   }
 
-  /** Scrolls new content into view, checks the story's task, and saves a story as finished once its end is reached. */
+  /** Scrolls new content into view, checks the story's task, and saves the reader's progress. */
   protected override updated() {
     const { story } = this.connection;
     if (!story || !this.#card) return;
     this.#scrollToNewContent(story, this.#card);
     void story.checkTask();
+    updateBookmark(story, this.view);
     const { listed } = story.context;
     if (listed && story.isOver(this.view) && !progress().done.has(listed.name)) finish(listed.name, null);
   }
@@ -181,15 +183,24 @@ export class Narrator extends Panel {
   }
 
   /** Draws the way back to the catalogue, the story's place in it, and the ways out of the story. */
-  #header({ context, paper, report }: OpenStory) {
+  #header(story: OpenStory) {
+    const { context, paper, report } = story;
     const { lesson } = context;
     const position = lesson
       ? `${isChallenge(lesson.story) ? "Challenge" : lesson.chapter.title} ${lesson.number}/${lesson.of}`
       : html`${paper}${reportLink(report)}`;
     return html`<header>${backLink(context)}
       <span>${position}</span>
+      <button class="link restart" aria-label="Start over" title="Start over, without your answers"
+        ?disabled=${story.isUntouched(this.view)} @click=${() => this.#startOver(story)}>↺</button>
       <button class="link" title="Leave the lesson and experiment with this run" @click=${() => this.connection.endStory()}>Free play</button>
       ${turnLink("Previous", context)}${turnLink("Next", context)}</header>`;
+  }
+
+  #startOver(story: OpenStory) {
+    // The button disappears, and would take the focus with it.
+    hostOf(this).focus({ preventScroll: true });
+    void story.startOver();
   }
 
   #beatButtons(story: OpenStory) {
@@ -198,7 +209,7 @@ export class Narrator extends Panel {
       return html`<span class="soft">You changed this run, so it no longer follows the story.</span>
         <button title="Return to the story's own run" @click=${() => void story.resume()}>Back to the story</button>`;
     // This holds until the run moves past the first scene's moment.
-    const isFirst = isReached(story.scenes[0] ?? story.end, view.frame.moment);
+    const isFirst = isReached(story.beginning, view.frame.moment);
     const next = story.next(view);
     return html`<button ?disabled=${isFirst} aria-label="Back a beat" title="Go back to the previous scene"
         @click=${() => story.back()}>◂ Back</button>
@@ -235,7 +246,7 @@ export class Narrator extends Panel {
       }
       ${
         isTwoPhaseCommit
-          ? html`<p class="try"><button class="link" title="The same clock, and a cluster of Raft servers"
+          ? html`<p class="try"><button class="link" title="Compare this run with a Raft cluster on the same clock"
               @click=${() => send(this, "sb-beside", null)}>Show Raft beside it</button></p>`
           : nothing
       }`;

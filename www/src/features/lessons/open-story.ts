@@ -6,6 +6,7 @@ import type { Goal, Judged, Question, Story } from "splitbrain/extras";
 import { sleep } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import type { Listed } from "../../engine/stories.js";
+import type { Reading, SuspendedStory } from "../../model/bookmark.js";
 import type { StoryView } from "../../model/emphasis.js";
 import {
   answeredAt,
@@ -36,6 +37,8 @@ const CHECK_EVERY_MS = 200;
 export interface StoryContext {
   /** Its entry in the list of stories; null for a quiz, which is in no list. */
   readonly listed: Listed | null;
+  /** Whether Learn lists it. Only such a story gets a bookmark. */
+  readonly isInCatalogue?: boolean;
   /** Its place among the lessons; null if it is in no chapter. */
   readonly lesson: Lesson | null;
   /** The lesson after it. */
@@ -383,6 +386,71 @@ export class OpenStory {
   /** Opens the run of the story again, at the scene in which the user left it. */
   async resume(): Promise<void> {
     await this.#open(this.#script, this.#divergedAt ?? this.end);
+  }
+
+  // ── Leaving and returning ──────────────────────────────────────────────────────────────────────────────────────
+
+  get beginning(): RunPosition {
+    return this.scenes[0] ?? this.end;
+  }
+
+  /** Returns true if the story is as it opens for a new reader. */
+  isUntouched(view: View): boolean {
+    return this.#answers.size === 0 && this.hints === 0 && isReached(this.beginning, view.frame.moment);
+  }
+
+  get reading(): Reading {
+    return {
+      answers: [...this.#answers].map(([question, choice]) => [this.questions.indexOf(question), choice]),
+      unread: this.#unread && this.questions.indexOf(this.#unread),
+      hints: this.hints,
+    };
+  }
+
+  /** Returns the moment of the story's own run at which the reader would go on: a scene, question, verdict or task. */
+  lastStop(view: View): RunPosition {
+    const verdict = this.verdict(view);
+    if (verdict) return answeredAt(verdict.question);
+    const moment = this.#divergedAt ?? view.frame.moment;
+    let last = this.beginning;
+    for (const stop of [...this.scenes, ...this.questions, this.goal ?? this.end])
+      if (isReached(moment, stop) && isReached(stop, last)) last = stop;
+    return { at: last.at, step: last.step };
+  }
+
+  suspend(): SuspendedStory {
+    return { ...this.reading, divergedAt: this.#divergedAt, showsSolution: this.shown };
+  }
+
+  /** Replaces what the reader has done by `saved`, for a run that is at `moment`. */
+  restore(saved: Partial<SuspendedStory>, moment: RunPosition): void {
+    this.#unread = this.questions[saved.unread ?? -1] ?? null;
+    this.#divergedAt = saved.divergedAt ?? null;
+    this.hints = saved.hints ?? 0;
+    this.shown = saved.showsSolution ?? false;
+    this.judged = null;
+    this.picked = null;
+    this.#answers.clear();
+    this.#read.clear();
+
+    const choices = new Map(saved.answers);
+    const reached = this.#divergedAt ?? moment;
+    for (const [i, question] of this.questions.entries()) {
+      // A question whose answer has played out counts as skipped. It would otherwise be asked below that answer.
+      const isRevealed = isReached(reached, answeredAt(question)) && !isReached(askedAt(question), reached);
+      if (!choices.has(i) && !isRevealed) continue;
+      this.#answers.set(question, choices.get(i) ?? null);
+      if (question !== this.#unread) this.#read.add(question);
+    }
+    this.changed();
+  }
+
+  /** Goes back to the beginning, and forgets all answers. */
+  async startOver(): Promise<void> {
+    await this.#open(this.#script, this.beginning);
+    this.restore({}, this.beginning);
+    // The layout around the card depends on whether a question is open.
+    await this.#connection.refresh();
   }
 
   // ── The task ───────────────────────────────────────────────────────────────────────────────────────────────────

@@ -44,7 +44,7 @@ export const cardStyle = css`
   /* The card may be higher than its room. The button that goes on stays in sight. */
   .way-on {
     position: sticky;
-    bottom: var(--column-foot, 0);
+    bottom: 0;
     margin: -6px 0;
     padding: 6px 0;
     background: var(--card);

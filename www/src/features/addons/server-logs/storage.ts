@@ -1,14 +1,11 @@
 // Keeps a tab's logs for a reload. They are too large for session storage, which holds only the key of their entry in
 // IndexedDB.
 
-import { del, delMany, get, keys, set } from "idb-keyval";
-import { dateNow } from "../../../engine/clock.js";
+import { del, delMany, get, set } from "idb-keyval";
+import { navigationType, newKey, removeOldEntries } from "../../../engine/tab-entries.js";
 import type { LogFile } from "./files.js";
 
-/** An entry's key is `splitbrain.logs/TIME/ID`. */
 const KEY = "splitbrain.logs";
-/** A tab cannot remove its entry when it closes, so a later visit removes those that are older than this. */
-const MAX_AGE_MS = 24 * 3_600_000;
 
 export class LogStorage {
   state: "empty" | "saving" | "saved" | "failed" = "empty";
@@ -26,15 +23,12 @@ export class LogStorage {
    * without files.
    */
   async restore(): Promise<readonly LogFile[] | null> {
-    const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
     try {
-      if (navigation?.type !== "navigate") this.#key = sessionStorage.getItem(KEY);
+      if (navigationType() !== "navigate") this.#key = sessionStorage.getItem(KEY);
       if (this.#key) this.#files = (await get<LogFile[]>(this.#key)) ?? [];
       if (this.#files.length > 0) this.state = "saved";
       else sessionStorage.removeItem(KEY);
-      const others = (await keys()).map(String).filter((key) => key.startsWith(`${KEY}/`) && key !== this.#key);
-      this.others = others.filter((key) => dateNow() - Number(key.split("/")[1]) < MAX_AGE_MS);
-      await delMany(others.filter((key) => !this.others.includes(key)));
+      this.others = await removeOldEntries(KEY, this.#key ? [this.#key] : []);
     } catch {
       // `keep` reports a storage that does not work, once there is something to lose.
     }
@@ -69,7 +63,7 @@ export class LogStorage {
     this.#key = null;
     sessionStorage.removeItem(KEY);
     if (files.length === 0) return "empty";
-    const key = `${KEY}/${dateNow()}/${crypto.getRandomValues(new Uint32Array(1))}`;
+    const key = newKey(KEY);
     sessionStorage.setItem(KEY, key);
     await set(key, files);
     this.#key = key;

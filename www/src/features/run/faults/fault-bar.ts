@@ -117,7 +117,7 @@ export class FaultBar extends Connected {
   /** Opens the menu of all faults, or closes it if it is open. */
   async show(): Promise<void> {
     if (this.isMenuOpen) return this.menu?.close();
-    if (this.more?.hidden || getComputedStyle(this).visibility === "hidden") return;
+    if (this.more?.hidden || this.inert) return;
     try {
       await tracked(import("./fault-menu.js"));
     } catch {

@@ -1,0 +1,44 @@
+// Keeps the scripts of a large run in IndexedDB, one entry for each branch, so that an action rewrites only its own.
+
+import { delMany, getMany, keys, set } from "idb-keyval";
+import { once } from "../model/once.js";
+import { hasRun, PLACES, type PlaceId } from "../model/places.js";
+import { entriesOf, SESSION_KEY } from "./session-run.js";
+import { navigationType, newKey, removeOldEntries } from "./tab-entries.js";
+
+export class LargeRun {
+  /** The key of each script that this page has finished writing. */
+  readonly written = new Map<string, string>();
+  /** The entries from before the reload, which are removed once this page has written its own. */
+  #inherited: string[] = [];
+
+  /** Returns the scripts in these entries, by key. */
+  async read(entries: string[]): Promise<Map<string, string | undefined>> {
+    const scripts = await getMany<string | undefined>(entries);
+    // A duplicated tab has the keys of the original tab, which still needs them.
+    if (navigationType() === "reload") this.#inherited = entries;
+    return new Map(entries.map((key, i) => [key, scripts[i]]));
+  }
+
+  /** Makes the entries hold exactly these scripts. Rejects if the storage is full or blocked. */
+  async write(scripts: readonly string[]): Promise<void> {
+    const existing = await keys();
+    const outdated = [...this.written].filter(([script, key]) => !scripts.includes(script) || !existing.includes(key));
+    for (const [script] of outdated) this.written.delete(script);
+    await delMany(outdated.map(([, key]) => key));
+
+    for (const script of scripts) {
+      if (this.written.has(script)) continue;
+      const key = newKey(SESSION_KEY);
+      await set(key, script);
+      this.written.set(script, key);
+    }
+    await delMany(this.#inherited.splice(0));
+  }
+}
+
+/** Removes what closed tabs have left behind. */
+export const removeOldRuns = once(async (): Promise<void> => {
+  const places = (Object.keys(PLACES) as PlaceId[]).filter(hasRun);
+  await removeOldEntries(SESSION_KEY, places.flatMap(entriesOf)).catch(() => {});
+});

@@ -1,0 +1,28 @@
+// Keeps the reader's place in each unfinished story of the catalogue, so that it opens there again.
+
+import type { Listed } from "../../engine/stories.js";
+import { type Bookmark, checksumOf } from "../../model/bookmark.js";
+import type { View } from "../../model/view.js";
+import { progress, saveBookmark } from "../../ui/progress.js";
+import type { OpenStory } from "./open-story.js";
+
+/** The place that was last saved for each open story, as JSON. */
+const savedPlaces = new WeakMap<OpenStory, string>();
+
+/** Returns the bookmark of a story, unless its text has changed since. */
+export function bookmarkOf({ name, text }: Listed): Bookmark | undefined {
+  const bookmark = progress().bookmarks.get(name);
+  return bookmark?.checksum === checksumOf(text) ? bookmark : undefined;
+}
+
+/** Saves the reader's place if it has changed. */
+export function updateBookmark(story: OpenStory, view: View): void {
+  const { listed, isInCatalogue } = story.context;
+  if (!listed || !isInCatalogue) return;
+
+  const place = story.isUntouched(view) ? null : { ...story.reading, ...story.lastStop(view) };
+  const json = JSON.stringify(place);
+  if (json === savedPlaces.get(story)) return;
+  savedPlaces.set(story, json);
+  saveBookmark(listed.name, place && { ...place, checksum: checksumOf(listed.text) });
+}

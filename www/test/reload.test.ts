@@ -1,0 +1,83 @@
+// How a tab keeps its runs for a reload, with maps in place of the browser's storage.
+
+import { beforeEach, expect, test, vi } from "vitest";
+import { RunKeeper } from "../src/app/shell/reload.js";
+import { LargeRun, removeOldRuns } from "../src/engine/large-runs.js";
+import { advance, connectTo } from "./connection.js";
+
+const database = vi.hoisted(() => new Map<string, string>());
+vi.mock("idb-keyval", () => ({
+  keys: async () => [...database.keys()],
+  set: async (key: string, value: string) => database.set(key, value),
+  getMany: async (keys: string[]) => keys.map((key) => database.get(key)),
+  delMany: async (keys: string[]) => keys.map((key) => database.delete(key)),
+}));
+
+beforeEach(() => database.clear());
+
+/** Makes session storage name this entry of the database as the script of each place. */
+const referTo = (entry: string) =>
+  vi.stubGlobal("sessionStorage", { getItem: () => JSON.stringify({ run: { script: { entry } }, left: [] }) });
+
+test("an action rewrites only its own branch, and an entry that has vanished is written again", async () => {
+  const run = new LargeRun();
+  await run.write(["first", "second"]);
+  const key = run.written.get("first");
+  await run.write(["first", "changed"]);
+  expect([...database.values()]).toEqual(["first", "changed"]);
+  expect(run.written.get("first")).toBe(key);
+
+  database.clear();
+  await run.write(["first"]);
+  expect([...database.values()]).toEqual(["first"]);
+});
+
+test.each([
+  ["a reloaded tab replaces its entries", "reload", ["new"]],
+  ["a duplicated tab leaves the original's entries alone", "back_forward", ["old", "new"]],
+])("%s", async (_, type, kept) => {
+  vi.spyOn(performance, "getEntriesByType").mockReturnValue([{ type } as PerformanceNavigationTiming]);
+  database.set("key", "old");
+  const run = new LargeRun();
+  await run.read(["key"]);
+  await run.write(["new"]);
+  expect([...database.values()]).toEqual(kept);
+});
+
+test("only the old runs of other tabs are cleaned up", async () => {
+  const kept = ["splitbrain.run/1/own", `splitbrain.run/${Date.now()}/recent`, "splitbrain.raft"];
+  for (const key of [...kept, "splitbrain.run/1/other"]) database.set(key, "");
+  referTo("splitbrain.run/1/own");
+  await removeOldRuns();
+  expect([...database.keys()]).toEqual(kept);
+});
+
+test("a run whose entry is gone is reported as lost", async () => {
+  referTo("gone");
+  const connection = await connectTo("raft");
+  expect(await new RunKeeper("raft", connection, () => "").read()).toBeNull();
+  expect(connection.notice?.text).toMatch(/could not keep/);
+});
+
+test("steps save nothing, and blocked storage is reported once, at the first action", async () => {
+  const setItem = vi.fn(() => {
+    throw new Error("blocked");
+  });
+  vi.stubGlobal("sessionStorage", { setItem });
+  const connection = await connectTo("raft");
+  const keeper = new RunKeeper("raft", connection, () => "");
+  const follow = async (change: Promise<unknown>) => {
+    await change;
+    keeper.follow();
+    await connection.refresh();
+  };
+  keeper.follow();
+  await follow(advance(connection, 500_000));
+  expect(setItem).not.toHaveBeenCalled();
+
+  await follow(connection.act({ do: "crash", node: 0 }));
+  expect(connection.notice?.text).toMatch(/^A reload may lose this run/);
+  connection.dismiss();
+  await follow(connection.act({ do: "crash", node: 1 }));
+  expect(connection.notice).toBeNull();
+});

@@ -38,9 +38,9 @@ for (const redirects of [false, true])
     await untilSiteIsKept(page);
     switchOff();
     await page.reload();
-    await page.getByRole("link", { name: "Test your own Raft" }).first().click();
+    await page.getByRole("link", { name: "test it here" }).click();
     await page.getByRole("heading", { name: "Three steps" }).waitFor();
-    await page.getByRole("link", { name: "Splitbrain", exact: true }).click();
+    await page.getByRole("banner").getByTitle("Home").click();
     await page.getByRole("button", LEADER).waitFor();
     await page.goto(`${address}embed.html`);
     await page.getByRole("button", LEADER).waitFor();

@@ -2,7 +2,7 @@ import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { untilSiteIsKept } from "./support/kept.js";
-import { until } from "./support/lab.js";
+import { Lab, until } from "./support/lab.js";
 import { cases, EVERY_SIZE, SIZES, test } from "./support/visit.js";
 
 const STEERS = '[data-splitbrain], a[href^="#splitbrain:"]';
@@ -200,7 +200,7 @@ for (const size of EVERY_SIZE) {
   });
 }
 
-test("after the first visit a tutorial needs no network", async ({ arrive }) => {
+test("after the first visit a tutorial needs no network, and its top bar leads to the places", async ({ arrive }) => {
   const page = await arrive({ serviceWorkers: "allow", hash: "learn/raft.html" });
   await untilSiteIsKept(page);
   await page.context().setOffline(true);
@@ -208,4 +208,6 @@ test("after the first visit a tutorial needs no network", async ({ arrive }) => 
   const section = page.locator("section:has(#elections)");
   await section.locator("split-brain").first().scrollIntoViewIfNeeded();
   await section.getByText("S3 has won term 1").waitFor();
+  await new Lab(page).go("Histories");
+  await page.getByRole("region", { name: "Result" }).waitFor();
 });

@@ -2,6 +2,7 @@
 // network either.
 
 import "./splitbrain.js";
+import "./navigation/tutorial-bar.js";
 
 if (import.meta.env.PROD && "serviceWorker" in navigator) {
   // The message makes the service worker cache all files of the site, also the code that runs stories.

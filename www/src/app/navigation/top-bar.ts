@@ -34,7 +34,10 @@ const CHEVRON = icon("M6 8l4 4l4-4");
 export class TopBar extends Styled {
   static override styles = topBarStyle;
 
-  @property({ attribute: false }) page!: Page;
+  /** Null above a tutorial, where the bar has only its links. */
+  @property({ attribute: false }) page: Page | null = null;
+  /** The URL of the laboratory, if the bar is on another page. */
+  @property() site = "";
   @property() place: PlaceId = "home";
   @property() theme: ThemeChoice = "system";
   /** Whether a run is shown, which can be shared and presented. */
@@ -45,6 +48,7 @@ export class TopBar extends Styled {
     super.connectedCallback();
     const options = { capture: true, signal: this.signal };
     document.addEventListener("pointerdown", this.#closeUnlessInside, options);
+    document.addEventListener("focusin", this.#closeUnlessInside, options);
     // The document hears nothing of a focus that moves within a shadow root.
     this.getRootNode().addEventListener("focusin", this.#closeUnlessInside, options);
   }
@@ -68,31 +72,35 @@ export class TopBar extends Styled {
   };
 
   override render() {
-    const { page, hasRun } = this;
-    const openPalette = () => void page.togglePalette();
+    const { page } = this;
     return html`<header @keydown=${this.#onKey} @click=${this.#onClick}>
-      <a class="logo" href="#" title="Home (0)" aria-current=${this.place === "home" ? "page" : nothing}
+      <a class="logo" href=${this.site || "#"} title=${page ? "Home (0)" : "Home"} aria-current=${this.place === "home" ? "page" : nothing}
         ><span>s<i>plit</i><b>/</b>b<i>rain</i></span></a>
       <nav class="systems" aria-label="Systems">${SYSTEMS.map((id) => this.#link(id))}${this.#link("learn")}</nav>
-      ${searchButton("icon more", openPalette)}
+      ${page ? searchButton("icon more", () => void page.togglePalette()) : nothing}
       ${this.#opener("Menu", "icon more", BARS)}
       <div class="rest ${this.open === "Menu" ? "open" : ""}">
         <nav aria-label="More places">${this.#link("learn")} ${this.#menu("Your code")} ${this.#menu("Analyze")}</nav>
-        <div class="actions">
-          ${searchButton("search", openPalette)}
-          <button title=${hasRun ? "Share, save or open a run (s)" : "This page has no run to share"} ?disabled=${!hasRun}
-            @click=${() => void page.workspace?.openDialog("sb-share")}>Share</button>
-          <div class="menu settings">${this.#opener("Settings", "icon", SLIDERS)} ${this.#drawSettings()}</div>
-          <button class="icon help" aria-label="Help" title="Shortcuts and legend (?)" @click=${() => void page.showHelp()}><span>?</span></button>
-        </div>
+        ${page ? this.#drawActions(page) : nothing}
       </div>
     </header>`;
+  }
+
+  #drawActions(page: Page) {
+    const { hasRun } = this;
+    return html`<div class="actions">
+      ${searchButton("search", () => void page.togglePalette())}
+      <button title=${hasRun ? "Share, save or open a run (s)" : "This page has no run to share"} ?disabled=${!hasRun}
+        @click=${() => void page.workspace?.openDialog("sb-share")}>Share</button>
+      <div class="menu settings">${this.#opener("Settings", "icon", SLIDERS)} ${this.#drawSettings()}</div>
+      <button class="icon help" aria-label="Help" title="Shortcuts and legend (?)" @click=${() => void page.showHelp()}><span>?</span></button>
+    </div>`;
   }
 
   #link(id: PlaceId) {
     const { address, name, about } = PLACES[id];
     const current = id === this.place ? "page" : id === PARENTS[this.place] ? "true" : nothing;
-    return html`<a class="tab" href=${address} title=${about} aria-current=${current} data-name=${name}>${name}</a>`;
+    return html`<a class="tab" href=${this.site + address} title=${about} aria-current=${current} data-name=${name}>${name}</a>`;
   }
 
   #opener(menu: Menu, classes: string, content: unknown) {
@@ -108,7 +116,7 @@ export class TopBar extends Styled {
       ${this.#opener(menu, places.includes(this.place) ? "tab current" : "tab", html`<span>${menu}${CHEVRON}</span>`)}
       <div class="list" role="group" aria-label=${menu}>${places.map((id) => {
         const { address, name, about } = PLACES[id];
-        return html`<a href=${address} aria-current=${id === this.place ? "page" : nothing}><b>${name}</b> <span>${about}</span></a>`;
+        return html`<a href=${this.site + address} aria-current=${id === this.place ? "page" : nothing}><b>${name}</b> <span>${about}</span></a>`;
       })}</div></div>`;
   }
 
@@ -116,7 +124,7 @@ export class TopBar extends Styled {
     const choices = THEMES.map((theme) => {
       const name = theme.charAt(0).toUpperCase() + theme.slice(1);
       return html`<label><input type="radio" name="theme" .checked=${theme === this.theme}
-        @change=${() => this.page.setTheme(theme)} />${name}</label>`;
+        @change=${() => this.page?.setTheme(theme)} />${name}</label>`;
     });
     return html`<div class="list">
       <div class="themes" role="radiogroup" aria-label="Theme"><span aria-hidden="true">Theme</span>${choices}</div>
@@ -124,7 +132,7 @@ export class TopBar extends Styled {
   }
 
   #present() {
-    this.page.workspace?.presenter.set(true);
-    this.page.focusPlace();
+    this.page?.workspace?.presenter.set(true);
+    this.page?.focusPlace();
   }
 }

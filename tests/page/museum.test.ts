@@ -18,6 +18,9 @@ test("the museum lists its stories, and each leads to its report without fetchin
   expect(new URL(page.url()).hash).toBe("#learn/museum");
   expect(await museum.getByRole("link").count()).toBe(12);
   expect(await barriers(page)).toEqual([]);
+  // A long citation leaves room for the title beside it.
+  const citing = await page.getByRole("link", { name: /^Gossip: / }).boundingBox();
+  expect(citing?.height).toBeLessThan(80);
   await first.click();
   const link = story.getByRole("link", { name: "Report at github.com" });
   expect(await link.getAttribute("href")).toBe("https://github.com/microsoft/CCF/pull/8094");

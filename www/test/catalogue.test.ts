@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { course } from "../build/course.js";
+import { CHAPTER_PICTURES, ENTRY_PICTURES } from "../src/features/lessons/catalogue/pictures/lessons.js";
 import { catalogueOf, entriesIn, lessonsIn, search } from "../src/features/lessons/entries.js";
+import { LABS } from "../src/model/labs.js";
 
 const listing = course();
 const catalogue = catalogueOf(listing);
@@ -28,6 +30,13 @@ test("each system has a section, and each tutorial a title and a description", (
   expect(catalogue.tutorials.filter(({ title, about }) => title && about)).toHaveLength(6);
 });
 
+test("every card and chapter has a picture, and no picture is left over", () => {
+  const { tutorials, challenges, museum } = catalogue;
+  const cards = [...LABS.flatMap(({ items }) => items), ...tutorials, ...challenges, ...museum];
+  expect(Object.keys(ENTRY_PICTURES).sort()).toEqual(cards.map(({ name }) => name).sort());
+  expect(Object.keys(CHAPTER_PICTURES)).toEqual(listing.course.map(({ title }) => title));
+});
+
 test("the search needs every word, in any order, and puts titles first", () => {
   expect(search(catalogue, "TWICE  sent")[0]?.name).toBe("kv/retry");
   expect(search(catalogue, "two phase").map(({ name }) => name)).toContain("two-phase-commit/blocked");
@@ -37,6 +46,6 @@ test("the search needs every word, in any order, and puts titles first", () => {
 test("a search result says what kind of thing it is, and describes it in more than a few words", () => {
   const found = search(catalogue, "snapshot");
   const kinds = new Set(found.map(({ label }) => label.split(" · ")[0]));
-  expect([...kinds].sort()).toEqual(["Challenge", "Lesson", "Real bug", "Story", "Tutorial"]);
+  expect([...kinds].sort()).toEqual(["Challenge", "Demonstration", "Lesson", "Real bug", "Story", "Tutorial"]);
   expect(found.filter(({ about }) => about.length < 30)).toEqual([]);
 });

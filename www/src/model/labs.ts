@@ -1,6 +1,6 @@
 // What labs 1 to 3 of MIT 6.824 consist of, in the labs' own terms, each with the demonstration that plays it.
 
-import { demonstrationAddress } from "./demonstrations.js";
+import { type DemonstrationName, type DemonstrationPlace, demonstrationAddress } from "./demonstrations.js";
 
 export interface LabItem {
   readonly title: string;
@@ -9,6 +9,8 @@ export interface LabItem {
   readonly part: string;
   /** The same part in today's course, 6.5840. */
   readonly partToday: string;
+  /** The name of its demonstration. */
+  readonly name: string;
   readonly address: string;
 }
 
@@ -19,6 +21,11 @@ export interface Lab {
   readonly numberToday: number;
   readonly items: readonly LabItem[];
 }
+
+const playedBy = <Place extends DemonstrationPlace>(place: Place, name: DemonstrationName<Place>) => ({
+  name,
+  address: demonstrationAddress(place, name),
+});
 
 export const LABS: readonly Lab[] = [
   {
@@ -31,35 +38,35 @@ export const LABS: readonly Lab[] = [
         about: "Your two functions run on many workers.",
         part: "1",
         partToday: "1",
-        address: demonstrationAddress("mapreduce", "map-and-reduce"),
+        ...playedBy("mapreduce", "map-and-reduce"),
       },
       {
         title: "Intermediate files",
         about: "Map task X writes JSON to mr-X-Y, for reduce task Y.",
         part: "1",
         partToday: "1",
-        address: demonstrationAddress("mapreduce", "intermediate-files"),
+        ...playedBy("mapreduce", "intermediate-files"),
       },
       {
         title: "Atomic rename",
         about: "A file gets its final name only when it is complete.",
         part: "1",
         partToday: "1",
-        address: demonstrationAddress("mapreduce", "atomic-rename"),
+        ...playedBy("mapreduce", "atomic-rename"),
       },
       {
         title: "Worker crash",
         about: "Its partial output is never read, and its task runs again.",
         part: "1",
         partToday: "1",
-        address: demonstrationAddress("mapreduce", "worker-crash"),
+        ...playedBy("mapreduce", "worker-crash"),
       },
       {
         title: "Task timeout",
         about: "After ten seconds, the coordinator reassigns the task.",
         part: "1",
         partToday: "1",
-        address: demonstrationAddress("mapreduce", "task-timeout"),
+        ...playedBy("mapreduce", "task-timeout"),
       },
     ],
   },
@@ -73,49 +80,49 @@ export const LABS: readonly Lab[] = [
         about: "A follower that hears no heartbeat sends RequestVote.",
         part: "2A",
         partToday: "3A",
-        address: demonstrationAddress("raft", "election"),
+        ...playedBy("raft", "election"),
       },
       {
         title: "Log replication",
         about: "AppendEntries copies an entry, and a majority commits it.",
         part: "2B",
         partToday: "3B",
-        address: demonstrationAddress("raft", "replication"),
+        ...playedBy("raft", "replication"),
       },
       {
         title: "Log repair",
         about: "The leader backs up nextIndex, and overwrites conflicting entries.",
         part: "2B",
         partToday: "3B",
-        address: demonstrationAddress("raft", "log-repair"),
+        ...playedBy("raft", "log-repair"),
       },
       {
         title: "Split brain",
         about: "A partition leaves two leaders, and only one can commit.",
         part: "2B",
         partToday: "3B",
-        address: demonstrationAddress("raft", "two-leaders"),
+        ...playedBy("raft", "two-leaders"),
       },
       {
         title: "Persistence",
         about: "currentTerm, votedFor and the log survive a reboot.",
         part: "2C",
         partToday: "3C",
-        address: demonstrationAddress("raft", "reboot"),
+        ...playedBy("raft", "reboot"),
       },
       {
         title: "InstallSnapshot",
         about: "A follower needs entries that the leader has discarded.",
         part: "2D",
         partToday: "3D",
-        address: demonstrationAddress("kv", "install-snapshot"),
+        ...playedBy("kv", "install-snapshot"),
       },
       {
         title: "Stale snapshot",
         about: "A late snapshot must not undo what is applied (CondInstallSnapshot).",
         part: "2D",
         partToday: "3D",
-        address: demonstrationAddress("kv", "stale-snapshot"),
+        ...playedBy("kv", "stale-snapshot"),
       },
     ],
   },
@@ -129,42 +136,42 @@ export const LABS: readonly Lab[] = [
         about: "Every operation goes through the Raft log.",
         part: "3A",
         partToday: "4B",
-        address: demonstrationAddress("kv", "operations"),
+        ...playedBy("kv", "operations"),
       },
       {
         title: "Wrong leader",
         about: "After ErrWrongLeader or a timeout, the Clerk tries another server.",
         part: "3A",
         partToday: "4B",
-        address: demonstrationAddress("kv", "wrong-leader"),
+        ...playedBy("kv", "wrong-leader"),
       },
       {
         title: "Duplicate detection",
         about: "A request that is sent twice is executed exactly once.",
         part: "3A",
         partToday: "4B",
-        address: demonstrationAddress("kv", "retry"),
+        ...playedBy("kv", "retry"),
       },
       {
         title: "No majority",
         about: "A minority makes no progress, and the client waits.",
         part: "3A",
         partToday: "4B",
-        address: demonstrationAddress("kv", "no-majority"),
+        ...playedBy("kv", "no-majority"),
       },
       {
         title: "Linearizability",
         about: "One order of the operations must explain every answer.",
         part: "3A",
         partToday: "4B",
-        address: demonstrationAddress("kv", "linearizability"),
+        ...playedBy("kv", "linearizability"),
       },
       {
         title: "Snapshot at maxraftstate",
         about: "When the log grows too large, a snapshot replaces it.",
         part: "3B",
         partToday: "4C",
-        address: demonstrationAddress("kv", "maxraftstate"),
+        ...playedBy("kv", "maxraftstate"),
       },
     ],
   },

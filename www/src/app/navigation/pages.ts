@@ -35,8 +35,8 @@ const experiment = (name?: string): Content => ({
 export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
   learn: {
     load: () => tracked(import("../../features/lessons/catalogue/catalogue.js")),
-    draw: ({ connection, visited, section }) =>
-      html`<sb-learn .connection=${connection} .visited=${visited} .section=${section}></sb-learn>`,
+    draw: ({ page, connection, visited, section }) =>
+      html`<sb-learn .connection=${connection} .visited=${visited} .section=${section} .isReturn=${page.router.isReturn}></sb-learn>`,
   },
   drawing: {
     load: () => tracked(import("../../features/addons/log-questions/page.js")),

@@ -14,6 +14,8 @@ const HOME_TITLE = `${SITE}: Raft, key/value and MapReduce in your browser`;
 const OWN_STORY = "own/story";
 
 export class Router {
+  /** Whether the visitor came to the present address with Back, Forward or a reload. */
+  isReturn = false;
   #bar: AddressBar = new MemoryAddress("");
   /** Counts the addresses that were followed, so that a slow one cannot replace a later one. */
   #turn = 0;
@@ -57,6 +59,7 @@ export class Router {
     const known = routeOf(address);
     const route = known?.link?.startsWith(PREFIX) ? await withFittingPlace(known, known.link) : known;
     if (turn !== this.#turn) return;
+    this.isReturn = !isNew;
     await this.page.show(route ?? { place: "home" }, isNew && !this.#continues(route));
     this.#shownTurn = Math.max(this.#shownTurn, turn);
     if (!route && turn === this.#turn)

@@ -4,6 +4,7 @@
 import { inWords } from "@splitbrain/shared/format.js";
 import { EXERCISES } from "@splitbrain/shared/jobs/exercises.js";
 import type { Chapter, Listed, Listing } from "../../engine/stories.js";
+import { LABS } from "../../model/labs.js";
 import { addressOf, EXPERIMENTS, isChallenge, lessons, minutes, sectionOf } from "./contents.js";
 
 export interface Entry {
@@ -50,6 +51,12 @@ export const PRACTICE: Entry = {
   minutes: null,
   text: "Raft quiz exam",
 };
+
+const LAB_ITEMS = LABS.flatMap(({ title, items }) =>
+  items.map(
+    (item): Entry => ({ ...item, label: `Lab ${item.part}`, minutes: null, text: `${title} ${item.partToday}` }),
+  ),
+);
 
 const PROGRAMS_TO_WRITE = Object.entries(EXERCISES).flatMap(([name, { title, about, challenge }]): Entry[] =>
   challenge
@@ -140,6 +147,7 @@ export function search(catalogue: Catalogue, query: string): Entry[] {
   const words = normalize(query).trim().split(" ");
   const hasAll = (text: string) => words.every((word) => normalize(text).includes(word));
   const found = [
+    ...asKind("Demonstration", LAB_ITEMS),
     ...asKind("Lesson", lessonsIn(catalogue)),
     ...asKind("Challenge", challenges),
     PRACTICE,

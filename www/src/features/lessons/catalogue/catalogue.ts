@@ -1,16 +1,28 @@
-// The page Learn: an opening with the next lesson, a table of contents, and a section for each system and each other
-// kind of thing to do.
+// The page Learn: a table of contents, labs 1 to 3, and a section for each other kind of thing to do.
 
 import { count, errorText } from "@splitbrain/shared/format.js";
 import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { beforePaint } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { type Listing, listing } from "../../../engine/stories.js";
+import { LABS } from "../../../model/labs.js";
 import { textOf } from "../../../ui/dom/dom.js";
 import { Connected } from "../../../ui/panel.js";
-import { addressOf, firstUnfinished, lessons, minutes } from "../contents.js";
-import { type Catalogue, catalogueOf, type Entry, entriesIn, lessonsIn, PRACTICE, search } from "../entries.js";
+import { addressOf, lessons, lessonToContinue, minutes } from "../contents.js";
+import {
+  type Catalogue,
+  catalogueOf,
+  type Entry,
+  entriesIn,
+  lessonsIn,
+  PRACTICE,
+  type System,
+  search,
+} from "../entries.js";
+import { drawLabs, sectionOfLab } from "./labs.js";
 import { countDone, drawAnswers, drawGroup, drawTiles } from "./parts.js";
+import { pictureStyle } from "./pictures/picture.js";
 import { catalogueStyle } from "./style.js";
 import "../free-play.js";
 import { progress } from "../../../ui/progress.js";
@@ -29,27 +41,34 @@ interface Section {
   readonly content: unknown;
 }
 
-function sectionsOf({ systems, challenges, tutorials, museum, stories }: Catalogue): Section[] {
+const drawSection = ({ id, title, about, content }: Section) =>
+  html`<section id=${id} aria-label=${title}><h2>${title}</h2>${about ? html`<p>${about}</p>` : nothing}${content}</section>`;
+
+function drawSystem({ section, title, chapters }: System) {
+  const practice = html`<a class="box" href=${PRACTICE.address}><span class="title">${PRACTICE.title}</span>
+    <span class="about">${PRACTICE.about}</span></a>`;
+  return html`<div class="system" id=${section} role="region" aria-label=${title}><h2>${title}</h2>
+    ${chapters.map((chapter) => drawGroup(chapter, "Lessons"))}${section === "raft" ? practice : nothing}</div>`;
+}
+
+/** `beforeLessons` stands between the heading of the lessons and their first chapter. */
+function sectionsOf(catalogue: Catalogue, beforeLessons: unknown): Section[] {
+  const { systems, challenges, tutorials, museum, stories } = catalogue;
   return [
     {
       id: "tutorials",
       title: "Tutorials",
-      about:
-        "New to this? Start with the first three. Each explains a system from scratch, with figures that you can play.",
+      about: "Articles with figures that you can play. The first three explain a system from scratch.",
       content: drawTiles("Tutorials", tutorials),
     },
-    ...systems.map(({ section, title, chapters }) => ({
-      id: section,
-      title,
-      counted: entriesIn(chapters),
-      content: [
-        ...chapters.map((chapter) => drawGroup(chapter, "Lessons")),
-        section === "raft"
-          ? html`<a class="box write" href=${PRACTICE.address}><span class="title">${PRACTICE.title}</span>
-          <span class="about">${PRACTICE.about}</span></a>`
-          : nothing,
-      ],
-    })),
+    {
+      id: "lessons",
+      title: "Lessons",
+      about:
+        "Each lesson stops a running cluster at a decisive moment and asks what comes next. The run gives the answer, and then you take over.",
+      counted: lessonsIn(catalogue),
+      content: [beforeLessons, systems.map(drawSystem)],
+    },
     {
       id: "challenges",
       title: "Challenges",
@@ -79,18 +98,22 @@ function sectionsOf({ systems, challenges, tutorials, museum, stories }: Catalog
 
 @customElement("sb-learn")
 export class Learn extends Connected {
-  static override styles = catalogueStyle;
+  static override styles = [pictureStyle, catalogueStyle];
 
   /** The section that the address names; empty for the top of the page. */
   @property() section = "";
   /** The run that the user saw last, which the editor can turn into a story. */
   @property({ attribute: false }) visited: Connection | null = null;
+  /** Whether the visitor came with Back or Forward. */
+  @property({ attribute: false }) isReturn = false;
   @state() private loaded: { readonly listing: Listing; readonly catalogue: Catalogue } | null = null;
   @state() private problem: string | null = null;
   @state() private query = "";
   /** The section that the user has scrolled to. */
   @state() private inSight = "";
   #mustScroll = false;
+  /** How far the page was scrolled when the visitor left, by the section in its address. */
+  readonly #positions = new Map<string, number>();
   readonly #observer = new IntersectionObserver(
     (changes) => {
       this.inSight = changes.findLast((change) => change.isIntersecting)?.target.id ?? this.inSight;
@@ -101,6 +124,10 @@ export class Learn extends Connected {
   /** The progress may have changed while another place was shown. */
   override connectedCallback() {
     super.connectedCallback();
+    const scroller = this.parentElement;
+    scroller?.addEventListener("scroll", () => this.#positions.set(this.section, scroller.scrollTop), {
+      signal: this.signal,
+    });
     this.#mustScroll = true;
     this.requestUpdate();
     if (!this.loaded) void this.#load();
@@ -117,7 +144,8 @@ export class Learn extends Connected {
   }
 
   protected override willUpdate(changed: PropertyValues<this>) {
-    if (!changed.has("section")) return;
+    const isNewVisit = this.#mustScroll && !this.isReturn;
+    if (!changed.has("section") && !isNewVisit) return;
     this.#mustScroll = true;
     this.query = "";
   }
@@ -126,7 +154,21 @@ export class Learn extends Connected {
     for (const section of this.renderRoot.querySelectorAll("section[id]")) this.#observer.observe(section);
     if (!this.#mustScroll || !this.loaded) return;
     this.#mustScroll = false;
-    (this.shadowRoot?.getElementById(this.section) ?? this).scrollIntoView({ block: "start" });
+    if (!this.isReturn) this.#positions.delete(this.section);
+    const position = this.#positions.get(this.section);
+    if (position !== undefined) this.parentElement?.scrollTo(0, position);
+    else this.#showSection();
+  }
+
+  /** Scrolls to what the address names. If that is one of the common questions, also opens its answer. */
+  #showSection() {
+    const target = this.shadowRoot?.getElementById(this.section) ?? this;
+    if (target instanceof HTMLDetailsElement) {
+      target.open = true;
+      // The frame first gives the focus to the new place as a whole.
+      void beforePaint().then(() => target.querySelector("summary")?.focus());
+    }
+    target.scrollIntoView({ block: "start" });
   }
 
   override render() {
@@ -137,53 +179,52 @@ export class Learn extends Connected {
         <p><button title="Download the stories again" @click=${() => void this.#load()}>Try again</button></p></div>`;
     if (!this.loaded) return html`<p class="empty" role="status">Loading the lessons…</p>`;
     const { catalogue } = this.loaded;
-    const sections = sectionsOf(catalogue);
-    return html`<div class="page">${this.#drawOpening(this.loaded.listing, catalogue)} ${this.#drawContents(sections)}
+    // A new visitor starts with the labs. One who has begun the lessons finds the next one at the top.
+    const { done, last } = progress();
+    const hasBegun = done.size > 0 || last !== null;
+    const nextLesson = this.#drawNextLesson(this.loaded.listing, catalogue, hasBegun ? "Continue" : "Start");
+    const systemLinks = catalogue.systems.map(({ section, title }) => this.#drawLink({ id: section, title }));
+    const sections = sectionsOf(
+      catalogue,
+      html`<ul class="systems" aria-label="Lessons by system">${systemLinks}</ul>${hasBegun ? nothing : nextLesson}`,
+    );
+    return html`<div class="page"><h1 class="hidden-text">Learn</h1>${this.#drawContents(sections)}
       <div class="sections">${
         this.query.trim()
           ? this.#drawResults(search(catalogue, this.query))
-          : sections.map(
-              ({ id, title, about, content }) => html`<section id=${id} aria-label=${title}><h2>${title}</h2>
-                ${about ? html`<p>${about}</p>` : nothing}${content}</section>`,
-            )
+          : [hasBegun ? nextLesson : nothing, drawLabs(), sections.map(drawSection)]
       }
       <a class="box write" href="#learn/${EDITOR}"><span class="title">Write your own story</span>
         <span class="about">Turn a run into a lesson with your own narration and questions, and share it as a link.</span></a></div></div>`;
   }
 
-  /** Draws what the lessons are, and the link to the first one that is not done. */
-  #drawOpening(list: Listing, catalogue: Catalogue) {
-    const { done, last } = progress();
-    const next = firstUnfinished(lessons(list), progress());
+  #drawNextLesson(list: Listing, catalogue: Catalogue, verb: "Start" | "Continue") {
+    const next = lessonToContinue(lessons(list), progress());
     const all = lessonsIn(catalogue);
-    const verb = done.size > 0 || last !== null ? "Continue" : "Start";
-    return html`<div class="opening"><div><h1>Learn by predicting what happens</h1>
-        <p>Each lesson stops a running cluster at a decisive moment and asks what comes next. The run gives the answer, and then you take over.</p></div>
-      <div class="box resume">${
-        next
-          ? html`<div><span class="fine">${next.chapter.title} · ${minutes(next.story)} min</span><span class="title">${next.story.title}</span></div>
+    return html`<div class="box resume">${
+      next
+        ? html`<div><span class="fine">${next.chapter.title} · ${minutes(next.story)} min</span><span class="title">${next.story.title}</span></div>
               <a class="start" href=${addressOf(next.story)} aria-label="${verb}: ${next.story.title}">${verb} →</a>`
-          : html`<p class="title" role="status">You have done the whole course. Each lesson can be opened again.</p>`
-      }
+        : html`<p class="title" role="status">You have done the whole course. Each lesson can be opened again.</p>`
+    }
         <div class="total"><progress max=${all.length} .value=${countDone(all)} aria-label="Lessons done"></progress>
-          <span class="fine">${countDone(all)} of ${all.length} lessons</span></div></div></div>`;
+          <span class="fine">${countDone(all)} of ${all.length} lessons</span></div></div>`;
   }
 
   #drawContents(sections: readonly Section[]) {
+    const labs = LABS.map((lab) => ({ id: sectionOfLab(lab), title: `Lab ${lab.number}: ${lab.title}` }));
+    const links = [...labs, ...sections, { id: EDITOR, title: "Write a story" }].map((one) => this.#drawLink(one));
     return html`<nav aria-label="Contents"><input type="search" aria-label="Search the lessons and stories" placeholder="Search lessons and stories"
         .value=${this.query} @input=${this.#onSearch} />
-      <ul class=${this.query ? "searching" : ""}>${sections.map(
-        ({
-          id,
-          title,
-          counted,
-        }) => html`<li><a href="#learn/${id}" aria-current=${id === this.inSight && !this.query ? "location" : nothing}
-          @click=${() => this.#returnTo(id)}>${title}${
-            counted
-              ? html`<span class="fine" aria-hidden="true">${countDone(counted)}/${counted.length}</span>`
-              : nothing
-          }</a></li>`,
-      )}<li><a href="#learn/${EDITOR}">Write a story</a></li></ul></nav>`;
+      <ul class=${this.query ? "searching" : ""}>${links}</ul></nav>`;
+  }
+
+  #drawLink({ id, title, counted }: Omit<Section, "content">) {
+    const current = id === this.inSight && !this.query ? "location" : nothing;
+    const done = counted
+      ? html`<span class="fine" aria-hidden="true">${countDone(counted)}/${counted.length}</span>`
+      : nothing;
+    return html`<li><a href="#learn/${id}" aria-current=${current} @click=${() => this.#returnTo(id)}>${title}${done}</a></li>`;
   }
 
   readonly #onSearch = (event: Event) => {
@@ -196,15 +237,17 @@ export class Learn extends Connected {
    */
   #returnTo(id: string) {
     if (id !== this.section) return;
+    this.#positions.delete(id);
     this.query = "";
     this.#mustScroll = true;
     this.requestUpdate();
   }
 
+  /** Results have no pictures, because most lessons and stories have none of their own. */
   #drawResults(found: readonly Entry[]) {
     return html`<section aria-label="Search results"><h2><span role="status">${count(found.length, "result")}</span></h2>${
       found.length > 0
-        ? drawTiles("Results", found)
+        ? drawTiles("Results", found, {})
         : html`<p>Nothing was found. Search for a word such as “snapshot”, or for a section such as §5.4.</p>`
     }</section>`;
   }

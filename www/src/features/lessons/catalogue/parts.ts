@@ -2,19 +2,22 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
-import { progress } from "../../../ui/progress.js";
+import { isStarted, progress } from "../../../ui/progress.js";
 import { ANSWERS } from "../answers.js";
 import { addressOf } from "../contents.js";
 import type { Entry, Group } from "../entries.js";
+import { CHAPTER_PICTURES, ENTRY_PICTURES } from "./pictures/lessons.js";
+import { drawPicture } from "./pictures/picture.js";
 
 const isDone = ({ name }: Entry) => progress().done.has(name);
 
 export const countDone = (entries: readonly Entry[]): number => entries.filter(isDone).length;
 
-const drawMark = (entry: Entry) =>
-  isDone(entry)
-    ? html`<span class="mark done" role="img" aria-label="done">✓</span>`
-    : html`<span class="mark"></span>`;
+function drawMark(entry: Entry) {
+  if (isDone(entry)) return html`<span class="mark done" role="img" aria-label="done">✓</span>`;
+  if (isStarted(entry.name)) return html`<span class="mark started" role="img" aria-label="started"></span>`;
+  return html`<span class="mark"></span>`;
+}
 
 const drawLength = ({ minutes }: Entry) =>
   minutes === null ? nothing : html`<span class="length">${minutes} min</span>`;
@@ -23,27 +26,28 @@ const drawRow = (entry: Entry) =>
   html`<li><a href=${entry.address}>${drawMark(entry)}<span class="title">${entry.title}</span>
     <span class="source">${entry.label}</span>${drawLength(entry)}</a></li>`;
 
-/** Draws a chapter: what it is about and how much of it is done, beside its entries. */
+/** Draws a chapter: its picture, what it is about, how much of it is done, and its entries. */
 export function drawGroup({ title, about, entries }: Group, noun: "Lessons" | "Stories") {
   const done = countDone(entries);
   const minutes = entries.reduce((sum, entry) => sum + (entry.minutes ?? 0), 0);
-  return html`<div class="chapter box"><div><h3>${title}</h3>${about ? html`<p>${about}</p>` : nothing}
-      <p class="fine">${done} of ${entries.length} done · ${minutes} min</p></div>
+  return html`<div class="chapter box">${drawPicture(CHAPTER_PICTURES[title])}
+    <div><h3>${title} <span class="fine">${done} of ${entries.length} done · ${minutes} min</span></h3>${about ? html`<p>${about}</p>` : nothing}</div>
     <ol aria-label="${noun} of ${title}">${entries.map(drawRow)}</ol></div>`;
 }
 
-export function drawTiles(label: string, entries: readonly Entry[]) {
+export function drawTiles(label: string, entries: readonly Entry[], pictures = ENTRY_PICTURES) {
   return html`<ul class="tiles" aria-label=${label}>${entries.map((entry) => {
     const actions = progress().done.get(entry.name);
-    return html`<li><a class="box" href=${entry.address}><span class="title">${entry.title}</span><span class="about">${entry.about}</span>
+    return html`<li><a class="box" href=${entry.address}>${drawPicture(pictures[entry.name])}
+      <span class="title">${entry.title}</span><span class="about">${entry.about}</span>
       <span class="foot"><span class="source">${entry.label}</span>
         ${actions ? html`<span class="length good">solved in ${count(actions, "action")}</span>` : drawLength(entry)}
-        ${isDone(entry) ? drawMark(entry) : nothing}</span></a></li>`;
+        ${isDone(entry) || isStarted(entry.name) ? drawMark(entry) : nothing}</span></a></li>`;
   })}</ul>`;
 }
 
 export const drawAnswers = () =>
   html`<div class="box answers" role="group" aria-label="Questions and answers">${ANSWERS.map(
-    ({ question, answer, story }) => html`<details><summary>${question}</summary>
+    ({ question, answer, story }) => html`<details id="questions/${story}"><summary>${question}</summary>
       <p>${answer} <a href=${addressOf({ name: story })}>A story about this</a></p></details>`,
   )}</div>`;

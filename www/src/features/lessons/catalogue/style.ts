@@ -7,6 +7,7 @@ export const catalogueStyle = css`
     container-type: inline-size;
   }
   .page {
+    position: relative;
     display: grid;
     grid-template-columns: 220px minmax(0, 1fr);
     gap: 0 44px;
@@ -29,22 +30,7 @@ export const catalogueStyle = css`
     color: var(--ink);
     font-weight: 600;
   }
-  .opening {
-    grid-column: 2;
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(0, 380px);
-    gap: 16px 40px;
-    align-items: center;
-    padding: 36px 0 8px;
-  }
-  h1 {
-    margin: 0 0 8px;
-    font-size: 26px;
-    line-height: 1.15;
-    letter-spacing: -0.02em;
-    text-wrap: balance;
-  }
-  .opening p,
+  #labs > p,
   section > p {
     margin: 0;
     font-size: 14px;
@@ -54,7 +40,8 @@ export const catalogueStyle = css`
   .resume {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
-    gap: 12px;
+    gap: 8px 12px;
+    margin-top: 16px;
     align-items: center;
     padding: 16px;
     border-color: var(--accent);
@@ -80,11 +67,10 @@ export const catalogueStyle = css`
     white-space: nowrap;
   }
   nav {
-    grid-area: 1 / 1 / 3;
     align-self: start;
     position: sticky;
     top: 0;
-    padding-top: 36px;
+    padding-top: 24px;
   }
   nav input {
     width: 100%;
@@ -115,26 +101,101 @@ export const catalogueStyle = css`
   }
   section,
   section + section {
-    padding: 24px 0 8px;
+    padding: 32px 0 8px;
     border: 0;
   }
   h2 {
     margin-bottom: 12px;
-    font-size: 20px;
-    letter-spacing: -0.01em;
+    font-size: 26px;
+    line-height: 1.2;
+    letter-spacing: -0.02em;
     color: var(--ink);
   }
   section > p {
     margin: -8px 0 12px;
   }
+  #labs,
+  .system {
+    padding-top: 24px;
+  }
+  #labs h2 {
+    margin-bottom: 4px;
+  }
+  #labs section {
+    padding-top: 16px;
+  }
+  #labs h3,
+  .system h2 {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 12px;
+    margin-bottom: 8px;
+    font-size: 20px;
+  }
+  h3 .fine {
+    font-weight: 400;
+  }
+  #labs > .today {
+    margin-top: 16px;
+    padding-left: 12px;
+    border-left: 2px solid var(--accent);
+  }
+  #labs b {
+    color: var(--ink);
+  }
+  #labs .foot {
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 4px;
+    padding-top: 2px;
+  }
+  .play {
+    color: var(--accent);
+    font-size: 12px;
+    font-weight: 600;
+  }
+  .play::before {
+    content: "";
+    display: inline-block;
+    width: 8px;
+    height: 9px;
+    margin-right: 4px;
+    background: currentColor;
+    clip-path: polygon(0 0, 100% 50%, 0 100%);
+  }
+  .systems {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 24px;
+  }
+  .systems a {
+    display: block;
+    align-content: center;
+    min-height: max(24px, var(--touch));
+  }
   .chapter {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(0, 2.3fr);
-    gap: 0 24px;
+    grid-template: auto 1fr / minmax(0, 1fr) minmax(0, 2.6fr);
+    gap: 0 12px;
     margin-bottom: 12px;
-    padding: 8px 8px 8px 16px;
+    padding: 8px;
+  }
+  .chapter .picture {
+    grid-row: span 2;
+  }
+  .chapter > div {
+    padding: 0 8px;
+  }
+  .chapter .source {
+    max-width: 40%;
+    text-align: right;
   }
   .chapter h3 {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 12px;
     margin: 6px 0 4px;
     font-size: 16px;
   }
@@ -175,6 +236,10 @@ export const catalogueStyle = css`
     line-height: 15px;
     text-align: center;
   }
+  .mark.started {
+    border-color: var(--accent);
+    background: linear-gradient(90deg, var(--accent) 50%, transparent 0);
+  }
   .mark.done {
     border-color: var(--good);
     background: var(--good);
@@ -196,7 +261,7 @@ export const catalogueStyle = css`
   }
   .tiles {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(260px, 100%), 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(230px, 100%), 1fr));
     gap: 12px;
   }
   a.box {
@@ -210,8 +275,15 @@ export const catalogueStyle = css`
   a.box:hover {
     border-color: var(--accent);
   }
-  .tiles a {
+  .tiles a.box {
     height: 100%;
+    padding: 12px;
+  }
+  .tiles .picture {
+    width: calc(100% + 24px);
+    margin: -12px -12px 4px;
+    padding-block: 4px;
+    border-radius: 11px 11px 0 0;
   }
   .about {
     display: -webkit-box;
@@ -242,10 +314,13 @@ export const catalogueStyle = css`
   .write {
     margin-top: 24px;
   }
-  @container (max-width: 1100px) {
-    .opening {
-      grid-template-columns: minmax(0, 1fr);
+  /* Each lab takes two rows, so that it fits the window. */
+  @container (min-width: 1101px) {
+    #labs .tiles:has(> :nth-child(7)) {
+      grid-template-columns: repeat(4, minmax(0, 1fr));
     }
+  }
+  @container (max-width: 1100px) {
     .chapter .source {
       display: none;
     }
@@ -258,7 +333,13 @@ export const catalogueStyle = css`
     .page {
       padding: 0 16px 40px;
     }
-    .opening,
+    h2 {
+      font-size: 20px;
+    }
+    #labs h3,
+    .system h2 {
+      font-size: 16px;
+    }
     nav {
       position: static;
       padding: 16px 0 0;
@@ -268,17 +349,25 @@ export const catalogueStyle = css`
       font-size: 16px;
     }
     nav ul {
-      columns: 2;
+      display: grid;
+      grid: repeat(6, auto) / auto-flow auto;
+    }
+    nav a {
+      padding-right: 0;
+      font-size: 13px;
     }
     nav a .fine,
     .searching {
       display: none;
     }
-    .chapter {
-      padding: 8px 6px;
+  }
+  @container (min-width: 371px) and (max-width: 520px) {
+    #labs .tiles {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+      gap: 8px;
     }
-    .chapter > div {
-      padding: 0 8px;
+    #labs .about {
+      font-size: 12px;
     }
   }
 `;

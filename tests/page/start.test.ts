@@ -1,5 +1,6 @@
 import { expect } from "vitest";
 import { decoded } from "./support/code.js";
+import { letTimePass } from "./support/holding.js";
 import { inventory } from "./support/inventory.js";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, SIZES, test } from "./support/visit.js";
@@ -43,12 +44,62 @@ for (const size of ["laptop", "phone"] as const)
     const controls = (await inventory(page)).filter(({ markup }) =>
       /^<(button|input|select|textarea|summary|a) /.test(markup),
     );
-    expect(controls.length).toBeLessThanOrEqual(24);
+    expect(controls.length).toBeLessThanOrEqual(22);
     const before = [await lab.now(), await lab.servers()];
     await systems.first().click();
     await lab.button("New run").waitFor();
     expect([await lab.now(), await lab.servers()]).toEqual(before);
   });
+
+test("the leader is crashed by keyboard on the first screen, and the caption tells the election", async ({
+  arrive,
+}) => {
+  const page = await arrive({ hash: "" });
+  const lab = await Lab.paused(page);
+  const old = await lab.leader();
+  const crash = lab.button("Crash the leader");
+  await crash.press("Enter");
+  const caption = page.locator("sb-home-caption p");
+  await caption.getByText("crashed").waitFor();
+  // A wait would skip frames, and with them the brief candidacy.
+  let told = "";
+  while (!told.includes("leads term")) {
+    await letTimePass(100);
+    told += await caption.innerText();
+  }
+  expect(told).toContain("asks for votes");
+  await lab.leader(({ term }) => term > old.term);
+  expect(await crash.evaluate((button) => button.matches(":focus"))).toBe(true);
+  expect(new URL(page.url()).hash).toBe("");
+});
+
+test("on a phone the first screen leads to the 18 items of the labs, and Back returns to the same card", async ({
+  arrive,
+}) => {
+  const page = await arrive({ hash: "", size: "phone" });
+  const wayIn = page.getByRole("link", { name: /^Labs 1 to 3 of MIT 6.824.* 18 demonstrations/ });
+  await wayIn.click();
+  const cards = page.getByRole("region", { name: /^Lab \d/ }).getByRole("link");
+  const card = cards.filter({ hasText: "Split brain" });
+  const atFirst = await card.boundingBox();
+  expect(await cards.count()).toBe(18);
+  expect(await card.innerText()).toContain("2B · today 3B");
+
+  await card.scrollIntoViewIfNeeded();
+  const scrolled = await card.boundingBox();
+  expect(scrolled).not.toEqual(atFirst);
+  await card.click();
+  await new Lab(page).stage.waitFor();
+  await page.goBack();
+  expect(await card.boundingBox()).toEqual(scrolled);
+
+  // A link goes to its section, wherever the visitor was before.
+  await page.goBack();
+  await wayIn.click();
+  expect(await card.boundingBox()).toEqual(atFirst);
+  await page.goto(new URL("#learn/questions/raft/no-majority", page.url()).href);
+  await page.locator("details[open] > summary:focus").waitFor();
+});
 
 test("a visitor who ignores the ways in and clicks a server plays", async ({ arrive }) => {
   const page = await arrive({ hash: "" });

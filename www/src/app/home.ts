@@ -1,12 +1,13 @@
-// The first screen, which stands beside the living Raft cluster: the three systems, then learning, then the rest.
+// The first screen, which stands beside the living Raft cluster: the labs, the three systems, and the lessons.
 
 import { html, svg } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { tracked } from "../engine/clock.js";
-import { PLACES, type PlaceId } from "../model/places.js";
+import { PLACES } from "../model/places.js";
 import { Styled } from "../ui/panel.js";
 import { progress } from "../ui/progress.js";
 import { homeStyle } from "./style/home.js";
+import "./home-caption.js";
 
 /** A sign for each system, in a box of 40 by 40. */
 const SYSTEMS = {
@@ -20,8 +21,6 @@ const SYSTEMS = {
     ${[3, 16, 29].map((y) => svg`<rect x="3" y=${y} width="8" height="8" rx="2" />`)}
     ${[9, 23].map((y) => svg`<rect class="full" x="29" y=${y} width="8" height="8" rx="2" />`)}`,
 };
-
-const link = (id: PlaceId) => html`<a href=${PLACES[id].address} title=${PLACES[id].about}>${PLACES[id].name}</a>`;
 
 @customElement("sb-home")
 export class Home extends Styled {
@@ -38,29 +37,30 @@ export class Home extends Styled {
   }
 
   async #findNextLesson() {
-    const [{ firstUnfinished, lessons }, { listing }] = await Promise.all([
+    const [{ lessonToContinue, lessons }, { listing }] = await Promise.all([
       tracked(import("../features/lessons/contents.js")),
       tracked(import("../engine/stories.js")),
     ]);
-    const story = firstUnfinished(lessons(await listing()), progress())?.story;
+    const story = lessonToContinue(lessons(await listing()), progress())?.story;
     this.next = story ? { title: story.title, address: `#story=${story.name}` } : null;
   }
 
   override render() {
     const { next } = this;
+    const learning = next
+      ? html`<dt>Continue</dt><dd><a href=${next.address}>${next.title}</a></dd>`
+      : html`<dt>Learn</dt><dd><a href="#learn/lessons">Lessons, challenges and real bugs</a></dd>`;
     return html`<h1>Break a distributed system, and see why it survives.</h1>
+      <a class="labs" href="#learn/labs"><b>Labs 1 to 3 of MIT 6.824</b>
+        <span>Start here: MapReduce, Raft and a key/value service, step by step in 18 demonstrations</span><i aria-hidden="true">→</i></a>
       <ul aria-label="Systems to run">${(Object.keys(SYSTEMS) as (keyof typeof SYSTEMS)[]).map(
         (id) => html`<li><a class="system" href=${PLACES[id].address}>
           <svg viewBox="0 0 40 40" aria-hidden="true">${SYSTEMS[id]}</svg>
           <b>${PLACES[id].name}</b> <span>${PLACES[id].about}</span><i aria-hidden="true">→</i></a></li>`,
       )}</ul>
-      <p class="learn">${link("learn")} <span>${
-        next ? html`Continue with <a href=${next.address}>${next.title}</a>` : PLACES.learn.about
-      }</span></p>
       <dl>
+        ${learning}
         <dt>Examples</dt><dd><a href="#mapreduce/example/pagerank">PageRank</a> <a href="#mapreduce/example/join">A join</a></dd>
-        <dt>Your code</dt><dd>${link("labs")} ${link("protocol")}</dd>
-        <dt>Analyze</dt><dd>${link("logs")} ${link("histories")}</dd>
       </dl>`;
   }
 }

@@ -39,7 +39,7 @@ export function heal(run: Run): Offer {
 }
 
 /** Returns the repair that undoes all faults of the network, the nodes, their disks and their clocks. */
-export function repairAll(run: Run): Offer {
+export function repairAll(run: Run): Offer & { readonly effect: readonly Action[] } {
   // `flush` makes lying disks honest again, and writes down what is in their caches.
   const effect: Action[] = [{ do: "heal" }, { do: "flush" }, configuredQuality(run)];
   effect.push(...run.frame.nodes.flatMap((node) => repairsOfNode(node, run)));

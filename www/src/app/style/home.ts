@@ -24,12 +24,30 @@ export const homeStyle = css`
   a:hover {
     text-decoration-color: currentColor;
   }
+  .labs {
+    display: grid;
+    grid-template: "name go" "about go" / 1fr auto;
+    align-items: center;
+    gap: 2px 16px;
+    margin-bottom: 16px;
+    padding: clamp(12px, 2.4dvh, 24px) 16px;
+    border-radius: 12px;
+    background: var(--accent);
+    color: var(--on-accent);
+    text-decoration: none;
+  }
+  .labs:hover {
+    background: color-mix(in oklab, var(--accent), var(--ink) 14%);
+  }
+  .labs b {
+    font-size: 20px;
+  }
   .system {
     display: grid;
     grid-template: "sign name go" "sign about go" / auto 1fr auto;
     align-items: center;
     column-gap: 16px;
-    padding: clamp(8px, 1.8dvh, 16px) 16px;
+    padding: clamp(8px, 1.4dvh, 16px) 16px;
     border: 1px solid var(--line);
     border-radius: 12px;
     background: var(--card);
@@ -43,14 +61,15 @@ export const homeStyle = css`
   .system b {
     font-size: 16px;
   }
-  .system span,
-  .learn span {
+  .system span {
     color: var(--soft);
   }
-  .system i {
+  i {
     grid-area: go;
     font-size: 20px;
     font-style: normal;
+  }
+  .system i {
     color: var(--accent);
   }
   svg {
@@ -63,24 +82,11 @@ export const homeStyle = css`
   svg .full {
     fill: var(--accent);
   }
-  .learn,
   dl {
-    display: grid;
     grid-template-columns: 76px 1fr;
-    align-items: baseline;
+    align-items: center;
     gap: 6px 0;
-    padding-left: 1px;
-  }
-  .learn {
-    margin: clamp(16px, 3dvh, 24px) 0 12px;
-    padding-bottom: 12px;
-    border-bottom: 1px solid var(--line);
-  }
-  .learn > a {
-    font-size: 16px;
-    font-weight: 700;
-  }
-  dl {
+    margin-top: 16px;
     font: inherit;
     font-size: 13px;
   }
@@ -97,41 +103,84 @@ export const homeStyle = css`
       margin-bottom: 12px;
       font-size: 20px;
     }
+    .labs {
+      margin-bottom: 8px;
+      padding: 12px;
+      font-size: 12px;
+    }
+    .labs b {
+      font-size: 16px;
+    }
     ul {
-      gap: 8px;
+      grid-template-columns: repeat(3, 1fr);
     }
     .system {
-      column-gap: 12px;
-      padding: 8px 12px;
+      grid-template: "sign" "name";
+      justify-items: center;
+      gap: 2px;
+      padding: 8px 4px 6px;
     }
     .system b {
-      font-size: 14px;
+      font-size: 13px;
     }
-    .system span,
-    .learn span {
-      font-size: 12px;
-      line-height: 1.3;
+    .system :is(span, i) {
+      display: none;
     }
     svg {
-      width: 34px;
-    }
-    .learn {
-      align-items: center;
-      margin: 8px 0 0;
-      padding: 0;
-      border: 0;
-    }
-    .learn > a {
-      align-content: center;
-      min-height: var(--touch);
+      width: 28px;
     }
     dl {
-      align-items: center;
       gap: 0;
+      margin-top: 4px;
     }
     dd a {
       align-content: center;
-      min-height: var(--touch);
+      min-height: 32px;
+    }
+  }
+`;
+
+/** The caption has a fixed height, so that the cluster stays in place when the sentence changes. */
+export const captionStyle = css`
+  :host {
+    flex: none;
+    display: grid;
+    grid-template-rows: 44px 40px;
+    place-items: center;
+    gap: 4px;
+    padding: 0 48px 16px 24px;
+    text-align: center;
+  }
+  p {
+    max-height: 100%;
+    margin: 0;
+    overflow: hidden;
+    text-wrap: balance;
+  }
+  button {
+    min-height: max(40px, var(--touch));
+    border-color: currentColor;
+    color: var(--accent);
+    font-size: inherit;
+    font-weight: 600;
+  }
+  button[aria-disabled="true"] {
+    color: var(--faint);
+    cursor: default;
+  }
+  @container (max-width: 1100px) {
+    :host {
+      padding-inline: 0 24px;
+      font-size: 12px;
+    }
+  }
+  @container (max-width: 820px) {
+    :host {
+      grid-template: 70px / 1fr auto;
+      justify-items: start;
+      gap: 8px;
+      padding: 0 12px 4px;
+      text-align: left;
     }
   }
 `;

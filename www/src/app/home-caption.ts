@@ -1,0 +1,46 @@
+// What stands below the cluster of the home page: a sentence about it, and the button that breaks it.
+
+import { html } from "lit";
+import { customElement, property } from "lit/decorators.js";
+import type { Action } from "splitbrain";
+import { clock } from "../engine/clock.js";
+import { type Held, hold, type Sentence } from "../features/run/headline/hold.js";
+import { isDecisive } from "../model/headline.js";
+import { homeAction } from "../model/home-action.js";
+import type { View } from "../model/view.js";
+import { Connected } from "../ui/panel.js";
+import { captionStyle } from "./style/home.js";
+
+@customElement("sb-home-caption")
+export class HomeCaption extends Connected {
+  static override styles = captionStyle;
+
+  @property({ attribute: false }) view: View | null = null;
+  #held: Held<Sentence> | null = null;
+  #wasPressed = false;
+
+  protected override willUpdate() {
+    if (!this.view) return;
+    const { frame } = this.view;
+    // The request for votes is a brief event, and the caption must not skip it.
+    const current = { text: frame.headline, isDecisive: isDecisive(frame) || frame.headlineKind === "event" };
+    this.#held = hold(this.connection.playing ? this.#held : null, current, clock.now());
+  }
+
+  override render() {
+    if (!this.view) return html`<p>A Raft cluster is starting in your browser.</p>`;
+    const { label, hint, effect } = homeAction(this.view);
+    const isWaiting = effect.length === 0 && this.connection.playing;
+    // A button with `disabled` would lose the focus.
+    return html`<p>${this.#wasPressed ? "" : "This Raft cluster runs in your browser."} ${this.#held?.shown.text}</p>
+      <button title=${hint} aria-disabled=${isWaiting} @click=${() => void this.#press(effect)}>${label}</button>`;
+  }
+
+  async #press(effect: readonly Action[]) {
+    this.#wasPressed = true;
+    if (effect.length > 0) await this.connection.act(...effect);
+    this.#held = null;
+    this.requestUpdate();
+    this.connection.play();
+  }
+}

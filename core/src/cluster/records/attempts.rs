@@ -7,14 +7,14 @@
 
 use crate::base::time::Time;
 use crate::base::tree::Tree;
-use crate::cluster::member::{Member, Message, View};
+use crate::cluster::member::{File, Member, Message, View};
 use crate::cluster::watch::views;
-use crate::node::NodeId;
+use crate::node::{Effect, FileOp, NodeId};
 use crate::protocols::mapreduce::{
     self, AttemptOutcome, CoordinatorRole, CoordinatorView, JobId, JobView, Phase, Task, TaskId, TaskState,
-    WorkerView,
+    WorkerFile, WorkerView,
 };
-use crate::sim::{Cause, World};
+use crate::sim::{Cause, Step, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -33,6 +33,8 @@ pub struct Attempts {
     open: Tree<u64, ()>,
     /// The numbers of the crashed attempts for which the coordinator may still wait.
     unnoticed: Tree<u64, ()>,
+    /// The times at which the files of attempts were renamed, by task and attempt.
+    renames: Tree<(TaskId, u32), Time>,
     /// The number of attempts that have begun.
     begun: u64,
     /// The number of completed map tasks whose output the coordinator knows to be lost.
@@ -102,6 +104,11 @@ impl Attempts {
         self.all.iter().map(|(_, attempt)| attempt)
     }
 
+    /// Returns the time at which the temporary files of an attempt got their final names (§3.3).
+    pub fn renamed_at(&self, attempt: &Attempt) -> Option<Time> {
+        self.renames.get(&(attempt.task, attempt.attempt)).copied()
+    }
+
     /// Updates the attempts from the world's last step.
     pub fn observe(&mut self, world: &World<Member>) {
         let step = world.last_step();
@@ -109,6 +116,9 @@ impl Attempts {
             self.observe_report(*from, message);
         }
         let Some(change) = &step.change else { return };
+        if let (_, Some(View::Store(_) | View::Worker(_))) = change.views() {
+            self.observe_rename(step);
+        }
         match change.views() {
             _ if let Some((before, after)) = views::<mapreduce::Worker>(change) => {
                 for phase in [Phase::Map, Phase::Reduce] {
@@ -127,6 +137,20 @@ impl Attempts {
                 self.observe_coordinator(step.at, view)
             }
             _ => {}
+        }
+    }
+
+    /// Records a rename in this step. All files of an attempt are renamed in one batch.
+    fn observe_rename(&mut self, step: &Step<Member>) {
+        for effect in &step.effects {
+            if let Effect::Write(batch) = effect
+                && let Some(FileOp::Rename(old, _)) = batch.first()
+                && let File::Store(chunk) | File::Worker(WorkerFile::Chunk(chunk)) = old
+                && let mapreduce::File::Temporary { task, attempt, .. } = chunk.file.file
+                && chunk.file.job == self.job
+            {
+                self.renames.insert((task, attempt), step.at);
+            }
         }
     }
 
@@ -202,6 +226,9 @@ impl Attempts {
             self.all.insert(self.begun, begun);
             self.open.insert(self.begun, ());
             if let Some(oldest) = self.begun.checked_sub(KEPT) {
+                if let Some(dropped) = self.all.get(&oldest) {
+                    self.renames.remove(&(dropped.task, dropped.attempt));
+                }
                 self.all.remove(&oldest);
                 self.open.remove(&oldest);
             }

@@ -84,7 +84,7 @@ struct FlowJob {
     failed: Option<TaskRef>,
     /// Null unless the program has several steps or rounds.
     chain: Option<Chain>,
-    /// Changes whenever a record or a lineage may change.
+    /// Changes whenever a record, a lineage or a list of files may change.
     version: String,
 }
 

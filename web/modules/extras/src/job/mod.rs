@@ -9,6 +9,7 @@ mod flow;
 mod tasks;
 mod records;
 mod table;
+mod listing;
 mod overview;
 mod lineage;
 mod lines;
@@ -77,6 +78,28 @@ impl JobReader {
     ) -> Answer {
         let query = from_js("a query of records", query)?;
         to_js(&self.snapshot(run).map(|job| self.tables.page(&job, &query)))
+    }
+
+    /// Lists the job's files on the disk of Storage or of a worker; null if there is no job.
+    #[wasm_bindgen(unchecked_return_type = "FileListing | null")]
+    pub fn files(
+        &mut self,
+        run: &Playground,
+        #[wasm_bindgen(unchecked_param_type = "FileQuery")] query: &JsValue,
+    ) -> Answer {
+        let query = from_js("a query of files", query)?;
+        to_js(&self.snapshot(run).map(|job| listing::listing(&job, &query)))
+    }
+
+    /// Returns a slice of a file as it is stored; null if there is no such file.
+    #[wasm_bindgen(js_name = fileText, unchecked_return_type = "FileText | null")]
+    pub fn file_text(
+        &mut self,
+        run: &Playground,
+        #[wasm_bindgen(unchecked_param_type = "FileTextQuery")] query: &JsValue,
+    ) -> Answer {
+        let query = from_js("a query of a file's text", query)?;
+        to_js(&self.snapshot(run).and_then(|job| listing::text(&job, &query)))
     }
 
     /// Returns every record of a small job; null if there is no job, or if it has more than `limit` input

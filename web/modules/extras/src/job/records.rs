@@ -76,7 +76,33 @@ pub(super) struct Records {
     pub(super) output_lines: Vec<u64>,
 }
 
+impl From<File> for RecordSource {
+    fn from(file: File) -> RecordSource {
+        match file {
+            File::Split(map) => RecordSource::Split { map },
+            File::Intermediate { map, reduce } => RecordSource::Intermediate { map, reduce },
+            File::Output(reduce) => RecordSource::Output { reduce: Some(reduce) },
+            File::Temporary { task: TaskId { phase, number }, attempt, part } => {
+                RecordSource::Temporary { phase, number, attempt, part }
+            }
+        }
+    }
+}
+
 impl RecordSource {
+    /// Returns the file that holds these records; none if no single file does.
+    pub(super) fn file(self) -> Option<File> {
+        match self {
+            RecordSource::Split { map } => Some(File::Split(map)),
+            RecordSource::Intermediate { map, reduce } => Some(File::Intermediate { map, reduce }),
+            RecordSource::Output { reduce } => reduce.map(File::Output),
+            RecordSource::Temporary { phase, number, attempt, part } => {
+                Some(File::Temporary { task: TaskId { phase, number }, attempt, part })
+            }
+            RecordSource::Emitted { .. } | RecordSource::Groups { .. } => None,
+        }
+    }
+
     /// Returns a number that changes whenever the records of this source change. No file is read for it.
     pub(super) fn stamp(self, job: &Snapshot) -> u64 {
         let mut stamp = Fingerprint::default();

@@ -251,7 +251,7 @@ impl Snapshot {
         attempts.map(|running| running.fetched(self.maps())).max_by_key(Vec::len)
     }
 
-    /// Returns a text that changes whenever a record or a lineage may change.
+    /// Returns a text that changes whenever a record, a lineage or a list of files may change.
     pub(super) fn version(&self) -> String {
         let view = &self.view;
         let mut version = Fingerprint::default();
@@ -264,6 +264,9 @@ impl Snapshot {
             self.rules(),
         ));
         self.disks.values().for_each(|disk| version.absorb(&disk.files.sum()));
+        // A crash changes no file, but makes orphans of the worker's temporary files.
+        let is_writing = |one: &&Running| matches!(one.doing, Activity::Writing { .. } | Activity::Renaming);
+        self.running.iter().filter(is_writing).for_each(|one| version.absorb(&(one.task, one.attempt)));
         version.absorb(&self.unreported.iter().collect::<Vec<_>>());
         for Running { task, attempt, progress, .. } in
             self.running.iter().filter(|one| one.task.phase == Phase::Reduce)

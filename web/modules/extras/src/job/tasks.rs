@@ -84,6 +84,10 @@ struct FlowAttempt {
     /// Null unless its worker is making it now.
     activity: Option<AttemptActivity>,
     temporary: Option<TemporaryFiles>,
+    /// The name of its temporary files, without the number of the part at the end.
+    temporary_prefix: String,
+    /// The time at which its temporary files got their final names.
+    renamed_at: Option<Micros>,
     /// For a reduce with an activity: the maps whose files have fully arrived.
     fetched: Option<Vec<u32>>,
     /// For a reduce with an activity: the maps whose files it is asking for.
@@ -243,6 +247,7 @@ impl Tasks {
                     .zip(job.config.paper.as_ref())
                     .map(|(from, racks)| SplitRead { from, locality: racks.locality(known.worker, from) }),
                 fetched_at: known.fetched_at.map(|at| at.0),
+                renamed_at: job.attempts.renamed_at(known).map(|at| at.0),
                 note: known.why.clone(),
                 overdue_at: known.overdue_at.map(|at| at.0),
                 ..new_attempt(task, known.attempt, known.worker, known.backup, known.from.0)
@@ -276,6 +281,8 @@ impl Tasks {
         for (at, name, file) in job.temporary_files() {
             let File::Temporary { task, attempt, .. } = name else { continue };
             let Some(attempt) = self.attempt(task, attempt) else { continue };
+            // A crash undoes a rename that was not durable yet.
+            attempt.renamed_at = None;
             let files = attempt.temporary.get_or_insert(TemporaryFiles {
                 at,
                 bytes: 0,
@@ -404,6 +411,8 @@ fn new_attempt(task: &FlowTask, attempt: u32, worker: NodeId, backup: bool, from
         overdue_at: None,
         activity: None,
         temporary: None,
+        temporary_prefix: format!("tmp-{}-{}-{attempt}-", task.phase, task.number),
+        renamed_at: None,
         fetched: None,
         fetching: None,
         transfers: Vec::new(),

@@ -97,19 +97,14 @@ const CASES: [Case; ACHIEVEMENTS.len()] = [
         "cut S1 -> C1\nappend C1 x 2\nwait 10 s",
         "S2 has already executed C1's request 2",
     ),
-    Case("job-survives-a-crash", JOB, "crash BUSY\nwait 20 s", "That was the last one: the job is done."),
+    Case("job-survives-a-crash", JOB, "crash BUSY\nwait 20 s", "That was the last task: the job is done."),
     Case(
         "late-result",
         JOB,
         "pause BUSY\nuntil a reduce has begun\nresume BUSY\nwait 5 s",
         "which was already complete",
     ),
-    Case(
-        "backup-wins",
-        JOB,
-        "slow BUSY by 1 s\nwait 20 s",
-        "The coordinator counts map 0 as completed by W2",
-    ),
+    Case("backup-wins", JOB, "slow BUSY by 1 s\nwait 20 s", "W2 finished map 0"),
     Case("broken-property", SERVERS, "wipe S2\nrestart S2\nwait 1 s", "S2 was restarted"),
 ];
 

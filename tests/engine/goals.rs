@@ -88,7 +88,7 @@ fn an_action_that_is_not_allowed_ends_the_attempt_until_it_is_taken_back() {
     assert_eq!((judged.standing, judged.spent.clone()), (Standing::Failed, vec![1, 0, 0]));
     assert_eq!(
         judged.why,
-        "To isolate a node is not allowed here. Allowed: crash a node 2 times, cut a link 2 times, restart a node."
+        "To cut off a node is not allowed here. Allowed: crash a node 2 times, cut a link 2 times, restart a node."
     );
     assert_eq!(run.wait(Span::secs(5)).judged(), judged, "nothing that follows helps");
     // Back to where it happened, and on in another way.
@@ -98,7 +98,7 @@ fn an_action_that_is_not_allowed_ends_the_attempt_until_it_is_taken_back() {
 
     let mut run = begin(&TEXT.replace("allow crash 2, cut 2, restart", "allow isolate 0, anything 5"));
     let judged = run.act(crash(s1)).act(Fault::Isolate { node: s2 }).judged();
-    assert_eq!(judged.why, "To isolate a node is not allowed here. Allowed: anything else 5 times.");
+    assert_eq!(judged.why, "To cut off a node is not allowed here. Allowed: anything else 5 times.");
 
     let mut run = begin(TEXT);
     let judged = run.act(crash(s3)).act(crash(s2)).act(Fault::Restart { node: s2 }).act(crash(s2)).judged();

@@ -33,6 +33,7 @@ mod sentences;
 mod service;
 mod shards;
 mod sites;
+mod snapshots;
 mod stories;
 mod swarm;
 mod sweep;

@@ -170,7 +170,7 @@ const TO_THE_CLUSTER: readonly ActionButton[] = [
   ["healing", /The network healed/, (at) => at.hand.press(at.lab.button("Heal"))],
   ["links cut one way", /The link from S\d to S\d was cut/, fromTheMenu("Block messages to the leader")],
   ["everything repaired", /The network healed|The quality .* was changed/, fromTheMenu("Repair all")],
-  ["a new seed", /The run was reseeded with \d+/, fromTheMenu("Continue with a new seed")],
+  ["a new seed", /The random seed was changed to \d+/, fromTheMenu("Continue with a new seed")],
   [
     "three sets",
     /The network was split: S2 S3 \| S1 S4 \| S5 C1\./,

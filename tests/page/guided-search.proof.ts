@@ -6,7 +6,7 @@ import { searchWithout } from "./support/guided-search.js";
 import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
-const SNAPSHOTS = { "Snapshot threshold, bytes": "400" };
+const SNAPSHOTS = { "maxraftstate, bytes": "400" };
 const BUSY = { Clients: "6" };
 const MEMBERS = { Servers: "4", "Spare servers": "2" };
 

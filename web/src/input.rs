@@ -39,6 +39,7 @@ export type Action =
     | { do: "quiet"; client: NodeId }
     | { do: "start"; node: NodeId; command: string }
     | { do: "snapshot"; node: NodeId; index: number }
+    | { do: "max-raft-state"; bytes: number | null }
     | { do: "transfer"; node: NodeId; to: NodeId }
     | { do: "members"; node: NodeId; voters: NodeId[]; single?: boolean }
     | { do: "ask"; node: NodeId; what: string }
@@ -74,7 +75,7 @@ mod tests {
     use splitbrain::cluster::{Act, Config};
 
     /// One example of each action, as the page writes it.
-    const ACTIONS: [&str; 48] = [
+    const ACTIONS: [&str; 50] = [
         r#"{"do":"crash","node":0}"#,
         r#"{"do":"restart","node":0}"#,
         r#"{"do":"pause","node":0}"#,
@@ -115,6 +116,8 @@ mod tests {
         r#"{"do":"quiet","client":5}"#,
         r#"{"do":"start","node":0,"command":"101"}"#,
         r#"{"do":"snapshot","node":0,"index":9}"#,
+        r#"{"do":"max-raft-state","bytes":800}"#,
+        r#"{"do":"max-raft-state","bytes":null}"#,
         r#"{"do":"transfer","node":0,"to":1}"#,
         r#"{"do":"members","node":0,"voters":[0,1,2]}"#,
         r#"{"do":"members","node":0,"voters":[0,1],"single":true}"#,

@@ -18,3 +18,4 @@ pub(crate) mod unstable;
 pub use crate::compat::base::*;
 #[doc(hidden)]
 pub use prose::join_with_and;
+pub(crate) use prose::{counted, with_commas};

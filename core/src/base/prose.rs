@@ -10,3 +10,16 @@ pub fn join_with_and(words: &[String]) -> String {
         words => words.concat(),
     }
 }
+
+/// Writes a number with a noun that has a regular plural: `1 line`, `1,500 bytes`.
+pub(crate) fn counted(count: u64, noun: &str) -> String {
+    format!("{} {noun}{}", with_commas(count), if count == 1 { "" } else { "s" })
+}
+
+/// Writes a number with commas between its thousands.
+pub(crate) fn with_commas(number: u64) -> String {
+    match number / 1_000 {
+        0 => format!("{number}"),
+        thousands => format!("{},{:03}", with_commas(thousands), number % 1_000),
+    }
+}

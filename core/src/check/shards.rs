@@ -247,7 +247,7 @@ impl Checker {
             Some(0) => Err((
                 Property::ExactlyOnce,
                 format!(
-                    "a user was told that its put did nothing, but that put wrote version {version} of “{key}”."
+                    "a client was told that its put did nothing, but that put wrote version {version} of “{key}”."
                 ),
             )),
             None => Err((

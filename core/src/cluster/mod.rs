@@ -33,6 +33,7 @@ pub use config::Config;
 #[cfg(splitbrain_unstable)]
 pub use config::{initial, topology};
 pub use member::{Kind, Member};
+pub(crate) use records::overload;
 pub use records::{
     achievements, attempts, difference, headline_events, losses, operations, periods, service,
 };

@@ -209,6 +209,13 @@ pub fn server(world: &World<Member>, node: NodeId) -> Option<&ServerView> {
     if let View::Server(view) = world.view(node)? { Some(view) } else { None }
 }
 
+/// Returns the servers' present maxraftstate in bytes, which an action may have changed; none if they take no
+/// snapshots by themselves.
+pub fn max_raft_state(world: &World<Member>) -> Option<u64> {
+    // The servers are the first nodes, and all have the same limit.
+    if let MemberConfig::Server(config) = world.config(NodeId(0))? { config.max_raft_state } else { None }
+}
+
 /// Returns the voting members according to this server's log; the first members if the log names none or the
 /// server is down.
 pub fn members_of(world: &World<Member>, roster: Roster, node: NodeId) -> Vec<NodeId> {

@@ -1,6 +1,7 @@
 //! The headlines of decisive moments, each with the hint that explains it.
 
 use super::state::ClusterState;
+use crate::base::{counted, with_commas};
 use crate::check::{Property, Violation};
 use crate::cluster::headline_events::Decisive;
 use crate::cluster::member::Member;
@@ -8,12 +9,15 @@ use crate::cluster::member::client::{op, reply};
 use crate::cluster::member::coordinator::Coordinator;
 use crate::cluster::member::phrases::upper;
 use crate::cluster::operations::Traced;
+use crate::cluster::overload::Overload;
+use crate::cluster::roster::max_raft_state;
 use crate::cluster::service::events::PathEventKind;
+use crate::cluster::service::replicas::StaleSnapshot;
 use crate::cluster::watch::Highlight;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Op, Service};
 use crate::protocols::mapreduce::{Phase, TaskId};
-use crate::sim::Step;
+use crate::sim::{Cause, Step};
 use alloc::format;
 use alloc::string::String;
 
@@ -36,6 +40,14 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
                     format!("{name} installed {}'s snapshot up to entry {index}.", now.name(leader)),
                     "It gets the whole state at once, instead of the entries it missed.",
                 ),
+                None if let Some((size, limit)) = size_and_limit(now, step) => (
+                    format!(
+                        "{name} took a snapshot up to entry {index}: its log had {}, and maxraftstate is {}.",
+                        counted(size, "byte"),
+                        with_commas(limit)
+                    ),
+                    "When its log nears maxraftstate, a server saves its store as a snapshot and drops the applied entries.",
+                ),
                 None => (
                     format!("{name} took a snapshot, and dropped its log up to entry {index}."),
                     "The snapshot holds the result of applying these entries, so the log no longer needs them.",
@@ -51,6 +63,38 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
                 section: "§7",
             })
         }
+        Decisive::SnapshotIgnored(StaleSnapshot { server, index, applied, .. }) => Some(Told {
+            text: format!(
+                "{} ignores the snapshot: it has applied entry {applied}, and the snapshot ends at {index}.",
+                now.name(*server)
+            ),
+            hint: "A stale snapshot has nothing new, and a server's state must never go backwards.".into(),
+            section: "§7",
+        }),
+        Decisive::Redirected { server, client, request } => {
+            let [server, client, leader] = [*server, *client, request.to].map(|node| now.name(node));
+            Some(Told {
+                text: format!(
+                    "{server} answered “not the leader”, so {client} sends “{}” to {leader}.",
+                    op(&request.op)
+                ),
+                hint:
+                    "A client asks one server after another until it finds the leader, and then remembers it."
+                        .into(),
+                section: "§8",
+            })
+        }
+        Decisive::Overloaded(Overload { follower, leader, writes }) => {
+            let (follower, leader) = (now.name(*follower), now.name(*leader));
+            Some(Told {
+                text: format!(
+                    "{follower} timed out: {leader}'s heartbeats are stuck behind {}.",
+                    counted(*writes, "disk write")
+                ),
+                hint: "A message leaves only after its sender's earlier writes.".into(),
+                section: "dissertation §10.2",
+            })
+        }
         Decisive::ReadBlocked { leader, client, get } => {
             let (leader, client) = (now.name(*leader), now.name(*client));
             Some(Told {
@@ -61,6 +105,22 @@ pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decis
             })
         }
     }
+}
+
+/// Returns the size of a server's Raft state just before the snapshot of this step, and maxraftstate. Returns
+/// none if the snapshot had another reason, or if the server runs a user's own Raft.
+fn size_and_limit(now: &ClusterState<'_>, step: &Step<Member>) -> Option<(u64, u64)> {
+    let (_, before, after) = step.raft_change()?;
+    if matches!(step.cause, Cause::Action(_)) || after.delivered.is_some() {
+        return None;
+    }
+
+    // An entry can arrive and be dropped in the same step, so neither view has all dropped entries.
+    let applied = now.watch.applied_log();
+    let dropped = applied
+        .bytes_upto(after.log.base_index())
+        .checked_sub(applied.bytes_upto(before.log.base_index()))?;
+    Some((after.state_size() + dropped, max_raft_state(now.world)?))
 }
 
 fn tell_request(now: &ClusterState<'_>, what: Highlight, server: NodeId, traced: &Traced) -> Option<Told> {

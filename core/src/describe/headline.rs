@@ -8,8 +8,10 @@
 
 use super::describe_violation;
 use super::state::{ClusterState, Event, Remedy};
+use crate::base::counted;
 use crate::base::time::Time;
 use crate::cluster::member::Member;
+use crate::cluster::overload::backlog;
 use crate::cluster::watch::Watch;
 use crate::protocols::kv::Service;
 use crate::protocols::mapreduce::{JobView, Rule, Stage};
@@ -86,7 +88,8 @@ pub fn headline_for(world: &World<Member>, watch: &Watch, focus: Option<Focus>) 
         };
     }
     let (text, hint) = (first(HEADLINES), first(HINTS));
-    let is_sound = now.last_violation().is_none();
+    // The hint about a violation or an overload matters more than the explanation of one event.
+    let is_sound = now.last_violation().is_none() && !now.is_overloaded();
     match now.event {
         Some(Event { section, step, kind, hint: explanation, .. }) => {
             let hint = explanation.filter(|_| is_sound).unwrap_or(hint);
@@ -184,6 +187,9 @@ sentences! {
         "{leader} leads term {term}, but {other} is already in term {later}."
             when (let Some(leader) = now.leader && let Some(other) = now.member_in_later_term())
             with (leader = now.name(leader), term = now.term(leader), other = now.name(other), later = now.term(other));
+        "{leader} leads term {term}, but is overloaded: {writes} wait for its disk."
+            when (let Some(leader) = now.leader && let Some(writes) = backlog(now.world, leader))
+            with (leader = now.name(leader), term = now.term(leader), writes = counted(writes, "write"));
         "{leader} leads term {term} and is serving steady traffic from {clients}."
             when (let Some(leader) = now.leader && !now.loaded_clients().is_empty() && now.missing_heartbeats().is_empty())
             with (leader = now.name(leader), term = now.term(leader), clients = now.names(&now.loaded_clients()));
@@ -264,6 +270,8 @@ sentences! {
             when (now.remedy() == Some(Remedy::Heal));
         "Without a majority nothing is committed. Resume the servers and their disks."
             when (now.remedy() == Some(Remedy::Resume));
+        "The load causes elections: heartbeats queue behind one disk write per request. Switch on Batching."
+            when (now.is_overloaded());
         "Wait: the others will elect a leader."
             when (now.leader_without_majority().is_some());
         "{leader} will step down when it sees the higher term."
@@ -271,8 +279,9 @@ sentences! {
             with (leader = now.name(leader));
         "The first server to time out will start an election."
             when (now.leader.is_none() && !now.members.is_empty());
-        "A new leader learns what is committed once it commits an entry of its own term. Put a key to see it."
-            when (now.commits_unknown_to_leader().is_some() && now.has_clients());
+        "A new leader learns what is committed once it commits an entry of its own term. To see that, {write}."
+            when (now.commits_unknown_to_leader().is_some() && now.has_clients())
+            with (write = now.write_in_words());
         "{leader} can reach a majority, so it commits without {others}."
             when (let Some(leader) = now.leader && !now.unreachable_members().is_empty())
             with (leader = now.name(leader), others = now.names(&now.unreachable_members()));
@@ -286,13 +295,15 @@ sentences! {
             when (now.suggests_drop() && now.watch.service() == Service::Sessions);
         "Try this: drop the next reply, then put a key. The client cannot tell if its put took effect."
             when (now.suggests_drop());
-        "A single server is its own majority. Try this: put a key, and watch the store."
-            when (now.members.len() == 1 && now.suggests_put());
-        "Try this: put a key. A crash of either server would stop the cluster."
-            when (!now.survives_leader_crash() && now.suggests_put());
-        "Try this: crash {leader}, the leader, and watch an election. Or put a key."
+        "A single server is its own majority. Try this: {write}, and watch it commit."
+            when (now.members.len() == 1 && now.suggests_put())
+            with (write = now.write_in_words());
+        "Try this: {write}. A crash of either server would stop the cluster."
+            when (!now.survives_leader_crash() && now.suggests_put())
+            with (write = now.write_in_words());
+        "Try this: crash {leader}, the leader, and watch an election. Or {write}."
             when (let Some(leader) = now.leader && now.suggests_put() && now.suggests_crash())
-            with (leader = now.name(leader));
+            with (leader = now.name(leader), write = now.write_in_words());
         "Try this: crash {leader}, the leader, and watch an election."
             when (let Some(leader) = now.leader && now.survives_leader_crash() && now.suggests_crash())
             with (leader = now.name(leader));

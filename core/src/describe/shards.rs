@@ -1,7 +1,6 @@
 //! The headline and the hint about the state of a sharded cluster.
 
-use crate::base::join_with_and;
-use crate::cluster::member::shards::counted;
+use crate::base::{counted, join_with_and};
 use crate::cluster::member::{Kind, Member, View};
 use crate::cluster::roster::{Roster, leader};
 use crate::cluster::shards::{Overview, Sharding};
@@ -31,7 +30,7 @@ pub(super) fn state(world: &World<Member>, roster: Roster, sharding: &Sharding) 
         return (format!("Group {} has no leader: {up} of 3 replicas are up.", stuck.group), hint);
     }
     if leader(world).is_none() {
-        let hint = "Users keep using the configuration they know, but no change can begin or end.";
+        let hint = "Clients keep using the configuration they know, but no change can begin or end.";
         return ("The store of configurations has no leader.".into(), hint);
     }
     match next {

@@ -150,8 +150,13 @@ impl<'a> ClusterState<'a> {
             return Event { hint: Some(hint), ..event(HeadlineKind::Decisive, text, None) };
         }
         if let Some(told) = decisive.as_ref().and_then(|decisive| decisive::tell(self, step, decisive)) {
-            // The installation follows the sending at once, and must not wait for it to be read.
-            let is_prelude = matches!(decisive, Some(Decisive::SnapshotSent { .. }));
+            // What follows a prelude at once must not wait for the prelude to be read.
+            let is_prelude = match decisive {
+                Some(Decisive::SnapshotSent { .. }) => true,
+                // Most first operations begin with one wrong guess.
+                Some(Decisive::Redirected { request, .. }) => request.attempt <= 2,
+                _ => false,
+            };
             let kind =
                 if is_prelude || *rank == Rank::Minor { HeadlineKind::Event } else { HeadlineKind::Decisive };
             return Event { hint: Some(told.hint), ..event(kind, told.text, Some(told.section)) };
@@ -200,6 +205,15 @@ impl<'a> ClusterState<'a> {
     /// Returns true if there is a client, and none has sent an operation yet.
     pub(super) fn suggests_put(&self) -> bool {
         self.has_clients() && self.watch.operations().iter().next().is_none()
+    }
+
+    /// Names a client's write as the controls of the chosen system do.
+    pub(super) fn write_in_words(&self) -> &'static str {
+        if self.focus == Some(Focus::Raft) { "send a command" } else { "put a key" }
+    }
+
+    pub(super) fn is_overloaded(&self) -> bool {
+        self.watch.news().is_overloaded
     }
 
     pub(super) fn suggests_crash(&self) -> bool {

@@ -55,10 +55,10 @@ pub const ANYTHING: &str = "anything";
 
 /// The actions that have one name in saved runs, but other words in scenarios. `allow load` covers a
 /// concurrent load.
-const SCRIPT_ONLY: [&str; 5] = ["link", "flight", "quality", "request", "concurrent"];
+const SCRIPT_ONLY: [&str; 6] = ["link", "flight", "quality", "request", "concurrent", "max-raft-state"];
 
 /// The words that scenarios use for the actions in [`SCRIPT_ONLY`].
-const SCENARIO_ONLY: [&str; 12] = [
+const SCENARIO_ONLY: [&str; 13] = [
     "open",
     "cut",
     "hold",
@@ -71,10 +71,11 @@ const SCENARIO_ONLY: [&str; 12] = [
     "delay",
     "hurry",
     "clock",
+    "maxraftstate",
 ];
 
 /// The description for users of each word that `allow` can name.
-const DESCRIPTIONS: [(&str, &str); 52] = [
+const DESCRIPTIONS: [(&str, &str); 53] = [
     (ANYTHING, "anything else"),
     ("crash", "crash a node"),
     ("restart", "restart a node"),
@@ -85,7 +86,7 @@ const DESCRIPTIONS: [(&str, &str); 52] = [
     ("clock", "set a clock"),
     ("fire", "force a timeout"),
     ("postpone", "postpone a timer"),
-    ("isolate", "isolate a node"),
+    ("isolate", "cut off a node"),
     ("partition", "partition the network"),
     ("heal", "heal the network"),
     ("cut", "cut a link"),
@@ -119,6 +120,7 @@ const DESCRIPTIONS: [(&str, &str); 52] = [
     ("quiet", "end a load"),
     ("start", "hand a command to a server"),
     ("snapshot", "let a server take a snapshot"),
+    ("maxraftstate", "change maxraftstate"),
     ("transfer", "hand leadership over"),
     ("members", "change the members"),
     ("ask", "ask a node for something"),
@@ -164,6 +166,8 @@ pub(super) fn word(act: &Act) -> &'static str {
         act if act.clock_offset().is_some() => "clock",
         // A request to a node of a user's protocol is written `ask N1 propose "red"`.
         Act::Request { .. } => "ask",
+        #[cfg(splitbrain_unstable)]
+        Act::MaxRaftState { .. } => "maxraftstate",
         act => act.name(),
     }
 }

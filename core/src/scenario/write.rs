@@ -372,6 +372,10 @@ impl<'a> Writer<'a> {
             Act::Ask { node, what } => format!("ask {} {what}", name(node)),
             Act::Network { mode } => format!("network {}", variant_name(mode)),
             Act::Rule { rule, on } => format!("rule {rule} {}", if *on { "on" } else { "off" }),
+            #[cfg(splitbrain_unstable)]
+            Act::MaxRaftState { bytes } => {
+                bytes.map_or("maxraftstate off".into(), |bytes| format!("maxraftstate {bytes} bytes"))
+            }
             Act::Submit { .. } => return None,
             Act::Fault(fault) => self.format_fault(verb, fault)?,
         })

@@ -32,6 +32,7 @@ pub struct Step<N: Node> {
 
 /// What an action found.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(splitbrain_unstable, non_exhaustive)]
 pub enum Found<N: Node> {
     /// The cluster was as the action would have it, so nothing changed.
     Already,
@@ -44,6 +45,9 @@ pub enum Found<N: Node> {
         /// Its contents.
         body: N::Message,
     },
+    /// The action replaced this configuration of a node.
+    #[cfg(splitbrain_unstable)]
+    Config(Rc<N::Config>),
 }
 
 impl<N: Node> Step<N> {

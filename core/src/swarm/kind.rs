@@ -150,7 +150,7 @@ kinds! {
         "A message was lost between two groups that both hear one node."
         |inject| inject.bridge();
     Isolate "isolate" in (350, 5)
-        "A message from or to an isolated node was lost."
+        "A message from or to a node that is cut off was lost."
         |inject| inject.for_a_while(|node, _| (Fault::Isolate { node }, Fault::Heal));
     Sever "sever" in (200, 3)
         "A message was lost between a server and the others, while clients reached them all."
@@ -236,7 +236,7 @@ kinds! {
         |inject| inject.crash(NodeKind::Controller),
         when |step, _| matches!(crashed(step), Some(View::Controller(view)) if view.task != Task::Idle);
     CrashUser "crash-user"
-        "A user of a sharded service forgot the operation it was waiting for."
+        "A client of a sharded service forgot the operation it was waiting for."
         |inject| inject.crash(NodeKind::User),
         when |step, _| matches!(crashed(step), Some(View::User(view)) if view.pending.is_some());
 }

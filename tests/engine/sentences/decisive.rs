@@ -87,6 +87,37 @@ pub(crate) const HEADLINES: &[(&str, Judgement)] = &[
         ),
     ),
     (
+        "{server} took a snapshot up to entry {index}: its log had {size} bytes, and maxraftstate is {limit}.",
+        (
+            "When its log nears maxraftstate, a server saves its store as a snapshot and drops the applied entries.",
+            |event, gaps| {
+                let (was, is) = (event.was().unwrap(), event.is().unwrap());
+                let (size, limit) = (gaps.number(2), gaps.number(3));
+                let has_same_entries = was.log.chain() == is.log.chain();
+                event.at(gaps)
+                    && is.log.base_index() == gaps.number(1)
+                    && size >= limit - limit / 8
+                    && (!has_same_entries || size == was.state_size())
+            },
+        ),
+    ),
+    (
+        "{server} ignores the snapshot: it has applied entry {applied}, and the snapshot ends at {index}.",
+        ("A stale snapshot has nothing new, and a server's state must never go backwards.", |event, gaps| {
+            let is_ignored = noted(event, kv::Note::Raft(raft::Note::SnapshotAlreadyHeld));
+            event.at(gaps) && is_ignored && gaps.number(1) >= gaps.number(2)
+        }),
+    ),
+    (
+        "{server} answered “not the leader”, so {client} sends “{operation}” to {leader}.",
+        (
+            "A client asks one server after another until it finds the leader, and then remembers it.",
+            |event, gaps| {
+                event.heard(gaps, 0) && departed(event).any(|(to, ..)| Some(to) == gaps.node(event.now, 3))
+            },
+        ),
+    ),
+    (
         "{leader} sends its snapshot to {follower}, which has fallen behind.",
         ("The entries that {follower} lacks are no longer in {leader}'s log.", |event, gaps| {
             let is_snapshot =

@@ -29,7 +29,9 @@ const SHORT: [&str; 4] = [
 
 /// Sentences that need a load, a chosen system, or a fault of MapReduce. The random runs have none of these,
 /// so [`taught`] stages them.
-const STAGED: [&str; 28] = [
+const STAGED: [&str; 30] = [
+    "{leader} leads term {term}, but is overloaded: {writes} wait for its disk.",
+    "The load causes elections: heartbeats queue behind one disk write per request. Switch on Batching.",
     "The coordinator pings its workers. If one stays silent, its tasks and its completed maps run again.",
     "Map output stays on its worker's disk, so all maps of a failed worker run again.",
     "Reduce tasks already fetch from the completed maps. Only the reduce function waits for the last one.",

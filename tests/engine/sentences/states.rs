@@ -4,6 +4,7 @@ use super::reading::Reading;
 use crate::violations::tells;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
+use splitbrain::cluster::operations::has_concurrent_requests;
 use splitbrain::cluster::quorum::durable;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{JobView, Phase, Stage, Task};
@@ -187,6 +188,10 @@ pub(crate) const HEADLINES: &[Judgement] = &[
         let later = now.term(gaps.node(now, 2).unwrap());
         leads(now, gaps) && later == gaps.number(3) && later > gaps.number(1)
     }),
+    ("{leader} leads term {term}, but is overloaded: {writes} wait for its disk.", |now, gaps| {
+        let writes = now.world.disk(now.leader.unwrap()).unwrap().pending.len();
+        leads(now, gaps) && gaps.0[2].replace(',', "") == format!("{writes} writes")
+    }),
     ("{leader} leads term {term} and is serving steady traffic from {clients}.", |now, gaps| {
         let has_load = |node| matches!(now.world.view(node), Some(View::Client(view)) if view.load.is_some());
         leads(now, gaps) && now.commits() && gaps.nodes(now, 2).into_iter().all(has_load)
@@ -315,6 +320,10 @@ pub(crate) const HINTS: &[Judgement] = &[
     ("Without a majority nothing is committed. Resume the servers and their disks.", |now, _| {
         is_stuck(now) && now.is_majority(&now.up()) && now.up().into_iter().any(|node| !now.works(node))
     }),
+    (
+        "The load causes elections: heartbeats queue behind one disk write per request. Switch on Batching.",
+        |now, _| has_concurrent_requests(now.world),
+    ),
     ("Wait: the others will elect a leader.", |now, _| is_lonely(now, now.leader) && will_commit(now, &[])),
     ("{leader} will step down when it sees the higher term.", |now, gaps| {
         let leader = gaps.node(now, 0);
@@ -324,7 +333,7 @@ pub(crate) const HINTS: &[Judgement] = &[
         now.leader.is_none() && will_commit(now, &[])
     }),
     (
-        "A new leader learns what is committed once it commits an entry of its own term. Put a key to see it.",
+        "A new leader learns what is committed once it commits an entry of its own term. To see that, {write}.",
         |now, _| now.raft(now.leader.unwrap()).unwrap().commit_index < now.committed.index && now.commits(),
     ),
     ("{leader} can reach a majority, so it commits without {others}.", |now, gaps| {
@@ -343,13 +352,13 @@ pub(crate) const HINTS: &[Judgement] = &[
         "Try this: drop the next reply, then put a key. The client cannot tell if its put took effect.",
         |now, _| now.commits(),
     ),
-    ("A single server is its own majority. Try this: put a key, and watch the store.", |now, _| {
+    ("A single server is its own majority. Try this: {write}, and watch it commit.", |now, _| {
         now.commits() && now.all().len() == 1
     }),
-    ("Try this: put a key. A crash of either server would stop the cluster.", |now, _| {
+    ("Try this: {write}. A crash of either server would stop the cluster.", |now, _| {
         now.commits() && now.all().len() == 2
     }),
-    ("Try this: crash {leader}, the leader, and watch an election. Or put a key.", |now, gaps| {
+    ("Try this: crash {leader}, the leader, and watch an election. Or {write}.", |now, gaps| {
         let node = gaps.node(now, 0).unwrap();
         now.commits()
             && !runs_job(now)

@@ -5,7 +5,7 @@ use super::states::Gaps;
 use splitbrain::cluster::Member;
 use splitbrain::cluster::member::{Message, View};
 use splitbrain::cluster::quorum::durable;
-use splitbrain::node::NodeId;
+use splitbrain::node::{Effect, NodeId};
 use splitbrain::protocols::kv::{self, Command};
 use splitbrain::protocols::raft::{self, Role};
 use splitbrain::sim::{Action, Cause, Fault, Gate, Step, WorldEvent};
@@ -98,6 +98,10 @@ impl Event<'_> {
             && self.was().unwrap().commit_index < gaps.number(last)
     }
 
+    fn sends(&self) -> bool {
+        self.step.effects.iter().any(|effect| matches!(effect, Effect::Send { .. }))
+    }
+
     fn is_of_job(&self) -> bool {
         matches!(&self.step.cause, Cause::Arrival { body: Message::MapReduce(_), .. }) || self.is_alarm()
     }
@@ -145,7 +149,10 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("Nothing changed: {so} already.", |event, _| event.is_idle && event.fault().is_some()),
     ("{message} from {from} to {to} was held back.", |event, _| is_held(event)),
     ("{message} from {from} to {to} were held back.", |event, _| is_held(event)),
-    ("{node} sends “{operation}”.", |event, gaps| event.is_called(gaps)),
+    ("{node} sends “{operation}”.", |event, gaps| event.is_called(gaps) && event.sends()),
+    ("{node} queues “{operation}”: a client runs one operation at a time.", |event, gaps| {
+        event.is_called(gaps) && !event.sends()
+    }),
     ("{node} was asked to hand leadership to {other}.", |event, gaps| event.asked_a_leader(gaps, true)),
     ("{node} was asked to hand leadership to {other}, but only the leader can do that.", |event, gaps| {
         event.asked_a_leader(gaps, false)
@@ -168,7 +175,7 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{node} was asked to make {others} the members of the cluster, but {reason}.", |event, gaps| {
         event.asked_a_leader(gaps, true)
     }),
-    ("A job was submitted, {program}: {maps} map tasks and {reduces} reduce tasks.", |event, _| {
+    ("The {program} job was submitted with {maps} map tasks and {reduces} reduce tasks.", |event, _| {
         matches!(event.step.cause, Cause::Action(Action::Call(..)))
     }),
     ("{manager} began a transaction: it asks for votes.", |event, gaps| event.is_called(gaps)),
@@ -302,6 +309,13 @@ pub(crate) const STEPS: &[Judgement] = &[
             && event.heard(gaps, 1)
             && matches!(message, raft::Message::AppendReply { outcome, .. } if *outcome == told)
     }),
+    (
+        "Entry {index} was delayed or lost on its way to {follower}, so {node} sends it again.",
+        |event, gaps| {
+            let was = event.was().unwrap();
+            event.heard(gaps, 1) && event.sends() && was.log.term_at(gaps.number(0)) == Some(was.current_term)
+        },
+    ),
     ("{node} considers entry {index} committed.", |event, gaps| event.applied(gaps, 1)),
     ("{node} applied entry {index}.", |event, gaps| event.applied(gaps, 1)),
     ("{node} applied entries {first} to {last}.", |event, gaps| event.applied(gaps, 2)),
@@ -345,8 +359,10 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{client} has tried every server without success, and backs off.", |event, gaps| {
         event.is_alarm() && event.at(gaps)
     }),
-    ("{server} told {client} to try another server.", |event, gaps| event.heard(gaps, 0)),
-    ("{server} redirected {client} to {other}.", |event, gaps| event.heard(gaps, 0)),
+    ("{server} is not the leader, and told {client} to ask another server.", |event, gaps| {
+        event.heard(gaps, 0)
+    }),
+    ("{server} is not the leader, and redirected {client} to {other}.", |event, gaps| event.heard(gaps, 0)),
     // Jobs.
     (
         "The coordinator marks {worker} as failed after unanswered pings: 1 completed map runs again.",
@@ -358,17 +374,19 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{worker} begins {task}, attempt {attempt}.", |event, gaps| event.is_of_job() && event.at(gaps)),
     ("{worker} has computed {task} and writes the output.", |event, gaps| event.is_alarm() && event.at(gaps)),
     ("The coordinator gave {task} to {worker}.", |event, gaps| event.heard(gaps, 1)),
-    ("The coordinator counts {task} as completed by {worker}.", |event, gaps| event.heard(gaps, 1)),
+    ("{worker} finished {task}, and the coordinator marks it as done.", |event, gaps| event.heard(gaps, 0)),
     (
-        "The coordinator counts {task} as completed by {worker}. That was the last map: the reduce function can run.",
-        |event, gaps| event.heard(gaps, 1),
+        "{worker} finished {task}, and the coordinator marks it as done. That was the last map: the reduce function can run.",
+        |event, gaps| event.heard(gaps, 0),
     ),
     (
-        "The coordinator counts {task} as completed by {worker}. That was the last one: the job is done.",
-        |event, gaps| event.heard(gaps, 1),
+        "{worker} finished {task}, and the coordinator marks it as done. That was the last task: the job is done.",
+        |event, gaps| event.heard(gaps, 0),
     ),
     ("{worker} reported {task}, attempt {attempt}, which was already complete.", |event, gaps| {
         event.heard(gaps, 0)
     }),
-    ("The storage renamed {worker}'s {count} files atomically.", |event, gaps| event.heard(gaps, 0)),
+    ("The storage renamed {worker}'s files atomically: {old} → {new}, and {count} more.", |event, gaps| {
+        event.heard(gaps, 0)
+    }),
 ];

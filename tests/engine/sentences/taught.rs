@@ -4,7 +4,7 @@ use splitbrain::base::time::Span;
 use splitbrain::cluster::config::MapReduce;
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::{Act, Config, Watch};
-use splitbrain::describe::{Focus, Headline, HeadlineKind, headline, headline_for};
+use splitbrain::describe::{Focus, Headline, HeadlineKind, describe_step, headline, headline_for};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
 use splitbrain::protocols::kv::server::Reads;
@@ -103,7 +103,7 @@ fn after_all_servers_restarted_what_was_committed_is_said_to_be() {
     (0..5).map(NodeId).for_each(|node| lab.act(Fault::Restart { node }));
     let said = lab.play(3_000);
     assert!(said.text.starts_with("“put x 1” is committed, but S"), "{said:?}");
-    assert!(said.hint.ends_with("Put a key to see it."), "{said:?}");
+    assert!(said.hint.ends_with("To see that, put a key."), "{said:?}");
     lab.put("y");
     let said = lab.play(1_000);
     assert!(said.text.contains("Its heartbeats keep the others"), "{said:?}");
@@ -262,7 +262,7 @@ fn under_a_load_the_headline_stands_still() {
 fn a_suggestion_goes_away_once_it_is_followed() {
     let hint = |lab: &Lab| headline_for(lab.0.world(), lab.0.subject(), Some(Focus::Raft)).0.hint;
     let (mut lab, node) = Lab::open(Config::default());
-    assert!(hint(&lab).contains("put a key"));
+    assert!(hint(&lab).ends_with("Or send a command."));
     lab.put("x");
     assert!(hint(&lab).starts_with("An entry is committed once"));
     lab.play(1_000);
@@ -419,4 +419,69 @@ fn a_read_after_a_repeated_append_is_compared_with_a_correct_store() {
     let text = r#"Get x returned "bb", but a store that executes each write once has "b"."#;
     let said = lab.watch(500);
     assert!(has(&said, text, HeadlineKind::Violation), "{said:#?}");
+}
+
+#[test]
+fn a_queued_operation_is_not_said_to_be_sent() {
+    let (mut lab, node) = Lab::open(Config::default());
+    lab.act(Fault::Crash { node });
+    lab.put("a");
+    assert_eq!(lab.play(0).text, "C1 sends “put a 1”.");
+    lab.act(Act::Get { client: lab.named("C1"), key: "a".into() });
+    assert_eq!(lab.play(0).text, "C1 queues “get a”: a client runs one operation at a time.");
+}
+
+#[test]
+fn a_client_that_finds_the_new_leader_is_decisive() {
+    let (mut lab, old) = Lab::open(Config::default());
+    lab.put("x");
+    lab.play(500);
+    // The client will ask the next server, so the one before must win.
+    lab.act(Fault::Crash { node: old });
+    lab.act(Fault::Fire { node: NodeId((old.0 + 4) % 5), timer: "election".into() });
+    lab.put("y");
+    let said = lab.watch(1_000);
+    assert!(has(&said, "“not the leader”, so C1 sends “put y 1” to S", HeadlineKind::Decisive), "{said:#?}");
+}
+
+#[test]
+fn an_entry_that_a_heartbeat_overtakes_is_no_repair_of_a_log() {
+    let mut lab = Lab(Timeline::open(Config { seed: 9, workers: 0, ..Config::default() }).unwrap());
+    lab.play(1_000);
+    lab.put("x");
+    let until = lab.0.world().now() + Span::millis(100);
+    let mut told = String::new();
+    while lab.0.step(until) {
+        told += &describe_step(lab.0.world().last_step(), lab.0.subject().roster()).text;
+    }
+    assert!(told.contains("Entry 1 was delayed or lost on its way to S4, so S3 sends it again."), "{told}");
+}
+
+#[test]
+fn elections_under_a_load_are_explained_and_batching_ends_them() {
+    let under_load = |batching| {
+        let config = Config { servers: 3, workers: 0, batching, ..Config::default() };
+        let mut lab = Lab(Timeline::open(config).unwrap());
+        lab.play(1_000);
+        lab.act(Act::Concurrent { client: lab.named("C2"), requests: 1_000, writes: 1_000, value_bytes: 0 });
+        lab
+    };
+    let blames_load = |said: Headline| said.hint.starts_with("The load causes elections");
+
+    let mut lab = under_load(false);
+    assert!(!blames_load(lab.play_until("S2 leads term 1, but is overloaded: ")));
+    assert!(blames_load(lab.play_until("S1 timed out: S2's heartbeats are stuck behind ")));
+    let first_election = lab.0.world().now();
+    assert!((0..100).all(|_| blames_load(lab.play(20))));
+    lab.act(Act::Quiet { client: lab.named("C2") });
+    assert!(!blames_load(lab.play(0)));
+
+    let mut lab = under_load(false);
+    lab.play(500);
+    lab.act(Fault::Isolate { node: lab.named("S1") });
+    assert!(!blames_load(lab.play_until("S1 timed out")));
+
+    let mut lab = under_load(true);
+    while lab.0.step(first_election) {}
+    assert_eq!(lab.play(500).text, "S2 leads term 1 and is serving steady traffic from C2.");
 }

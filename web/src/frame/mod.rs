@@ -18,7 +18,7 @@ use splitbrain::base::rng::Ratio;
 use splitbrain::check::Property;
 use splitbrain::cluster::member::Member;
 use splitbrain::cluster::quorum::Quorum;
-use splitbrain::cluster::roster::leader;
+use splitbrain::cluster::roster::{leader, max_raft_state};
 use splitbrain::cluster::rules::AllRules;
 use splitbrain::cluster::{Config, Kind, Watch};
 use splitbrain::describe::{Focus, HeadlineKind, describe_violation, headline_for};
@@ -38,6 +38,8 @@ pub struct Frame {
     pub leader: Option<NodeId>,
     /// The servers that vote, for leaders and for entries.
     pub members: Members,
+    /// The servers' present maxraftstate in bytes; null if they take no snapshots by themselves.
+    pub max_raft_state: Option<u64>,
     /// The latest event in one sentence.
     pub headline: String,
     /// The importance of the headline, highest first. The page shows a more important one for longer.
@@ -171,6 +173,7 @@ pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
         end: timeline.end().into(),
         leader: leader(world),
         members: members(world, watch),
+        max_raft_state: max_raft_state(world),
         headline: latest_event.text,
         headline_kind,
         hint: latest_event.hint,

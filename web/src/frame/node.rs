@@ -195,9 +195,7 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
             stalled: world.disk(id).is_some_and(|disk| disk.stalled),
             durable: matches!(roster.kind(id), Some(Kind::Server))
                 .then(|| Durable::of(server::durable_state(world, id))),
-            server: view
-                .and_then(View::of::<kv::Server>)
-                .map(|view| server::server(view, server::durable_state(world, id))),
+            server: view.and_then(View::of::<kv::Server>).map(|view| server::server(world, watch, id, view)),
             client: match (world.node(id), view) {
                 (Some(Member::Client(clerk)), Some(View::Client(view))) => {
                     Some(client::client(clerk, view, roster))

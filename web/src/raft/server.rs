@@ -1,7 +1,9 @@
 //! The state of a key/value server: the Raft state of Figure 2 of the paper, the store that the log is
 //! applied to, and the state on disk that would survive a crash.
 
+use crate::run::moment::Micros;
 use serde::Serialize;
+use splitbrain::cluster::Watch;
 use splitbrain::cluster::member::{Content, File, Member};
 use splitbrain::cluster::operations::is_followed;
 use splitbrain::node::NodeId;
@@ -43,6 +45,10 @@ pub struct Server {
     pub base_term: u64,
     /// The size of that snapshot, in bytes.
     pub snapshot_bytes: u64,
+    /// The size of its Raft state, which is compared with maxraftstate; null for a user's own Raft.
+    pub state_bytes: Option<u64>,
+    /// The last snapshot that it ignored, until it crashes or has a new snapshot.
+    pub stale_snapshot: Option<StaleSnapshot>,
     /// The number of bytes received of a snapshot that is sent in chunks; null if no snapshot is arriving.
     pub receiving: Option<u64>,
     /// For a candidate: the servers that it asked for a vote, and their replies.
@@ -59,6 +65,21 @@ pub struct Server {
     pub sessions: Vec<Session>,
     /// The requests whose log entries are not applied yet.
     pub waiting: Vec<Waiting>,
+}
+
+/// A snapshot that a server ignored, because it had applied all of its entries.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct StaleSnapshot {
+    /// The leader that sent it.
+    pub from: NodeId,
+    /// The index of its last entry.
+    pub index: u64,
+    /// The highest index that the server had applied.
+    pub applied: u64,
+    /// The time at which it arrived.
+    pub at: Micros,
+    /// The step in which it arrived.
+    pub step: u64,
 }
 
 /// The three roles of a Raft server.
@@ -163,7 +184,8 @@ pub(crate) fn durable_state(world: &World<Member>, server: NodeId) -> Option<&Ha
 }
 
 /// Converts a server's state for the page.
-pub(crate) fn server(view: &ServerView, durable: Option<&HardState<Command>>) -> Server {
+pub(crate) fn server(world: &World<Member>, watch: &Watch, id: NodeId, view: &ServerView) -> Server {
+    let is_ours = matches!(world.node(id), Some(Member::Server(server)) if server.guest().is_none());
     let raft = &view.raft;
     let (role, votes, progress) = match &raft.role {
         raft::Role::Follower => (Role::Follower, Vec::new(), Vec::new()),
@@ -182,10 +204,18 @@ pub(crate) fn server(view: &ServerView, durable: Option<&HardState<Command>>) ->
         base: raft.log.base_index(),
         base_term: raft.log.base_term().0,
         snapshot_bytes: raft.snapshot.as_ref().map_or(0, |snapshot| snapshot.data.len()),
+        state_bytes: is_ours.then(|| raft.state_size()),
+        stale_snapshot: watch.replicas().stale_snapshot(id).map(|stale| StaleSnapshot {
+            from: stale.from,
+            index: stale.index,
+            applied: stale.applied,
+            at: stale.moment.at.0,
+            step: stale.moment.step,
+        }),
         receiving: raft.receiving.map(|receiving| receiving.bytes),
         votes,
         progress,
-        durable: Durable::of(durable),
+        durable: Durable::of(durable_state(world, id)),
         store_size: view.store.len(),
         store: view
             .store

@@ -26,7 +26,7 @@ pub struct Mark {
     #[tsify(
         type = "\"election\" | \"leader\" | \"term\" | \"commit\" | \"fault\" | \"violation\" | \"job\" \
                 | \"role\" | \"feat\" | \"duplicate\" | \"snapshot\" | \"install\" | \"retry\" \
-                | \"lost-reply\" | \"task-timeout\" | \"worker-failed\" | \"breach\""
+                | \"lost-reply\" | \"task-timeout\" | \"worker-failed\" | \"breach\" | \"stale-snapshot\""
     )]
     pub kind: &'static str,
     /// The node, if the event concerns a single node.
@@ -116,7 +116,9 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
             let mut mark = basic_mark("fault", description.clone());
             mark.action = action.map(|act| if act.clock_offset().is_some() { "clock" } else { act.name() });
             // Between a leader's name and the verb, the description has its title.
-            if let Some(Act::Fault(fault @ Fault::Crash { .. })) = action {
+            if let Some(Act::Fault(fault @ Fault::Crash { node })) = action
+                && Some(*node) != roster.store()
+            {
                 mark.label = first_clause(&fault.describe(&|node| roster.name(node)));
             }
             mark
@@ -146,6 +148,7 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
                 Highlight::RetryRemembered => ("duplicate", format!("{name} recognised a retry")),
                 Highlight::SnapshotTaken => ("snapshot", format!("{name} took a snapshot")),
                 Highlight::SnapshotInstalled => ("install", format!("{name} installed a snapshot")),
+                Highlight::SnapshotIgnored => ("stale-snapshot", format!("{name} ignored a stale snapshot")),
                 Highlight::ReplyLost => ("lost-reply", format!("the reply to {name} was lost")),
                 Highlight::RequestTimedOut => ("retry", format!("{name}'s request timed out")),
                 Highlight::TaskTimedOut => ("task-timeout", "a task timed out".into()),

@@ -47,6 +47,7 @@ const FOLLOWED: Partial<Record<Mark["kind"], Followed>> = {
   duplicate: { before: 12_000, after: 45_000, routine: 300_000 },
   snapshot: { before: 2_000, after: 20_000, routine: 300_000 },
   install: { before: 20_000, after: 45_000, routine: 300_000 },
+  "stale-snapshot": { before: 20_000, after: 45_000, routine: 300_000 },
   "lost-reply": { before: 6_000, after: 16_000, routine: 300_000 },
   retry: { before: 3_000, after: 22_000, routine: 1_200_000 },
   "worker-failed": { before: 5_000, after: 45_000, routine: 1_000_000 },

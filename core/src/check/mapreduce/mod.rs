@@ -14,6 +14,7 @@ use sequential::Sequential;
 
 use super::{Property, Verdicts};
 use crate::base::tree::Tree;
+use crate::base::{counted, with_commas};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::job::{File, FileName, JobId, Phase, TaskId};
 use crate::protocols::mapreduce::message::Message;
@@ -359,7 +360,9 @@ impl Checker {
                         format!("the output of {id} differs from a sequential run's at {difference}")
                     }
                     None => format!(
-                        "the output of {id} has {count} lines, and a sequential run's has {expected_count}"
+                        "the output of {id} has {}, but that of a sequential run has {}",
+                        counted(count as u64, "line"),
+                        with_commas(expected_count as u64)
                     ),
                 }
             });

@@ -113,6 +113,9 @@ tagged! {
             #[serde(rename = "valueBytes", default, skip_serializing_if = "is_default")]
             value_bytes: u32,
         }
+        /// All servers take their snapshots near this size of Raft's state from now on; with none, never.
+        #[cfg(splitbrain_unstable)]
+        MaxRaftState "max-raft-state" { bytes: Option<u64> }
     }
     or
     /// A fault is injected or repaired.

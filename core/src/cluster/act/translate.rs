@@ -3,7 +3,7 @@
 use super::{Act, clock, named, validate};
 use crate::cluster::config::Config;
 use crate::cluster::member::{self, Kind, Member, MemberConfig};
-use crate::cluster::roster::{Roster, in_charge, server};
+use crate::cluster::roster::{Roster, in_charge, max_raft_state, server};
 use crate::cluster::rules::{AllRules, AnyRule};
 use crate::cluster::{protocol, shards, tester};
 use crate::node::NodeId;
@@ -74,6 +74,8 @@ impl Act {
             // `None` selects all links. They are slower if the servers run a user's own Raft.
             Act::Network { mode } => Ok(Action::Quality(None, mode.quality(config.program.is_some()))),
             Act::Rule { rule, on } => return Ok(switch_rule(config, world, AnyRule::named(&rule)?, on)),
+            #[cfg(splitbrain_unstable)]
+            Act::MaxRaftState { bytes } => return cluster.set_max_raft_state(bytes),
         };
         Ok(vec![action?])
     }
@@ -112,7 +114,8 @@ impl Cluster<'_> {
         match self.roster.kind(node) {
             Some(Kind::Client) => Ok(Action::Call(node, member::Request::Client(request))),
             Some(Kind::User) if uses_locks => {
-                Err("the users of a sharded service have no locks: they can get, and put at a version".into())
+                Err("the clients of a sharded service have no locks: they can get, and put at a version"
+                    .into())
             }
             Some(Kind::User) => Ok(Action::Call(node, member::Request::User(request))),
             _ => {
@@ -141,6 +144,23 @@ impl Cluster<'_> {
         let data = tester::written(&view.raft, index)
             .ok_or_else(|| format!("{} has no entry {index} for a snapshot", name()))?;
         Ok(call_server(node, raft::Request::Snapshot { index, data }))
+    }
+
+    #[cfg(splitbrain_unstable)]
+    fn set_max_raft_state(&self, bytes: Option<u64>) -> Result<Vec<Action<Member>>, String> {
+        let Config { host, program, servers, .. } = self.config;
+        let is_sharded = self.roster.all(Kind::Replica).next().is_some();
+        if *host != kv::server::Host::Service || program.is_some() || *servers == 0 || is_sharded {
+            return Err("only the built-in key/value service can change maxraftstate while it runs: set it for a new run".into());
+        }
+        Config::check_max_raft_state(bytes)?;
+
+        let configure = |node| {
+            let old = self.world.config(node)?;
+            let new = old.clone().with_max_raft_state(bytes);
+            (new != *old).then_some(Action::Configure(node, new))
+        };
+        Ok(self.roster.servers().filter_map(configure).collect())
     }
 
     fn transfer(&self, node: NodeId, to: NodeId) -> Translated {
@@ -179,14 +199,14 @@ pub(super) fn call_server(node: NodeId, request: raft::Request<kv::Command>) -> 
 }
 
 /// Returns the actions that switch a rule on or off: a new configuration for each node whose rules change.
-/// Workers keep their speed.
+/// Workers keep their speed, and servers their maxraftstate.
 fn switch_rule(config: &Config, world: &World<Member>, rule: AnyRule, on: bool) -> Vec<Action<Member>> {
     let rules = AllRules::of(world).switched(rule, on);
     let configs = world.ids().zip(config.members(&rules)).map(|(node, member)| {
         // The speed is in per cent. `config.members` builds each node's configuration anew, without a changed
         // speed.
         let speed = world.config(node).map_or(100, MemberConfig::speed);
-        (node, member.at_speed(speed))
+        (node, member.at_speed(speed).with_max_raft_state(max_raft_state(world)))
     });
     let changed = configs.filter(|(node, member)| world.config(*node) != Some(member));
     changed.map(|(node, member)| Action::Configure(node, member)).collect()

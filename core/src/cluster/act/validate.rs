@@ -26,7 +26,7 @@ pub(super) fn fault(fault: &Fault, roster: Roster, world: &World<Member>) -> Res
             Err(format!("{} has no timer `election` running, because it leads", roster.name(*node)))
         }
         Fault::Crash { node } | Fault::Wipe { node } if roster.kind(*node) == Some(Kind::Caller) => {
-            Err("the client cannot crash, because the properties depend on its requests: isolate it instead"
+            Err("the client cannot crash, because the properties depend on its requests: cut it off instead"
                 .into())
         }
         _ => Ok(()),

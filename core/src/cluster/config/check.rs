@@ -106,15 +106,18 @@ impl Config {
         Ok(())
     }
 
-    fn check_service(&self) -> Result<(), String> {
-        const MAX_THRESHOLD: u64 = 1 << 32;
-        if let Some(limit) = self.max_raft_state
-            && !(256..=MAX_THRESHOLD).contains(&limit)
-        {
-            return Err(format!(
-                "a snapshot threshold of {limit} bytes is out of range: use 256 to {MAX_THRESHOLD}, or null for no snapshots"
-            ));
+    pub(in crate::cluster) fn check_max_raft_state(bytes: Option<u64>) -> Result<(), String> {
+        const MAX_BYTES: u64 = 1 << 32;
+        match bytes {
+            None | Some(256..=MAX_BYTES) => Ok(()),
+            Some(limit) => Err(format!(
+                "a maxraftstate of {limit} bytes is out of range: use 256 to {MAX_BYTES}, or null for no snapshots"
+            )),
         }
+    }
+
+    fn check_service(&self) -> Result<(), String> {
+        Config::check_max_raft_state(self.max_raft_state)?;
         if self.lease_drift > 1_000_000 {
             let drift = self.lease_drift;
             return Err(format!("clocks that drift apart by {drift} parts in a million: use 0 to 1000000"));

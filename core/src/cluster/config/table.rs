@@ -136,7 +136,7 @@ settings! {
         max_raft_state "maxRaftState": Option<u64> = None => About::new(Amount("bytes")).nullable()
             .line("snapshot-near 800 bytes", "servers take a snapshot when their state on disk nears this size")
             .listed_at(24).written_at(14).shrinking(Attempt(4))
-            .field(Field::new(Group::Service, 4, "Snapshot threshold, bytes").min(256).max(MAX_SIZE).empty("never")
+            .field(Field::new(Group::Service, 4, "maxraftstate, bytes").min(256).max(MAX_SIZE).empty("never")
                 .title("A server whose log grows near this size takes a snapshot; empty for never (§7)"));
 
         /// The most bytes of a snapshot that one message carries; `null` if snapshots are sent whole.
@@ -202,8 +202,8 @@ settings! {
             .line("lease-look 5 s",
                 "how often a leader checks whether its lease has ended; at every read if not said")
             .listed_at(22).written_at(17).shrinking(Attempt(7))
-            .field(Field::new(Group::Service, 3, "Check the lease every, ms")
-                .unit(MILLISECOND).min(MILLISECOND).empty("read")
+            .field(Field::new(Group::Service, 3, "Lease check interval, ms")
+                .unit(MILLISECOND).min(MILLISECOND).empty("at every read")
                 .title("With reads under a lease: how often a leader checks whether its lease has expired; \
                     empty to check at every read"));
 

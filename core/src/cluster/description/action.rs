@@ -52,6 +52,18 @@ pub(super) fn sentence(
             )
         }
         Action::Quality(..) => "The quality of every link was changed.".into(),
+        #[cfg(splitbrain_unstable)]
+        Action::Configure(node, MemberConfig::Server(new))
+            if let Some(Found::Config(old)) = &step.found
+                && matches!(&**old, MemberConfig::Server(old) if old.max_raft_state != new.max_raft_state) =>
+        {
+            let limit = new.max_raft_state.map_or("off".into(), |bytes| crate::base::counted(bytes, "byte"));
+            // The servers change in a row, and only the last step is news.
+            if roster.servers().last() != Some(*node) {
+                return Sentence::quiet(format!("{}'s maxraftstate is now {limit}.", names.of(*node)));
+            }
+            format!("Every server's maxraftstate is now {limit}.")
+        }
         Action::Configure(node, config) => describe_configuration(&names.of(*node), config),
         Action::Call(node, _) if let Some(Intervention::ClockOffset(offset)) = step.intervention() => {
             let (name, by) = (names.of(*node), Span(offset.unsigned_abs()));

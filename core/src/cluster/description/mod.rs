@@ -78,7 +78,7 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
         Cause::Action(action) => return action::sentence(action, step, roster, names),
         Cause::Start { node, incarnation, .. } => return describe_start(names, *node, *incarnation),
         Cause::Configured { node, .. } => {
-            return Sentence::quiet(format!("{} follows the new rules.", names.of(*node)));
+            return Sentence::quiet(format!("{} now uses the new settings.", names.of(*node)));
         }
         Cause::Missed { from, to, body, why, .. } => {
             let (from, to, what) = (names.of(*from), names.of(*to), body.name());

@@ -8,6 +8,7 @@ use super::part::{Called, Part, Setup, describe_routine};
 use super::phrases::{Names, Phrase, Sentence, Topic, one};
 use super::server::raft;
 use super::turn::Turn;
+use crate::base::counted;
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::kv::clerk::{Config as ClerkConfig, File, Incarnation, Request, Timer};
@@ -137,6 +138,13 @@ impl Part for Clerk {
             }
             Input::Message { from, .. } => describe_routine(turn, names, *from),
             Input::Timer(timer) => describe_timer(turn, names, *timer),
+            Input::Call { request: Request::Do(asked), .. }
+                if turn.both().is_some_and(|(before, after)| after.queued > before.queued) =>
+            {
+                let name = names.of(turn.node);
+                let text = format!("{name} queues “{}”: a client runs one operation at a time.", op(asked));
+                Sentence::plain(Topic::Client, text)
+            }
             Input::Call { request, .. } => {
                 Sentence::plain(Topic::Client, describe_request(&names.of(turn.node), request))
             }
@@ -231,7 +239,10 @@ fn describe_request(name: &str, request: &Request) -> String {
         }
         Request::Do(asked) => format!("{name} sends “{}”.", op(asked)),
         Request::Load { every, mix } => {
-            format!("{name} starts a steady load: an operation over {} keys every {every}.", mix.key_count())
+            format!(
+                "{name} starts a steady load: one operation every {every}, on {}.",
+                counted(mix.key_count().into(), "key")
+            )
         }
         Request::Quiet => format!("{name}'s steady load ended."),
         #[cfg(splitbrain_unstable)]
@@ -312,10 +323,10 @@ fn describe_reply(
             asked => format!("{client}'s “{}” did nothing: {}.", op(asked), reply(answer)),
         },
         (Outcome::NotLeader { leader: Some(leader) }, Some(_)) => {
-            format!("{server} redirected {client} to {}.", names.of(*leader))
+            format!("{server} is not the leader, and redirected {client} to {}.", names.of(*leader))
         }
         (Outcome::NotLeader { leader: None }, Some(_)) => {
-            format!("{server} told {client} to try another server.")
+            format!("{server} is not the leader, and told {client} to ask another server.")
         }
         _ => {
             let text = format!("{client} ignored an answer from {server}: it is no longer waiting for it.");

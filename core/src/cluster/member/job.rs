@@ -4,10 +4,11 @@ use super::coordinator::Coordinator;
 use super::part::Setup;
 use super::phrases::{Phrase, Sentence, Topic, one};
 use super::scheduling;
+use crate::base::counted;
 use crate::cluster::config::{Config as Cluster, Coordination};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::message::{Answer, AttemptOutcome, FileRequest, Message};
-use crate::protocols::mapreduce::{Config, Disks, Store};
+use crate::protocols::mapreduce::{Config, Disks, Note, Store};
 use alloc::format;
 use alloc::string::String;
 
@@ -63,24 +64,36 @@ pub(super) fn describe_retry(name: &str) -> Sentence {
 }
 
 /// Describes what the node named `to` did with a file request of the node named `from`. The two are the same
-/// if a worker uses its own disk.
-pub(super) fn describe_file_request(from: &str, to: &str, request: &FileRequest) -> Sentence {
+/// if a worker uses its own disk. `notes` are those of the step.
+pub(super) fn describe_file_request(from: &str, to: &str, request: &FileRequest, notes: &[Note]) -> Sentence {
     match request {
         FileRequest::Rename { moves } => {
             let whose = if from == to { "its".into() } else { format!("{from}'s") };
-            let text = match moves.first() {
-                Some(first) if moves.len() == 1 => {
-                    format!("{to} renamed {whose} file to {}.", first.to)
+            let text = match &moves[..] {
+                _ if notes.contains(&Note::DoneBefore) => {
+                    format!("{to} has nothing to rename for {from}: the final files exist already.")
                 }
-                _ => format!("{to} renamed {whose} {} files atomically.", moves.len()),
+                _ if notes.contains(&Note::NoSuchFile) => {
+                    format!("{to} cannot rename {whose} files: one is missing or incomplete.")
+                }
+                [] => format!("{to} has nothing to rename for {from}."),
+                [only] => {
+                    format!("{to} renamed {whose} file atomically: {} → {}.", only.from.file, only.to.file)
+                }
+                [first, others @ ..] => format!(
+                    "{to} renamed {whose} files atomically: {} → {}, and {} more.",
+                    first.from.file,
+                    first.to.file,
+                    others.len()
+                ),
             };
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
         FileRequest::Create { files, .. } => {
-            Sentence::quiet(format!("{to} creates {} files for {from}.", files.len()))
+            Sentence::quiet(format!("{to} creates {} for {from}.", counted(files.len() as u64, "file")))
         }
         FileRequest::Append { file, .. } => {
-            Sentence::quiet(format!("{to} takes a piece of {file} from {from}."))
+            Sentence::quiet(format!("{to} writes a piece of {file} for {from}."))
         }
         FileRequest::Read { file, .. } => Sentence::quiet(format!("{to} sends {file} to {from}.")),
         FileRequest::RemoveTemporary { .. } => {

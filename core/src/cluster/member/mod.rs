@@ -94,6 +94,14 @@ impl MemberConfig {
         if let MemberConfig::Worker(config) = self { config.speed } else { 100 }
     }
 
+    /// Returns this configuration with another maxraftstate. Only a server's configuration changes.
+    pub(super) fn with_max_raft_state(mut self, bytes: Option<u64>) -> MemberConfig {
+        if let MemberConfig::Server(config) = &mut self {
+            config.max_raft_state = bytes;
+        }
+        self
+    }
+
     /// Returns this configuration with another computing speed. Only a worker's configuration changes.
     #[must_use]
     pub fn at_speed(self, speed: u32) -> MemberConfig {

@@ -38,7 +38,7 @@ impl Part for Store {
         let name = names.of(turn.node);
         match &turn.input {
             Input::Message { from, body: Message::File { request, .. } } => {
-                job::describe_file_request(&names.of(*from), &name, request)
+                job::describe_file_request(&names.of(*from), &name, request, &turn.notes)
             }
             Input::Message { from, .. } => describe_routine(turn, names, *from),
             Input::Timer(_) => job::describe_retry(&name),

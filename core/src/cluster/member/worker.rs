@@ -89,7 +89,9 @@ fn describe_message(
         }
         Message::Answer { .. } => Sentence::quiet(format!("{name} gets no new task for now.")),
         Message::Reported { .. } => Sentence::quiet(format!("{name} knows that its report arrived.")),
-        Message::File { request, .. } => job::describe_file_request(&names.of(from), name, request),
+        Message::File { request, .. } => {
+            job::describe_file_request(&names.of(from), name, request, &turn.notes)
+        }
         _ => describe_routine(turn, names, from),
     }
 }

@@ -58,7 +58,7 @@ achievements! {
     "old-leader-steps-down" "Raft §5.1" "You made a leader step down."
         "Force an election timeout on a follower while there is a leader." leader_stepped_down;
     "two-leaders" "Raft §5.1" "You made two servers lead at the same time."
-        "Isolate the leader, and wait until the others have elected a new one." two_lead;
+        "Cut off the leader, and wait until the others have elected a new one." two_lead;
     "five-seconds-without-a-leader" "Raft §5.2" "You kept the cluster without a leader for five seconds."
         "Crash the leader and enough followers that no majority is left." nobody_led;
     "split-vote" "Raft §5.2" "You caused a split vote."

@@ -4,18 +4,22 @@
 //! search old steps, and it is right after a seek, a step back and a new branch too, because the timeline
 //! keeps the news with its checkpoints.
 
+use super::overload::Overload;
 use crate::base::time::{Span, Time};
 use crate::check::{Property, Violation};
 use crate::cluster::description::topic;
 use crate::cluster::member::phrases::Topic;
-use crate::cluster::member::{Member, Message, Output};
+use crate::cluster::member::{Member, Message, Output, Request};
 use crate::cluster::operations::{Operations, Traced};
 use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::coordinator;
 use crate::cluster::roster::{Roster, leader, server};
 use crate::cluster::service::events::{PathEvent, PathEventKind};
+use crate::cluster::service::replicas::StaleSnapshot;
 use crate::cluster::watch::{Highlight, Highlighted, Lane, Mark, MarkKind};
 use crate::node::{Effect, NodeId};
+use crate::protocols::kv::message::Outcome;
+use crate::protocols::kv::view::Pending;
 use crate::protocols::kv::{self, Op, clerk};
 use crate::protocols::mapreduce::Stage;
 use crate::protocols::raft::{self, Role, Term};
@@ -75,6 +79,14 @@ pub(crate) enum Decisive {
         leader: NodeId,
         follower: NodeId,
     },
+    SnapshotIgnored(StaleSnapshot),
+    Overloaded(Overload),
+    /// A server has answered that it is not the leader, and the client's next request goes to the leader.
+    Redirected {
+        server: NodeId,
+        client: NodeId,
+        request: Pending,
+    },
     /// A get has reached a leader that can get no answers from a majority.
     ReadBlocked {
         leader: NodeId,
@@ -98,6 +110,8 @@ pub struct News {
     pub(crate) has_crash: bool,
     /// True once a reply was dropped. The hints then stop suggesting it.
     pub(crate) has_dropped_reply: bool,
+    /// True once the load has caused an election, until a fault, a setting or another load changes the run.
+    pub(crate) is_overloaded: bool,
 }
 
 impl News {
@@ -125,6 +139,8 @@ impl News {
         if acted {
             self.has_crash |= matches!(step.cause, Cause::Action(Action::Fault(Fault::Crash { .. })));
             self.has_dropped_reply |= highlights.iter().any(|one| one.what == Highlight::ReplyLost);
+            self.is_overloaded &=
+                matches!(step.cause, Cause::Action(Action::Call(_, Request::Client(clerk::Request::Do(_)))));
         }
         let ranks = marks.iter().filter_map(|mark| match mark.kind {
             MarkKind::Violation(_) => Some(Rank::Broken),
@@ -142,10 +158,16 @@ impl News {
             || changes_members(step)
             || self.is_forced_timer(step)
             || self.detect_new_split_vote(world, roster);
-        let mut decisive = snapshot_sent(world).or_else(|| read_blocked(world, roster, operations));
+        let mut decisive = snapshot_sent(world)
+            .or_else(|| read_blocked(world, roster, operations))
+            .or_else(|| self.redirected(world, operations));
+        if let Some(overload) = Overload::of(world).filter(|_| !self.is_forced_timer(step)) {
+            self.is_overloaded = true;
+            decisive = Some((Rank::Notable, Decisive::Overloaded(overload)));
+        }
         // Of several with the highest rank, the first highlight is told.
         for highlight in highlights.iter().rev() {
-            if let Some(ranked) = rank_highlight(highlight, acted, operations)
+            if let Some(ranked) = rank_highlight(world, highlight, acted, operations)
                 && decisive.as_ref().is_none_or(|(known, _)| ranked.0 <= *known)
             {
                 decisive = Some(ranked);
@@ -201,6 +223,24 @@ impl News {
         } else if let Some((_, leaders)) = self.rivals.as_mut().filter(|(shared, _)| *shared == term) {
             leaders.push(node);
         }
+    }
+
+    /// Recognises the end of a client's search for the leader, for an operation that an action asked for.
+    /// While the cluster is stuck, its state says more than each further redirection.
+    fn redirected(&self, world: &World<Member>, operations: &Operations) -> Option<(Rank, Decisive)> {
+        let step = world.last_step();
+        let Cause::Arrival { from, body: Message::Kv(reply), .. } = &step.cause else { return None };
+        let kv::Message::Reply { outcome: Outcome::NotLeader { .. }, .. } = reply else { return None };
+        let (client, before, after) = step.change_of::<kv::Clerk>()?;
+        let request = after.pending.as_ref()?;
+
+        let finds_leader = self.stalled_since.is_none()
+            && request.attempt > before.pending.as_ref()?.attempt
+            && leader(world) == Some(request.to)
+            && operations.of_request((after.session, request.number))?.operation.asked;
+        finds_leader.then(|| {
+            (Rank::Notable, Decisive::Redirected { server: *from, client, request: request.clone() })
+        })
     }
 
     /// Returns true if this step is a timer that an action has just made run out early. The headline tells
@@ -272,8 +312,19 @@ impl News {
 
 /// Returns the rank of a highlight; none if it only repeats an earlier one. `acted` is true if an action
 /// caused its step.
-fn rank_highlight(highlight: &Highlighted, acted: bool, operations: &Operations) -> Option<(Rank, Decisive)> {
+fn rank_highlight(
+    world: &World<Member>,
+    highlight: &Highlighted,
+    acted: bool,
+    operations: &Operations,
+) -> Option<(Rank, Decisive)> {
     let &Highlighted { what, node, request } = highlight;
+    if what == Highlight::SnapshotIgnored {
+        let stale = StaleSnapshot::of(world)?;
+        // A leader repeats a snapshot until it is acknowledged. Such a copy must not hide the installation.
+        let rank = if stale.applied > stale.index { Rank::Notable } else { Rank::Minor };
+        return Some((rank, Decisive::SnapshotIgnored(stale)));
+    }
     let Some((request, event)) = request else {
         let is_routine = what == Highlight::SnapshotTaken && !acted;
         return Some((if is_routine { Rank::Minor } else { Rank::Notable }, Decisive::OfNode { what, node }));

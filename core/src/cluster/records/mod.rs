@@ -9,3 +9,4 @@ mod histogram;
 pub mod headline_events;
 pub mod achievements;
 pub mod difference;
+pub(crate) mod overload;

@@ -13,7 +13,7 @@ use crate::cluster::member::{Member, Note};
 use crate::cluster::service::events::{PathEvent, PathEventKind, RequestId};
 use crate::cluster::service::replicas::SnapshotRecord;
 use crate::node::NodeId;
-use crate::protocols::mapreduce;
+use crate::protocols::{kv, mapreduce, raft};
 use crate::sim::{Cause, Step};
 use alloc::vec::Vec;
 
@@ -45,6 +45,7 @@ highlights! {
     TaskTimedOut "A task timed out.";
     Breach "A step broke an assumption of the protocol.";
     WorkerFailed "The coordinator marked a worker as failed.";
+    SnapshotIgnored "A server ignored a stale snapshot.";
 }
 
 /// The sentences of the marks of [`Highlight::Breach`]. A mark's sentence is static, so it names only the
@@ -125,6 +126,7 @@ pub(super) fn find(
         Some(SnapshotRecord { from: Some(_), .. }) => Some(Highlight::SnapshotInstalled),
         Some(_) => Some(Highlight::SnapshotTaken),
         None => step.notes().find_map(|note| match note {
+            Note::Kv(kv::Note::Raft(raft::Note::SnapshotAlreadyHeld)) => Some(Highlight::SnapshotIgnored),
             Note::MapReduce(mapreduce::Note::Overdue) => Some(Highlight::TaskTimedOut),
             #[cfg(splitbrain_unstable)]
             Note::MapReduce(mapreduce::Note::WorkerDead | mapreduce::Note::WorkerRestarted) => {

@@ -16,8 +16,8 @@ use crate::cluster::operations::{Operations, has_concurrent_requests};
 use crate::cluster::service::linearization::Linearization;
 use crate::cluster::service::replicas::Replicas;
 use crate::cluster::service::{events, replicas};
-use crate::protocols::kv;
 use crate::protocols::raft::log::Index;
+use crate::protocols::{kv, raft};
 use crate::sim::{Cause, Step, World, WorldEvent};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -148,6 +148,7 @@ impl Records {
 fn is_raft_only(step: &Step<Member>) -> bool {
     let is_of_raft = |body: &Message| matches!(body, Message::Kv(kv::Message::Raft(_)));
     let has_plain_cause = match &step.cause {
+        _ if matches!(step.raft_arrival(), Some((_, raft::Message::InstallSnapshot { .. }))) => false,
         Cause::Arrival { body, .. } => is_of_raft(body),
         Cause::Missed { .. } | Cause::Action(_) | Cause::Alarm { .. } => false,
         _ => true,

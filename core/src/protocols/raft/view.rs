@@ -2,6 +2,7 @@
 //! Figure 2 in the paper.
 
 use super::log::{Command, Index, Log, Term};
+use super::node::HEADER_BYTES;
 use super::snapshot::Snapshot;
 use crate::base::time::Time;
 use crate::node::NodeId;
@@ -41,6 +42,14 @@ pub struct View<C: Command> {
     /// memory holds may differ.
     #[serde(skip)]
     pub delivered: Option<Log<C>>,
+}
+
+impl<C: Command> View<C> {
+    /// Returns [`Raft::state_size`](super::Raft::state_size) in bytes. A guest has an encoding of its own, to
+    /// which this does not apply.
+    pub fn state_size(&self) -> u64 {
+        HEADER_BYTES + self.log.bytes()
+    }
 }
 
 /// The state of a server before its first start.

@@ -48,7 +48,7 @@ crate::base::rules::rules! {
     VersionsMoveWithShard "versions-move-with-shard" Safety "6.5840 Lab 5A"
         "A key has the same version in its new group as in its old one.";
     MaybeAcrossGroups "maybe-across-groups" Safety "6.5840 Lab 5A"
-        "A user remembers that a put went unanswered when it turns to another group, and answers “maybe” if that group refuses the put.";
+        "A client remembers that a put went unanswered when it turns to another group, and answers “maybe” if that group refuses the put.";
     NextSavedFirst "next-saved-first" Safety "6.5840 Lab 5B"
         "A controller saves the next configuration before it moves a shard, so that another controller can finish the change.";
     ConfigurationPutAtVersion "configuration-put-at-version" Safety "6.5840 Lab 5C"

@@ -287,6 +287,14 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         "the client of a protocol asks and never retries, so the outcome may stay unknown; `allow` calls this `ask`",
         |rest, _| node_statement(rest, |more| request(more, name_once)),
     ),
+    #[cfg(splitbrain_unstable)]
+    Syntax::new("maxraftstate 800 bytes", "changes `snapshot-near` from now on; also `off`", |rest, _| {
+        let bytes = match rest {
+            "off" => None,
+            _ => Some(number(rest.strip_suffix(" bytes").ok_or(LineError::Syntax)?)?),
+        };
+        Ok(Statement::Plain(Act::MaxRaftState { bytes }))
+    }),
     Syntax::new(
         "rule current-term-commit off",
         "every node works without this rule from now on",

@@ -350,7 +350,7 @@ faults! {
     Reseed "reseed" { seed: u64 }
         needs(_world) if *seed < 1 << 53 { Ok(()) } else { Err(ActionError::BadSeed(*seed)) },
         does(world) world.rng = KeyedRng::new(*seed),
-        describe(_name) format!("The run was reseeded with {seed}: random draws differ from here on");
+        describe(_name) format!("The random seed was changed to {seed}: random draws differ from here on");
 }
 
 /// What can happen to one message.

@@ -5,6 +5,7 @@
 //! did. `turn.both()` gives its state before and after the step; none if the step changed nothing.
 
 use super::{Config, Content, Coordinator, File, Message, Timer};
+use crate::base::counted;
 use crate::cluster::config::{Config as Cluster, Coordination};
 use crate::cluster::member::part::{Called, Part, Setup, describe_routine};
 use crate::cluster::member::phrases::{Names, Sentence, Topic};
@@ -57,7 +58,9 @@ impl Part for Coordinator {
     /// client.
     fn written(write: &FileOp<File, Content>, _: Names<'_>) -> String {
         match write {
-            FileOp::Put(_, Content::Job(journal)) => format!("{} jobs accepted", journal.jobs),
+            FileOp::Put(_, Content::Job(journal)) => {
+                format!("{} accepted", counted(journal.jobs.into(), "job"))
+            }
             _ => "its incarnation number".into(),
         }
     }
@@ -81,10 +84,11 @@ impl Part for Coordinator {
             Input::Call { request: Request::Submit(job), .. } => {
                 let app = &job.spec().app;
                 // Only a program that a user wrote has source `code`.
-                let app = if app.code().is_some() { "a user's program" } else { app.name() };
-                let (maps, reduces) = (job.map_tasks(), job.reduce_tasks());
-                let text =
-                    format!("A job was submitted, {app}: {maps} map tasks and {reduces} reduce tasks.");
+                let what =
+                    if app.code().is_some() { "A job".into() } else { format!("The {} job", app.name()) };
+                let maps = counted(job.map_tasks().into(), "map task");
+                let reduces = counted(job.reduce_tasks().into(), "reduce task");
+                let text = format!("{what} was submitted with {maps} and {reduces}.");
                 Sentence::plain(Topic::Mapreduce, text)
             }
             Input::Start | Input::Configure(_) => Sentence::quiet(String::new()),
@@ -96,7 +100,7 @@ impl Part for Coordinator {
 fn describe_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
     match timer {
         mapreduce::Timer::Overdue if turn.noted(Note::Overdue.into()) => {
-            let text = format!("{name} timed out a task: another worker will get it.");
+            let text = format!("A task timed out, so {name} will reassign it.");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
         mapreduce::Timer::Overdue => Sentence::quiet(format!("{name} looked for overdue tasks.")),
@@ -173,17 +177,17 @@ fn describe_report(
     // Nothing has changed yet: a replicated coordinator first saves the report in the key/value service, and
     // counts it later.
     let Some((before, after)) = turn.both() else {
-        let text = format!("{coordinator} saves that {worker} completed {task}, before it counts the task.");
+        let text = format!("{coordinator} saves {worker}'s report before it marks {task} as done.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
     };
     // The stage of the latest job; none if there is no job.
     let stage = |view: &mapreduce::CoordinatorView| view.job.as_ref().map(|job| job.stage);
     let rest = match stage(after).filter(|_| stage(before) != stage(after)) {
         Some(Stage::Reduce) => " That was the last map: the reduce function can run.",
-        Some(Stage::Done) => " That was the last one: the job is done.",
+        Some(Stage::Done) => " That was the last task: the job is done.",
         _ => "",
     };
-    let text = format!("{coordinator} counts {task} as completed by {worker}.{rest}");
+    let text = format!("{worker} finished {task}, and {coordinator} marks it as done.{rest}");
     Sentence::new(Topic::Mapreduce, "MapReduce §3.2", text)
 }
 

@@ -117,7 +117,7 @@ fn describe_client_request(
     let text = match (reply, note) {
         (Some(Outcome::NotLeader { leader: Some(leader) }), _) => {
             format!(
-                "{server} is not the leader, so it redirects {client} to {}: “{asked}”.",
+                "{server} is not the leader, so it redirects {client}'s “{asked}” to {}.",
                 names.of(*leader)
             )
         }

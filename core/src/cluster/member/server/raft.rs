@@ -7,7 +7,7 @@ use crate::cluster::member::turn::Turn;
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command, Server, ServerView};
 pub(super) use crate::protocols::raft::Note;
-use crate::protocols::raft::{Appended, Message, Received, Role, Timer, Vote};
+use crate::protocols::raft::{Appended, Message, Received, Role, Sending, Timer, Vote};
 use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
@@ -440,6 +440,14 @@ fn describe_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome:
         Appended::Match(index) => {
             (Topic::Quiet, format!("{to} knows that {from} holds everything up to {index}."))
         }
+        // This needs no fault: a heartbeat can overtake the entry that was sent just before it.
+        Appended::TooShort { last_index } if sends_again(turn, last_index + 1) => (
+            Topic::Replication,
+            format!(
+                "Entry {} was delayed or lost on its way to {from}, so {to} sends it again.",
+                last_index + 1
+            ),
+        ),
         Appended::TooShort { last_index } => (
             Topic::Replication,
             format!("{to} learned that {from}'s log ends at {last_index}, and backs up."),
@@ -453,6 +461,22 @@ fn describe_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome:
         Appended::Stale => (Topic::Quiet, format!("{to} learned from {from} that its term is over.")),
     };
     Sentence::new(topic, "§5.3", text)
+}
+
+/// Returns true if the leader answers a rejection by sending the entry at `index`, which it has sent to that
+/// follower before without an acknowledgement.
+fn sends_again(turn: &Turn<'_, Server>, index: u64) -> bool {
+    let (Some(before), [(follower, kv::Message::Raft(sent))]) = (turn.before, &turn.sent[..]) else {
+        return false;
+    };
+    let Role::Leader { progress } = &before.raft.role else { return false };
+    let Some((_, known)) = progress.iter().find(|(peer, _)| peer == follower) else { return false };
+
+    // For entries of earlier terms, `next_index` is only a guess.
+    before.raft.log.term_at(index) == Some(before.raft.current_term)
+        && known.sending == Sending::Replicating
+        && (known.match_index + 1..known.next_index).contains(&index)
+        && matches!(sent, Message::AppendEntries { prev_log_index, .. } if prev_log_index + 1 == index)
 }
 
 /// Describes the entries that a leader committed in this step, after a message of `from`; none if it

@@ -1,7 +1,8 @@
 //! A controller as a part of a cluster. A `Turn` is one step of it; its views `before` and `after` are none
 //! if nothing changed.
 
-use super::{SECTION, counted, courier_config, courier_rules_off};
+use super::{SECTION, courier_config, courier_rules_off};
+use crate::base::counted;
 use crate::cluster::config::Config as Cluster;
 use crate::cluster::member::part::{Ask, Called, Part, Setup, Shown, describe_routine};
 use crate::cluster::member::phrases::{Names, Sentence, Topic};

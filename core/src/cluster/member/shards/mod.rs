@@ -11,6 +11,7 @@ mod user;
 use super::part::{Part, Setup};
 use super::phrases::{Phrase, one};
 use super::{Message as AnyMessage, Misdirected, client};
+use crate::base::counted;
 use crate::base::time::Span;
 use crate::node::NodeId;
 use crate::protocols::kv::Clerk;
@@ -74,11 +75,6 @@ fn order(order: &Order) -> String {
         Order::Delete { shard, number } => ("delete", shard, number),
     };
     format!("{verb} shard {shard} for configuration {number}")
-}
-
-/// Formats a number with its noun: `1 key`, `2 keys`.
-pub(crate) fn counted(count: u64, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 fn courier_config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {

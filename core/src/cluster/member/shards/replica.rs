@@ -1,7 +1,8 @@
 //! A replica of a group as a part of a cluster. A `Turn` is one step of it; its views `before` and `after`
 //! are none if nothing changed.
 
-use super::{SECTION, counted, order};
+use super::{SECTION, order};
+use crate::base::counted;
 use crate::cluster::config::Config as Cluster;
 use crate::cluster::member::part::{Called, Part, Setup, Shown, describe_routine};
 use crate::cluster::member::phrases::{Names, Sentence, Topic};

@@ -4,12 +4,13 @@ use crate::base::tree::Tree;
 use crate::check::StepTime;
 use crate::cluster::member::Member;
 use crate::cluster::quorum::durable;
+use crate::cluster::roster::server;
 use crate::node::NodeId;
 use crate::protocols::kv::state_machine::{Executed, StateMachine};
 use crate::protocols::kv::{self, Command, Note, Op, Reply, ServerView, Service, snapshot};
-use crate::protocols::raft::Message as RaftMessage;
 use crate::protocols::raft::log::{Index, Log};
 use crate::protocols::raft::snapshot::Snapshot;
+use crate::protocols::raft::{Message as RaftMessage, Note as RaftNote};
 use crate::sim::{Step, World};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -56,6 +57,37 @@ impl SnapshotRecord {
     }
 }
 
+/// A snapshot that a server ignored, because it had applied all of its entries (§7).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StaleSnapshot {
+    /// The server that ignored it.
+    pub server: NodeId,
+    /// The leader that sent it.
+    pub from: NodeId,
+    /// The index of its last entry.
+    pub index: Index,
+    /// The highest index that the server had applied.
+    pub applied: Index,
+    /// The step in which it arrived.
+    pub moment: StepTime,
+}
+
+impl StaleSnapshot {
+    /// Returns the snapshot that was ignored in the world's last step.
+    pub(crate) fn of(world: &World<Member>) -> Option<StaleSnapshot> {
+        let step = world.last_step();
+        let (from, &RaftMessage::InstallSnapshot { last_included_index: index, .. }) = step.raft_arrival()?
+        else {
+            return None;
+        };
+        let node = step.node().filter(|_| step.has_note(Note::Raft(RaftNote::SnapshotAlreadyHeld)))?;
+        let applied = server(world, node)?.raft.last_applied;
+        let moment = StepTime { step: step.number, at: step.at };
+        Some(StaleSnapshot { server: node, from, index, applied, moment })
+    }
+}
+
 /// The records of all servers.
 #[derive(Clone, Debug, Default)]
 pub struct Replicas {
@@ -63,6 +95,7 @@ pub struct Replicas {
     exceptions: Tree<(NodeId, Index), ApplyResult>,
     /// The snapshots of each server by their steps, from the one on its disk to the one in its memory.
     snapshots: Tree<(NodeId, u64), Rc<SnapshotRecord>>,
+    stale_snapshots: Tree<NodeId, StaleSnapshot>,
 }
 
 impl Replicas {
@@ -78,6 +111,11 @@ impl Replicas {
         all.rev().map(|(_, record)| &**record).find(|record| record.snapshot.index == index)
     }
 
+    /// Returns the last snapshot that a server ignored, unless it has crashed or got a new snapshot since.
+    pub fn stale_snapshot(&self, server: NodeId) -> Option<&StaleSnapshot> {
+        self.stale_snapshots.get(&server)
+    }
+
     /// Records the world's last step, in which a server applied the commands `applied`. Returns the snapshot
     /// that it took or installed.
     pub(crate) fn observe(
@@ -86,15 +124,21 @@ impl Replicas {
         applied: &[Applied<'_>],
     ) -> Option<Rc<SnapshotRecord>> {
         let step = world.last_step();
+        if let Some(stale) = StaleSnapshot::of(world) {
+            self.stale_snapshots.insert(stale.server, stale);
+        }
         let Some((server, before, after)) = step.change_of::<kv::Server>() else {
+            let node = step.change.as_ref()?.node;
+            self.stale_snapshots.remove(&node);
             // A server that crashes applies its log again, perhaps under other rules.
-            self.forget_results(step.change.as_ref()?.node, Index::MAX);
+            self.forget_results(node, Index::MAX);
             return None;
         };
         for applied in applied.iter().filter(|applied| applied.result != ApplyResult::Executed) {
             self.exceptions.insert((server, applied.index), applied.result);
         }
         let snapshot = new_snapshot(before, after)?.clone();
+        self.stale_snapshots.remove(&server);
         let is_rewound = after.last_applied < before.last_applied;
         self.forget_results(server, if is_rewound { Index::MAX } else { snapshot.index });
         let on_disk = durable(world, server).log.base_index();

@@ -14,8 +14,10 @@ export function drawFaults({ connection, panels, parts, scenes, system, asks }: 
   const { controls } = parts;
   if (!hasBar(parts)) return nothing;
   const shownSystem = scenes.shown === "flow" ? "mapreduce" : system;
+  // The tools of Raft begin with this fault.
+  const omits = panels.tools === "raft" && !connection.demonstration ? "Crash the leader" : "";
   return html`<sb-fault-bar .connection=${connection} .view=${panels.view} .system=${shownSystem}
-    ?inert=${asks} ?brief=${!controls.has("break")}></sb-fault-bar>`;
+    ?inert=${asks} .omits=${omits} ?brief=${!controls.has("break")}></sb-fault-bar>`;
 }
 
 /**

@@ -6,10 +6,15 @@ import type { View } from "../../model/view.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 
-export function drawSection(section: Section, { connection, selection, scenes }: Workspace, view: View, theme: Theme) {
+export function drawSection(
+  section: Section,
+  { connection, panels, selection, scenes }: Workspace,
+  view: View,
+  theme: Theme,
+) {
   switch (section) {
     case "raft":
-      return html`<sb-raft-tools .connection=${connection} .view=${view}></sb-raft-tools>`;
+      return html`<sb-raft-tools .connection=${connection} .view=${view} .crashesLeader=${panels.tools === "raft"}></sb-raft-tools>`;
     case "logs":
       return html`<sb-logs .connection=${connection} .view=${view} .highlight=${selection.lit}></sb-logs>`;
     case "kv":

@@ -1,19 +1,21 @@
-// The tools of the Raft place: the demonstrations, commands and members, switches for the best-known rules, and what
+// The tools of the Raft place: a command and a crash, the demonstrations, the members, switches for the best-known rules, and what
 // just happened.
 
 import { inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
-import { customElement } from "lit/decorators.js";
+import { customElement, property } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import type { Action } from "splitbrain";
 import { Runner } from "../../engine/demonstrations/runner.js";
 import { isViolated } from "../../engine/demonstrations/staging.js";
+import { faultsOf } from "../../model/fault-table.js";
 import { loaded, mixOf } from "../../model/load.js";
 import { isChecked, send } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
 import { warning } from "../../ui/show-me/style.js";
 import { PRODUCER, type ServiceStaging } from "../key-value/demonstrations/staging.js";
 import { drawWarning } from "../key-value/what-if.js";
+import { drawOffer, offerStyle } from "../run/faults/offer-button.js";
 import { drawRecent } from "../run/steps/recent.js";
 import { stepStyle } from "../run/steps/step-row.js";
 import { nextCommand } from "./command.js";
@@ -22,6 +24,7 @@ import { WHAT_IF } from "./show-me.js";
 @customElement("sb-raft-tools")
 export class RaftTools extends Panel {
   static override styles = [
+    offerStyle,
     stepStyle,
     warning,
     css`
@@ -36,16 +39,22 @@ export class RaftTools extends Panel {
       h2 {
         margin-bottom: 4px;
       }
+      .first {
+        display: grid;
+        grid-template-columns: 1fr 1fr;
+        gap: 4px;
+      }
+      .first button {
+        padding-inline: 4px;
+      }
       .ask {
+        flex: auto;
         display: flex;
         align-items: center;
         justify-content: center;
-        min-height: max(32px, var(--touch));
-        border-radius: 8px;
-        background: var(--accent);
-        color: var(--on-accent);
-        font-weight: 600;
-        text-decoration: none;
+        min-height: max(24px, var(--touch));
+        color: var(--accent);
+        font-size: 12px;
       }
       .row button {
         flex: auto;
@@ -58,10 +67,10 @@ export class RaftTools extends Panel {
         margin: 0 0 4px 40px;
         font-size: 12px;
       }
-      /* Three steps of two lines each, so that what follows in the column stays in its place. */
+      /* Two steps of two lines each, so that what follows in the column stays in its place. */
       .steps,
       h2 + p {
-        min-height: 126px;
+        min-height: 84px;
         margin: 0;
       }
       .steps li {
@@ -81,14 +90,17 @@ export class RaftTools extends Panel {
     `,
   ];
 
+  /** Whether “Crash the leader” is here, and not in the fault bar. */
+  @property({ type: Boolean }) crashesLeader = false;
+
   #runner!: Runner<ServiceStaging>;
 
   protected override willUpdate() {
     const { connection } = this;
     if (this.#runner?.connection !== connection)
       this.#runner = new Runner(connection, PRODUCER, () => this.requestUpdate());
-    // A demonstration follows the operations of two clients.
-    if (this.#runner.staging) connection.askedOperations ||= 2;
+    // A demonstration follows the operations of two clients, and the ring draws their search for the leader.
+    connection.askedOperations ||= 2;
     // The panel's own view may be a few frames old.
     this.#runner.leaveIfReplaced(connection.view ?? this.view);
   }
@@ -100,35 +112,42 @@ export class RaftTools extends Panel {
     // A story stages its own events, and a user's own program has none of our rules.
     const isFreePlay =
       (!connection.story || connection.story.isQuiz) && !view.config.program && view.config.host !== "tester";
-    const askLink = html`<a class="ask" href="#raft/logs" title="Who can win? Which entries are safe? Can this state arise?">Ask about logs…</a>`;
     return html`<section class="tools">
-        ${isFreePlay && !staging ? askLink : nothing}
+        ${staging ? nothing : this.#drawFirstActions()}
         ${
           isFreePlay
             ? html`<sb-raft-show-me .connection=${connection} .view=${view} .runner=${runner}></sb-raft-show-me>`
             : nothing
         }
-        ${staging ? nothing : this.#drawCommands()}
+        ${staging ? nothing : this.#drawFurtherTools(isFreePlay)}
         ${view.config.program ? nothing : this.#drawRules()}
         ${isFreePlay && !staging ? drawWarning(view, isViolated(view.frame), "Start a clean run", () => void runner.startClean()) : nothing}
       </section>
-      ${drawRecent(connection, view, 3)}`;
+      ${staging ? nothing : drawRecent(connection, view, 2)}`;
   }
 
-  #drawCommands() {
+  #drawFirstActions() {
     const { connection, view } = this;
-    const clients = view.frame.nodes.filter(({ client }) => client);
-    const setTraffic = (event: Event) =>
-      this.#start(loaded(clients, isChecked(event) ? clients.length : 0, mixOf(clients)));
     const sendCommand = () => {
       const command = nextCommand(connection.view ?? view);
       if (typeof command === "string") connection.say(command);
       else void this.#start(command);
     };
+    const crash = this.crashesLeader && faultsOf(view, "raft").find(({ label }) => label === "Crash the leader");
+    return html`<div class="first"><button class="primary" title="A client writes the next value" @click=${sendCommand}>Send a command</button>
+      ${crash ? drawOffer(crash, connection) : nothing}</div>`;
+  }
+
+  #drawFurtherTools(isFreePlay: boolean) {
+    const { view } = this;
+    const clients = view.frame.nodes.filter(({ client }) => client);
+    const setTraffic = (event: Event) =>
+      this.#start(loaded(clients, isChecked(event) ? clients.length : 0, mixOf(clients)));
     const changeMembers = () => send(this, "sb-members", null);
+    const ask = html`<a class="ask" href="#raft/logs" title="Who can win? Which entries are safe? Can this state arise?">Ask about logs…</a>`;
     return html`<div class="row small">
-        <button title="A client writes the next value" @click=${sendCommand}>Send a command</button>
         ${view.config.program ? nothing : html`<button title="Add, remove or replace servers (m)" @click=${changeMembers}>Change members…</button>`}
+        ${isFreePlay ? ask : nothing}
       </div>
       ${
         clients.length === 0

@@ -5,14 +5,15 @@ import type { Action, Config } from "splitbrain";
 import init, { Playground } from "splitbrain/extras";
 import { beforeAll, describe, expect, test } from "vitest";
 import { repairs } from "../src/engine/demonstrations/leftovers.js";
-import { deposedLeader } from "../src/features/key-value/demonstrations/deposed-leader.js";
-import { lostReply } from "../src/features/key-value/demonstrations/lost-reply.js";
+import { OF_SERVICE } from "../src/features/key-value/demonstrations/all.js";
 import { shardMove } from "../src/features/key-value/demonstrations/shard-move.js";
-import { snapshot } from "../src/features/key-value/demonstrations/snapshot.js";
 import { type Demonstration, type Scene, ServiceStaging } from "../src/features/key-value/demonstrations/staging.js";
 import { answerTo } from "../src/features/key-value/transcript.js";
-import { handOver, replication, splitVote, twoLeaders } from "../src/features/raft/demonstrations.js";
+import { OF_RAFT } from "../src/features/raft/demonstrations/all.js";
 import { DEFAULT_MIX, keepOpen, loaded } from "../src/model/load.js";
+
+const { retry: lostReply, "deposed-leader": deposedLeader, "install-snapshot": snapshot } = OF_SERVICE;
+const { "hand-over": handOver, replication, "split-vote": splitVote, "two-leaders": twoLeaders } = OF_RAFT;
 
 const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 14) }, (_, i) => i + 1);
 const PATIENT = { timeout: 60_000 + 2_000 * SEEDS.length };
@@ -48,14 +49,18 @@ class Cluster {
   }
 
   /** Plays a demonstration up to its decisive moment. */
-  stage(demonstration: Demonstration) {
+  stage(demonstration: Demonstration, frameMs = FRAME_MS) {
     const staging = new ServiceStaging(demonstration, this.scene);
-    for (let realMs = 0; ; realMs += FRAME_MS) {
-      const move = staging.next(this.scene, FRAME_MS);
-      if (move === null) return { staging, realMs, conclusion: staging.conclusion ?? "", scene: this.scene };
+    const stops: Scene[] = [];
+    for (let realMs = 0; ; realMs += frameMs) {
+      const { scene } = this;
+      const move = staging.next(scene, frameMs);
+      if (move === null)
+        return { staging, realMs, conclusion: staging.conclusion ?? "", scene, stops: [...stops, scene] };
       if ("act" in move) this.act(...move.act);
       else if ("drop" in move) this.run.dropNextReply(move.drop);
-      else if ("play" in move) this.play(move.play);
+      else if ("stop" in move) stops.push(scene);
+      else this.play(move.play);
     }
   }
 
@@ -248,6 +253,121 @@ describe("Raft", () => {
       expect(cluster.stage(demonstration).conclusion, `seed ${seed}`).toMatch(expected);
     }
   });
+});
+
+describe("the stops of the labs' items", () => {
+  const servers = ({ frame }: Scene) => frame.nodes.flatMap(({ server }) => server ?? []);
+  const roles = (scene: Scene) => servers(scene).map(({ role }) => role);
+  const crashed = ({ frame }: Scene) => frame.nodes.findIndex(({ status }) => status === "down");
+  const replies = ({ operations }: Scene) => operations.map(({ returned }) => returned?.reply);
+
+  /** What the run itself must show. `at` returns the scene at a stop, counted from 1. */
+  const CLAIMS = new Map<Demonstration, (at: (stop: number) => Scene) => void>([
+    [
+      OF_RAFT.election,
+      (at) => {
+        expect(at(1).frame.flights.map(({ from }) => from)).toContain(at(1).frame.leader);
+        expect(new Set(roles(at(2)))).toEqual(new Set(["follower"]));
+        expect(roles(at(3))).toContain("candidate");
+        expect(roles(at(4))).toContain("leader");
+      },
+    ],
+    [
+      OF_RAFT["log-repair"],
+      (at) => {
+        const id = crashed(at(1));
+        const lastTerm = (stop: number) => at(stop).frame.nodes[id]?.server?.lastTerm ?? 0;
+        const guess = (stop: number) =>
+          servers(at(stop))
+            .flatMap(({ progress }) => progress)
+            .find(({ peer }) => peer === id)?.nextIndex ?? 0;
+        expect(newest(at(2)).committed).not.toBeNull();
+        expect(newest(at(1)).logged.map(({ node }) => node)).toEqual([id]);
+        expect(guess(4)).toBeLessThan(guess(3));
+        expect(lastTerm(4)).toBe(lastTerm(3));
+        expect(lastTerm(5)).toBeGreaterThan(lastTerm(4));
+      },
+    ],
+    [
+      OF_RAFT.reboot,
+      (at) => {
+        const [before, after, last] = [1, 3, 4].map((stop) => at(stop).frame.nodes[crashed(at(2))]?.server);
+        expect(after).toMatchObject({
+          term: before?.term,
+          votedFor: before?.votedFor,
+          lastIndex: before?.lastIndex,
+          commitIndex: before?.base,
+        });
+        expect(last?.store).toEqual(before?.store);
+      },
+    ],
+    [
+      OF_SERVICE.operations,
+      (at) => {
+        expect(newest(at(1)).committed).toBeNull();
+        expect(newest(at(2)).applied).toHaveLength(at(2).config.servers);
+        expect(replies(at(4))[0]).toBe("ab");
+      },
+    ],
+    [
+      OF_SERVICE["wrong-leader"],
+      (at) => {
+        const asked = newest(at(4)).attempts.map(({ node }) => at(4).frame.nodes[node]?.server?.role ?? "crashed");
+        expect(asked).toEqual(["crashed", "follower", "leader"]);
+      },
+    ],
+    [
+      OF_SERVICE["no-majority"],
+      (at) => {
+        expect(newest(at(3))).toMatchObject({ committed: null, returned: null });
+        expect(replies(at(4))[0]).toBe("ok");
+      },
+    ],
+    [
+      OF_SERVICE.linearizability,
+      (at) => {
+        const [one, other] = at(2).operations;
+        expect(one?.called.at).toBeLessThan(other?.returned?.at ?? 0);
+        expect(replies(at(3))[0]).toBe("2");
+      },
+    ],
+    [
+      OF_SERVICE.maxraftstate,
+      (at) => {
+        const [first, full, last] = [1, 2, 3].map((stop) => at(stop).frame.nodes[at(1).frame.leader ?? 0]?.server);
+        expect(full?.base).toBe(first?.base);
+        expect(last?.base).toBeGreaterThan(full?.base ?? 0);
+        expect(last?.stateBytes).toBeLessThan(full?.stateBytes ?? 0);
+      },
+    ],
+    [
+      OF_SERVICE["stale-snapshot"],
+      (at) => {
+        const [refusal] = servers(at(4))
+          .flatMap(({ staleSnapshot }) => staleSnapshot ?? [])
+          .filter(({ step }) => step > at(3).frame.moment.step);
+        expect(refusal?.applied).toBe((refusal?.index ?? 0) + 2);
+      },
+    ],
+  ]);
+
+  test.each([...CLAIMS.keys()])(
+    "$title shows what it says, from any state and at any frame rate",
+    PATIENT,
+    (demonstration) => {
+      for (const seed of SEEDS) {
+        const cluster = varied(seed, { reads: seed % 4 === 1 ? "lease" : "log", noOp: seed % 3 === 0 });
+        const { staging, stops } = cluster.stage(demonstration, seed % 2 === 0 ? 30 : 200);
+        expect(stops).toHaveLength(demonstration.steps.length);
+        CLAIMS.get(demonstration)?.((stop) => stops[stop - 1] as Scene);
+
+        cluster.finish(staging);
+        cluster.play(2_000_000);
+        const { frame } = cluster.scene;
+        expect([frame.verdict.broken, crashed(cluster.scene), frame.maxRaftState]).toEqual([0, -1, 1_500]);
+      }
+    },
+  );
 });
 
 test("the lost reply appends to x, unless x has another value", () => {

@@ -1,5 +1,4 @@
-// The demonstrations of each place, in the order in which it offers them. Their scripts are in the features, so a page
-// can list them without downloading those.
+// The demonstrations of each place. Their scripts are in the features, so a page can list them without downloading those.
 
 /** The title of each demonstration, by its place and name. The names are in addresses, so they never change. */
 export const DEMONSTRATIONS = {

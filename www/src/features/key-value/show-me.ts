@@ -3,19 +3,16 @@
 import { customElement } from "lit/decorators.js";
 import { send } from "../../ui/dom/dom.js";
 import { ShowMe } from "../../ui/show-me/show-me.js";
-import { deposedLeader } from "./demonstrations/deposed-leader.js";
-import { lostReply } from "./demonstrations/lost-reply.js";
-import { shardMove } from "./demonstrations/shard-move.js";
-import { snapshot } from "./demonstrations/snapshot.js";
-import type { Demonstration, ServiceStaging } from "./demonstrations/staging.js";
+import { OF_SERVICE, OF_SHARDS } from "./demonstrations/all.js";
+import type { ServiceStaging } from "./demonstrations/staging.js";
 import { drawWarning } from "./what-if.js";
 
 @customElement("sb-show-me")
 export class ServiceShowMe extends ShowMe<ServiceStaging> {
-  protected get offered(): Record<string, Demonstration> {
-    return this.view.frame.shards
-      ? { "shard-move": shardMove }
-      : { retry: lostReply, "deposed-leader": deposedLeader, "install-snapshot": snapshot };
+  protected override readonly shownFirst = 2;
+
+  protected get offered() {
+    return this.view.frame.shards ? OF_SHARDS : OF_SERVICE;
   }
 
   protected override drawCardEnd() {

@@ -1,8 +1,10 @@
 // One command for the cluster as it is, with all its faults. A demonstration would repair them first.
 
-import type { Action } from "splitbrain";
+import type { Action, Frame } from "splitbrain";
 import type { View } from "../../model/view.js";
-import { nextIndex } from "./demonstrations.js";
+
+/** Returns the index after the longest log. As a value, it differs from those of all earlier clicks. */
+export const nextIndex = ({ nodes }: Frame) => 1 + Math.max(0, ...nodes.map(({ server }) => server?.lastIndex ?? 0));
 
 /**
  * Returns a write by an idle client, or why there can be none. Without clients, the leader gets the command directly.

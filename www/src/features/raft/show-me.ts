@@ -4,7 +4,7 @@ import { css } from "lit";
 import { customElement } from "lit/decorators.js";
 import { ShowMe } from "../../ui/show-me/show-me.js";
 import type { ServiceStaging } from "../key-value/demonstrations/staging.js";
-import { handOver, replication, splitVote, twoLeaders } from "./demonstrations.js";
+import { OF_RAFT } from "./demonstrations/all.js";
 
 /** The rules that have a switch among the tools, by their names, with what to try without them. */
 export const WHAT_IF: Readonly<Record<string, string>> = {
@@ -27,10 +27,5 @@ export class RaftShowMe extends ShowMe<ServiceStaging> {
     }
   `;
 
-  protected readonly offered = {
-    "two-leaders": twoLeaders,
-    replication,
-    "split-vote": splitVote,
-    "hand-over": handOver,
-  };
+  protected readonly offered = OF_RAFT;
 }

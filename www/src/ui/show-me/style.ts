@@ -78,6 +78,9 @@ export const showMeStyle = css`
     gap: 4px;
     margin-bottom: 6px;
   }
+  .pace [aria-disabled="true"] {
+    opacity: 0.45;
+  }
   .pace .primary {
     flex: auto;
   }

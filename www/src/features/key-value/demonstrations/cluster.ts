@@ -4,6 +4,7 @@ import { count } from "@splitbrain/shared/format.js";
 import type { NodeId, Way } from "splitbrain";
 import { repairs } from "../../../engine/demonstrations/leftovers.js";
 import { CannotStage, type Script } from "../../../engine/demonstrations/staging.js";
+import { positionOf } from "../../../engine/demonstrations/stops.js";
 import type { Operation } from "../../../model/console-command.js";
 import { concurrentLoads, startLoad } from "../../../model/load.js";
 import type { ServiceStaging } from "./staging.js";
@@ -50,6 +51,9 @@ export function* calm(staging: ServiceStaging, clientsNeeded = 1): Script<Cast> 
     "an earlier operation got no answer",
     "fast",
   );
+  // A replay skips these preparations.
+  if (staging.stops.length === 0) staging.beginning = positionOf(staging.scene);
+
   const { voters } = staging.scene.frame.members;
   const followers = [...voters.filter((id) => id > leader), ...voters.filter((id) => id < leader)];
   return { leader, followers, clients: ids } as unknown as Cast;
@@ -60,14 +64,24 @@ export function* calm(staging: ServiceStaging, clientsNeeded = 1): Script<Cast> 
  * and some without.
  */
 export function* switchOff(staging: ServiceStaging, rule: string): Script {
-  const { leader, followers } = yield* calm(staging);
-  const applied = (id: NodeId) => staging.node(id).server?.lastApplied;
-  yield* staging.until(
-    () => followers.every((id) => applied(id) === applied(leader)),
-    "a server stayed behind",
-    "fast",
-  );
+  yield* calm(staging);
+  yield* applyEverywhere(staging);
   yield* staging.act({ do: "rule", rule, on: false });
+}
+
+/** Waits until all running members have applied the same entries. */
+export function* applyEverywhere(staging: ServiceStaging): Script {
+  const applied = () => staging.scene.frame.members.voters.flatMap((id) => staging.node(id).server?.lastApplied ?? []);
+  yield* staging.until(() => new Set(applied()).size === 1, "a server stayed behind", "brisk");
+}
+
+export const sizeOf = ({ scene }: ServiceStaging): number => scene.frame.members.voters.length;
+export const majorityOf = (staging: ServiceStaging): number => Math.floor(sizeOf(staging) / 2) + 1;
+
+/** Separates these nodes from all others. */
+export function cutOff(staging: ServiceStaging, nodes: NodeId[]): Script {
+  const others = staging.scene.frame.nodes.map(({ id }) => id).filter((id) => !nodes.includes(id));
+  return staging.act({ do: "partition", groups: [nodes, others] });
 }
 
 /** Returns the leader if every member has its term and its whole log. */

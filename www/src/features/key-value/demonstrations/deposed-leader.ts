@@ -2,13 +2,14 @@
 // (Raft §8).
 
 import type { NodeId } from "splitbrain";
-import { calm, complete, elect, put, verdict } from "./cluster.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
+import { calm, complete, cutOff, elect, put, verdict } from "./cluster.js";
 import type { Demonstration } from "./staging.js";
 
 const KEY = "doc";
 
 export const deposedLeader: Demonstration = {
-  title: "A read from a deposed leader",
+  title: DEMONSTRATIONS.kv["deposed-leader"],
   steps: [
     "The leader is cut off with one client",
     "The other servers elect a new leader",
@@ -23,16 +24,19 @@ export const deposedLeader: Demonstration = {
     yield* complete(staging, reader, put(staging, KEY, "old"));
     // A server that was cut off earlier may have forced an election meanwhile.
     const { leader, followers } = yield* calm(staging);
-    const others = staging.scene.frame.nodes.map(({ id }) => id).filter((id) => id !== leader && id !== reader);
-    yield* staging.act({ do: "partition", groups: [[leader, reader], others] });
-    yield* staging.stepDone();
+    const old = staging.name(leader);
+    yield* cutOff(staging, [leader, reader]);
+    yield* staging.stepDone(
+      `The value of ${KEY} is “old”. Now a partition cuts off the leader ${old} and the client ${staging.name(reader)}.`,
+    );
     const successor = yield* elect(staging, followers);
-    yield* staging.stepDone();
+    yield* staging.stepDone(`The other servers elect ${staging.name(successor)}. That news cannot reach ${old}.`);
     yield* complete(staging, writer, put(staging, KEY, "new"));
-    yield* staging.stepDone();
+    yield* staging.stepDone(
+      `${staging.name(writer)} has written “new” through ${staging.name(successor)}. The store of ${old} still has “old”.`,
+    );
 
     const read = yield* staging.send(reader, { do: "get", key: KEY });
-    const old = staging.name(leader);
     const atLeader = (kind: string) => read().path.findLast((one) => one.kind === kind && one.node === leader);
     // The client is still waiting for the old leader after this time. Later it would turn to other servers.
     const patience = staging.scene.config.electionTimeout[0] / 2;

@@ -3,6 +3,7 @@
 
 import type { PathEvent } from "splitbrain";
 import { CannotStage } from "../../../engine/demonstrations/staging.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import { calm, complete, elect, put, stored, verdict } from "./cluster.js";
 import type { Demonstration } from "./staging.js";
 
@@ -11,7 +12,7 @@ const KEYS = ["x", "y", "z", "s", "t"];
 const LETTERS = "abcdefghijklmnopqrstuvwxyz";
 
 export const lostReply: Demonstration = {
-  title: "A lost reply and a retry",
+  title: DEMONSTRATIONS.kv.retry,
   steps: [
     "The reply to a committed write is lost",
     "The leader is cut off and replaced",
@@ -23,6 +24,7 @@ export const lostReply: Demonstration = {
   *script(staging) {
     const { clients, followers } = yield* calm(staging);
     const [client] = clients;
+    const sender = staging.name(client);
     const hasVersions = staging.scene.config.service === "versions";
     const key = KEYS.find((one) => LETTERS.startsWith(stored(staging, one).value)) ?? "q";
     const value = LETTERS.charAt(stored(staging, key).value.length % LETTERS.length);
@@ -37,11 +39,18 @@ export const lostReply: Demonstration = {
 
     yield* staging.until(() => !staging.scene.frame.dropping, "the leader did not answer");
     const lost = yield* staging.until(() => after(0, "reply-lost"), "the leader did not answer");
-    yield* staging.stepDone();
-    yield* elect(staging, followers);
-    yield* staging.stepDone();
+    yield* staging.stepDone(
+      `${staging.name(lost.node)} has applied “${write().text}”, but its reply is lost. ${sender} cannot know whether the write happened.`,
+    );
+    const successor = yield* elect(staging, followers);
+    yield* staging.stepDone(
+      `${staging.name(successor)} is the new leader. Its log has the write too, because a majority had stored it.`,
+    );
     yield* staging.until(() => after(lost.step, "sent"), "the client did not retry");
-    yield* staging.stepDone();
+    yield* staging.halfway(({ from }) => from === client);
+    yield* staging.stepDone(
+      `${sender} times out, and sends the request again with the same number, #${write().number}.`,
+    );
 
     // The new leader may execute the first entry only now, so the duplicate is the event at another index.
     const first = write().path.find(({ kind }) => kind === "committed")?.index;
@@ -53,7 +62,6 @@ export const lostReply: Demonstration = {
         ),
       "no server recognised the retry",
     );
-    const sender = staging.name(client);
     const server = staging.name(second.node);
     const twice = `${sender}’s ${hasVersions ? "put" : "append"} is in the log twice, at ${first} and ${second.index}`;
     if (second.kind === "remembered")

@@ -4,6 +4,7 @@ import { count, list } from "@splitbrain/shared/format.js";
 import type { Action, Frame, ShardsFrame } from "splitbrain";
 import { repairs } from "../../../engine/demonstrations/leftovers.js";
 import { CannotStage } from "../../../engine/demonstrations/staging.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import type { Demonstration } from "./staging.js";
 
 /** Returns the action by which a group joins or leaves; null for the only member, and while no controller runs. */
@@ -15,7 +16,7 @@ export function changeOf({ nodes, shards }: Frame, group: number): (Action & { d
 }
 
 export const shardMove: Demonstration = {
-  title: "A shard moves to another group",
+  title: DEMONSTRATIONS.shards["shard-move"],
   steps: [
     "A controller saves a new configuration",
     "The old group freezes the shard",
@@ -44,7 +45,9 @@ export const shardMove: Demonstration = {
       "brisk",
       change.node,
     );
-    yield* staging.stepDone();
+    yield* staging.stepDone(
+      `The controller has saved configuration ${next.number}, in which group ${change.group} ${change.do}s.`,
+    );
 
     const moved = next.owners.flatMap((owner, shard) => (owner === before.owners[shard] ? [] : [shard]));
     const isIn = (owners: readonly number[], state: string) => (shard: number) =>
@@ -52,9 +55,9 @@ export const shardMove: Demonstration = {
     const isInstalled = () => moved.some(isIn(next.owners, "served"));
     const isFrozen = () => moved.some(isIn(before.owners, "frozen")) || isInstalled();
     yield* staging.until(isFrozen, "the old group froze no shard", "brisk", change.node);
-    yield* staging.stepDone();
+    yield* staging.stepDone("The old group freezes the shard: it no longer accepts writes to those keys.");
     yield* staging.until(isInstalled, "the new group installed no shard", "brisk", change.node);
-    yield* staging.stepDone();
+    yield* staging.stepDone("The new group installs the keys of the shard, and serves them from now on.");
     yield* staging.until(
       () => shards().current.number >= next.number,
       "the change did not finish",
@@ -64,6 +67,6 @@ export const shardMove: Demonstration = {
 
     const which = `${count(moved.length, "shard")} (${list(moved.map(String))})`;
     const what = change.do === "join" ? `joined and took over ${which}` : `left and handed over ${which}`;
-    return `Group ${change.group} ${what}, so users now follow configuration ${next.number}.`;
+    return `Group ${change.group} ${what}, so clients now follow configuration ${next.number}.`;
   },
 };

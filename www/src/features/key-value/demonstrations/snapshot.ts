@@ -1,9 +1,10 @@
 // A follower misses entries that the leader then discards. Only a snapshot can bring it up to date (Raft §7).
 
-import type { Action, Frame } from "splitbrain";
-import { CannotStage } from "../../../engine/demonstrations/staging.js";
-import { calm, complete, put } from "./cluster.js";
-import type { Demonstration } from "./staging.js";
+import type { Action, Flight, Frame, NodeId } from "splitbrain";
+import { CannotStage, type Script } from "../../../engine/demonstrations/staging.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
+import { applyEverywhere, calm, complete, put } from "./cluster.js";
+import type { Demonstration, ServiceStaging } from "./staging.js";
 
 /**
  * Returns the actions by which every running server takes a snapshot, if it has applied something since its last one.
@@ -13,54 +14,117 @@ export const snapshotNow = ({ nodes }: Frame): Action[] =>
     .filter(({ status, server }) => status === "up" && server && server.lastApplied > server.base)
     .map(({ id }) => ({ do: "ask", node: id, what: "snapshot" }));
 
-export const snapshot: Demonstration = {
-  title: "A snapshot for a server that fell behind",
+export const installSnapshot: Demonstration = {
+  title: DEMONSTRATIONS.kv["install-snapshot"],
   steps: [
-    "A follower crashes",
-    "The others commit three writes",
-    "They replace the log with a snapshot",
-    "The follower restarts and installs it",
+    "A crashed follower misses three writes",
+    "The others take a snapshot",
+    "The leader sends InstallSnapshot",
+    "The follower installs the snapshot",
   ],
 
   *script(staging) {
-    const { clients, followers } = yield* calm(staging);
-    const [client] = clients;
-    // A client that knows no leader asks the first server, so the last one is missed least.
-    const follower = Math.max(...followers);
-    const server = () => staging.node(follower).server;
-    const had = server()?.lastIndex ?? 0;
-    yield* staging.act({ do: "crash", node: follower });
-    yield* staging.stepDone();
-
-    for (const key of ["a", "b", "c"]) yield* complete(staging, client, put(staging, key, String(had + 1)));
-    yield* staging.stepDone();
-
-    const { frame } = staging.scene;
-    const leader = () => staging.node(staging.scene.frame.leader ?? follower).server;
-    const applied = leader()?.lastApplied ?? 0;
-    yield* staging.until(
-      () =>
-        staging.scene.frame.nodes.every(
-          ({ id, server }) => !frame.members.voters.includes(id) || !server || server.lastApplied >= applied,
-        ),
-      "the other servers did not apply the writes",
-      "brisk",
-    );
-    yield* staging.act(...snapshotNow(staging.scene.frame));
-    // Entries that are still on their way could reach the follower after its restart.
-    yield* staging.until(
-      () => !staging.scene.frame.flights.some(({ to, entries, lost }) => to === follower && entries && !lost),
-      "the leader kept sending entries",
-      "brisk",
-    );
-    yield* staging.stepDone();
-
-    if (staging.node(follower).status === "down") yield* staging.act({ do: "restart", node: follower });
+    const { leader, follower, had } = yield* leaveBehind(staging);
     const name = staging.name(follower);
-    yield* staging.until(() => (server()?.lastApplied ?? 0) >= applied, `${name} did not catch up`, "slow", follower);
-    const { base = 0, leaderHint = null } = server() ?? {};
-    if (base <= had) throw new CannotStage(`${name} caught up without a snapshot`);
-    const sender = leaderHint === null ? "The leader" : staging.name(leaderHint);
+    yield* staging.stepDone(`${name} has crashed, and the others have committed three writes without it.`);
+
+    const base = yield* discardLogs(staging, leader, follower);
+    yield* staging.stepDone(`The others save their stores as snapshots, and discard their logs up to entry ${base}.`);
+
+    const { from } = yield* restartForSnapshot(staging, follower);
+    const sender = staging.name(from);
+    yield* staging.halfway(({ snapshot }) => snapshot !== null);
+    yield* staging.stepDone(
+      `${name} restarts and needs entry ${had + 1}, which ${sender} no longer has. So ${sender} sends InstallSnapshot.`,
+    );
+
+    yield* install(staging, follower, base);
     return `${sender} had discarded entries ${had + 1} to ${base}, which ${name} lacked, so ${name} installed its snapshot instead.`;
   },
 };
+
+export const staleSnapshot: Demonstration = {
+  title: DEMONSTRATIONS.kv["stale-snapshot"],
+  steps: [
+    "The network duplicates a snapshot",
+    "The follower installs the first copy",
+    "It applies newer entries",
+    "The second copy arrives too late",
+  ],
+
+  *script(staging) {
+    if (staging.scene.config.snapshotChunk) throw new CannotStage("it needs snapshots that are sent in one message");
+    const { leader, follower, client } = yield* leaveBehind(staging);
+    const name = staging.name(follower);
+    const base = yield* discardLogs(staging, leader, follower);
+    const { id: flight } = yield* restartForSnapshot(staging, follower);
+    yield* staging.halfway(({ id }) => id === flight);
+    // A copy that is held would stay in the network if the reader ends the demonstration early.
+    const delay = 10 * staging.scene.config.electionTimeout[1];
+    yield* staging.act({ do: "flight", flight, fate: "duplicate" }, { do: "flight", flight, fate: { delay } });
+    yield* staging.stepDone(
+      `${name} is behind, and is sent a snapshot up to entry ${base}. The network duplicates it, and delays one copy.`,
+    );
+
+    yield* install(staging, follower, base);
+    yield* staging.stepDone(`${name} installs the first copy, and now has the store as it was at entry ${base}.`);
+
+    for (const key of ["a", "b"]) yield* complete(staging, client, put(staging, key, "new"));
+    yield* applyEverywhere(staging);
+    const applied = staging.server(follower).lastApplied;
+    yield* staging.stepDone(
+      `${name} applies two more writes, up to entry ${applied}. The second copy is still on its way.`,
+    );
+
+    yield* staging.act({ do: "flight", flight, fate: "deliver" });
+    yield* staging.until(() => staging.scene.frame.flights.every(({ id }) => id !== flight), "the copy did not arrive");
+    if (staging.server(follower).lastApplied < applied)
+      return `${name} installed the stale snapshot, and went back from entry ${applied} to ${base}.`;
+    return `${name} ignores the snapshot: it ends at entry ${base}, and ${name} has applied ${applied}. Installing it would undo both writes.`;
+  },
+};
+
+/** Crashes a follower, and commits three writes without it. `had` is the last index of its log. */
+function* leaveBehind(
+  staging: ServiceStaging,
+): Script<{ leader: NodeId; follower: NodeId; client: NodeId; had: number }> {
+  const { leader, clients, followers } = yield* calm(staging);
+  const [client] = clients;
+  // A client that knows no leader asks the first server, so the last one is missed least.
+  const follower = Math.max(...followers);
+  const had = staging.server(follower).lastIndex;
+  yield* staging.act({ do: "crash", node: follower });
+  for (const key of ["a", "b", "c"]) yield* complete(staging, client, put(staging, key, String(had + 1)));
+  yield* applyEverywhere(staging);
+  return { leader, follower, client, had };
+}
+
+/** Has the running servers take snapshots. Returns the last index of the leader's. */
+function* discardLogs(staging: ServiceStaging, leader: NodeId, follower: NodeId): Script<number> {
+  yield* staging.act(...snapshotNow(staging.scene.frame));
+  // Entries that are still on their way could reach the follower after its restart.
+  const isEntryForFollower = ({ to, entries, lost }: Flight) => to === follower && entries !== null && !lost;
+  yield* staging.until(
+    () => !staging.scene.frame.flights.some(isEntryForFollower),
+    "the leader kept sending entries",
+    "brisk",
+  );
+  return staging.server(leader).base;
+}
+
+/** Restarts a follower, and returns the InstallSnapshot that is sent to it. */
+function* restartForSnapshot(staging: ServiceStaging, follower: NodeId): Script<Flight> {
+  yield* staging.act({ do: "restart", node: follower });
+  const isSnapshot = ({ to, snapshot, lost }: Flight) => to === follower && snapshot !== null && !lost;
+  return yield* staging.until(
+    () => staging.scene.frame.flights.find(isSnapshot),
+    "no snapshot was sent",
+    "slow",
+    follower,
+  );
+}
+
+function* install(staging: ServiceStaging, follower: NodeId, base: number): Script {
+  const hasCaughtUp = () => staging.server(follower).lastApplied >= base;
+  yield* staging.until(hasCaughtUp, `${staging.name(follower)} did not catch up`, "slow", follower);
+}

@@ -1,7 +1,7 @@
 // Stages a demonstration of Raft or the key/value service: it sends operations, and plays slowly while their messages
 // travel.
 
-import type { Micros, NodeId, OperationId, Way } from "splitbrain";
+import type { Flight, Micros, NodeId, OperationId, Server, Way } from "splitbrain";
 import type { Producer } from "../../../engine/demonstrations/runner.js";
 import { CannotStage, type Found, type Outline, type Script, Staging } from "../../../engine/demonstrations/staging.js";
 import type { Operation } from "../../../model/console-command.js";
@@ -36,6 +36,26 @@ export class ServiceStaging extends Staging<Demonstration, Scene> {
     return yield* this.demonstration.script(this);
   }
 
+  /** Returns the state of a server that the script has not crashed. */
+  server(id: NodeId): Server {
+    const { server } = this.node(id);
+    if (!server) throw new CannotStage(`${this.name(id)} crashed`);
+    return server;
+  }
+
+  /** Plays until the first of these messages is halfway to its receiver, so that a stop shows them. */
+  *halfway(isMeant: (flight: Flight) => boolean): Script {
+    const flights = this.scene.frame.flights.filter(isMeant);
+    const middles = flights.map(({ sentAt, arrivesAt }) => Math.floor((sentAt + (arrivesAt ?? sentAt)) / 2));
+    if (middles.length > 0) yield* this.playTo(Math.min(...middles));
+  }
+
+  *playTo(at: Micros): Script {
+    const left = () => at - this.scene.now;
+    const stride = (realMs: number) => Math.min(left(), this.#stride(realMs, "slow"));
+    yield* this.wait(() => left() <= 0, "time stood still", left(), stride);
+  }
+
   /** Lets an idle client send an operation. Returns a function that finds the operation in the latest scene. */
   *send(client: NodeId, operation: Operation): Script<() => Way> {
     yield* this.until(() => this.node(client).client?.pending === null, `${this.name(client)} stayed busy`, "brisk");
@@ -65,12 +85,16 @@ export class ServiceStaging extends Staging<Demonstration, Scene> {
     const { config, frame, now } = this.scene;
     const distance = Math.max(0, ...(config.topology?.roundTrips.flat() ?? [])) / 2;
     const message = Math.max(config.topology ? 100 : 1_000, (config.latency[0] + config.latency[1] + distance) / 2);
-    const followed = (realMs * message) / MESSAGE_MS[pace];
-    const isWatchedBusy = frame.flights.some(({ from, to, lost }) => !lost && (from === watched || to === watched));
+    // A stop must come before the next message arrives, however slow the machine is.
+    const longest = pace === "slow" ? message / 2 : Number.POSITIVE_INFINITY;
+    const followed = Math.min(longest, (realMs * message) / MESSAGE_MS[pace]);
+    const isWatchedWriting = watched !== undefined && this.node(watched).writes.length > 0;
+    const isWatchedBusy =
+      isWatchedWriting || frame.flights.some(({ from, to, lost }) => !lost && (from === watched || to === watched));
     if (isWatchedBusy || now - this.#lastActivity() < 2 * (distance + config.latency[1] + config.diskLatency[1]))
       return followed;
     // A timer may begin something that must be followed, so no stride passes one.
-    const timers = frame.nodes.flatMap((node) => node.timers).filter(({ firesAt }) => firesAt > now);
+    const timers = frame.nodes.flatMap((node) => node.timers).filter(({ firesAt }) => firesAt >= now);
     const idle = (realMs * config.electionTimeout[1]) / TIMEOUT_MS;
     return Math.max(followed, Math.min(idle, ...timers.map(({ firesAt }) => firesAt - now)));
   }

@@ -1,0 +1,50 @@
+// A server replaces its log with a snapshot when its Raft state approaches the limit `maxraftstate` (Raft §7).
+
+import { CannotStage } from "../../../engine/demonstrations/staging.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
+import { applyEverywhere, calm, complete, put } from "./cluster.js";
+import { snapshotNow } from "./snapshot.js";
+import type { Demonstration } from "./staging.js";
+
+/** The lowest limit that the engine takes, in bytes. A few writes reach it. */
+const LIMIT = 256;
+const MAX_WRITES = 20;
+
+export const maxraftstate: Demonstration = {
+  title: DEMONSTRATIONS.kv.maxraftstate,
+  steps: ["maxraftstate limits the log’s size", "Every write makes the log larger", "A snapshot replaces the log"],
+
+  *script(staging) {
+    const { leader, clients } = yield* calm(staging);
+    const name = staging.name(leader);
+    const server = () => staging.server(leader);
+    const size = () => server().stateBytes ?? 0;
+    let writes = 0;
+    function* write() {
+      if (++writes > MAX_WRITES) throw new CannotStage(`${name} took no snapshot`);
+      yield* complete(staging, clients[0], put(staging, "x", String(writes)));
+    }
+
+    // A long log would be over the limit at once.
+    yield* applyEverywhere(staging);
+    staging.restore.push({ do: "max-raft-state", bytes: staging.scene.frame.maxRaftState });
+    yield* staging.act(...snapshotNow(staging.scene.frame), { do: "max-raft-state", bytes: LIMIT });
+    const { base } = server();
+    yield* write();
+    yield* staging.stepDone(
+      `maxraftstate is ${LIMIT} bytes here. Each server compares its log with that: ${name} has ${size()} bytes.`,
+    );
+
+    while (size() < 0.7 * LIMIT) yield* write();
+    yield* staging.stepDone(
+      `After ${writes} writes, ${name}’s log has ${size()} of ${LIMIT} bytes, although only the last value of x matters.`,
+    );
+
+    while (server().base === base) yield* write();
+    yield* applyEverywhere(staging);
+    return (
+      `Near the limit, ${name} saved its store and its last requests as a snapshot, and discarded its log up to entry ${server().base}. ` +
+      `${size()} bytes are left. Each server does this by itself.`
+    );
+  },
+};

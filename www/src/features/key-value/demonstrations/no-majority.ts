@@ -1,0 +1,48 @@
+// Without a majority nothing is committed, so the service gives no answer rather than an unsafe one (Raft §5.3).
+
+import { list } from "@splitbrain/shared/format.js";
+import type { Action } from "splitbrain";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
+import { calm, complete, majorityOf, put, sizeOf } from "./cluster.js";
+import type { Demonstration } from "./staging.js";
+
+export const noMajority: Demonstration = {
+  title: DEMONSTRATIONS.kv["no-majority"],
+  steps: [
+    "Too many servers crash",
+    "The leader cannot commit a write",
+    "The client gets no answer",
+    "A restart restores the majority",
+  ],
+
+  *script(staging) {
+    const [client] = (yield* calm(staging)).clients;
+    const name = staging.name(client);
+    yield* complete(staging, client, put(staging, "x", "1"));
+    const { leader, followers } = yield* calm(staging);
+    const majority = `${majorityOf(staging)} of ${sizeOf(staging)} servers`;
+    const crashed = followers.slice(0, sizeOf(staging) - majorityOf(staging) + 1);
+    yield* staging.act(...crashed.map((node): Action => ({ do: "crash", node })));
+    yield* staging.stepDone(
+      `${list(crashed.map((id) => staging.name(id)).sort())} crash. A majority needs ${majority}, and too few are left.`,
+    );
+
+    const write = yield* staging.send(client, put(staging, "x", "2"));
+    yield* staging.until(() => write().logged[0], "the write did not reach the leader");
+    yield* staging.stepDone(
+      `${staging.name(leader)} adds “${write().text}” to its log. It must not apply it before a majority has it.`,
+    );
+
+    yield* staging.until(() => write().returned ?? write().attempts.length > 2, `${name} did not retry`, "brisk");
+    if (write().returned)
+      return `${staging.name(leader)} answered without a majority, so this write can still be lost.`;
+    yield* staging.stepDone(`${name} times out and asks other servers, but none can commit. It keeps retrying.`);
+
+    yield* staging.act({ do: "restart", node: followers[0] });
+    yield* staging.until(() => write().returned, "the write got no answer", "brisk");
+    return (
+      `With ${staging.name(followers[0])} back, ${majority} stored the write, and ${name} got its answer. ` +
+      "Without a majority, the service waits rather than confirm a write that could be lost."
+    );
+  },
+};

@@ -1,0 +1,45 @@
+// The three operations of the service, and their way through the log (Raft §8).
+
+import { CannotStage } from "../../../engine/demonstrations/staging.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
+import { applyEverywhere, calm, complete } from "./cluster.js";
+import type { Demonstration } from "./staging.js";
+
+export const operations: Demonstration = {
+  title: DEMONSTRATIONS.kv.operations,
+  steps: [
+    "A put enters the leader’s log",
+    "Every server applies it",
+    "An append extends the value",
+    "A get reads the value",
+  ],
+
+  *script(staging) {
+    if (staging.scene.config.service === "versions") throw new CannotStage("the service with versions has no Append");
+    const [client] = (yield* calm(staging)).clients;
+    const write = yield* staging.send(client, { do: "put", key: "x", value: "a" });
+    const { node, index } = yield* staging.until(() => write().logged[0], "the put did not reach the leader");
+    yield* staging.stepDone(
+      `${staging.name(client)} calls Put("x", "a"). The leader ${staging.name(node)} adds it to its log as entry ${index}, and waits for a majority.`,
+    );
+
+    yield* staging.until(() => write().returned, "the put got no answer");
+    yield* applyEverywhere(staging);
+    yield* staging.stepDone(
+      `Entry ${index} is committed. Every server has applied it to its own store, and the client has its reply.`,
+    );
+
+    yield* complete(staging, client, { do: "append", key: "x", value: "b" });
+    yield* applyEverywhere(staging);
+    yield* staging.stepDone(
+      'Append("x", "b") takes the same path. It adds to the end of the value, whereas Put replaces it.',
+    );
+
+    const { reply, logged } = yield* complete(staging, client, { do: "get", key: "x" });
+    const how =
+      logged.length > 0
+        ? "It went through the log too, so it saw every earlier write"
+        : "In this run, a get needs no log entry";
+    return `Get("x") returns “${reply}”. ${how}. The stores agree because all servers apply the same log in order.`;
+  },
+};

@@ -1,0 +1,53 @@
+// A client does not know who leads. It asks one server after the other until one accepts its request (Raft §8).
+
+import { count } from "@splitbrain/shared/format.js";
+import type { PathEvent } from "splitbrain";
+import { CannotStage } from "../../../engine/demonstrations/staging.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
+import { calm, complete, elect, put } from "./cluster.js";
+import type { Demonstration } from "./staging.js";
+
+export const wrongLeader: Demonstration = {
+  title: DEMONSTRATIONS.kv["wrong-leader"],
+  steps: [
+    "The leader crashes and is replaced",
+    "The client asks the old leader",
+    "It asks a follower",
+    "The client finds the new leader",
+  ],
+
+  *script(staging) {
+    const [client] = (yield* calm(staging)).clients;
+    const name = staging.name(client);
+    yield* complete(staging, client, put(staging, "x", "1"));
+    const { leader, followers } = yield* calm(staging);
+    const old = staging.name(leader);
+    yield* staging.act({ do: "crash", node: leader });
+    // The server that the client asks next must lose the election.
+    const [, longestTimeout] = staging.scene.config.electionTimeout;
+    yield* staging.act({ do: "postpone", node: followers[0], timer: "election", by: 2 * longestTimeout });
+    const successor = staging.name(yield* elect(staging, followers.toReversed()));
+    yield* staging.stepDone(
+      `${old} has crashed, and ${successor} is the new leader. Nobody tells ${name}, which remembers ${old}.`,
+    );
+
+    const write = yield* staging.send(client, put(staging, "x", "2"));
+    const event = (kind: PathEvent["kind"]) => {
+      const found = write().path.find((one) => one.kind === kind);
+      if (!found && write().returned) throw new CannotStage(`${name} guessed the new leader at once`);
+      return found;
+    };
+    yield* staging.until(() => event("timed-out"), `${name} did not time out`);
+    yield* staging.halfway(({ from }) => from === client);
+    yield* staging.stepDone(
+      `${name} sent “${write().text}” to ${old}, and got no answer. After a timeout it asks the next server.`,
+    );
+
+    const { node } = yield* staging.until(() => event("redirected"), "no follower answered");
+    yield* staging.halfway(({ to }) => to === client);
+    yield* staging.stepDone(`${staging.name(node)} is a follower, so it replies “not the leader” (ErrWrongLeader).`);
+
+    yield* staging.until(() => write().returned, `${name} found no leader`);
+    return `${successor} answered after ${count(write().attempts.length, "attempt")}. ${name} remembers it, and sends the next request there first.`;
+  },
+};

@@ -1,0 +1,58 @@
+// The way of one command from a client into the logs, and back (Raft §5.3).
+
+import type { Flight, NodeId } from "splitbrain";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
+import { calm, majorityOf, put, sizeOf } from "../../key-value/demonstrations/cluster.js";
+import type { Demonstration } from "../../key-value/demonstrations/staging.js";
+import { nextIndex } from "../command.js";
+import { isOff, termOf } from "./servers.js";
+
+export const replication: Demonstration = {
+  title: DEMONSTRATIONS.raft.replication,
+  steps: [
+    "A client sends a command",
+    "The leader appends it to its log",
+    "It sends the entry to the followers",
+    "They acknowledge, and the leader commits",
+    "The client gets its reply",
+  ],
+
+  *script(staging) {
+    const { leader, followers, clients } = yield* calm(staging);
+    const value = String(nextIndex(staging.scene.frame));
+    const write = yield* staging.send(clients[0], put(staging, "x", value));
+    const name = staging.name(leader);
+    // The client may ask a follower first.
+    yield* staging.until(() => write().attempts.some(({ node }) => node === leader), "the client found no leader");
+    yield* staging.halfway(({ from }) => from === clients[0]);
+    yield* staging.stepDone(
+      `${staging.name(clients[0])} sends “${write().text}” to ${name}. Only the leader accepts commands.`,
+    );
+
+    const { index } = yield* staging.until(() => write().logged[0], "the command did not reach the leader");
+    yield* staging.stepDone(
+      `${name} appends the command to its log, as entry ${index} of term ${termOf(staging, leader)}.`,
+    );
+
+    const carriesEntries = ({ entries }: Flight) => entries !== null;
+    const hasEntry = (id: NodeId) => (staging.node(id).server?.lastIndex ?? 0) >= index;
+    const isSent = () => staging.scene.frame.flights.some(carriesEntries) || followers.some(hasEntry);
+    yield* staging.until(isSent, "no follower got the entry", "slow", leader);
+    yield* staging.halfway(carriesEntries);
+    yield* staging.stepDone(`${name} sends the entry to every follower in an AppendEntries message.`);
+
+    yield* staging.until(() => write().committed, "the entry was not committed", "slow", leader);
+    yield* staging.stepDone(
+      `${name} has enough acknowledgements, and commits entry ${index}. Its next AppendEntries tells the followers.`,
+    );
+
+    yield* staging.until(() => write().returned, "the client got no reply");
+    const committed = `${name} committed “${write().text}” at index ${index}`;
+    if (isOff(staging, "majority-to-commit"))
+      return `${committed} without waiting for a majority, so a crash could have lost it.`;
+    return (
+      `${committed} once ${majorityOf(staging)} of ${sizeOf(staging)} servers had stored it. ` +
+      "Any majority that elects a later leader includes one of them."
+    );
+  },
+};

@@ -126,7 +126,7 @@ test("a new run has the chosen settings, and the next one begins as usual, or li
     "Pre-votes": "on",
     "Leader checks its quorum": "on",
     Reads: "under a lease",
-    "Snapshot threshold, bytes": "",
+    "maxraftstate, bytes": "",
   });
   await until(
     () => lab.servers(),

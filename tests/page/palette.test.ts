@@ -3,7 +3,9 @@ import { barriers } from "./support/barriers.js";
 import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
-test("the palette finds places, lessons, faults and rules, also from a page without a cluster", async ({ arrive }) => {
+test("the palette finds places, lessons, settings, faults and rules, also from a page without a cluster", async ({
+  arrive,
+}) => {
   const page = await arrive({ hash: "#learn", reducedMotion: "reduce" });
   const lab = new Lab(page);
   const palette = page.getByRole("dialog", { name: "Search or run a command" });
@@ -28,6 +30,9 @@ test("the palette finds places, lessons, faults and rules, also from a page with
   await field.fill("zebra");
   await palette.getByText("Nothing matches “zebra”.").waitFor();
 
+  await field.fill("zebra heartbeats");
+  await palette.getByText("No exact match.").waitFor();
+
   await field.fill("kill leader");
   await selected(/^Crash the leader in Raft/);
   await field.press("Enter");
@@ -40,7 +45,7 @@ test("the palette finds places, lessons, faults and rules, also from a page with
     [/Off · switch on/, "hidden"],
   ] as const) {
     await page.keyboard.press("ControlOrMeta+k");
-    await field.fill("majority to win");
+    await field.fill("switch majority to win");
     await selected(note);
     await field.press("Enter");
     await page.getByText(/Not the real protocol: “Majority to win” is off/).waitFor({ state: warning });
@@ -53,6 +58,23 @@ test("the palette finds places, lessons, faults and rules, also from a page with
   await palette.getByRole("group", { name: "Lessons" }).getByRole("option").first().click();
   await lab.story.waitFor();
   expect(page.url()).toMatch(/#story=raft\/split-vote$/);
+
+  const choose = async (query: string, first: RegExp) => {
+    await page.keyboard.press("ControlOrMeta+k");
+    await field.fill(query);
+    await selected(first);
+    await field.press("Enter");
+  };
+  const focus = page.locator(":focus");
+  await choose("setting messages lost", /^Messages lost/);
+  await page.getByRole("spinbutton", { name: "Messages lost" }).and(focus).waitFor();
+  await page.keyboard.press("Escape");
+  await choose("nReduce", /^Reduce tasks/);
+  await page.getByRole("spinbutton", { name: "Reduce tasks" }).and(focus).waitFor();
+  await choose("TestBackup3B", /^TestBackup2B/);
+  await page.locator("tr[aria-current]").getByText("leader backs up quickly").first().waitFor();
+  await choose("are four servers better than three", /^Are four servers/);
+  await page.getByRole("group", { name: "Questions and answers" }).getByText("A majority of four is three").waitFor();
 
   await page.keyboard.press("ControlOrMeta+k");
   await field.press("ArrowUp");

@@ -8,6 +8,7 @@ import initInterpreter from "splitbrain/script";
 import { onTestFinished, vi } from "vitest";
 import { Connection } from "../src/engine/connection.js";
 import "../src/engine/worker/error-fields.js";
+import { callExtras } from "../src/engine/worker/extras.js";
 import { Host } from "../src/engine/worker/host.js";
 import { PLACES, type RunPlace } from "../src/model/places.js";
 import type { View } from "../src/model/view.js";
@@ -20,7 +21,7 @@ await Promise.all([initEngine(), initExtras(), initInterpreter()]);
 
 function startWorker(): MessagePort {
   const { port1, port2 } = new MessageChannel();
-  expose(Object.assign(new Host(), { locate() {} }), port1);
+  expose(Object.assign(new Host(), { locate() {}, callExtras }), port1);
   return Object.assign(port2, { terminate: () => port2.close() });
 }
 

@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
-import { type Findable, rank } from "../src/app/palette/ranking.js";
+import type { Findable } from "../src/app/palette/groups.js";
+import { rank } from "../src/app/palette/ranking.js";
+import { stemsOf } from "../src/app/palette/words.js";
 
 const ENTRIES: Findable[] = [
   { group: "Stories", title: "A snapshot that comes late", about: "The leader crashes." },
@@ -19,7 +21,8 @@ const ENTRIES: Findable[] = [
   ...Array.from({ length: 8 }, (_, i): Findable => ({ group: "Museum", title: `Exhibit ${i}`, about: "A store" })),
 ];
 
-const titles = (query: string) => rank(ENTRIES, query).flatMap(([, entries]) => entries.map(({ title }) => title));
+const titles = (query: string) =>
+  rank(ENTRIES, query).groups.flatMap(([, entries]) => entries.map(({ title }) => title));
 
 test.each([
   ["kv", "Key/value"],
@@ -42,8 +45,28 @@ test.each([
   expect(titles(query)[0]).toBe(title);
 });
 
-test("every word must match, from the beginning of a word", () => {
-  expect([titles("paxos leader"), titles("axos"), titles(" "), titles("(.*")]).toEqual([[], [], [], []]);
+test("a word matches from its beginning", () => {
+  expect([titles("axos"), titles(" "), titles("(.*")]).toEqual([[], [], []]);
+});
+
+test("if no entry has every word, the matches are partial, and none of them changes the run", () => {
+  expect([rank(ENTRIES, "paxos").isPartial, rank(ENTRIES, "paxos leader").isPartial]).toEqual([false, true]);
+  expect(titles("paxos leader")).toContain("Paxos");
+  expect(titles("paxos leader")).not.toContain("Crash the leader");
+});
+
+test.each([
+  "entry entries",
+  "crash crashes crashed crashing",
+  "commit commits committed commitment",
+  "elect elected elections",
+  "persist persistent persistence",
+  "linearizable linearizability linearisable linearization",
+  "vote votes voting",
+  "RPC RPCs",
+  "timeout, time-outs, timed out",
+])("“%s” are forms of one word", (forms) => {
+  expect(new Set(stemsOf(forms)).size).toBe(1);
 });
 
 test("a keyword finds an entry whose title lacks the word", () => {

@@ -21,20 +21,15 @@ const reconnect: ActionsOn = (frame, node) => (isolated(frame, node) ? toggles(f
 const NODE_COMMANDS: readonly [title: string, words: RegExp, actionsOn: ActionsOn][] = [
   ["Crash", /^(crash|kill|stop|fail)$/, plain("crash")],
   ["Restart", /^(restart|start|reboot|revive|recover)$/, plain("restart")],
-  ["Isolate", /^(isolate|cut|cut off|disconnect|partition)$/, plain("isolate")],
+  ["Cut off", /^(isolate|cut|cut off|disconnect|partition)$/, plain("isolate")],
   ["Reconnect", /^(reconnect|connect|heal)$/, reconnect],
   ["Pause", /^(pause|freeze|suspend)$/, plain("pause")],
   ["Resume", /^(resume|unpause)$/, plain("resume")],
   ["Force a timeout on", /^(force a )?(time ?out|fire|elect)( on)?$/, (frame, node) => toggles(frame, node).fire],
 ];
 
-export const typedEntries = (page: Page, text: string): Entry[] => [
-  ...nodeEntries(page, text),
-  ...consoleEntries(page, text),
-];
-
 /** Returns the commands for the node that the text names. A node's name alone lists all of them. */
-function nodeEntries(page: Page, text: string): Entry[] {
+export function nodeEntries(page: Page, text: string): Entry[] {
   const words = text.toLowerCase().trim().split(/\s+/);
   const nodes = page.workspace?.connection.view?.frame.nodes;
   const names = nodes?.map(({ name }) => name) ?? text.toUpperCase().match(/\bS\d\b/g);
@@ -64,7 +59,7 @@ async function runOnNode(page: Page, title: string, name: string, actionsOn: Act
 }
 
 /** Returns an entry that sends the text from the console, if it is a line of requests. */
-function consoleEntries(page: Page, text: string): Entry[] {
+export function consoleEntries(page: Page, text: string): Entry[] {
   const open = page.workspace?.connection.view;
   const view = open && hasClients(open.config) ? open : null;
   const names = view?.frame.nodes.map(({ name }) => name) ?? [];

@@ -1,19 +1,28 @@
 // What the palette can find. Each kind of entry comes from the table that the rest of the page uses for it.
 
+import { labsOf } from "@splitbrain/shared/course-years.js";
 import { tracked } from "../../engine/clock.js";
-import { listing } from "../../engine/stories.js";
 import { loadExamples } from "../../features/addons/workshop/examples.js";
 import { CHALLENGE, ownProtocols, STARTER } from "../../features/addons/workshop/sources.js";
-import { catalogueOf, entriesIn, lessonsIn } from "../../features/lessons/entries.js";
 import { addServer } from "../../features/raft/add-server.js";
 import { PROTOCOL } from "../../model/fragments.js";
-import { addressOf, PLACES, type PlaceId } from "../../model/places.js";
+import { addressOf } from "../../model/places.js";
 import type { Page } from "../page.js";
 import { PICTURES } from "../shell/scene.js";
 import { THEMES } from "../shell/theme.js";
 import type { Workspace } from "../workspace.js";
-import type { Findable, Group } from "./ranking.js";
+import type { Findable, Group } from "./groups.js";
+import {
+  demonstrationEntries,
+  experimentEntries,
+  lessonEntries,
+  linkTo,
+  placeEntries,
+  programEntries,
+  questionEntries,
+} from "./links.js";
 import { entriesElsewhere, faultEntries, ruleEntries } from "./run-entries.js";
+import { jobSettingEntries, runSettingEntries } from "./settings.js";
 
 export interface Entry extends Findable {
   /** A few words at the end of its row: its state, its length or its key. */
@@ -21,50 +30,43 @@ export interface Entry extends Findable {
   readonly isWarning?: boolean;
   /** Whether it is listed while the field is empty. */
   readonly isSuggested?: boolean;
+  /** Where it leads, if it is a link. */
+  readonly address?: string;
   run(): unknown;
 }
 
-const SUGGESTED_PLACES: readonly PlaceId[] = ["raft", "kv", "shards", "mapreduce", "learn"];
-/** Every typed word must match, and people search for “9 servers”. */
+/** People search for “9 servers”. */
 const SIZES = "1 2 3 4 5 6 7 8 9 three five seven nine";
-/** The lessons have entries of their own, and so have the papers' experiments. */
-const UNLISTED_PLACES: readonly PlaceId[] = ["lesson", "elections", "sort"];
 
 /** Returns the entries that need no download. */
 export function localEntries(page: Page): Entry[] {
   const { workspace } = page;
   const view = workspace?.connection.view;
-  if (!workspace || !view) return [...places(page), ...jobActions(page), ...pageActions(page)];
+  const ofRun =
+    workspace && view
+      ? [...faultEntries(workspace, view), ...runActions(workspace), ...ruleEntries(page, view.rules, workspace)]
+      : [];
   return [
-    ...places(page),
-    ...faultEntries(workspace, view),
-    ...runActions(workspace),
+    ...placeEntries(page),
+    ...ofRun,
     ...jobActions(page),
     ...pageActions(page),
-    ...ruleEntries(page, view.rules, workspace),
+    ...demonstrationEntries(page),
+    ...questionEntries(page),
+    ...jobSettingEntries(page),
   ];
 }
 
-/** Returns the other entries in several lists, so that one that cannot be downloaded does not hide the others. */
-export const downloadedEntries = (page: Page): Promise<Entry[]>[] => [
-  learning(page),
-  protocols(page),
-  ...(page.workspace?.connection.view ? [] : [entriesElsewhere(page)]),
-];
+/** Downloads one list of entries. There are several, so that one that fails does not hide the others. */
+export type Source = (page: Page) => Promise<Entry[]>;
 
-/** An address with a fragment is a place of this page. Any other is a page beside it. */
-const link = (page: Page, address: string) => () =>
-  address === "" || address.startsWith("#") ? page.router.go(address) : location.assign(address);
-
-function places(page: Page): Entry[] {
-  const ids = (Object.keys(PLACES) as PlaceId[]).filter((id) => !UNLISTED_PLACES.includes(id));
-  return ids.map((id) => ({
-    group: "Places",
-    title: PLACES[id].name,
-    about: PLACES[id].about,
-    isSuggested: SUGGESTED_PLACES.includes(id) && id !== page.route?.place,
-    run: link(page, PLACES[id].address),
-  }));
+/** Returns the sources of the other entries that a search for `text` needs. */
+export function sourcesFor(page: Page, text: string): Source[] {
+  const sources = [lessonEntries, runSettingEntries, experimentEntries, programEntries, protocols];
+  if (!page.workspace?.connection.view) sources.push(entriesElsewhere);
+  // Only the extras can list MIT's tests, and they are a large download. A printed name has its part, as in “(3A)”.
+  if (/\btest|\(\d[a-d]\)/i.test(text)) sources.push(labTests);
+  return sources;
 }
 
 function pageActions(page: Page): Entry[] {
@@ -104,7 +106,7 @@ function runActions(workspace: Workspace): Entry[] {
       : [
           {
             ...newRun,
-            keywords: `settings reset seed network cluster size more add servers clients workers nodes ${SIZES}`,
+            keywords: `settings reset seed network deployment regions cluster size more add servers clients workers nodes ${SIZES}`,
             isSuggested: true,
           },
         ]),
@@ -152,44 +154,12 @@ function jobActions(page: Page): Entry[] {
       isSuggested: page.route?.place === "mapreduce",
       run: runJob,
     },
-    {
+    linkTo(page, addressOf({ place: "mapreduce", scene: "program" }), {
       group: "Actions",
       title: "Write map and reduce",
       about: "Edit the program of a job, with a live preview",
       keywords: "editor code javascript csv",
-      run: link(page, addressOf({ place: "mapreduce", scene: "program" })),
-    },
-  ];
-}
-
-async function learning(page: Page): Promise<Entry[]> {
-  const catalogue = catalogueOf(await listing());
-  const lists: [Group, typeof catalogue.museum][] = [
-    ["Lessons", lessonsIn(catalogue)],
-    ["Challenges", catalogue.challenges],
-    ["Tutorials", catalogue.tutorials],
-    ["Museum", catalogue.museum],
-    ["Stories", entriesIn(catalogue.stories)],
-  ];
-  const museum: Entry = {
-    group: "Places",
-    title: "Museum of real bugs",
-    about: "Bugs of systems in production, replayed",
-    run: link(page, addressOf({ place: "learn", section: "museum" })),
-  };
-  return [
-    museum,
-    ...lists.flatMap(([group, entries]) =>
-      entries.map(({ name, title, label, about, minutes, address }) => ({
-        group,
-        title,
-        about,
-        // The folder of a story would make all of Raft's stories match “raft” as well as the place does.
-        keywords: `${name.slice(name.indexOf("/") + 1)} ${label}`,
-        note: minutes === null ? "" : `${minutes} min`,
-        run: link(page, address),
-      })),
-    ),
+    }),
   ];
 }
 
@@ -198,18 +168,37 @@ async function protocols(page: Page): Promise<Entry[]> {
     loadExamples(),
     tracked(import("../../features/addons/workshop/challenges/challenges.js")),
   ]);
-  const entry = (group: Group, key: string, title: string, about: string): Entry => ({
-    group,
-    title,
-    about,
-    keywords: key,
-    note: "JavaScript",
-    run: link(page, PROTOCOL + key),
-  });
+  const entry = (group: Group, key: string, title: string, about: string): Entry =>
+    linkTo(page, PROTOCOL + key, { group, title, about, keywords: key, note: "JavaScript", isAddOn: true });
   return [
     ...examples.protocols.map(({ name, title, about }) => entry("Protocols", name, title, about)),
     ...ownProtocols().map(({ key, title }) => entry("Protocols", key, title, "Your own")),
     entry("Protocols", STARTER.key, "Write your own protocol", "Begin with a dozen lines"),
     ...CHALLENGES.map(({ name, title, about }) => entry("Challenges", CHALLENGE + name, title, about)),
   ];
+}
+
+async function labTests(page: Page): Promise<Entry[]> {
+  const { mit, shortTitle } = await tracked(import("../../features/addons/go-labs/course-tests.js"));
+  await mit.list();
+  if (mit.tests.length === 0) throw new Error(mit.problem ?? "");
+
+  return mit.tests.map((test) => {
+    // The parts were renumbered in 2024.
+    const laterPart = labsOf("in-2024").find(({ suite }) => suite === test.suite)?.lab ?? test.suite;
+    const nameWithoutPart = test.function.replace(/\d[A-D]$/, "");
+    const run = () => {
+      mit.wanted = test.name;
+      mit.redraw();
+      return page.visit("labs");
+    };
+    return {
+      group: "Tests",
+      title: test.function,
+      about: shortTitle(test.name),
+      aliases: [nameWithoutPart + laterPart, nameWithoutPart, test.name.replaceAll(",", "")].join(","),
+      note: laterPart === test.suite ? `Lab ${test.suite}` : `Lab ${test.suite} · later ${laterPart}`,
+      run,
+    };
+  });
 }

@@ -10,12 +10,12 @@ import { consume } from "../../ui/dom/focus.js";
 import { Styled } from "../../ui/panel.js";
 import { SEARCH_ICON } from "../navigation/search-button.js";
 import type { Page } from "../page.js";
-import { typedEntries } from "./commands.js";
-import { downloadedEntries, type Entry, localEntries } from "./entries.js";
-import { type Group, grouped, rank } from "./ranking.js";
+import { type Entry, localEntries, type Source, sourcesFor } from "./entries.js";
+import type { Group } from "./groups.js";
+import { resultsFor } from "./results.js";
 import { paletteStyle } from "./style.js";
 
-const EXAMPLE_QUERIES = ["leader", "snapshot", "partition", "paxos", "museum"];
+const EXAMPLE_QUERIES = ["lab 1", "leader", "snapshot", "partition", "museum"];
 /** How far each key moves the selection. */
 const MOVES: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1, PageDown: 8, PageUp: -8 };
 
@@ -27,7 +27,8 @@ export class Palette extends Styled {
   @state() private isOpen = false;
   @state() private text = "";
   @state() private entries: readonly Entry[] = [];
-  @state() private isLoading = false;
+  /** The downloads that are under way. */
+  @state() private pending: readonly Promise<void>[] = [];
   @state() private problem = "";
   /** The entry that the user has moved to. With null, Enter takes the first. */
   @state() private marked: Entry | null = null;
@@ -35,32 +36,43 @@ export class Palette extends Styled {
 
   #groups: [Group, Entry[]][] = [];
   #shown: Entry[] = [];
-  #openings = 0;
-  #loaded = Promise.resolve();
+  #isPartial = false;
+  /** The sources that were asked since the palette opened. Each opening has a new set. */
+  #asked = new Set<Source>();
 
   /** Opens the palette with `text` in its field, or closes it if it is open. */
   async toggle(text = ""): Promise<void> {
     if (this.isOpen) return this.#close();
     const entries = localEntries(this.page);
-    Object.assign(this, { isOpen: true, isLoading: true, text, problem: "", marked: null, entries });
-    this.#loaded = this.#download(++this.#openings);
+    Object.assign(this, { isOpen: true, pending: [], text, problem: "", marked: null, entries });
+    this.#asked = new Set();
+    this.#download();
     await this.updateComplete;
     if (!this.isConnected) return this.#close();
     this.dialog.showModal();
     this.renderRoot.querySelector("input")?.setSelectionRange(text.length, text.length);
   }
 
-  /** Adds each list of entries when it arrives, unless the palette has been opened again meanwhile. */
-  async #download(opening: number): Promise<void> {
-    const add = async (list: Promise<Entry[]>) => {
-      const more = await list;
-      if (opening === this.#openings) this.entries = [...this.entries, ...more];
-    };
-    const lists = await Promise.allSettled(downloadedEntries(this.page).map(add));
-    if (opening !== this.#openings) return;
-    const failed = lists.find((list) => list.status === "rejected");
-    this.problem = failed ? errorText(failed.reason) : "";
-    this.isLoading = false;
+  /** Starts the downloads that the typed text needs, each once. */
+  #download(): void {
+    const sources = sourcesFor(this.page, this.text).filter((source) => !this.#asked.has(source));
+    for (const source of sources) {
+      const download = this.#add(source).then(() => {
+        this.pending = this.pending.filter((other) => other !== download);
+      });
+      this.pending = [...this.pending, download];
+    }
+  }
+
+  /** Adds the entries of a source when they arrive, unless the palette has been opened again meanwhile. */
+  async #add(source: Source): Promise<void> {
+    const asked = this.#asked.add(source);
+    try {
+      const more = await source(this.page);
+      if (asked === this.#asked) this.entries = [...this.entries, ...more];
+    } catch (error) {
+      if (asked === this.#asked) this.problem = errorText(error);
+    }
   }
 
   #close(): void {
@@ -70,9 +82,9 @@ export class Palette extends Styled {
 
   protected override willUpdate(changed: Map<string, unknown>) {
     if (!changed.has("text") && !changed.has("entries")) return;
-    this.#groups = this.text.trim()
-      ? [...grouped(typedEntries(this.page, this.text)), ...rank(this.entries, this.text)]
-      : grouped(this.entries.filter(({ isSuggested }) => isSuggested));
+    const { groups, isPartial } = resultsFor(this.page, this.entries, this.text);
+    this.#groups = groups;
+    this.#isPartial = isPartial;
     this.#shown = this.#groups.flatMap(([, entries]) => entries);
   }
 
@@ -90,7 +102,9 @@ export class Palette extends Styled {
 
   #drawContent() {
     const hasResults = this.#shown.length > 0;
-    const status = this.isLoading ? "Loading more…" : this.text ? count(this.#shown.length, "result") : "";
+    const isLoading = this.pending.length > 0;
+    const found = count(this.#shown.length, this.#isPartial ? "partial result" : "result");
+    const status = isLoading ? "Loading more…" : this.text ? found : "";
     return html`<div class="query">${SEARCH_ICON}
         <input role="combobox" aria-label="Search or run a command" placeholder="Search, or type “crash s3” or “put x 1”" autofocus
           autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" maxlength="200"
@@ -98,12 +112,13 @@ export class Palette extends Styled {
           aria-activedescendant=${hasResults ? `entry-${this.#activeIndex}` : nothing}
           .value=${live(this.text)} @input=${(event: Event) => this.#search(textOf(event))} />
         <button aria-label="Close" title="Close (Escape)" @click=${() => this.#close()}>✕</button></div>
+      ${this.#isPartial ? html`<p class="partial fine">No exact match. These are the closest results.</p>` : nothing}
       <div id="results" role="listbox" aria-label="Results" tabindex="-1" ?hidden=${!hasResults}
         @mousedown=${(event: Event) => event.preventDefault()}>${this.#groups.map(
           ([group, entries]) => html`<div role="group" aria-label=${group}>
             <div class="group" aria-hidden="true">${group}</div>${entries.map((entry) => this.#drawEntry(entry))}</div>`,
         )}</div>
-      ${hasResults || this.isLoading ? nothing : this.#drawNothingFound()}
+      ${hasResults || isLoading ? nothing : this.#drawNothingFound()}
       <p class="foot fine"><span class="keys">↑ ↓ to move · Enter to choose · Esc to close</span>
         <span role="status" class=${this.problem ? "hold" : ""}>${this.problem || status}</span></p>`;
   }
@@ -119,7 +134,7 @@ export class Palette extends Styled {
 
   #drawNothingFound() {
     return html`<div class="nothing"><p><b>Nothing matches “${cut(this.text.trim(), 60)}”.</b></p>
-      <p class="soft">Type fewer words, or the beginning of a word. Or try one of these:</p>
+      <p class="soft">Try other words, or one of these:</p>
       <div class="row">${EXAMPLE_QUERIES.map(
         (word) => html`<button title="Search for this word" @click=${() => this.#search(word)}>${word}</button>`,
       )}</div></div>`;
@@ -128,13 +143,15 @@ export class Palette extends Styled {
   #search(text: string): void {
     this.text = text;
     this.marked = null;
+    this.#download();
     this.renderRoot.querySelector("input")?.focus();
     this.renderRoot.querySelector("#results")?.scrollTo(0, 0);
   }
 
   /** A fast typist may press Enter before the list with the wanted entry has arrived. */
   async #chooseActive(): Promise<void> {
-    if (this.#shown.length === 0) await this.#loaded;
+    const isUncertain = this.#shown.length === 0 || (this.#isPartial && !this.marked);
+    if (isUncertain) await Promise.all(this.pending);
     await this.updateComplete;
     if (this.isOpen) this.#choose(this.#shown[this.#activeIndex]);
   }

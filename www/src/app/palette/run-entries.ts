@@ -40,6 +40,7 @@ export function faultEntries(workspace: Workspace, view: View): Entry[] {
     title: label,
     about: hint,
     keywords: group,
+    system: workspace.system,
     isSuggested: effect !== null && suggested.includes(label),
     run: () => inject(label, workspace),
   }));
@@ -64,7 +65,8 @@ export function ruleEntries(page: Page, rules: readonly Rule[], here: Workspace 
         group: "Rules",
         title: inWords(name),
         about: `${section} ${sentence}`,
-        keywords: isOn ? "" : "off",
+        aliases: isOn ? "" : "off",
+        system: place,
         note,
         isWarning: !isOn,
         run,

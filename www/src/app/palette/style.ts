@@ -85,6 +85,10 @@ export const paletteStyle = css`
     flex: none;
     font-size: 12px;
   }
+  .partial {
+    margin: 0;
+    padding: 8px 16px 0;
+  }
   .nothing {
     padding: 24px 16px 16px;
     text-align: center;

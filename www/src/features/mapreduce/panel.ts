@@ -4,10 +4,12 @@
 import { html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { beforePaint } from "../../engine/clock.js";
+import { focusSetting } from "../../ui/dom/setting.js";
 import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
 import { isLaboratory } from "../../ui/progress.js";
 import { drawCluster, drawCombiner, drawCombinerNote, drawMode } from "./column/cluster-options.js";
+import type { JobSetting } from "./column/job-settings.js";
 import { drawEdit, drawProgram } from "./column/program-choice.js";
 import { columnLook } from "./column/style.js";
 import "./column/run-bar.js";
@@ -40,6 +42,14 @@ export class MapReduce extends Panel {
     demonstrations?.scrollIntoView({ block: "nearest" });
     const choices = demonstrations?.shadowRoot?.querySelector("sb-job-show-me");
     choices?.shadowRoot?.querySelector<HTMLElement>(".choices button")?.focus({ preventScroll: true });
+  }
+
+  /** Shows the form, even if a demonstration has hidden it, and moves the focus to one of its settings. */
+  async showSetting(name: JobSetting): Promise<void> {
+    this.isDemonstrating = false;
+    this.#job.state.showForm(true);
+    await beforePaint();
+    focusSetting(this.renderRoot, name);
   }
 
   readonly #onCard = ({ detail: card }: CustomEvent<HTMLElement | null>) => {

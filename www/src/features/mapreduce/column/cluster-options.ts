@@ -10,18 +10,20 @@ import { isChecked, textOf } from "../../../ui/dom/dom.js";
 import { type Cluster, clusterOf, MAX_WORKERS } from "../cluster.js";
 import { type JobDraft, MAX_REDUCE_TASKS } from "../job-draft.js";
 import type { JobState } from "../state.js";
+import { JOB_SETTINGS, type JobSetting } from "./job-settings.js";
 
 const MODES = {
   lab: "In MIT's lab, reduce tasks start after the last map, and a task that times out runs again.",
   paper:
     "In the paper, maps run near their input, reduce tasks fetch while maps still run, and the coordinator pings the workers (§3.3, §3.4).",
 };
+/** Only a run that has local disks shows this switch, so the palette does not list it. */
+const LOCAL_DISKS = { label: "Local disks", about: "Map output stays on the workers' disks" };
+const FIELDS = { ...JOB_SETTINGS, localDisks: LOCAL_DISKS };
 const RECORDS = { lines: "lines", whole: "whole files" };
 
 export function drawCombiner(state: JobState) {
-  const title =
-    "Each map task combines its values for one key before the shuffle: less traffic, the same output (§4.3)";
-  return drawSwitch("Combiner", title, state.draft.combine, (combine) => state.change({ combine }));
+  return drawSwitch("combine", state.draft.combine, (combine) => state.change({ combine }));
 }
 
 export const drawCombinerNote = (state: JobState) =>
@@ -49,28 +51,13 @@ export function drawCluster(state: JobState, { config }: View, canVary: boolean)
       <summary title="The settings of the cluster and of the job"><span>${summaryOf(draft, cluster)}</span></summary>
       <div class="settings">
         <p class="fine">${MODES[cluster.mapReduce]}</p>
-        ${drawNumber("Workers", cluster.workers, MAX_WORKERS, (workers) => set({ workers }))}
-        ${drawNumber("Reduce tasks", draft.reduceTasks, MAX_REDUCE_TASKS, (reduceTasks) => state.change({ reduceTasks }))}
+        ${drawNumber("workers", cluster.workers, MAX_WORKERS, (workers) => set({ workers }))}
+        ${drawNumber("reduceTasks", draft.reduceTasks, MAX_REDUCE_TASKS, (reduceTasks) => state.change({ reduceTasks }))}
         ${drawRecords(state)}
-        ${drawSwitch(
-          "Backup tasks",
-          "Near the end, an idle worker makes a second attempt at a slow task, and the first to finish counts (§3.6)",
-          cluster.backupTasks,
-          (backupTasks) => set({ backupTasks }),
-        )}
-        ${drawSwitch(
-          "Replicated coordinator",
-          "Raft servers keep the coordinator's state, so a standby can finish the job after a crash (§3.3)",
-          cluster.coordinator === "replicated",
-          (isOn) => set({ coordinator: isOn ? "replicated" : "plain" }),
-        )}
-        ${drawSwitch(
-          "Skip bad records",
-          "A record on which the program has failed twice is skipped, and the job continues (§4.6)",
-          draft.skipBadRecords,
-          (skipBadRecords) => state.change({ skipBadRecords }),
-        )}
-        ${hasLocalDisks(cluster) ? drawSwitch("Local disks", "Map output stays on the workers' disks", true, () => set({ intermediate: "shared" })) : nothing}
+        ${drawSwitch("backupTasks", cluster.backupTasks, (backupTasks) => set({ backupTasks }))}
+        ${drawSwitch("coordinator", cluster.coordinator === "replicated", (isOn) => set({ coordinator: isOn ? "replicated" : "plain" }))}
+        ${drawSwitch("skipBadRecords", draft.skipBadRecords, (skipBadRecords) => state.change({ skipBadRecords }))}
+        ${hasLocalDisks(cluster) ? drawSwitch("localDisks", true, () => set({ intermediate: "shared" })) : nothing}
         ${isOther ? html`<p class="fine">Run opens a new cluster with these settings.</p>` : nothing}
         ${
           canVary
@@ -88,7 +75,7 @@ function reveal({ target }: Event): void {
 export const drawRecords = (state: JobState) =>
   state.isPython
     ? nothing
-    : drawSelect("Records", RECORDS, state.draft.records, (records) => state.change({ records }));
+    : drawSelect("records", RECORDS, state.draft.records, (records) => state.change({ records }));
 
 const hasCombiner = ({ draft, source, isPython }: JobState): boolean =>
   exampleNamed(draft.program)?.hasCombiner ??
@@ -110,25 +97,31 @@ function summaryOf({ reduceTasks, skipBadRecords }: JobDraft, cluster: Cluster):
     .join(" · ");
 }
 
-const drawSwitch = (label: string, title: string, isOn: boolean, set: (isOn: boolean) => void) =>
-  html`<label class="switch" title=${title}><input type="checkbox" role="switch" .checked=${live(isOn)}
-    @change=${(event: Event) => set(isChecked(event))} />${label}</label>`;
+const drawSwitch = (name: keyof typeof FIELDS, isOn: boolean, set: (isOn: boolean) => void) =>
+  html`<label class="switch" data-setting=${name} title=${FIELDS[name].about}><input type="checkbox" role="switch" .checked=${live(isOn)}
+    @change=${(event: Event) => set(isChecked(event))} />${FIELDS[name].label}</label>`;
 
-function drawSelect<T extends string>(label: string, names: Record<T, string>, chosen: T, set: (value: T) => void) {
-  return html`<label class="setting">${label}<select aria-label=${label} @change=${(event: Event) => set(textOf(event) as T)}>${Object.entries(
-    names,
-  ).map(
-    ([value, name]) => html`<option value=${value} .selected=${live(value === chosen)}>${name}</option>`,
-  )}</select></label>`;
+function drawSelect<T extends string>(
+  setting: JobSetting,
+  names: Record<T, string>,
+  chosen: T,
+  set: (value: T) => void,
+) {
+  const { label, about } = FIELDS[setting];
+  return html`<label class="setting" data-setting=${setting} title=${about}>${label}
+    <select aria-label=${label} @change=${(event: Event) => set(textOf(event) as T)}>${Object.entries(names).map(
+      ([value, name]) => html`<option value=${value} .selected=${live(value === chosen)}>${name}</option>`,
+    )}</select></label>`;
 }
 
 /** A valid number counts as it is typed. Any other is corrected when the user leaves the field. */
-function drawNumber(label: string, value: number, most: number, set: (value: number) => void) {
+function drawNumber(name: JobSetting, value: number, most: number, set: (value: number) => void) {
   const take = ({ target, type }: Event) => {
     const field = target as HTMLInputElement;
     if (type === "change") field.value = String(Math.min(most, Math.max(1, Math.round(field.valueAsNumber) || 1)));
     if (field.validity.valid) set(field.valueAsNumber);
   };
-  return html`<label class="setting">${label}<input type="number" min="1" max=${most} required title="1 to ${most}"
+  const { label, about } = FIELDS[name];
+  return html`<label class="setting" data-setting=${name} title=${about}>${label}<input type="number" min="1" max=${most} required title="1 to ${most}"
     .value=${String(value)} @input=${take} @change=${take} /></label>`;
 }

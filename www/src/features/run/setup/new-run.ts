@@ -6,6 +6,7 @@ import type { Config, FormField } from "splitbrain";
 import type { System } from "../../../model/fault-table.js";
 import { Dialog } from "../../../ui/dialog.js";
 import { textOf } from "../../../ui/dom/dom.js";
+import { focusSetting } from "../../../ui/dom/setting.js";
 import "./deployment.js";
 import {
   FIRST_GROUP,
@@ -53,10 +54,18 @@ export class NewRun extends Dialog {
   @property({ attribute: false }) usual: Partial<Config> = {};
   @state() private config: Config | null = null;
   #fields: readonly FormField[] = [];
+  #filled = Promise.resolve();
 
   override show() {
     super.show();
-    void this.#fillForm(null);
+    this.#filled = this.#fillForm(null);
+  }
+
+  /** Moves the focus to a setting of the open form. */
+  async showSetting(name: keyof Config): Promise<void> {
+    await this.#filled;
+    await this.updateComplete;
+    focusSetting(this.renderRoot, name);
   }
 
   /** Fills the form with the place's usual settings, or with those of the run `last`. */
@@ -141,7 +150,7 @@ export class NewRun extends Dialog {
             ),
           )}</span>`
         : this.#numberField(setting, label, current, set);
-    return html`<label title=${title ?? nothing}>${label}${field}</label>`;
+    return html`<label data-setting=${name} title=${title ?? nothing}>${label}${field}</label>`;
   }
 
   /**

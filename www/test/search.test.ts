@@ -1,0 +1,105 @@
+import { expect, test } from "vitest";
+import { ALIASES, SETTING_ALIASES } from "../src/app/palette/vocabulary.js";
+import { ANSWERS } from "../src/features/lessons/answers.js";
+import { EXPERIMENTS } from "../src/features/run/experiment/presets/all.js";
+import { DEMONSTRATIONS } from "../src/model/demonstrations.js";
+import { LABS } from "../src/model/labs.js";
+import type { PlaceId } from "../src/model/places.js";
+import { search } from "./search.js";
+
+/** Returns each result as its address, or else as its group and title. */
+async function found(phrase: string, place?: PlaceId): Promise<string[]> {
+  const { results } = await search(phrase, place);
+  return results.map(({ address, group, title }) => address ?? `${group}: ${title}`);
+}
+
+const first = async (phrase: string, place?: PlaceId) => (await found(phrase, place))[0];
+
+test.each([
+  ["maxraftstate", "#kv/show/maxraftstate"],
+  ["CondInstallSnapshot", "#kv/show/stale-snapshot"],
+  ["wrong leader", "#kv/show/wrong-leader"],
+  ["json", "#mapreduce/show/intermediate-files"],
+  ["2C", "#raft/show/reboot"],
+  ["InstallSnapshot", "#kv/show/install-snapshot"],
+  ["lab 3", "#learn/lab-3"],
+  ["atomic rename", "#mapreduce/show/atomic-rename"],
+  ["when do reduce tasks start", "#learn/questions/mapreduce/reduce-after-maps"],
+  ["are four servers better than three", "#learn/questions/raft/no-majority"],
+  ["slow follower", "#experiment/slow-follower"],
+  ["is this linearizable", "#kv/show/linearizability"],
+  ["duplicate table", "#kv/show/retry"],
+  ["cluster size", "Settings: Servers"],
+  ["read throughput", "#experiment/reads"],
+  ["counted twice", "#mapreduce/show/task-timeout"],
+  ["uncommitted entries in memory", "#raft/show/reboot"],
+  ["Part 3C", "#raft/show/reboot"],
+  ["6.824", "#learn/labs"],
+  ["install snapshots", "#kv/show/install-snapshot"],
+  ["sendInstallSnapshot", "#kv/show/install-snapshot"],
+  ["args.PrevLogTerm", "#raft/show/log-repair"],
+  ["prevlogindex", "#raft/show/log-repair"],
+  ["section 5.4.1", "#story=raft/election-restriction"],
+  ["stragler", "#mapreduce/show/straggler"],
+  ["ErrMaybe", "#story=kv/versions"],
+  ["inverted index", "#mapreduce/example/inverted-index"],
+  ["nReduce", "Settings: Reduce tasks"],
+  ["TestFigure8Unreliable3C", "Tests: TestFigure8Unreliable2C"],
+  ["append entries rpc", "#raft/show/replication"],
+  ["append x 1", "Commands: append x 1"],
+  ["put name alice", "Commands: put name alice"],
+])("“%s” finds %s first, in every place", async (phrase, expected) => {
+  for (const place of ["home", "raft", "kv", "mapreduce", "learn"] as const)
+    expect(await first(phrase, place), place).toBe(expected);
+});
+
+test("every lab item, demonstration, common question and experiment is first for its own title", async () => {
+  const demonstrations = Object.entries(DEMONSTRATIONS).flatMap(([place, titles]) =>
+    Object.entries(titles).map(([name, title]) => ({ title, address: `#${place}/show/${name}` })),
+  );
+  const all = [
+    ...LABS.flatMap(({ items }) => items),
+    ...demonstrations,
+    ...ANSWERS.map(({ question, story }) => ({ title: question, address: `#learn/questions/${story}` })),
+    ...[...EXPERIMENTS].map(([name, { title }]) => ({ title, address: `#experiment/${name}` })),
+  ];
+  for (const { title, address } of all) expect.soft(await first(title), title).toBe(address);
+});
+
+test("an address has one entry, and every alias belongs to an entry", async () => {
+  const { entries } = await search("");
+  const addresses = entries.flatMap(({ address }) => address ?? []);
+  const aliases = entries.map((entry) => entry.aliases);
+  expect(addresses).toEqual([...new Set(addresses)]);
+  expect(Object.keys(ALIASES).filter((address) => !addresses.includes(address))).toEqual([]);
+  expect(Object.values(SETTING_ALIASES).filter((names) => !aliases.includes(names))).toEqual([]);
+});
+
+test("the present place decides between two meanings", async () => {
+  expect([await first("3A", "raft"), await first("3A", "kv")]).toEqual(["#raft/show/election", "#kv/show/operations"]);
+});
+
+test("a rule's switch follows its explanation, unless the phrase asks for the switch", async () => {
+  expect(await found("keep tail after snapshot")).toEqual([
+    "#story=museum/late-snapshot",
+    "Rules: Keep tail after snapshot",
+  ]);
+  expect(await first("switch off atomic rename")).toBe("Rules: Atomic rename");
+});
+
+test("a sentence finds its subject as a partial match", async () => {
+  const { results, isPartial } = await search("how do I stop people from seeing partially written files?");
+  expect([results[0]?.address, isPartial]).toEqual(["#mapreduce/show/atomic-rename", true]);
+});
+
+test.each(["zebra", "asdf qwer", "how to bake a cake", "purple monkey time", "(.*"])(
+  "“%s” finds nothing",
+  async (phrase) => {
+    expect(await found(phrase)).toEqual([]);
+  },
+);
+
+test("MIT's tests are downloaded only for a phrase about tests", async () => {
+  const { entries } = await search("latest snapshot");
+  expect(entries.filter(({ group }) => group === "Tests")).toEqual([]);
+});

@@ -56,7 +56,7 @@ export const PLACES = {
     about: "Workers share a job, and survive crashes",
     config: { servers: 0, clients: 0, workers: 4 },
   },
-  learn: { address: "#learn", name: "Learn", about: "Short lessons, challenges and a museum of real bugs" },
+  learn: { address: "#learn", name: "Learn", about: "Labs 1 to 3, short lessons, challenges and real bugs" },
   lesson: { address: "#story", name: "Lesson", about: "The lesson that was opened last", config: { workers: 0 } },
   experiments: { address: "#experiment", name: "Experiments", about: "Vary one setting, and get a curve" },
   elections: {

@@ -47,7 +47,6 @@ export const lostReply: Demonstration = {
       `${staging.name(successor)} is the new leader. Its log has the write too, because a majority had stored it.`,
     );
     yield* staging.until(() => after(lost.step, "sent"), "the client did not retry");
-    yield* staging.halfway(({ from }) => from === client);
     yield* staging.stepDone(
       `${sender} times out, and sends the request again with the same number, #${write().number}.`,
     );

@@ -8,6 +8,8 @@ import type { Demonstration } from "./staging.js";
 
 /** The lowest limit that the engine takes, in bytes. A few writes reach it. */
 const LIMIT = 256;
+/** The second stop is at this size, a write or two before the snapshot. */
+const NEARLY_FULL = 0.7 * LIMIT;
 const MAX_WRITES = 20;
 
 export const maxraftstate: Demonstration = {
@@ -35,7 +37,7 @@ export const maxraftstate: Demonstration = {
       `maxraftstate is ${LIMIT} bytes here. Each server compares its log with that: ${name} has ${size()} bytes.`,
     );
 
-    while (size() < 0.7 * LIMIT) yield* write();
+    while (size() < NEARLY_FULL) yield* write();
     yield* staging.stepDone(
       `After ${writes} writes, ${name}’s log has ${size()} of ${LIMIT} bytes, although only the last value of x matters.`,
     );
@@ -44,7 +46,7 @@ export const maxraftstate: Demonstration = {
     yield* applyEverywhere(staging);
     return (
       `Near the limit, ${name} saved its store and its last requests as a snapshot, and discarded its log up to entry ${server().base}. ` +
-      `${size()} bytes are left. Each server does this by itself.`
+      `That leaves ${size()} bytes. Each server does this by itself.`
     );
   },
 };

@@ -58,16 +58,16 @@ export const staleSnapshot: Demonstration = {
     const name = staging.name(follower);
     const base = yield* discardLogs(staging, leader, follower);
     const { id: flight } = yield* restartForSnapshot(staging, follower);
-    yield* staging.halfway(({ id }) => id === flight);
     // A copy that is held would stay in the network if the reader ends the demonstration early.
     const delay = 10 * staging.scene.config.electionTimeout[1];
     yield* staging.act({ do: "flight", flight, fate: "duplicate" }, { do: "flight", flight, fate: { delay } });
+    yield* staging.halfway(({ id, snapshot }) => id !== flight && snapshot !== null);
     yield* staging.stepDone(
       `${name} is behind, and is sent a snapshot up to entry ${base}. The network duplicates it, and delays one copy.`,
     );
 
     yield* install(staging, follower, base);
-    yield* staging.stepDone(`${name} installs the first copy, and now has the store as it was at entry ${base}.`);
+    yield* staging.stepDone(`${name} installs the first copy, and has caught up to entry ${base}.`);
 
     for (const key of ["a", "b"]) yield* complete(staging, client, put(staging, key, "new"));
     yield* applyEverywhere(staging);

@@ -4,7 +4,7 @@ import { count } from "@splitbrain/shared/format.js";
 import type { PathEvent } from "splitbrain";
 import { CannotStage } from "../../../engine/demonstrations/staging.js";
 import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
-import { calm, complete, elect, put } from "./cluster.js";
+import { applyEverywhere, calm, complete, elect, put } from "./cluster.js";
 import type { Demonstration } from "./staging.js";
 
 export const wrongLeader: Demonstration = {
@@ -20,6 +20,7 @@ export const wrongLeader: Demonstration = {
     const [client] = (yield* calm(staging)).clients;
     const name = staging.name(client);
     yield* complete(staging, client, put(staging, "x", "1"));
+    yield* applyEverywhere(staging);
     const { leader, followers } = yield* calm(staging);
     const old = staging.name(leader);
     yield* staging.act({ do: "crash", node: leader });
@@ -38,13 +39,11 @@ export const wrongLeader: Demonstration = {
       return found;
     };
     yield* staging.until(() => event("timed-out"), `${name} did not time out`);
-    yield* staging.halfway(({ from }) => from === client);
     yield* staging.stepDone(
       `${name} sent “${write().text}” to ${old}, and got no answer. After a timeout it asks the next server.`,
     );
 
     const { node } = yield* staging.until(() => event("redirected"), "no follower answered");
-    yield* staging.halfway(({ to }) => to === client);
     yield* staging.stepDone(`${staging.name(node)} is a follower, so it replies “not the leader” (ErrWrongLeader).`);
 
     yield* staging.until(() => write().returned, `${name} found no leader`);

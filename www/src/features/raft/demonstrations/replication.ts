@@ -2,7 +2,7 @@
 
 import type { Flight, NodeId } from "splitbrain";
 import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
-import { calm, majorityOf, put, sizeOf } from "../../key-value/demonstrations/cluster.js";
+import { applyEverywhere, calm, majorityOf, put, sizeOf } from "../../key-value/demonstrations/cluster.js";
 import type { Demonstration } from "../../key-value/demonstrations/staging.js";
 import { nextIndex } from "../command.js";
 import { isOff, termOf } from "./servers.js";
@@ -13,8 +13,8 @@ export const replication: Demonstration = {
     "A client sends a command",
     "The leader appends it to its log",
     "It sends the entry to the followers",
-    "They acknowledge, and the leader commits",
-    "The client gets its reply",
+    "A majority has it, so it is committed",
+    "Every server applies the entry",
   ],
 
   *script(staging) {
@@ -43,10 +43,11 @@ export const replication: Demonstration = {
 
     yield* staging.until(() => write().committed, "the entry was not committed", "slow", leader);
     yield* staging.stepDone(
-      `${name} has enough acknowledgements, and commits entry ${index}. Its next AppendEntries tells the followers.`,
+      `${name} has enough acknowledgements, commits entry ${index}, and replies. Its next AppendEntries tells the followers.`,
     );
 
     yield* staging.until(() => write().returned, "the client got no reply");
+    yield* applyEverywhere(staging);
     const committed = `${name} committed “${write().text}” at index ${index}`;
     if (isOff(staging, "majority-to-commit"))
       return `${committed} without waiting for a majority, so a crash could have lost it.`;

@@ -66,9 +66,9 @@ test("1,000 open requests are one source with a chart, and a link and a story ke
   const lab = await Lab.paused(await arrive({ hash: "#kv" }));
   const { page } = lab;
   await tools(page).click();
-  await page.getByRole("switch", { name: "Batching" }).click();
   await page.getByRole("switch", { name: "Parallel write" }).click();
   await list(page, "Open requests").selectOption("1000");
+  await lab.button("Switch on batching").click();
   // This adds two servers, so the client gets another id.
   await list(page, "Deployment").selectOption("five regions");
   await lab.server("S5").waitFor();

@@ -5,10 +5,11 @@ import { bytes } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import type { Config, Node } from "splitbrain";
+import type { Config, Frame, Node } from "splitbrain";
 import { type Concurrent, concurrentLoads, keepOpen, percent } from "../../model/load.js";
 import type { View } from "../../model/view.js";
 import { isChecked, textOf } from "../../ui/dom/dom.js";
+import { addFocusFallback } from "../../ui/dom/focus-fallback.js";
 import "../../ui/model-limits.js";
 import { Panel } from "../../ui/panel.js";
 import "../run/setup/deployment.js";
@@ -22,11 +23,11 @@ import { type Group, groupOf } from "../run/setup/settings.js";
 const NO_LOAD: Concurrent = { requests: 0, writes: 1000, valueBytes: 1024 };
 
 /**
- * Returns true if the snapshot threshold is too low for a load. The page's usual one holds one value, so the servers
+ * Returns true if maxraftstate is too low for a load. The page's usual one holds one value, so the servers
  * would do little but take snapshots.
  */
-const snapshotsTooOften = ({ maxRaftState }: Config): boolean => !!maxRaftState && maxRaftState < 100_000;
-const SNAPSHOT_THRESHOLD = 20_000_000;
+const snapshotsTooOften = ({ maxRaftState }: Frame): boolean => !!maxRaftState && maxRaftState < 100_000;
+const MAX_RAFT_STATE = 20_000_000;
 
 /** Each preset of the experiment page, with the question that it answers. */
 const EXPERIMENTS = {
@@ -91,6 +92,11 @@ export class Performance extends Panel {
   @state() private raftSettings: Group = {};
   #changed: Promise<void> = Promise.resolve();
 
+  constructor() {
+    super();
+    addFocusFallback(this, "summary");
+  }
+
   /** The client that keeps the requests open. The first one stays free for the console. */
   get #source(): Node {
     return this.clients.find(({ client }) => client?.concurrent) ?? (this.clients.at(-1) as Node);
@@ -103,14 +109,20 @@ export class Performance extends Panel {
   override render() {
     const tools = this.isOpen ? this.#drawTools() : nothing;
     return html`<details @toggle=${this.#onToggle}><summary
-      title="Put the service under load, in one data centre or across regions">Latency and throughput</summary>${tools}</details>`;
+      title="Put the service under load, in one data centre or across regions">Latency and throughput</summary>${tools}</details>
+      ${this.isOpen ? nothing : this.#drawOverload()}`;
+  }
+
+  /** Warns of a load that is too high without batching, also while the tools are folded away. */
+  #drawOverload() {
+    const { requests, writes } = this.#load;
+    if (requests < 100 || writes === 0 || this.view.config.batching) return nothing;
+    return html`<p class="fine hold">Each put waits for its own disk write. A long queue delays heartbeats, which causes elections.
+      <button class="link" title="Start a new run with the same load" @click=${() => this.#restart({ batching: true })}>Switch on batching</button></p>`;
   }
 
   #drawTools() {
     const { config } = this.view;
-    const { requests, writes } = this.#load;
-    const needsBatching = requests >= 100 && writes > 0 && !config.batching;
-
     return html`<fieldset ?disabled=${this.isSuspended}>
         ${
           config.service === "versions"
@@ -120,10 +132,10 @@ export class Performance extends Panel {
                 this.#drawList("Kind of request", "writes", [0, 500, 1000], mixInWords),
               ]
         }
+        ${this.#drawOverload()}
         <p class="fine">These settings restart the run:</p>
         <sb-deployment .connection=${this.connection} .config=${config} .choose=${this.#restart}></sb-deployment>
         <div class="row">${this.#drawSwitch("batching")}${this.#drawSwitch("parallelWrite")}</div>
-        ${needsBatching ? html`<p class="fine hold">Without batching, each put queues for its own disk write.</p>` : nothing}
       </fieldset>
       <ul aria-label="Experiments">${Object.entries(EXPERIMENTS).map(drawExperimentLink)}</ul>
       <sb-model-limits></sb-model-limits>`;
@@ -170,7 +182,7 @@ export class Performance extends Panel {
       const client = frame.nodes.findIndex((node) => node.name === name);
       const action = keepOpen(client, load);
 
-      if (load.requests > 0 && snapshotsTooOften(config)) await this.#open(config);
+      if (load.requests > 0 && snapshotsTooOften(frame)) await this.#open(config, frame);
       await this.connection.act(action);
       this.connection.play();
     });
@@ -179,7 +191,7 @@ export class Performance extends Panel {
   /** Opens a run with other settings, and the same concurrent requests. */
   readonly #restart = (change: Partial<Config>) =>
     this.#enqueue(async ({ config, frame }) => {
-      await this.#open({ ...config, ...change });
+      await this.#open({ ...config, ...change }, frame);
 
       // The clients are numbered after the servers.
       const added = (change.servers ?? config.servers) - config.servers;
@@ -187,10 +199,10 @@ export class Performance extends Panel {
       for (const action of concurrentLoads(nodes)) await this.connection.act(action);
     });
 
-  async #open(config: Config) {
-    if (!snapshotsTooOften(config)) return this.connection.openAside(config);
-    await this.connection.openAside({ ...config, maxRaftState: SNAPSHOT_THRESHOLD });
-    this.connection.say(`This new run takes a snapshot only every ${bytes(SNAPSHOT_THRESHOLD)}.`);
+  async #open(config: Config, frame: Frame) {
+    if (!snapshotsTooOften(frame)) return this.connection.openAside({ ...config, maxRaftState: frame.maxRaftState });
+    await this.connection.openAside({ ...config, maxRaftState: MAX_RAFT_STATE });
+    this.connection.say(`In this new run maxraftstate is ${bytes(MAX_RAFT_STATE)}, so snapshots are rare.`);
   }
 
   /** Each change starts from the run that the last one has left, so that none is lost. */

@@ -316,8 +316,9 @@ test("a server that was down gets the store from the leader's snapshot", async (
   await lab.page.keyboard.press("c");
   await ask(lab, "C1", "put x 1");
   await rowOf(leader)
-    .getByRole("button", { name: /^Snapshot now/ })
+    .getByRole("button", { name: /snapshot: none yet/ })
     .click();
+  await lab.button(`Snapshot ${leader} now`).click();
   await rowOf(leader)
     .getByRole("button", { name: /^S\d's snapshot: up to entry 1/ })
     .waitFor();

@@ -62,8 +62,9 @@ for (const size of EVERY_SIZE) {
     const entries = rowOf(lab, leader).getByRole("button", { name: /^Entry/ });
     await expect.poll(() => entries.count()).toBe(2);
     await rowOf(lab, leader)
-      .getByRole("button", { name: /^Snapshot now/ })
+      .getByRole("button", { name: /snapshot: none yet/ })
       .click();
+    await lab.button(`Snapshot S${leader + 1} now`).click();
     await rowOf(lab, leader)
       .getByRole("button", { name: /^S\d's snapshot: up to entry 2/ })
       .waitFor();
@@ -79,6 +80,20 @@ for (const size of EVERY_SIZE) {
     await rowOf(lab, follower)
       .getByRole("button", { name: /store, 2 keys, .*y = 2/ })
       .waitFor();
+
+    const snapshot = rowOf(lab, leader).getByRole("button", { name: /snapshot: up to entry 2/ });
+    await snapshot.press("Enter");
+    const limit = lab.page.getByRole("dialog", { name: "Snapshots" }).getByLabel("maxraftstate");
+    // The first limit is too low, so the dialog stays open.
+    for (const bytes of ["5", "1200"]) {
+      await limit.fill(bytes);
+      await limit.press("Enter");
+    }
+    await rowOf(lab, follower)
+      .getByRole("button", { name: /Its log has \d+ of 1,200 B/ })
+      .waitFor();
+    await expectReadable(snapshot.getByText(/^log \d+ /));
+    await expectReadable(lab.stage.getByText("maxraftstate"));
   });
 }
 
@@ -170,5 +185,24 @@ test("both pictures show on which side of a partition each client is", async ({ 
   const leftOf = async (name: string) => (await lab.server(name).boundingBox())?.x ?? Number.NaN;
   expect(await leftOf("C1")).toBeGreaterThan(await leftOf("S3"));
   expect(await leftOf("C2")).toBeLessThan(await leftOf("S1"));
+  expect(await misplaced(lab.page)).toEqual([]);
+});
+
+test("both pictures say why a server ignores a stale snapshot", async ({ arrive }) => {
+  const run = new ServiceRun();
+  const { leader, follower } = run;
+  const lastSnapshot = () => run.frame.flights.findLast(({ kind }) => kind === "snapshot")?.id;
+  run.act({ do: "crash", node: follower }).put("x", "1");
+  run.act({ do: "ask", node: leader, what: "snapshot" }).wait(50);
+  run.act({ do: "restart", node: follower }).until(() => lastSnapshot() !== undefined);
+  const flight = lastSnapshot() as number;
+  run.act({ do: "flight", flight, fate: "duplicate" }, { do: "flight", flight, fate: "hold" });
+  run.put("x", "2").wait(300).act({ do: "flight", flight, fate: "deliver" }).wait(5);
+
+  const lab = await Lab.paused(await arrive({ hash: await run.link() }));
+  const reason = `S${follower + 1} has applied 2`;
+  await expectReadable(rowOf(lab, follower).getByText(`Snapshot ignored: it ends at 1, and ${reason}`));
+  await lab.view("Ring");
+  await lab.stage.getByText(reason, { exact: true }).waitFor();
   expect(await misplaced(lab.page)).toEqual([]);
 });

@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import { clientCards } from "../src/model/service/client-cards.js";
 import { isAppliedTwice, keyLines, sessionLines } from "../src/model/service/evidence.js";
 import { layoutOfFigure, layoutOfService, rowTop } from "../src/model/service/layout.js";
-import { columnsOf, startShowing } from "../src/model/service/log-columns.js";
+import { columnsOf, plainWidth, startShowing } from "../src/model/service/log-columns.js";
 import { along, routeOf } from "../src/model/service/routes.js";
-import { commandIn, pairIn } from "../src/model/service/wording.js";
+import { commandIn, pairIn, sizeAgainst } from "../src/model/service/wording.js";
 
 const BOXES = [
   [390, 300],
@@ -20,6 +20,7 @@ const contents = (servers: number, hasInstalled = false) => ({
   hasClients: true,
   hasStore: true,
   hasTable: true,
+  hasGauge: true,
   hasLoad: false,
   hasSites: false,
   hasInstalled,
@@ -186,4 +187,18 @@ test("a table shows the followed request and the one that found a duplicate befo
     [6, "changed", true],
     [9, "followed", false],
   ]);
+});
+
+test("on a phone, the entry beside a duplicate gets only the room that is left, and that is enough for an append", () => {
+  const layout = layoutOfService(390, 242, contents(3));
+  const width = plainWidth(
+    [false, true].map((hasDuplicate, index) => ({ index, hasDuplicate })),
+    layout,
+  );
+  expect(width).toBe(layout.log - layout.duplicateColumn);
+  expect(Math.min(width, layout.column)).toBeGreaterThanOrEqual(66);
+});
+
+test("a log's size is exact while it is small", () => {
+  expect([sizeAgainst(1320, 1500), sizeAgainst(90, 20_000_000)]).toEqual(["1,320 of 1,500 B", "90 B of 20 MB"]);
 });

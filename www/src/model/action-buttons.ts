@@ -22,12 +22,10 @@ const POSTPONE_BY = 200_000;
 const crashedReason = (name: string) => `${name} has crashed. Restart it first.`;
 
 /** Returns why a node cannot take the request `what` now; null if it can. */
-function whyNotAsked({ status, name, server }: Node, what: string): string | null {
+export function whyNotAsked({ status, name, server }: Node, what: string): string | null {
   if (status !== "up") return `${name} is not running.`;
   const hasNothingNew = what === "snapshot" && server && server.lastApplied <= server.base;
-  return hasNothingNew
-    ? `${name} has applied no entry that a snapshot could replace. Replicate a command first.`
-    : null;
+  return hasNothingNew ? `${name} has applied no entry that a snapshot could replace. Send a command first.` : null;
 }
 
 /** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, cut off, and pause. */

@@ -21,6 +21,8 @@ export interface Contents {
   readonly hasTable: boolean;
   /** Whether a server has a snapshot from another server, which takes more words. */
   readonly hasInstalled: boolean;
+  /** Whether the size of each log is shown against maxraftstate. */
+  readonly hasGauge: boolean;
   /** Whether a client is under steady load, whose commands are longer than most typed ones. */
   readonly hasLoad: boolean;
   /** Whether each server is labelled with its rack or region. */
@@ -74,6 +76,7 @@ const MIN_WIDTH = 300;
 const PHONE_WIDTH = 620;
 const MIN_ROW = 21;
 const MAX_ROW = 124;
+const LEAST_COLUMN = 42;
 /** The width of the empty edge around the picture, and the width that a row's border and padding take on its right. */
 const EDGE = 6;
 const ROW_END = 6;
@@ -81,7 +84,7 @@ const ROW_END = 6;
 const clamp = (value: number, least: number, most: number) => Math.max(least, Math.min(most, value));
 
 export function layoutOfService(boxWidth: number, boxHeight: number, contents: Contents): ServiceLayout {
-  const { servers, hasClients, hasStore, hasTable, hasInstalled, hasLoad, hasSites } = contents;
+  const { servers, hasClients, hasStore, hasTable, hasLoad, hasSites } = contents;
   // A large box, such as a projector's, gets larger text before it gets more entries.
   const scale = clamp(Math.min(boxWidth / 1020, boxHeight / (130 + servers * 84)), 1, 2);
   const isPhone = boxWidth < PHONE_WIDTH;
@@ -108,14 +111,14 @@ export function layoutOfService(boxWidth: number, boxHeight: number, contents: C
     isPhone ? 17 : 23,
   );
   const circle = 2 * radius + 12;
-  const [below, besideCircle] = !hasSites ? [isPhone ? 54 : 84, 62] : isPhone ? [70, 42] : [104, 104];
+  const [below, besideCircle] = !hasSites ? [isPhone ? 54 : 84, 66] : isPhone ? [70, 42] : [104, 104];
   const server = words === "below" ? below : words === "beside" ? circle + besideCircle : circle;
   const centre = { x: words === "beside" ? circle / 2 + 1 : server / 2, y: (row - rowGap - wordsHeight) / 2 };
 
   // One line on a phone has room for a few letters of each part.
   const isTight = width < 620 && !isStacked && hasStore;
   const gutter = clamp(Math.round(width * 0.1), isTight ? 36 : 42, 104);
-  const snapshot = snapshotWidth(isCard, isPhone, isTight, hasInstalled);
+  const snapshot = snapshotWidth(isCard, isPhone, isTight, contents);
   const margin = isPhone ? 9 : 14;
   const beside = (has: boolean, tight: number, part: number) =>
     !has || isStacked ? 0 : isTight ? tight : clamp(Math.round(width * part), 92, 190);
@@ -124,8 +127,10 @@ export function layoutOfService(boxWidth: number, boxHeight: number, contents: C
   const log = width - gutter - server - snapshot - 2 * margin - store - table - ROW_END;
 
   const density = isCard ? "card" : log >= 280 ? "line" : "narrow";
+  // Where two such cells fit, a narrow cell has room for `append x 1`.
+  const narrowColumn = log >= 176 ? 66 : LEAST_COLUMN;
   // The commands of a user's own service are long.
-  const column = density === "narrow" ? 42 : !hasStore ? 150 : (isPhone ? 76 : 86) + (hasLoad ? 16 : 0);
+  const column = density === "narrow" ? narrowColumn : !hasStore ? 150 : (isPhone ? 76 : 86) + (hasLoad ? 16 : 0);
   return {
     scale,
     width,
@@ -149,7 +154,7 @@ export function layoutOfService(boxWidth: number, boxHeight: number, contents: C
     table,
     entry: density === "card" ? clamp(logHeight - 34, 28, 58) : clamp(logHeight - 4, 15, 26),
     column,
-    duplicateColumn: Math.max(column, density === "narrow" && log < 160 ? 58 : isPhone ? 108 : 116),
+    duplicateColumn: Math.max(column, density === "narrow" && log < 160 ? 58 : isPhone ? 108 : 124),
     lines: isStacked ? 1 : Math.max(1, Math.floor((inside - 12) / LINE_HEIGHT)),
     radius,
     centre,
@@ -175,13 +180,20 @@ export function layoutOfFigure(
     path: usual.path + more,
     snapshot: usual.snapshot - freed,
     log: usual.log + freed,
+    column: usual.density === "narrow" ? LEAST_COLUMN : usual.column,
   };
 }
 
-function snapshotWidth(isCard: boolean, isPhone: boolean, isTight: boolean, hasInstalled: boolean): number {
+function snapshotWidth(
+  isCard: boolean,
+  isPhone: boolean,
+  isTight: boolean,
+  { hasInstalled, hasGauge }: Contents,
+): number {
   if (isTight) return hasInstalled ? 78 : 38;
-  if (isCard) return hasInstalled ? 108 : isPhone ? 62 : 88;
-  return hasInstalled ? 138 : isPhone ? 62 : 92;
+  if (isPhone) return !hasInstalled ? 70 : isCard ? 108 : 86;
+  if (hasInstalled && !isCard) return 138;
+  return hasGauge ? 128 : hasInstalled ? 112 : 92;
 }
 
 /** Returns the top of the row number `index`. */

@@ -60,3 +60,10 @@ export function startShowing(indexes: readonly number[], rows: readonly LogRow[]
   const first = Math.min(...kept.filter((index) => index > last - count));
   return first > Math.max(...rows.map((row) => row.lastIndex)) - count ? "latest" : first;
 }
+
+/** Returns the width of each column without a duplicate. Those with one take their room first. */
+export function plainWidth(columns: readonly Column[], { log, duplicateColumn }: Widths): number {
+  const duplicates = columns.filter(({ hasDuplicate }) => hasDuplicate).length;
+  const rest = (log - duplicates * duplicateColumn) / Math.max(1, columns.length - duplicates);
+  return Math.min(log / columns.length, rest);
+}

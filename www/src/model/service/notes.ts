@@ -1,6 +1,6 @@
 // The notes that the pictures put on a server for a while after something has happened to it.
 
-import type { Micros, NodeId, Way } from "splitbrain";
+import type { Micros, Node, NodeId, Server, Way } from "splitbrain";
 import { FAILED_ATTEMPTS, MAX_RECORDED } from "../operation-trace.js";
 
 /** How long a note stays, in virtual time. */
@@ -32,4 +32,10 @@ export function searchOf(way: Way | undefined, now: Micros): Asked[] {
     const failure = FAILED_ATTEMPTS[kind];
     return { server, attempt, result: failure ?? "asked", hasFailed: !!failure };
   });
+}
+
+/** Returns the stale snapshot that a server has just ignored, if any. */
+export function ignoredSnapshot({ server }: Node, now: Micros): Server["staleSnapshot"] {
+  const stale = server?.staleSnapshot;
+  return stale && now <= stale.at + SHOWN_FOR ? stale : null;
 }

@@ -1,6 +1,6 @@
-// Shortens commands and the lines of a store to the room that the key/value picture has for them.
+// Shortens commands, sizes and the lines of a store to the room that the key/value picture has for them.
 
-import { cut } from "@splitbrain/shared/format.js";
+import { bytes, cut } from "@splitbrain/shared/format.js";
 import { shorthand } from "../log-window.js";
 
 const VERBS = ["put", "get", "append", "cas", "delete"];
@@ -25,4 +25,17 @@ export function pairIn(key: string, value: string, letters: number): string {
   const shown =
     value.length <= left || value.endsWith("…") ? cut(value, left) : `…${[...value].slice(1 - left).join("")}`;
   return `${name}${colon}${shown || '""'}`;
+}
+
+/** Sizes below this are written to the byte, so that each entry changes them. */
+const EXACT_BYTES = 10_000;
+
+export const sizeInWords = (size: number): string =>
+  size < EXACT_BYTES ? `${size.toLocaleString("en")} B` : bytes(size);
+
+/** Returns a log's size against `maxraftstate`: `1,320 of 1,500 B`, or `12 KB of 20 MB`. */
+export function sizeAgainst(size: number, limit: number | null): string {
+  if (limit === null) return sizeInWords(size);
+  const sharesUnit = Math.max(size, limit) < EXACT_BYTES;
+  return `${sharesUnit ? size.toLocaleString("en") : sizeInWords(size)} of ${sizeInWords(limit)}`;
 }

@@ -1,7 +1,7 @@
 // What the drawing functions of the key/value picture get, and the helpers that they share.
 
 import { html, type TemplateResult } from "lit";
-import type { Action, NodeId, StateMachine, Way } from "splitbrain";
+import type { NodeId, StateMachine, Way } from "splitbrain";
 import type { OperationRef } from "../../../model/operation-trace.js";
 import type { Selection } from "../../../model/selection.js";
 import type { ClientCard } from "../../../model/service/client-cards.js";
@@ -28,9 +28,8 @@ export interface Context {
   readonly selected: Selection;
   select(node: NodeId): void;
   follow(operation: OperationRef): void;
-  act(action: Action): void;
-  /** Returns false if a lesson's task forbids this kind of action. */
-  allows(action: Action): boolean;
+  /** Null in a figure, and where the user has no say in snapshots. */
+  readonly openSnapshots: ((server: NodeId) => void) | null;
   openStore(server: NodeId): void;
 }
 

@@ -43,7 +43,9 @@ import { drawRow } from "./server/server-row.js";
 import { stateMachineStyle } from "./server/state-machine-style.js";
 import { setSizes } from "./sizes.js";
 import { stopsStyle } from "./stops.js";
+import "./server/snapshot-dialog.js";
 import "./server/store-dialog.js";
+import type { SnapshotDialog } from "./server/snapshot-dialog.js";
 import type { StoreDialog } from "./server/store-dialog.js";
 import { serviceStyle } from "./style.js";
 import { stopSubscription, subscribe } from "./subscription.js";
@@ -84,6 +86,7 @@ export class Service extends Connected {
 
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query("sb-store") private dialog!: StoreDialog | null;
+  @query("sb-snapshots") private snapshots!: SnapshotDialog | null;
 
   #context: Context | null = null;
   /** The last stores that were not filtered by the dialog's search. */
@@ -106,6 +109,7 @@ export class Service extends Connected {
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.dialog?.close();
+    this.snapshots?.close();
     stopSubscription(this.connection);
   }
 
@@ -138,6 +142,7 @@ export class Service extends Connected {
       hasStore,
       hasTable: hasStore && config.service !== "versions",
       hasInstalled: this.#machines.some(({ snapshot }) => snapshot && snapshot.from !== null),
+      hasGauge: frame.maxRaftState !== null,
       hasLoad: frame.nodes.some(({ client }) => client?.load || client?.concurrent),
       hasSites: sitesOf(frame).length > 0,
     };
@@ -149,6 +154,8 @@ export class Service extends Connected {
     const room = layout.width - (layout.isPhone || this.figure ? 0 : PAGER_WIDTH);
     const cards = clientCards(clients, room, followed?.client ?? null, this.firstClient);
     const start = this.#logStart(view, layout, followed);
+    const isAllowed = this.connection.story?.allowed(view)?.some("ask") ?? true;
+    const maySnapshot = hasStore && !this.figure && isAllowed;
     return {
       view,
       contents,
@@ -163,8 +170,7 @@ export class Service extends Connected {
       selected: this.selected,
       select: (node) => send(this, "sb-select", { node }),
       follow: (operation) => send(this, "sb-follow", operation),
-      act: (action) => void this.connection.act(action),
-      allows: (action) => !this.figure && (this.connection.story?.allowed(view)?.has([action]) ?? true),
+      openSnapshots: maySnapshot ? (server) => this.snapshots?.showFor(server) : null,
       openStore: (server) => this.dialog?.showStoreOf(server),
     };
   }
@@ -219,7 +225,8 @@ export class Service extends Connected {
           ${this.figure ? nothing : drawPager(context, this.#logStart(view, layout, followed), this.playing, turn)}
         </div>
       </div></div>
-      <sb-store .connection=${this.connection} .view=${view} .closed=${this.#redraw}></sb-store>`;
+      <sb-store .connection=${this.connection} .view=${view} .closed=${this.#redraw}></sb-store>
+      <sb-snapshots .connection=${this.connection} .view=${view}></sb-snapshots>`;
   }
 
   readonly #redraw = () => this.requestUpdate();

@@ -169,6 +169,9 @@ export const serviceStyle = css`
   }
   .titles .of-snapshot {
     grid-area: snapshot;
+    /* A long title extends over the servers, which have none. */
+    justify-self: end;
+    min-width: 100%;
     text-align: center;
   }
   .titles .log span {

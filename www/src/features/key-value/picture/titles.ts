@@ -1,21 +1,29 @@
 // The titles of the columns with the log's indexes, and the buttons that page through the log.
 
 import { html, nothing, type TemplateResult } from "lit";
+import type { ServiceLayout } from "../../../model/service/layout.js";
 import { type LogPage, oldestIndex } from "../../../model/service/log-columns.js";
+import { sizeInWords } from "../../../model/service/wording.js";
 import type { Context } from "./context.js";
 
-export function drawTitles({ layout, columns }: Context): TemplateResult {
+export function drawTitles({ layout, columns, view }: Context): TemplateResult {
   const title = (text: string, width: number) => (width > 0 ? html`<span>${text}</span>` : nothing);
   const areIndexesShort = (columns.at(-1)?.index ?? 0) < 100;
   const showsWord = layout.density !== "narrow" || areIndexesShort;
   const word = html`<b>Log</b> ${layout.density === "card" && areIndexesShort ? "entry " : ""}`;
   return html`<div class="titles" aria-hidden="true">
-    <span class="of-snapshot" ?hidden=${layout.snapshot === 0}>${layout.snapshot < 60 ? "Snap." : "Snapshot"}</span>
+    <span class="of-snapshot" ?hidden=${layout.snapshot === 0}>${snapshotTitle(layout, view.frame.maxRaftState)}</span>
     <div class="log">${columns.map(({ index }, i) => html`<span>${i === 0 && showsWord ? word : ""}${index}</span>`)}</div>
     <div class="machine">
       ${title("Store", layout.store)}${title(layout.table < 110 ? "Last request" : "Last requests", layout.table)}
     </div>
   </div>`;
+}
+
+function snapshotTitle({ snapshot, isPhone }: ServiceLayout, limit: number | null): string {
+  if (snapshot < 60) return "Snap.";
+  if (limit === null) return "Snapshot";
+  return isPhone ? `maxraftstate ${sizeInWords(limit)}` : "Snapshot at maxraftstate";
 }
 
 /** Draws nothing while all entries are in view. `page` is what is shown now, and `turn` gets what to show. */

@@ -32,20 +32,15 @@ export function drawClient(context: Context, node: Node): SVGTemplateResult {
           ? "traffic"
           : "idle";
   const queuedText = client && client.queued > 0 ? ` (+${client.queued})` : "";
-  const secondLine =
-    node.status !== "up"
-      ? stateWord(node)
-      : pending
-        ? `attempt ${pending.attempt}${queuedText}`
-        : client?.concurrent
-          ? "open requests"
-          : "";
+  const progress = pending ? `attempt ${pending.attempt}${queuedText}` : client?.concurrent ? "open requests" : "";
+  const isUp = node.status === "up";
+  const firstLine = isUp ? activity : stateWord(node);
+  const secondLine = isUp ? progress : "";
   // Where many clients share the column, there is one line for each.
   const isLow = box.height < 44;
-  const firstLine = isLow && node.status !== "up" ? secondLine : activity;
   const y = isLow || !secondLine ? box.y + box.height / 2 + 4.5 : box.y + 19;
-  const title = `${node.name}, client, ${[node.status === "up" && pending ? pending.text : activity, secondLine].filter(Boolean).join(", ")}`;
-  const font = pending && firstLine === activity ? "mono" : "soft";
+  const title = `${node.name}, client, ${[isUp && pending ? pending.text : firstLine, secondLine].filter(Boolean).join(", ")}`;
+  const font = isUp && pending ? "mono" : "soft";
   if (isNarrow) {
     const lines = [
       drawText("bold", box.x + 6, box.y + 14, 12, node.name),

@@ -1,4 +1,4 @@
-// The notes beside the servers of the ring.
+// The notes beside the servers of the ring: a snapshot that one has ignored, and the failed attempts of a client.
 
 import { type SVGTemplateResult, svg } from "lit";
 import { guard } from "lit/directives/guard.js";
@@ -7,7 +7,7 @@ import { freeBox } from "../../../model/geometry/free-room.js";
 import { type Box, between, distance, middleOf, n, nearestIn, type Point } from "../../../model/geometry/geometry.js";
 import type { Layout } from "../../../model/geometry/layout.js";
 import { followedWay } from "../../../model/operation-trace.js";
-import { searchOf } from "../../../model/service/notes.js";
+import { ignoredSnapshot, searchOf } from "../../../model/service/notes.js";
 import { nameIn } from "../../../model/view.js";
 import { type Context, drawCardBox, drawText } from "./context.js";
 
@@ -26,7 +26,7 @@ interface Note {
 
 export function drawNotes(context: Context, operations: readonly Way[]): unknown {
   const { frame, layout } = context;
-  const notes = failedAttempts(context, operations);
+  const notes = [...ignoredSnapshots(context), ...failedAttempts(context, operations)];
   const leaders = frame.nodes.filter(({ server }) => server?.role === "leader").map(({ id }) => id);
   // The search for room is too slow for every animation frame.
   return guard([layout, JSON.stringify([notes, leaders])], () => drawWhereFree(notes, layout, leaders));
@@ -46,6 +46,20 @@ function drawWhereFree(notes: readonly Note[], layout: Layout, leaders: readonly
       return drawNote(lines, box, at, layout.nodeR);
     }
     return [];
+  });
+}
+
+function ignoredSnapshots({ frame, now }: Context): Note[] {
+  return frame.nodes.flatMap((node) => {
+    const stale = ignoredSnapshot(node, now);
+    if (!stale) return [];
+    const { index, applied } = stale;
+    const forms = [
+      ["Snapshot ignored:", `it ends at entry ${index}, and`, `${node.name} has applied ${applied}`],
+      ["Snapshot", "ignored:", `ends at ${index},`, `applied ${applied}`],
+      ["snapshot", "ignored"],
+    ];
+    return { server: node.id, forms };
   });
 }
 

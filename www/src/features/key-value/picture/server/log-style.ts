@@ -40,6 +40,9 @@ export const logStyle = css`
     padding: 2px 2px 1px;
     border-radius: 9px;
   }
+  .narrow .slot {
+    padding-inline: 1px;
+  }
   .card .slot {
     margin-inline: 1px;
   }
@@ -59,10 +62,10 @@ export const logStyle = css`
   .card .slot:not([role]) {
     align-self: start;
   }
-  .card .log {
+  .card :is(.log, .snapshot) {
     min-height: calc(var(--entry) + 19px);
   }
-  .phone.card .log {
+  .phone.card :is(.log, .snapshot) {
     min-height: calc(var(--entry) + 15px);
   }
   .vacant {
@@ -162,26 +165,48 @@ export const logStyle = css`
     animation: none;
     text-align: center;
   }
-  .card .block.none {
-    white-space: normal;
+  .card:not(.phone) :is(.block, .caption, .gauge, .entry b) {
+    font-size: 11px;
   }
-  .phone .block {
+  /* Without captions, a snapshot shares the height of an entry with its gauge. */
+  .picture:not(.card) .snapshot:has(.gauge) {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    height: calc(var(--entry) + 4px);
+    padding-block: 1px 0;
+  }
+  .picture:not(.card) .block:has(+ .gauge) {
+    height: auto;
+  }
+  .gauge {
+    position: relative;
+    min-height: 4px;
+    margin-top: 1px;
+    border-radius: 4px;
+    background: color-mix(in oklab, var(--accent) 9%, var(--card));
     font-size: 10px;
+    line-height: 11px;
+    text-align: center;
+    white-space: nowrap;
   }
-  .phone:not(.card) .block.none {
-    font-size: 10px;
-    line-height: 1;
-    white-space: normal;
+  .card:not(.phone) .gauge {
+    margin-top: 2px;
+    line-height: 16px;
   }
-  .offer {
-    color: var(--accent);
+  .gauge svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    border-radius: inherit;
+    fill: color-mix(in oklab, var(--accent) 38%, var(--card));
   }
-  .snapshot:not(.prominent, :hover, :focus) .offer,
-  .snapshot:is(.prominent, :hover, :focus) .instead {
-    display: none;
+  .gauge span {
+    position: relative;
   }
-  .snapshot:hover .offer {
-    text-decoration: underline;
+  .snapshot[aria-disabled="false"] .gauge:has(span),
+  .snapshot[aria-disabled="false"]:hover {
+    box-shadow: 0 0 0 1px color-mix(in oklab, var(--accent), transparent 40%);
   }
   .folded {
     margin-inline: -4px;

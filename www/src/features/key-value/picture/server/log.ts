@@ -6,6 +6,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { Entry, LogRow, Node } from "splitbrain";
 import { shorthand } from "../../../../model/log-window.js";
 import { isAppliedTwice, isEntryOf } from "../../../../model/service/evidence.js";
+import { plainWidth } from "../../../../model/service/log-columns.js";
 import { commandIn } from "../../../../model/service/wording.js";
 import { nameIn } from "../../../../model/view.js";
 import { logCell } from "../../../../ui/log-cell.js";
@@ -14,8 +15,8 @@ import { type Context, classes, named } from "../context.js";
 const OUTCOMES = { executed: "applied", skipped: "duplicate: skipped", refused: "no change" } as const;
 
 /** The width of a letter of a command, and the width of a column that is not left for the command. */
-const LETTER = { line: 6.7, narrow: 6.1 } as const;
-const TAKEN = { line: 46, narrow: 9 } as const;
+const LETTER = { line: 6.7, narrow: 6.05 } as const;
+const TAKEN = { line: 46, narrow: 5 } as const;
 
 export function drawLog(context: Context, node: Node, row: LogRow): TemplateResult {
   const { columns } = context;
@@ -46,7 +47,7 @@ const drawHidden = (side: "earlier" | "later", entries: number) =>
 
 function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry) {
   const { index, term, text, client, life, number, outcome } = entry;
-  const { density, duplicateColumn, log } = context.layout;
+  const { density, duplicateColumn } = context.layout;
   const isTwice = isAppliedTwice(entry, row, context.view.operations);
   const isCommitted = index <= row.commitIndex;
   const isApplied = index <= row.lastApplied;
@@ -65,7 +66,7 @@ function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry) {
     if (isDuplicate) return { label: duplicateColumn < 100 ? "skipped" : state };
     return {
       label: density === "line" ? request.replace(" ", "") : "",
-      text: commandIn(text, (log / context.columns.length - TAKEN[density]) / LETTER[density]),
+      text: commandIn(text, (plainWidth(context.columns, context.layout) - TAKEN[density]) / LETTER[density]),
     };
   };
   const mark = isTwice ? "violated" : isLit && density !== "card" ? "lit" : null;

@@ -2,18 +2,28 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Node } from "splitbrain";
+import { ignoredSnapshot } from "../../../../model/service/notes.js";
 import { type Context, classes } from "../context.js";
 
-/** A lower row has no room for the number of an attempt, nor for a note above the route of its messages. */
-const ROOMY_ROW = 56;
+/** The least height of a row for the number of an attempt, and for a note that leaves the route of messages free. */
+const ROW_FOR = { number: 34, raised: 72 };
 
 /** Draws what became of the followed operation's last attempt at this server, where the client's route ends. */
 export function drawAttempt({ search, layout }: Context, node: Node): TemplateResult | typeof nothing {
   const asked = search.find(({ server }) => server === node.id);
   if (!asked) return nothing;
-  const isRoomy = layout.row >= ROOMY_ROW;
-  const number = asked.attempt && isRoomy && !layout.isPhone ? html`<small>attempt ${asked.attempt}</small>` : nothing;
+  const isRoomy = layout.row >= ROW_FOR.raised;
+  const number =
+    asked.attempt && layout.row >= ROW_FOR.number && !layout.isPhone
+      ? html`<small>attempt ${asked.attempt}</small>`
+      : nothing;
   return html`<div class=${classes("note asked", asked.hasFailed && "hold", isRoomy && "raised")}>${number} <span>${asked.result}</span></div>`;
+}
+
+export function drawIgnoredSnapshot({ view }: Context, node: Node): TemplateResult | typeof nothing {
+  const stale = ignoredSnapshot(node, view.now);
+  if (!stale) return nothing;
+  return html`<div class="note stale"><b>Snapshot ignored:</b> it ends at ${stale.index}, and ${node.name} has applied ${stale.applied}</div>`;
 }
 
 export const noteStyle = css`
@@ -32,6 +42,25 @@ export const noteStyle = css`
     text-align: center;
     pointer-events: none;
   }
+  .picture .server-row:has(.stale):not(.violates) {
+    border-color: var(--hold);
+    box-shadow: 0 0 0 1px var(--hold);
+  }
+  .stale {
+    z-index: 1;
+    top: calc(100% - 6px);
+    left: var(--server);
+    padding-block: 1px;
+    border-color: var(--hold);
+    background: var(--lit);
+    font-size: 12px;
+  }
+  .phone .stale {
+    inset: auto 0 -1px auto;
+    min-width: calc(100% - var(--server));
+    max-width: var(--width);
+    font-size: 10px;
+  }
   .reach {
     top: calc(100% - 6px);
     right: 6px;
@@ -39,7 +68,7 @@ export const noteStyle = css`
   }
   .asked {
     right: calc(100% + 3px);
-    max-width: var(--gutter);
+    max-width: calc(var(--gutter) + 8px);
     font-weight: 600;
   }
   .asked.raised {

@@ -97,11 +97,14 @@ export const rowStyle = css`
   .words {
     position: absolute;
     display: grid;
-    font-size: 10px;
+    font-size: 11px;
     line-height: 12px;
     color: var(--soft);
     white-space: nowrap;
     pointer-events: none;
+  }
+  .words:has(.site) {
+    font-size: 10px;
   }
   .words .site {
     max-width: 100%;

@@ -1,51 +1,63 @@
-// A server's snapshot, at the start of its log. It is also the button "Snapshot now".
+// A server's snapshot at the start of its log, and the gauge of the log's size against maxraftstate. Together they are
+// the button that opens the dialog of snapshots.
 
 import { bytes } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
-import type { Action, LogRow, Node, StateMachine } from "splitbrain";
+import type { LogRow, Node, StateMachine } from "splitbrain";
+import { n } from "../../../../model/geometry/geometry.js";
+import type { ServiceLayout } from "../../../../model/service/layout.js";
+import { sizeAgainst, sizeInWords } from "../../../../model/service/wording.js";
 import { nameIn } from "../../../../model/view.js";
-import { type Context, classes, isSelected, named } from "../context.js";
+import { type Context, classes, named } from "../context.js";
+
+/** Below a lower entry, the gauge is a bar without a text. */
+const ENTRY_FOR_TEXT = 20;
 
 export function drawSnapshot(context: Context, node: Node, row: LogRow, machine?: StateMachine): TemplateResult {
-  const { density, snapshot: width } = context.layout;
+  const { layout, view, openSnapshots } = context;
   const base = row.first - 1;
   const snapshot = machine?.snapshot;
-  const source = snapshot && snapshot.from !== null ? nameIn(context.view.frame, snapshot.from) : null;
-  const isOffered = node.asks?.some(({ name }) => name === "snapshot") ?? false;
-  const take: Action = { do: "ask", node: node.id, what: "snapshot" };
-  const canTake = isOffered && context.allows(take) && node.status === "up" && row.lastApplied > base;
+  const source = snapshot && snapshot.from !== null ? nameIn(view.frame, snapshot.from) : null;
   const receiving = node.server?.receiving ?? null;
+  const size = node.server?.stateBytes ?? null;
+  const limit = view.frame.maxRaftState;
+  const hasGauge = size !== null && (limit !== null || openSnapshots !== null);
 
-  const installed = source ? `installed from ${source}` : "";
-  const size = snapshot && bytes(snapshot.bytes);
-  const about = base === 0 ? "none yet" : [`up to entry ${base}`, size, installed].filter(Boolean).join(", ");
-  const label = `${canTake ? "Snapshot now. " : ""}${node.name}'s snapshot: ${about}`;
-  const action = width < 60 ? "+" : width < 80 && base > 0 ? "Take now" : "Snapshot now";
-  const offer = receiving !== null ? `${bytes(receiving)} received` : canTake ? action : "";
-  const lines =
-    density === "card"
-      ? source
-        ? [`snapshot to ${base}`, installed]
-        : ["snapshot", `${width < 80 ? "to" : "up to"} ${base}`]
-      : [
-          source
-            ? `≤${base} ${width < 120 ? `from ${source}` : installed}`
-            : `${width < 90 ? "" : "snapshot "}≤${base}`,
-        ];
+  const facts = [`up to entry ${base}`, snapshot && bytes(snapshot.bytes), source && `installed from ${source}`];
+  const about = base === 0 ? "none yet" : facts.filter(Boolean).join(", ");
+  const label = `${node.name}'s snapshot: ${about}${hasGauge ? `. Its log has ${sizeAgainst(size, limit)}` : ""}`;
+
+  const lines = receiving === null ? linesOf(layout, base, source) : [`got ${bytes(receiving)}`];
+  const looks = classes("block", base === 0 && "none", source && "installed");
   // A new element for each snapshot starts the animation of the fold again.
-  const block = keyed(
-    base,
-    html`<div class=${classes("block", source && "installed")}>${lines.map((line) => html`<span>${line}</span>`)}</div>`,
-  );
-  const offerText = html`<span class=${receiving === null ? "offer" : ""}>${offer}</span>`;
-  const none = html`<div class="block none">
-    <span class=${offer ? "instead" : ""} ?hidden=${receiving !== null}>${width < 60 ? "–" : "no snapshot"}</span>${offerText}</div>`;
-  const caption = html`<div class="caption">${base === 0 ? "" : offerText}</div>`;
-  // Only one row makes the offer at all times. The others do under the pointer and with the focus.
-  const isProminent = context.selected ? isSelected(context, node.id) : context.view.frame.leader === node.id;
-  return html`<div class=${classes("snapshot", isProminent && "prominent")} role="button" tabindex="-1" title=${label} aria-disabled=${!canTake}
-    @click=${() => canTake && context.act(take)}>
-    ${named(label, html`${base > 0 ? block : none}${density === "card" ? caption : nothing}`)}
+  const block = keyed(base, html`<div class=${looks}>${lines.map((line) => html`<span>${line}</span>`)}</div>`);
+  return html`<div class="snapshot" role="button" tabindex="-1" aria-haspopup="dialog" aria-disabled=${!openSnapshots}
+    title="${label}${openSnapshots ? ". Click to change maxraftstate or to take a snapshot" : ""}" @click=${() => openSnapshots?.(node.id)}>
+    ${named(label, html`${block}${hasGauge ? drawGauge(layout, size, limit) : nothing}`)}
   </div>`;
+}
+
+/** Describes a snapshot that ends at the entry `base`. `source` names the server that sent it, if one did. */
+function linesOf({ density, snapshot: width }: ServiceLayout, base: number, source: string | null): string[] {
+  if (base === 0) return [width < 60 ? "–" : "no snapshot"];
+  if (density === "card" && source) return [`snapshot to ${base}`, `installed from ${source}`];
+  if (density === "card") return ["snapshot", `${width < 80 ? "to" : "up to"} ${base}`];
+  if (source) return [`≤${base} ${width < 120 ? "" : "installed "}from ${source}`];
+  if (width >= 90) return [`snapshot ≤${base}`];
+  return [width >= 60 && base < 1000 ? `snap. ≤${base}` : `≤${base}`];
+}
+
+function drawGauge(
+  { isPhone, entry, snapshot: width }: ServiceLayout,
+  size: number,
+  limit: number | null,
+): TemplateResult {
+  // On a phone, the column's title has the limit.
+  const text = `log ${isPhone ? sizeInWords(size) : sizeAgainst(size, limit)}`;
+  const percent = limit === null ? 0 : Math.min(100, (100 * size) / limit);
+  const hasText = entry >= ENTRY_FOR_TEXT && width >= 60;
+  return html`<div class="gauge"><svg><rect width="${n(percent)}%" height="100%" /></svg>${
+    hasText ? html`<span>${text}</span>` : nothing
+  }</div>`;
 }

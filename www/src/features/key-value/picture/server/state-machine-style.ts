@@ -93,6 +93,9 @@ export const stateMachineStyle = css`
     font: 10px / var(--lineHeight) system-ui, sans-serif;
     color: var(--soft);
   }
+  .card:not(.phone) :is(.store, .table) > :is(.rest, .found) {
+    font-size: 11px;
+  }
   .with-rest .rest {
     padding: 0 0 0 2px;
     font-size: 10px;

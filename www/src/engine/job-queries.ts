@@ -2,8 +2,8 @@
 // the run. An answer is null if there is no job.
 
 import type { Remote } from "comlink";
-import type { Config, JobInput } from "splitbrain";
-import type { Lineage, Problem, RecordQuery, TaskRef } from "../model/job.js";
+import type { Config, JobInput, NodeId } from "splitbrain";
+import type { Lineage, Problem, RecordQuery, RecordSource, TaskRef } from "../model/job.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import type { WorkerHost } from "./worker/contract.js";
 
@@ -33,6 +33,11 @@ export class JobQueries {
   ) {}
 
   readonly records = (query: RecordQuery) => this.#ask("reading records", (jobs) => jobs.records(query));
+  readonly files = (node: NodeId, offset: number, limit: number) =>
+    this.#ask("listing files", (jobs) => jobs.files(node, offset, limit));
+  /** `offset` and `limit` are in bytes. Also null if there is no such file. */
+  readonly fileText = (source: RecordSource, offset: number, limit: number) =>
+    this.#ask("reading a file", (jobs) => jobs.fileText(source, offset, limit));
   /** Also null if the job has more than `limit` input lines or pairs. */
   readonly allRecords = (limit = 400) => this.#ask("reading records", (jobs) => jobs.allRecords(limit));
   readonly heaviestKeys = (reduce: number, limit = 10) =>

@@ -1,7 +1,7 @@
 // The worker's side of the questions about a job. The extras answer them.
 
-import type { Config, JobInput } from "splitbrain";
-import type { JobReader, Playground, RecordQuery, TaskRef } from "splitbrain/extras";
+import type { Config, JobInput, NodeId } from "splitbrain";
+import type { JobReader, Playground, RecordQuery, RecordSource, TaskRef } from "splitbrain/extras";
 import { type ExtrasModule, guarded, loadExtras, startedPython } from "./modules.js";
 
 export class JobHost {
@@ -15,6 +15,10 @@ export class JobHost {
 
   readonly flowSince = (serial: number) => this.#read((reader, run) => reader.flowSince(run, serial));
   readonly records = (query: RecordQuery) => this.#read((reader, run) => reader.records(run, query));
+  readonly files = (node: NodeId, offset: number, limit: number) =>
+    this.#read((reader, run) => reader.files(run, { node, offset, limit }));
+  readonly fileText = (source: RecordSource, offset: number, limit: number) =>
+    this.#read((reader, run) => reader.fileText(run, { source, offset, limit }));
   readonly allRecords = (limit: number) => this.#read((reader, run) => reader.allRecords(run, limit));
   readonly heaviestKeys = (reduce: number, limit: number) =>
     this.#read((reader, run) => reader.heaviestKeys(run, reduce, limit));

@@ -11,6 +11,7 @@ import type { Problem } from "../../model/job.js";
 import { store, stored } from "../../ui/dom/storage.js";
 import type { Draft } from "../../ui/drafts/draft.js";
 import { draftAt } from "../../ui/drafts/store.js";
+import type { Spotlight } from "./flow/spotlight.js";
 import { sideFilesOf, splitsOf } from "./input/splits.js";
 import { choiceOf, codeChange, engineAppOf, FIRST_DRAFT, type JobDraft, paramsOf, sourceOf } from "./job-draft.js";
 import { fingerprintOf, inputOf, jobsIn, optionsOf, ownInputOf, programOf, type SavedJob } from "./saved-jobs.js";
@@ -36,6 +37,10 @@ export type Opened =
       readonly attempt: number;
       readonly part: number;
     }
+  /** The program's code, with what its function gets and gives in one task. */
+  | { readonly kind: "function"; readonly phase: "map" | "reduce"; readonly index: number }
+  /** The list of the files in Storage. */
+  | { readonly kind: "storage" }
   /** The output of the whole job. */
   | { readonly kind: "result" };
 
@@ -58,6 +63,7 @@ export class JobState {
   #followedKey: string | null = null;
   #opened: Opened | null = null;
   #isFormOpen = false;
+  #spotlight: Spotlight | null = null;
   #submission = NO_SUBMISSION;
   #splits: { readonly from: readonly unknown[]; readonly texts: Promise<Text[]> } | null = null;
   readonly #listeners = new Set<() => void>();
@@ -132,6 +138,10 @@ export class JobState {
   get opened(): Opened | null {
     this.#followRun();
     return this.#opened;
+  }
+
+  get spotlight(): Spotlight | null {
+    return this.#spotlight;
   }
 
   get submission(): Submission {
@@ -221,6 +231,13 @@ export class JobState {
     this.#followRun();
     this.#opened = opened;
     this.#notify();
+  }
+
+  /** Shows what a stop of a demonstration is about, in place of what the last one has opened. */
+  setSpotlight(spotlight: Spotlight | null): void {
+    if (spotlight === this.#spotlight) return;
+    this.#spotlight = spotlight;
+    this.open(spotlight?.opens ?? null);
   }
 
   report(submission: Submission): void {

@@ -60,7 +60,7 @@ export function attemptLines(
 
 function lineOfRead({ workers }: Flow, { from, locality }: Read): AttemptLine {
   const short = LOCALITIES[locality];
-  const source = workers.find(({ id }) => id === from)?.name ?? "storage";
+  const source = workers.find(({ id }) => id === from)?.name ?? "Storage";
   return { look: locality, worker: "", text: locality === "local" ? "local read" : `${short}: ${source}`, short };
 }
 

@@ -22,7 +22,7 @@ export interface Pen {
 }
 
 /** The width of a title that stands beside the records, and the room for the number of those that are left out. */
-const SIDE = { title: 48, temporary: 70, titleWithNote: 92, more: 22 };
+const SIDE = { title: 48, longTitle: 92, more: 22 };
 
 /** A narrower box leaves out notes, and shortens its lines. */
 const TIGHT = 114;
@@ -70,8 +70,26 @@ interface FileOptions {
  */
 function asideOf({ note, state, behind }: FileContents, more: number, isNarrow: boolean): string {
   if (more > 0) return isNarrow ? `+${more}` : `+${more} more`;
+  if (behind.some(({ temporary }) => temporary?.abandoned)) return "+ orphan";
   if (behind.length > 0) return isNarrow ? "+ temp" : "+ temporary";
   return isNarrow && state === "abandoned" ? "✕" : isNarrow && state === "temporary" ? "" : note;
+}
+
+/** Describes a file for its tooltip and for a screen reader. `more` records are left out of its box. */
+function fileInWords({ title, note, state, behind, renamedFrom }: FileContents, more: number): string {
+  const leftBehind = behind.map(({ temporary }) =>
+    temporary?.abandoned ? "a temporary file that is never renamed" : "another temporary file",
+  );
+  return [
+    title,
+    renamedFrom && `renamed from ${renamedFrom}`,
+    note,
+    state === "absent" && "not written yet",
+    ...leftBehind,
+    more > 0 && `${more} more`,
+  ]
+    .filter(Boolean)
+    .join(", ");
 }
 
 const drawReplicas = (replicas: NonNullable<FileContents["replicas"]>) =>
@@ -83,33 +101,38 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
   const titleRoom = titleHeight(row);
   const { kind, partition, isTabStop, level = titleRoom } = options;
   return guard([file, box.x, box.y, box.width, box.height, row, level], () => {
-    const { title, note, state, cells, behind, opens, replicas = [] } = file;
+    const { title, note, state, cells, behind, opens, renamedFrom, replicas = [] } = file;
     const roomBelow = (top: number) =>
       Math.floor((box.height - top - HEIGHT.foot + 1) / row) - Math.min(1, replicas.length);
     const isLow = !isDown && kind === "intermediate" && roomBelow(titleRoom) < 2;
-    const top = isLow ? 0 : roomBelow(level) >= Math.max(cells.length, file.expected) ? level : titleRoom;
+    const usualTop = roomBelow(level) >= Math.max(cells.length, file.expected) ? level : titleRoom;
+    // In a narrow box, the old and the new name take a line each.
+    const leastTop = renamedFrom && box.width < WIDE_TITLE ? 2 * MIN_ROW : 0;
+    const top = isLow ? 0 : Math.max(usualTop, leastTop);
     const rowsIn = (width: number) => fitted(pen, cells, width, roomBelow(top), kind === "output" && !isDown);
-    const hasNote = !isLow || ((state === "lost" || state === "unreachable") && box.height >= 2 * MIN_ROW - 2);
-    const side = hasNote ? SIDE.titleWithNote : title.length > 6 ? SIDE.temporary : SIDE.title;
+    const hasTwoLines = box.height >= 2 * MIN_ROW - 2;
+    const hasNote = !isLow || (state !== "available" && state !== "absent" && hasTwoLines);
+    const sideOfRename = hasTwoLines ? SIDE.longTitle : WIDE_TITLE;
+    const usualSide = hasNote || title.length > 6 ? SIDE.longTitle : SIDE.title;
+    const side = renamedFrom ? sideOfRename : usualSide;
     const width = box.width - PADDING - (isLow ? side : 0);
     const whole = rowsIn(width);
     const { rows, more } = isLow && whole.more > 0 ? rowsIn(width - SIDE.more) : whole;
-    const leftBehind = behind.map(({ temporary }) =>
-      temporary?.abandoned ? "a temporary file that is never renamed" : "another temporary file",
-    );
-    const name = [title, note, state === "absent" && "not written yet", ...leftBehind, more > 0 && `${more} more`]
-      .filter(Boolean)
-      .join(", ");
+    const name = fileInWords(file, more);
     const aside = asideOf(file, isLow ? 0 : more, box.width < WIDE_TITLE);
     const hue = partition === undefined ? "" : `h${partitionHue(partition)}`;
     const isAbandoned = behind.some(({ temporary }) => temporary?.abandoned);
     const besideTitle =
       aside && hasNote ? html`<bdi class="note ${isAbandoned ? "hold" : ""}">${aside}</bdi>` : nothing;
+    const names = renamedFrom
+      ? html`<span>${renamedFrom}</span><span class="name">→ ${title}</span>`
+      : html`<span class="name">${title}</span>${besideTitle}`;
+    const look = `${isLow ? "low" : ""} ${top > titleRoom ? "level" : ""} ${renamedFrom ? "renamed" : ""}`;
     return html`${behind.length > 0 ? html`<div class="behind ${isAbandoned ? "abandoned" : ""}" ${placed(box)}></div>` : nothing}
-      <div class="box file ${kind} ${state} ${hue} ${isLow ? "low" : ""} ${top > titleRoom ? "level" : ""}" role="group" aria-label=${title} ${placed(box)}>
+      <div class="box file ${kind} ${state} ${hue} ${look}" role="group" aria-label=${title} ${placed(box)}>
         <div class="title" role=${opens ? "button" : nothing} tabindex=${opens ? (isTabStop ? 0 : -1) : nothing} title=${name}
           ${placed(isLow ? { width: side } : { height: top })} @click=${() => opens && pen.open(opens)}>
-          <div class="named" role="img" aria-label=${name}><span class="name">${title}</span>${besideTitle}</div>
+          <div class="named" role="img" aria-label=${name}>${names}</div>
         </div>
         ${drawRows(pen, rows)}${isLow && more > 0 ? html`<span class="note" aria-hidden="true">+${more}</span>` : nothing}
         ${replicas.length > 0 && roomBelow(top) > 0 ? drawReplicas(replicas) : nothing}

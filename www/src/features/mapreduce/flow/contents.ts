@@ -4,6 +4,7 @@
 import { count } from "@splitbrain/shared/format.js";
 import type { Text } from "splitbrain";
 import type { AllRecords, Flow, FlowAttempt, FlowTask, Lineage, Pair } from "../../../model/job.js";
+import { finalName, temporaryName } from "../records/parts.js";
 import type { Opened } from "../state.js";
 import { type Cell, groupCells, lineCells, pairCells, printable } from "./cells.js";
 
@@ -19,6 +20,8 @@ export interface FileContents {
   /** The attempts whose temporary files lie behind the file that is shown. */
   readonly behind: readonly FlowAttempt[];
   readonly opens: Opened | null;
+  /** Its temporary name, from the rename until the coordinator has the worker's report. */
+  readonly renamedFrom?: string;
   /** The workers that have a copy of a split, and whether a map has read that copy. */
   readonly replicas?: readonly { readonly name: string; readonly isRead: boolean }[];
 }
@@ -148,7 +151,7 @@ function fileOf(
 ): FileContents {
   const { phase, number, output } = task;
   const isMap = phase === "map";
-  const file = absent(isMap ? `mr-${number}-${part}` : `mr-out-${number}`);
+  const file = absent(finalName(task, part));
   const nameOf = (id: number) => flow.workers.find((worker) => worker.id === id)?.name;
   const temporaryPairs = (attempt?: number): readonly Pair[] | undefined =>
     records?.temporary.findLast(
@@ -160,11 +163,11 @@ function fileOf(
   const writer = output ? (output.state === "lost" ? living : undefined) : (living ?? writers.at(-1));
   const behind = writers.filter((one) => one !== writer);
   if (writer) {
-    const { attempt, worker } = writer;
+    const { attempt } = writer;
     return {
       ...file,
-      title: "temporary",
-      note: writer === living ? `by ${nameOf(worker)}` : "never renamed",
+      title: temporaryName(writer, part),
+      note: writer === living ? "temporary" : "orphan",
       state: writer === living ? "temporary" : "abandoned",
       cells: pairCells(temporaryPairs(attempt) ?? [], key),
       behind,
@@ -179,10 +182,12 @@ function fileOf(
     unreachable: "unreachable",
     lost: holder ? `lost with ${holder}` : "lost",
   }[output.state];
+  const renamer = task.attempts.find(({ renamedAt, activity }) => renamedAt !== null && activity);
   return {
     ...file,
     note: note || (pairs?.length === 0 ? "empty" : ""),
     state: output.state,
+    renamedFrom: renamer && task.state !== "done" ? temporaryName(renamer, part) : undefined,
     // Just after the rename, the records may still be known under the temporary name.
     cells: pairCells(pairs ?? (output.state === "lost" ? [] : (temporaryPairs() ?? [])), key),
     behind,

@@ -6,6 +6,7 @@ import { errorText } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { NodeId } from "splitbrain";
+import type { Box } from "../../../model/geometry/layout.js";
 import type { Flow, FlowJob } from "../../../model/job.js";
 import { isAsInPaper } from "../../../model/jobs.js";
 import type { Selection } from "../../../model/selection.js";
@@ -37,6 +38,7 @@ import { drawMessages, portsIn } from "./messages.js";
 import { drawNodes } from "./nodes.js";
 import { recordStyle } from "./record-style.js";
 import { MAX_DETAILED_BYTES, Sources } from "./sources.js";
+import { frameOf } from "./spotlight.js";
 import { frameStyle } from "./style.js";
 
 /** The size for which the picture is designed. In a larger box it grows. */
@@ -140,7 +142,10 @@ export class DataFlow extends Connected {
     const { view } = this;
     const width = this.size.width / this.#zoom;
     const narrow = width < NARROW;
-    const select = (node: NodeId) => send(this, "sb-select", { node });
+    const select = (node: NodeId) => {
+      send(this, "sb-select", { node });
+      if (node === view?.flow?.store.id) this.#job.state.open({ kind: "storage" });
+    };
     this.#drawn = null;
     return html`<div class="frame ${narrow ? "narrow" : ""}">
       ${view?.flow?.job?.chain ? html`<sb-job-chain .connection=${this.connection} .view=${view}></sb-job-chain>` : nothing}
@@ -249,7 +254,12 @@ export class DataFlow extends Connected {
       follow: (key) => state.follow(key),
       open: (opened) => state.open(opened),
     };
-    return drawDetailed(pen, contents, this.#following, view);
+    return drawDetailed(pen, contents, this.#following, view, this.#spotlightIn(layout));
+  }
+
+  #spotlightIn(layout: FlowLayout): Box | null {
+    const { spotlight } = this.#job.state;
+    return spotlight && frameOf(spotlight, layout);
   }
 
   #drawSummary(view: View, draft: DraftShape | null, room: Size) {
@@ -271,9 +281,23 @@ export class DataFlow extends Connected {
       clock.beforePaint(() => this.#measure());
     const drawing = this.body.querySelector<HTMLElement>(".drawing");
     if (!this.#drawn || !drawing) return;
-    drawing.style.zoom = String(this.#drawn.scale);
-    drawing.style.setProperty("--row", `${this.#drawn.layout.row}px`);
-    if (this.#drawn.layout.isDown && !this.figure) this.#scrollWithJob(this.#drawn.layout, this.#drawn.scale);
+    const { layout, scale } = this.#drawn;
+    drawing.style.zoom = String(scale);
+    drawing.style.setProperty("--row", `${layout.row}px`);
+    if (!layout.isDown || this.figure) return;
+    const spotlight = this.#spotlightIn(layout);
+    if (spotlight) this.#scrollToBox(spotlight, scale);
+    else this.#scrollWithJob(layout, scale);
+  }
+
+  /** Scrolls a box of a narrow drawing to the middle, once. A box that is too high begins at the top. */
+  #scrollToBox({ y, height }: Box, scale: number) {
+    const roomAbove = Math.max(ABOVE_HEIGHT, (this.body.clientHeight - height * scale) / 2);
+    const top = y * scale - roomAbove;
+    const part = `box at ${top}`;
+    if (part === this.#scrolledTo) return;
+    this.#scrolledTo = part;
+    this.body.scrollTo({ top, behavior: "instant" });
   }
 
   /** Scrolls a narrow drawing to the tasks that run, once at each change of the phase. */

@@ -11,12 +11,18 @@ export const drawingStyle = css`
   .box,
   .behind,
   .heading,
+  .spotlight,
   .wires,
   .packet {
     position: absolute;
   }
   .drawing :focus-visible {
     outline-offset: -2px;
+  }
+  .spotlight {
+    border: 2px solid var(--accent);
+    border-radius: 9px;
+    pointer-events: none;
   }
 
   .heading {
@@ -109,6 +115,21 @@ export const drawingStyle = css`
     justify-content: start;
     gap: 2px;
     padding-top: 4px;
+  }
+  .file.renamed .title {
+    display: flex;
+    flex-flow: row wrap;
+    align-content: center;
+    justify-content: start;
+    gap: 0 4px;
+  }
+  .renamed .name {
+    color: var(--good);
+    font-size: max(12px, var(--least));
+    font-weight: 700;
+  }
+  .file.renamed {
+    border-color: var(--good);
   }
   .file.level .note {
     max-width: 100%;

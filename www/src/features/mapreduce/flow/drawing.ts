@@ -33,7 +33,7 @@ export function needsOf(
   };
 }
 
-export function drawDetailed(pen: Pen, contents: Contents, following: Following, view: View) {
+export function drawDetailed(pen: Pen, contents: Contents, following: Following, view: View, spotlight: Box | null) {
   const { layout, attemptsOf } = pen;
   const job = view.flow?.job ?? null;
   const captions = captionsOf(job, contents, following);
@@ -71,6 +71,7 @@ export function drawDetailed(pen: Pen, contents: Contents, following: Following,
     ${stage("shuffle", html`<p class="hidden-text">${shuffleInWords(contents)}</p>`)}
     ${stage("reduce", tasks(contents.reduces, layout.reduces))}
     ${stage("output", contents.outputs.map(drawOutput))}
+    ${spotlight && html`<div class="spotlight" ${placed(spotlight)}></div>`}
     ${drawPackets(wires, layout, view)}
   </div>`;
 }

@@ -148,7 +148,7 @@ export function drawNodes({ view, width, isNarrow, selected, select }: Strip) {
       @click=${() => select(node.id)}><div class="named" role="img" aria-label=${label}>${drawing}</div></div>`;
   const draw = (node: Node, usual: Card, isTile = false) => {
     const { look, beside, below, words, sign } = faultOf(view, node, each < WIDE_CARD) ?? usual;
-    const label = [...new Set([node.name, node.kind, words])].join(", ");
+    const label = [...new Set(node.kind === "store" ? [displayName(node)] : [node.name, node.kind]), words].join(", ");
     const drawing = isTile
       ? html`<b>${sign}${node.name.slice(sign ? 1 : 0)}</b>`
       : html`<div><b>${displayName(node)}</b> ${beside}</div><small>${below}</small>`;
@@ -183,6 +183,6 @@ export function drawNodes({ view, width, isNarrow, selected, select }: Strip) {
         : nothing
     }
     ${racks.length > 0 ? html`<div class="workers">${racks.map(drawRack)}</div>` : drawWorkers(workers)}
-    ${of("store").map((node) => draw(node, { look: "", beside: "", below: isNarrow ? "shared" : files, words: "shared store" }))}
+    ${of("store").map((node) => draw(node, { look: "", beside: "", below: isNarrow ? "files" : files, words: files }))}
   </div>`;
 }

@@ -1,7 +1,7 @@
 // The opened part of a job, with the way to it and the way back. It always shows the moment that the picture shows.
 
 import { css, html, nothing } from "lit";
-import { customElement, query } from "lit/decorators.js";
+import { customElement, query, state } from "lit/decorators.js";
 import type { Flow } from "../../../model/job.js";
 import { nameIn } from "../../../model/view.js";
 import { consume, focused } from "../../../ui/dom/focus.js";
@@ -10,8 +10,11 @@ import { JobStateController, type Opened } from "../state.js";
 import { exists, nameOf, neighbour, sourceOf, taskOf } from "./parts.js";
 import { drawStep, drawSwatch, piecesStyle } from "./pieces.js";
 import { linesOf, replicasOf } from "./words.js";
+import "./file-text.js";
+import "./function.js";
 import "./output.js";
 import "./partition.js";
+import "./storage.js";
 import "./table.js";
 import "./task.js";
 
@@ -90,10 +93,21 @@ export class JobDetails extends Panel {
         overflow: auto;
         outline-offset: -2px;
       }
-      .content > p {
+      .about {
+        display: flex;
+        align-items: center;
+        justify-content: space-between;
+        gap: 8px;
         margin-bottom: 6px;
+      }
+      .about p {
+        margin: 0;
         overflow-wrap: anywhere;
       }
+      .about > button {
+        flex: none;
+      }
+      sb-job-file-text,
       sb-job-records {
         flex: 1;
       }
@@ -101,6 +115,8 @@ export class JobDetails extends Panel {
   ];
 
   @query("h2") private heading!: HTMLElement | null;
+  /** Whether a file is shown as it is stored, and not as a table. */
+  @state() private isRaw = false;
   readonly #job = new JobStateController(this);
   /** The parts to which Back returns, the latest last. */
   #trail: Opened[] = [];
@@ -115,13 +131,16 @@ export class JobDetails extends Panel {
 
   protected override willUpdate() {
     // A part that was opened from outside begins a new trail.
-    const { opened } = this.#job.state;
+    const { opened, spotlight } = this.#job.state;
     if (opened === this.#shown) return;
     this.#shown = opened;
     this.#trail = [];
-    this.#takesFocus = true;
+    // A demonstration shows files as they are, and keeps the focus on its button Next.
+    const isDemonstrated = opened === spotlight?.opens;
+    this.#takesFocus = !isDemonstrated;
     if (!opened) return;
-    this.#isLeft = taskOf(opened)?.phase !== "map";
+    this.isRaw ||= isDemonstrated && opened.kind === "intermediate";
+    this.#isLeft = opened.kind !== "storage" && taskOf(opened)?.phase !== "map";
     if (!this.renderRoot.querySelector(":focus-within")) this.#opener = focused();
   }
 
@@ -141,17 +160,18 @@ export class JobDetails extends Panel {
           : "task";
     const step = (sign: string, word: string, to: Opened | null) =>
       drawStep(sign, `${word} ${noun}`, to && (() => this.#show(to, this.#trail, false)));
-    // An embedded cluster must not cover its author's page with a sheet.
-    const classes = `card${this.#isLeft ? " left" : ""}${this.connection.draftScope === "" ? " sheet" : ""}`;
+    // A sheet would cover an author's page, or the buttons of a demonstration.
+    const isSheet = this.connection.draftScope === "" && !this.#job.state.spotlight;
+    const classes = `card${this.#isLeft ? " left" : ""}${isSheet ? " sheet" : ""}`;
     return html`<div class=${classes} role="region" aria-label="Part of the job"
       @keydown=${(event: KeyboardEvent) => event.key === "Escape" && consume(event, this.#close)}><header class="small">
-        ${back ? drawStep("←", `Back to ${nameOf(back)}`, () => this.#show(back, this.#trail.slice(0, -1), true)) : nothing}
+        ${back ? drawStep("←", `Back to ${nameOf(back, flow)}`, () => this.#show(back, this.#trail.slice(0, -1), true)) : nothing}
         <nav aria-label="Breadcrumb">${task && part.kind !== "task" ? html`${this.#drawLink(task)}<span class="soft" aria-hidden="true">›</span>` : nothing}
-          <h2 class="title" tabindex="-1" aria-current="location">${partition === null ? nothing : drawSwatch(partition)}${nameOf(part)}</h2></nav>
+          <h2 class="title" tabindex="-1" aria-current="location">${partition === null ? nothing : drawSwatch(partition)}${nameOf(part, flow)}</h2></nav>
         ${before || after ? [step("‹", "Previous", before), step("›", "Next", after)] : nothing}
         ${drawStep("✕", "Close", this.#close)}
       </header>
-      <div class="content" tabindex="0" role="group" aria-label="Details of ${nameOf(part)}">${
+      <div class="content" tabindex="0" role="group" aria-label="Details of ${nameOf(part, flow)}">${
         exists(part, flow)
           ? this.#drawPart(part, flow)
           : html`<p class="empty">${flow.job ? "The job at this moment has no such part." : "No job has been submitted yet."}</p>`
@@ -161,6 +181,10 @@ export class JobDetails extends Panel {
   #drawPart(part: Opened, flow: Flow) {
     const { connection, view } = this;
     if (part.kind === "result") return html`<sb-job-output .connection=${connection} .view=${view}></sb-job-output>`;
+    if (part.kind === "storage")
+      return html`<sb-job-storage .connection=${connection} .view=${view} .flow=${flow} .go=${this.#go}></sb-job-storage>`;
+    if (part.kind === "function")
+      return html`<sb-job-function .connection=${connection} .view=${view} .phase=${part.phase} .index=${part.index}></sb-job-function>`;
     if (part.kind === "partition")
       return html`<sb-job-partition .connection=${connection} .view=${view} .flow=${flow} .go=${this.#go}
         .index=${part.index} .map=${part.map}></sb-job-partition>`;
@@ -168,31 +192,50 @@ export class JobDetails extends Panel {
       const task = (part.phase === "map" ? flow.maps : flow.reduces)[part.index];
       return html`<sb-job-task .connection=${connection} .view=${view} .flow=${flow} .go=${this.#go} .task=${task}></sb-job-task>`;
     }
+    return this.#drawRecords(part, flow);
+  }
+
+  #drawRecords(part: WithRecords, flow: Flow) {
+    const { connection, view } = this;
     const isLost = part.kind === "intermediate" && flow.maps[part.map]?.output?.state === "lost";
     const empty =
       part.kind === "intermediate"
         ? "The file is empty: its map task emitted no key of this partition."
         : "There are no records.";
-    return html`<p class="fine">${this.#about(part, flow)}</p>
-      <sb-job-records .connection=${connection} .view=${view} .source=${sourceOf(part)}
-        .missing=${isLost ? "This file is lost. Its map task must run again." : MISSING[part.kind]}
-        .empty=${empty}></sb-job-records>`;
+    const missing = isLost ? "This file is lost. Its map task must run again." : MISSING[part.kind];
+    const source = sourceOf(part);
+    const isFile = part.kind !== "emitted" && part.kind !== "groups";
+    const records =
+      isFile && this.isRaw
+        ? html`<sb-job-file-text .connection=${connection} .view=${view} .source=${source} .missing=${missing} .empty=${empty}></sb-job-file-text>`
+        : html`<sb-job-records .connection=${connection} .view=${view} .source=${source} .missing=${missing} .empty=${empty}></sb-job-records>`;
+    return html`<div class="about small"><p class="fine">${this.#about(part, flow)}</p>${isFile ? this.#drawRawToggle(part) : nothing}</div>
+      ${records}`;
+  }
+
+  #drawRawToggle(part: WithRecords) {
+    const isJson = part.kind !== "split" && taskOf(part)?.phase === "map";
+    const toggle = () => {
+      this.isRaw = !this.isRaw;
+    };
+    return html`<button aria-pressed=${this.isRaw} title="Show the file as it is stored" @click=${toggle}>Raw ${isJson ? "JSON" : "text"}</button>`;
   }
 
   #about(part: WithRecords, flow: Flow) {
+    const hint = this.isRaw ? "" : "Click a key to follow it.";
     const split = part.kind === "split" && flow.splits[part.index];
     if (split)
       return [split.name, linesOf(split), ...replicasOf(split, (node) => nameIn(this.view.frame, node))].join(", ");
     if (part.kind === "intermediate")
-      return html`The pairs that map ${part.map} wrote for ${this.#drawLink({ kind: "task", phase: "reduce", index: part.reduce })}. Click a key to follow it.`;
+      return html`The pairs that map ${part.map} wrote for ${this.#drawLink({ kind: "task", phase: "reduce", index: part.reduce })}. ${hint}`;
     if (part.kind === "emitted") return "What map emitted, before any combiner. Click a key to follow it.";
     if (part.kind === "groups") return "The pairs fetched so far, by key. Reduce gets one group at a time.";
     if (part.kind === "temporary") return "No task reads this file unless its attempt renames it.";
-    return html`A part of ${this.#drawLink({ kind: "result" }, "the job's output")}. Click a key to follow it.`;
+    return html`A part of ${this.#drawLink({ kind: "result" }, "the job's output")}. ${hint}`;
   }
 
-  #drawLink(part: Opened, text = nameOf(part)) {
-    return html`<button class="link" title="Open ${nameOf(part)}" @click=${() => this.#go(part)}>${text}</button>`;
+  #drawLink(part: Opened, text = nameOf(part, this.view.flow)) {
+    return html`<button class="link" title="Open ${nameOf(part, this.view.flow)}" @click=${() => this.#go(part)}>${text}</button>`;
   }
 
   readonly #go = (part: Opened) => this.#show(part, this.#shown ? [...this.#trail, this.#shown] : [], true);

@@ -1,4 +1,4 @@
-// The base of the views of a task and of a partition: links to other parts of the job, and a list of intermediate
+// The base of the views of a task, a partition and Storage: links to other parts of the job, and a list of intermediate
 // files.
 
 import { bytes } from "@splitbrain/shared/format.js";
@@ -50,8 +50,8 @@ export abstract class PartView extends Panel {
   protected readonly job = new JobStateController(this);
   readonly #lineage = new LineageController(this);
 
-  protected drawLink(part: Opened, text = nameOf(part)) {
-    return html`<button class="link" title="Open ${nameOf(part)}" @click=${() => this.go(part)}>${text}</button>`;
+  protected drawLink(part: Opened, text = nameOf(part, this.flow)) {
+    return html`<button class="link" title="Open ${nameOf(part, this.flow)}" @click=${() => this.go(part)}>${text}</button>`;
   }
 
   /** Lists `total` intermediate files with their sizes. `fileAt` returns the map and the partition of each. */

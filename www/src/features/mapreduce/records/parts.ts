@@ -1,15 +1,25 @@
 // The parts of a job that can be opened: their names, the task that each belongs to, their neighbours and their
 // records.
 
-import type { Flow, RecordSource } from "../../../model/job.js";
+import type { Flow, FlowAttempt, FlowTask, RecordSource } from "../../../model/job.js";
 import type { Opened } from "../state.js";
 
 export const WHOLE_OUTPUT: RecordSource = { kind: "output", reduce: null };
 
-export function nameOf(part: Opened): string {
+/** Returns the name under which an attempt writes its file number `part`. */
+export const temporaryName = ({ temporaryPrefix }: FlowAttempt, part: number): string => temporaryPrefix + part;
+
+export const finalName = ({ phase, number }: Pick<FlowTask, "phase" | "number">, part: number): string =>
+  phase === "map" ? `mr-${number}-${part}` : `mr-out-${number}`;
+
+export function nameOf(part: Opened, flow: Flow | null): string {
   switch (part.kind) {
     case "result":
       return "Output of the job";
+    case "storage":
+      return "Files in Storage";
+    case "function":
+      return `the ${part.phase} function`;
     case "task":
       return `${part.phase} ${part.index}`;
     case "split":
@@ -23,8 +33,11 @@ export function nameOf(part: Opened): string {
       return `mr-${part.map}-${part.reduce}`;
     case "output":
       return `mr-out-${part.index}`;
-    case "temporary":
-      return part.phase === "map" ? `temporary file ${part.part}` : "temporary file";
+    case "temporary": {
+      const task = (part.phase === "map" ? flow?.maps : flow?.reduces)?.[part.index];
+      const writer = task?.attempts.find(({ attempt }) => attempt === part.attempt);
+      return writer ? temporaryName(writer, part.part) : "temporary file";
+    }
   }
 }
 
@@ -32,7 +45,7 @@ export type OpenedTask = Extract<Opened, { kind: "task" }>;
 
 /** Returns the task that reads or writes a part; for a task, itself. */
 export function taskOf(part: Opened): OpenedTask | null {
-  if (part.kind === "result") return null;
+  if (part.kind === "result" || part.kind === "storage") return null;
   if (part.kind === "intermediate") return { kind: "task", phase: "map", index: part.map };
   const phase = "phase" in part ? part.phase : part.kind === "split" || part.kind === "emitted" ? "map" : "reduce";
   return { kind: "task", phase, index: part.index };
@@ -52,7 +65,7 @@ export function exists(part: Opened, { job, maps, reduces }: Flow): boolean {
  * row by row.
  */
 export function neighbour(part: Opened, step: 1 | -1, flow: Flow): Opened | null {
-  if (part.kind === "result" || part.kind === "temporary") return null;
+  if (part.kind === "result" || part.kind === "storage" || part.kind === "temporary") return null;
   const partitions = flow.reduces.length;
   const at = part.kind === "intermediate" ? part.map * partitions + part.reduce + step : part.index + step;
   const next: Opened =
@@ -62,7 +75,29 @@ export function neighbour(part: Opened, step: 1 | -1, flow: Flow): Opened | null
   return exists(next, flow) ? next : null;
 }
 
-export function sourceOf(part: Exclude<Opened, { kind: "task" | "partition" | "result" }>): RecordSource {
+/** Returns the part that shows the records of a source. */
+export function partOf(source: RecordSource): Opened {
+  switch (source.kind) {
+    case "split":
+    case "emitted":
+      return { kind: source.kind, index: source.map };
+    case "groups":
+    case "output":
+      return typeof source.reduce === "number" ? { kind: source.kind, index: source.reduce } : { kind: "result" };
+    case "intermediate":
+      return source;
+    case "temporary":
+      return {
+        kind: source.kind,
+        phase: source.phase,
+        index: source.number,
+        attempt: source.attempt,
+        part: source.part,
+      };
+  }
+}
+
+export function sourceOf(part: Extract<Opened, { kind: RecordSource["kind"] }>): RecordSource {
   switch (part.kind) {
     case "split":
     case "emitted":

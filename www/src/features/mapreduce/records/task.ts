@@ -7,6 +7,7 @@ import type { FlowAttempt, FlowTask, Problem, TaskReport } from "../../../model/
 import { displayName, nameIn, nodeOf } from "../../../model/view.js";
 import { Answer } from "./answer.js";
 import { PartView } from "./part-view.js";
+import { temporaryName } from "./parts.js";
 import { drawCounters, drawKey } from "./pieces.js";
 import { linesOf, outcomeOf, readInWords, timesOf } from "./words.js";
 
@@ -40,6 +41,7 @@ export class JobTask extends PartView {
       }
       ${task.attempts.length > 1 && this.view.frame.rulesOff.length === 0 ? html`<p class="soft">${WHY_ONCE}</p>` : nothing}
       ${task.phase === "map" ? this.#drawMap() : this.#drawReduce()}
+      <p>See ${this.drawLink({ kind: "function", phase: task.phase, index: task.number })} with these records.</p>
       ${details && details.skippedCount > 0 ? this.#drawSkipped(details) : nothing}
       ${details && details.counters.length > 0 ? html`<h3>Counters</h3>${drawCounters(details.counters)}` : nothing}`;
   }
@@ -57,7 +59,7 @@ export class JobTask extends PartView {
         attempt: attempt.attempt,
         part,
       } as const;
-      return html`${this.drawLink(file, `file ${part} (${bytes(size)})`)} `;
+      return html`${this.drawLink(file, `${temporaryName(attempt, part)} (${bytes(size)})`)} `;
     });
     return html`<tr><th scope="row">${attempt.ordinal}</th>
       <td><b>${nameIn(view.frame, attempt.worker)}</b>${attempt.backup ? ", backup" : ""} ·

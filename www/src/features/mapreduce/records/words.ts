@@ -80,7 +80,7 @@ export function outcomeOf(task: FlowTask, attempt: FlowAttempt, { now, config }:
     note && sentence(note),
     deadline !== null && `It times out in ${span(Math.max(0, deadline - now))}.`,
     overdueAt !== null &&
-      `${isAsInPaper(config) ? "The coordinator gave it up" : "It timed out"} at ${seconds(overdueAt)}.`,
+      `${isAsInPaper(config) ? "The coordinator gave up on it" : "It timed out"} at ${seconds(overdueAt)}.`,
     // A finished job has deleted its temporary files.
     end === "crashed" && !temporary && "It was never committed, and files that it had not renamed are never read.",
     temporary?.abandoned && "Its temporary files were never renamed, so nothing reads them.",

@@ -247,6 +247,7 @@ function spotOf(layout: Layout, opened: Opened): Spot | null {
   });
   switch (opened.kind) {
     case "result":
+    case "storage":
       return null;
     case "split":
       return { column: "splits", index: opened.index };

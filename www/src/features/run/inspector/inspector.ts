@@ -31,6 +31,15 @@ const isLinkChanged = (frame: Frame, from: NodeId, to: NodeId) =>
 /** Returns true for the nodes that store nothing: a key/value client, and the client of a protocol (`caller`). */
 const hasNoDisk = ({ kind }: Node) => kind === "client" || kind === "caller";
 
+/** Returns the inspector's heading, such as `S1, leader in term 2`, `W2, worker` or `W2, crashed`. */
+function titleOf(node: Node, { protocol }: Frame): string {
+  const name = displayName(node);
+  if (node.status !== "up") return `${name}, ${node.status === "down" ? "crashed" : "paused"}`;
+  if (node.server) return `${name}, ${node.server.role} in term ${node.server.term}`;
+  const isKindPlain = protocol || name !== node.name || name === node.kind;
+  return isKindPlain ? name : `${name}, ${node.kind}`;
+}
+
 @customElement("sb-inspector")
 export class Inspector extends Panel {
   static override styles = [
@@ -221,14 +230,8 @@ export class Inspector extends Panel {
 
   /** Draws the inspector of a node: its actions, links, messages and state. */
   #node(node: Node) {
-    const state = node.status === "down" ? "crashed" : node.status === "paused" ? "paused" : null;
     const { protocol } = this.view.frame;
-    // `node.server` is the Raft state of a running server. The set drops a kind that only repeats the node's name.
-    const title = node.server
-      ? `${node.name}, ${state ?? `${node.server.role} in term ${node.server.term}`}`
-      : [...new Set([displayName(node), !protocol && displayName(node) === node.name && node.kind, state])]
-          .filter(Boolean)
-          .join(", ");
+    const title = titleOf(node, this.view.frame);
     if (this.readonly)
       return this.#drawWithHeading(title, protocol ? this.#drawProtocolNode(node, false) : this.#facts(node));
     const allowed = this.#allowed;
@@ -247,7 +250,7 @@ export class Inspector extends Panel {
         ${isAllowed("cut", "open", "hold") ? this.#links(node) : nothing}
         ${isAllowed("drop", "duplicate", "deliver", "release", "delay") ? this.#messages(node, allowed !== null) : nothing}
         ${this.view.config.program && (node.kind === "server" || this.view.config.seating?.service) ? this.#drawGoDetails(node) : nothing}
-        ${protocol ? nothing : html`<details ?open=${hasRoom}><summary>What ${node.name} knows</summary>${this.#facts(node)}</details>`}`,
+        ${protocol ? nothing : html`<details ?open=${hasRoom}><summary>State</summary>${this.#facts(node)}</details>`}`,
     );
   }
 
@@ -346,7 +349,7 @@ export class Inspector extends Panel {
         ${
           kind === "node"
             ? html`<p class="note hold">${name} crashes and loses what it keeps under disk(…) too. Few protocols survive this.</p>`
-            : html`<p class="note hold">${name} crashes and boots without its term, its vote and its log. Raft does not survive this:
+            : html`<p class="note hold">${name} crashes and restarts without its term, its vote and its log. Raft does not survive this:
           it may vote twice in a term, and entries that it acknowledged may no longer be on a majority.
           A server that lost its disk should join as a new one.</p>`
         }

@@ -73,7 +73,9 @@ export class Facts extends Panel {
     const shown = this.view.frame.protocol ? undefined : node.shown;
     const fields = (shown?.fields ?? []).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
     const worker = node.worker ? this.#worker(node) : nothing;
-    return html`<dl aria-label="State of ${node.name}">${fields}${this.#client(node)}${worker}${this.#drawCrashedServer(
+    const storage =
+      node.kind === "store" ? html`<dt>on disk</dt><dd>the job's files, which survive a crash</dd>` : nothing;
+    return html`<dl aria-label="State of ${node.name}">${fields}${storage}${this.#client(node)}${worker}${this.#drawCrashedServer(
       node,
     )}${this.#drawCommonRows(node)}</dl>`;
   }
@@ -218,7 +220,7 @@ export class Facts extends Panel {
   #worker(node: Node) {
     const task = node.worker?.task;
     return html`<dt>task</dt><dd>${task ? `${task.phase} ${task.number}, attempt ${nth(task.attempt)}` : "none"}</dd>
-      <dt>done since it started</dt><dd>${node.worker?.done ?? 0}</dd><dt>doing</dt><dd>${node.worker?.doing || "nothing"}</dd>`;
+      <dt>tasks completed</dt><dd>${node.worker?.done ?? 0}</dd><dt>doing</dt><dd>${node.worker?.doing || "nothing"}</dd>`;
   }
 
   /** Draws the rows that any node can have: timers, disk writes, slowness, clock drift and restarts. */

@@ -4,13 +4,16 @@ import type { Config, JobInput } from "splitbrain";
 import { Playground } from "splitbrain/extras";
 import { describe, expect, test } from "vitest";
 import { repairs } from "../src/engine/demonstrations/leftovers.js";
+import { atomicRename } from "../src/features/mapreduce/demonstrations/atomic-rename.js";
 import { withCombiner, withoutCombiner } from "../src/features/mapreduce/demonstrations/combiner.js";
 import { loneCoordinator, standby } from "../src/features/mapreduce/demonstrations/coordinator-crash.js";
 import { crashedMap } from "../src/features/mapreduce/demonstrations/crashed-map.js";
-import { lateReport } from "../src/features/mapreduce/demonstrations/late-report.js";
+import { intermediateFiles } from "../src/features/mapreduce/demonstrations/intermediate-files.js";
 import { lostOutput } from "../src/features/mapreduce/demonstrations/lost-output.js";
+import { mapAndReduce } from "../src/features/mapreduce/demonstrations/map-and-reduce.js";
 import { type Demonstration, JobStaging, type Scene } from "../src/features/mapreduce/demonstrations/staging.js";
 import { straggler } from "../src/features/mapreduce/demonstrations/straggler.js";
+import { taskTimeout } from "../src/features/mapreduce/demonstrations/task-timeout.js";
 import type { Flow } from "../src/model/job.js";
 import { JobRun, wordCount } from "./job-run.js";
 
@@ -25,7 +28,8 @@ const MAX_REAL_MS = 20_000;
 /** The jobs have fewer maps than workers, about as many, and many more. */
 const JOBS = [wordCount(1), wordCount(3), wordCount(24, 400, 3), wordCount(5, 5_000, 1)];
 
-function configFor({ cluster }: Demonstration, { seed, mapReduce }: Case): Partial<Config> {
+function configFor({ cluster }: Demonstration, which: Case): Partial<Config> {
+  const { seed, mapReduce } = { ...which, ...cluster };
   const replicated = cluster?.coordinator === "replicated";
   return {
     seed,
@@ -48,15 +52,18 @@ function stage(
   const run = new JobRun(configFor(demonstration, which));
   run.run.submit({ ...job, combine: demonstration.combine ?? false });
   const staging = new JobStaging(demonstration, run.scene, without);
+  const flowsAtStops: Flow[] = [];
   for (let realMs = 0; ; realMs += FRAME_MS) {
     const move = staging.next(run.scene, FRAME_MS);
     if (move === null) {
       expect(staging.stops).toHaveLength(demonstration.steps.length);
       expect(realMs, JSON.stringify(which)).toBeLessThan(MAX_REAL_MS);
-      return { run, staging, conclusion: staging.conclusion ?? "" };
+      for (const { sentence } of staging.stops) expect(sentence.length, sentence).toBeLessThanOrEqual(130);
+      return { run, staging, flowsAtStops, conclusion: staging.conclusion ?? "" };
     }
     if ("act" in move) run.act(...move.act);
     else if ("play" in move) run.play(move.play);
+    else flowsAtStops.push(run.flow);
   }
 }
 
@@ -65,6 +72,9 @@ const counter = ({ frame }: Scene, name: string) => frame.job?.counters.find((on
 
 /** What the run itself must show at each decisive moment. */
 const EVIDENCE = new Map<Demonstration, (run: JobRun, conclusion: string) => void>([
+  [mapAndReduce, ({ flow }) => expect(flow.job?.phase).toBe("done")],
+  [intermediateFiles, ({ flow }) => expect(flow.reduces.some((task) => task.attempts[0]?.fetchedAt)).toBe(true)],
+  [atomicRename, ({ flow }) => expect(flow.reduces.find(({ output }) => output)?.state).toBe("running")],
   [
     crashedMap,
     ({ flow }, conclusion) => {
@@ -83,7 +93,7 @@ const EVIDENCE = new Map<Demonstration, (run: JobRun, conclusion: string) => voi
     },
   ],
   [
-    lateReport,
+    taskTimeout,
     ({ flow }) => {
       const late = attempts(flow).find(({ overdueAt }) => overdueAt !== null);
       expect(late?.to).toBeGreaterThan(late?.task.attempts.at(-1)?.from ?? Number.POSITIVE_INFINITY);
@@ -132,7 +142,7 @@ test.each([
   { demonstration: crashedMap, words: "never finishes", outcome: "hangs" },
   { demonstration: lostOutput, words: "never finishes", outcome: "hangs" },
   { demonstration: straggler, words: "the whole job waited", outcome: "is slow" },
-  { demonstration: lateReport, words: "twice", outcome: "is wrong" },
+  { demonstration: taskTimeout, words: "twice", outcome: "is wrong" },
   { demonstration: standby, words: "has forgotten", outcome: "is wrong" },
 ])("without its rule, $demonstration.title $outcome", PATIENT, ({ demonstration, words, outcome }) => {
   for (const which of CASES) {
@@ -147,6 +157,15 @@ test.each([
     run.play(25_000_000);
     expect(run.flow.job?.phase).toBe("done");
   }
+});
+
+test.each(SEEDS)("the rename has a stop just before it, and one before its report (seed %i)", PATIENT, (seed) => {
+  const { staging, flowsAtStops } = stage(atomicRename, { seed });
+  const [writing, complete, renamed] = flowsAtStops.map(({ maps }) => maps[staging.spotlights.get(0)?.task ?? -1]);
+
+  expect(writing).toMatchObject({ output: null, attempts: [{ activity: { doing: "writing" } }] });
+  expect(complete).toMatchObject({ output: null, attempts: [{ activity: { doing: "renaming" } }] });
+  expect(renamed).toMatchObject({ state: "running", output: { state: "available" }, attempts: [{ temporary: null }] });
 });
 
 test("a program without a combiner, and one that fails, are refused with the reason", () => {

@@ -7,7 +7,7 @@ export const DEMONSTRATIONS = {
     "worker-crash": "Crash during a map",
     "atomic-rename": "The atomic rename",
     "intermediate-files": "Intermediate files",
-    "task-timeout": "A late report",
+    "task-timeout": "A task times out",
     straggler: "A straggler",
     "lost-output": "Lost map output",
     "coordinator-crash": "Coordinator crash",

@@ -2,24 +2,35 @@
 
 import { bytes, count } from "@splitbrain/shared/format.js";
 import { CannotStage, type Script } from "../../../engine/demonstrations/staging.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import { percent } from "../records/words.js";
 import type { Demonstration, JobStaging } from "./staging.js";
 
 /** Plays the job to its end. Returns the size of what the shuffle has moved. */
 function* playJob(staging: JobStaging): Script<string> {
   const { job } = staging;
-  yield* staging.until(() => staging.job.mapsDone > 0, "no map was completed");
+  const { number } = yield* staging.untilMapIsDone();
   if (job.combine && staging.job.pairsEmitted > 0 && staging.job.pairsCombined === null)
     throw new CannotStage("this program has no combiner. Choose Word count, or add one");
-  yield* staging.stepDone();
+  staging.show({ on: ["maps", "files"], task: number });
+  yield* staging.stepDone(
+    job.combine
+      ? `Map ${number} runs the combiner on its pairs, which merges the values of each key before they are written.`
+      : `Map ${number} writes every pair that it emits, even if a key repeats.`,
+  );
   yield* staging.until(() => staging.job.mapsDone === staging.flow.maps.length, "the maps were not completed");
-  yield* staging.stepDone();
+  const { pairsEmitted, pairsCombined } = staging.job;
+  staging.show({ on: ["files"] });
+  yield* staging.stepDone(
+    `The maps emitted ${count(pairsEmitted, "pair")}, and wrote ${count(pairsCombined ?? pairsEmitted, "pair")} to their files.`,
+  );
   yield* staging.until(() => staging.job.phase === "done", "the job did not finish");
+  staging.show({ on: ["reduces"] });
   return bytes(staging.job.partitionBytes.reduce((sum, size) => sum + size, 0));
 }
 
 export const withCombiner: Demonstration = {
-  title: "With a combiner",
+  title: DEMONSTRATIONS.mapreduce.combiner,
   steps: [
     "A map merges the pairs of each key",
     "All maps have written their files",

@@ -4,6 +4,7 @@
 import { count } from "@splitbrain/shared/format.js";
 import type { Action } from "splitbrain";
 import type { Script } from "../../../engine/demonstrations/staging.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import type { Demonstration, JobStaging } from "./staging.js";
 
 /**
@@ -19,20 +20,25 @@ function* crashAfterFirstMap(staging: JobStaging): Script<{ crashed: number; don
     () => staging.hop * (staging.mapsUnderWay.length > 0 ? 1 : 5),
   );
   const done = staging.job.mapsDone;
-  yield* staging.stepDone();
+  staging.show({ on: ["maps"] });
+  yield* staging.stepDone(
+    `The coordinator’s table of tasks says that ${done} of ${count(staging.flow.maps.length, "map")} ${done === 1 ? "is" : "are"} done.`,
+  );
   // A crash does not stop the messages that have left. Without the rule, one of them would still save the task.
   const unsaved = staging.without ? staging.scene.frame.flights.filter(({ from, lost }) => from === id && !lost) : [];
   yield* staging.act(...unsaved.map(({ id: flight }): Action => ({ do: "flight", flight, fate: "drop" })), {
     do: "crash",
     node: id,
   });
-  yield* staging.stepDone();
+  yield* staging.stepDone(
+    "The coordinator crashes and loses its memory. The workers can neither report a task nor get a new one.",
+  );
   return { crashed: id, done };
 }
 
 export const loneCoordinator: Demonstration = {
-  title: "Coordinator crash",
-  steps: ["A map is completed", "The coordinator crashes", "It restarts without its table of tasks"],
+  title: DEMONSTRATIONS.mapreduce["coordinator-crash"],
+  steps: ["A map is completed", "The coordinator crashes", "The coordinator restarts with no tasks"],
   cluster: { coordinator: "plain" },
   counterpart: () => ["Try it with a replicated coordinator", standby],
 

@@ -2,16 +2,18 @@
 // (MapReduce §3.3).
 
 import { span } from "@splitbrain/shared/format.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import { isAsInPaper } from "../../../model/jobs.js";
+import type { Spotlight } from "../flow/spotlight.js";
 import type { Demonstration } from "./staging.js";
 
 export const crashedMap: Demonstration = {
-  title: "Crash during a map",
+  title: DEMONSTRATIONS.mapreduce["worker-crash"],
   steps: [
     "A map task writes temporary files",
     "Its worker crashes before the rename",
     "The coordinator hears nothing from it",
-    "The job needs that task’s output",
+    "Only a new attempt can complete the task",
   ],
   // A backup would take the task over before its timeout.
   cluster: { backupTasks: false, intermediate: "shared" },
@@ -22,26 +24,36 @@ export const crashedMap: Demonstration = {
     const task = () => staging.map(victim.map);
     const worker = staging.name(victim.worker);
     const map = `map ${victim.map}`;
-    yield* staging.stepDone();
+    const isPaper = isAsInPaper(staging.job);
+    const itsFiles: Spotlight = { on: ["maps", "files"], task: victim.map };
+    staging.show(itsFiles);
+    yield* staging.stepDone(`${worker} runs ${map}, and has begun to write its output to temporary files.`);
     yield* staging.act({ do: "crash", node: victim.worker });
-    yield* staging.stepDone();
+    staging.show(isPaper ? itsFiles : { ...itsFiles, opens: { kind: "storage" } });
+    yield* staging.stepDone(
+      `${worker} crashes before the rename. Its temporary files stay ${isPaper ? "on its disk" : "in Storage"} as orphans, which no task reads.`,
+    );
 
     const { timeout } = staging;
+    const silence = `The coordinator has heard nothing from ${worker} for ${span(timeout)}`;
     if (staging.without) {
       const passes = (timeOuts: number) => () => staging.scene.now > victim.from + timeOuts * timeout;
       yield* staging.until(passes(1), `${map} was completed`);
-      yield* staging.stepDone();
+      staging.show(itsFiles);
+      yield* staging.stepDone(`${silence}, but does nothing about it.`);
       yield* staging.until(passes(1.2), `${map} was completed`);
       return `After ${span(timeout)} the coordinator still waits for ${worker}. No other worker gets ${map}, so the job never finishes.`;
     }
     yield* staging.until(() => task().state !== "running" || task().attempts.length > 1, `${map} did not time out`);
-    yield* staging.stepDone();
+    staging.show(itsFiles);
+    yield* staging.stepDone(`${silence}, so it reassigns ${map}.`);
     const winner = yield* staging.until(
       () => task().attempts.find(({ attempt }) => attempt === task().counted),
       `${map} did not run again`,
       () => 5 * staging.hop,
     );
-    const pings = isAsInPaper(staging.job) ? "missed its pings, and was marked as failed. It " : "";
+    staging.show(itsFiles);
+    const pings = isPaper ? "missed its pings, and was marked as failed. It " : "";
     return (
       `${worker} ${pings}never renamed its temporary files, so no reduce task reads them. ` +
       `Only ${staging.name(winner.worker)}’s attempt at ${map} counts, and nothing is counted twice.`

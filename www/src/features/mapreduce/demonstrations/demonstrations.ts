@@ -1,23 +1,32 @@
-// The demonstrations of jobs in the column. Each runs the user's present program and input, and brings one event about.
+// The demonstrations of jobs in the column. Each runs the user's present program and input, and stages one event.
 
 import { inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { Runner } from "../../../engine/demonstrations/runner.js";
+import type { DemonstrationName } from "../../../model/demonstrations.js";
+import { send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
 import { ShowMe } from "../../../ui/show-me/show-me.js";
+import { jobStateOf } from "../state.js";
+import { atomicRename } from "./atomic-rename.js";
 import { withCombiner } from "./combiner.js";
 import { loneCoordinator } from "./coordinator-crash.js";
 import { crashedMap } from "./crashed-map.js";
-import { lateReport } from "./late-report.js";
+import { intermediateFiles } from "./intermediate-files.js";
 import { lostOutput } from "./lost-output.js";
+import { mapAndReduce } from "./map-and-reduce.js";
 import { jobRunner } from "./runner.js";
 import type { Demonstration, JobStaging } from "./staging.js";
 import { straggler } from "./straggler.js";
+import { taskTimeout } from "./task-timeout.js";
 
-const OFFERED = {
+const OFFERED: Record<DemonstrationName<"mapreduce">, Demonstration> = {
+  "map-and-reduce": mapAndReduce,
   "worker-crash": crashedMap,
-  "task-timeout": lateReport,
+  "atomic-rename": atomicRename,
+  "intermediate-files": intermediateFiles,
+  "task-timeout": taskTimeout,
   straggler,
   "lost-output": lostOutput,
   "coordinator-crash": loneCoordinator,
@@ -47,7 +56,26 @@ export class JobShowMe extends ShowMe<JobStaging> {
     return OFFERED;
   }
 
-  protected override drawCardEnd({ counterpart }: Demonstration) {
+  /** Between two stops nothing is open, because it would cover what happens. */
+  protected override updated() {
+    super.updated();
+    const { runner, connection } = this;
+    const spotlight = connection.playing ? undefined : runner.staging?.spotlights.get(runner.reached - 1);
+    jobStateOf(connection).setSpotlight(spotlight ?? null);
+  }
+
+  readonly #edit = async () => {
+    const state = jobStateOf(this.connection);
+    if (state.source === null) state.chooseProgram("script");
+    send(this, "sb-scene", "program");
+    await this.runner.finish();
+    // The job is done, so there is nothing left to play.
+    this.connection.pause();
+  };
+
+  protected override drawCardEnd({ counterpart, offersEditor }: Demonstration) {
+    if (offersEditor && this.runner.conclusion)
+      return html`<div class="without small"><button @click=${this.#edit}>Edit map and reduce</button></div>`;
     const without = this.runner.staging?.without;
     const [label, other] = (this.runner.conclusion && counterpart?.()) || [];
     return html`${without ? html`<p class="warning hold">“${inWords(without)}” is off until this demonstration ends.</p>` : nothing}

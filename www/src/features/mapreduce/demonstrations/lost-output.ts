@@ -2,16 +2,17 @@
 // §3.3).
 
 import { count } from "@splitbrain/shared/format.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import { isAsInPaper } from "../../../model/jobs.js";
 import type { Demonstration } from "./staging.js";
 
 export const lostOutput: Demonstration = {
-  title: "Lost map output",
+  title: DEMONSTRATIONS.mapreduce["lost-output"],
   steps: [
     "The maps write to their workers’ disks",
     "One of those workers crashes",
     "A reduce task cannot fetch its files",
-    "The job needs the lost output",
+    "Only a new attempt can replace the lost files",
   ],
   cluster: { backupTasks: false, intermediate: "local" },
   rule: () => "rerun-lost-maps",
@@ -26,7 +27,8 @@ export const lostOutput: Demonstration = {
       "the maps were not completed",
       () => (isPaper ? 2 * staging.hop : staging.nearLastMap(isCommitting() ? 1 : 3)),
     );
-    yield* staging.stepDone();
+    staging.show({ on: ["files"] });
+    yield* staging.stepDone("As in the paper, a map’s files stay on its worker’s own disk, and not in Storage.");
     // A worker that is about to get a reduce task would add a timeout, which is another demonstration.
     const { flights } = staging.scene.frame;
     const holders = staging.flow.maps.flatMap(({ state, output }) => (output && state === "done" ? [output.at] : []));
@@ -34,7 +36,8 @@ export const lostOutput: Demonstration = {
     const worker = staging.name(victim);
     const held = holders.filter((id) => id === victim).length;
     yield* staging.act({ do: "crash", node: victim });
-    yield* staging.stepDone();
+    staging.show({ on: ["files"] });
+    yield* staging.stepDone(`${worker} crashes. The files of its ${count(held, "completed map")} are now unreachable.`);
 
     const failures = () => staging.flow.reduces.flatMap(({ attempts }) => attempts).filter(({ end }) => end === "lost");
     const isDead = () => staging.flow.workers.some(({ dead }) => dead);
@@ -42,7 +45,12 @@ export const lostOutput: Demonstration = {
       () => failures().length > 0 || isDead(),
       `the reduce tasks had already fetched ${worker}’s files`,
     );
-    yield* staging.stepDone();
+    staging.show({ on: ["files", "reduces"] });
+    yield* staging.stepDone(
+      isDead()
+        ? `${worker} misses its pings, so the coordinator marks it as failed. No reduce task can fetch its files.`
+        : `A reduce task gets no answer from ${worker}, and tells the coordinator that its input is lost.`,
+    );
     if (staging.without) {
       yield* staging.until(() => failures().some(({ ordinal }) => ordinal > 1), "the job finished");
       return `The coordinator still counts ${worker}’s maps as done, so the reduce tasks ask for those files again and again. The job never finishes.`;
@@ -54,6 +62,7 @@ export const lostOutput: Demonstration = {
       "no map ran again",
       () => 5 * staging.hop,
     );
+    staging.show({ on: ["maps", "files"], task: map.number });
     const successor = staging.name(map.output?.at ?? victim);
     return (
       `${worker} had completed ${count(held, "map")}, but only its own disk had the output. ` +

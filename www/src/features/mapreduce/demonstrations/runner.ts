@@ -45,7 +45,10 @@ export function jobRunner(connection: Connection, changed: () => void): Runner<J
   }
 
   const runner = new Runner<JobStaging>(connection, { prepare, stage: (...all) => new JobStaging(...all) }, () => {
-    if (!runner.staging) giveBack();
+    if (!runner.staging) {
+      giveBack();
+      state.setSpotlight(null);
+    }
     changed();
   });
   return runner;

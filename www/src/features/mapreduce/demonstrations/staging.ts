@@ -6,6 +6,7 @@ import { CannotStage, type Found, type Outline, type Script, Staging } from "../
 import type { Flow, FlowAttempt, FlowJob, FlowTask } from "../../../model/job.js";
 import type { View } from "../../../model/view.js";
 import type { Cluster } from "../cluster.js";
+import type { Spotlight } from "../flow/spotlight.js";
 import { awaitedMaps } from "../records/words.js";
 
 export type Scene = Pick<View, "config" | "frame" | "now" | "flow">;
@@ -16,6 +17,8 @@ export interface Demonstration extends Outline {
   readonly combine?: boolean;
   /** The demonstration that its card offers for comparison, with the text of that button. */
   readonly counterpart?: () => readonly [label: string, Demonstration];
+  /** Whether its card ends with a button that opens the editor. */
+  readonly offersEditor?: boolean;
   /** Plays up to the decisive moment, and returns the conclusion. Throws `CannotStage`. */
   script(staging: JobStaging): Script<string>;
 }
@@ -31,6 +34,9 @@ const TIME_OUT_MS = 2_500;
 const MAX_TIME_OUTS = 5;
 
 export class JobStaging extends Staging<Demonstration, Scene> {
+  /** What the picture shows at each stop, by the stop's index. */
+  readonly spotlights = new Map<number, Spotlight>();
+
   protected *play(): Script<string> {
     const { without: rule } = this;
     if (rule) {
@@ -43,6 +49,11 @@ export class JobStaging extends Staging<Demonstration, Scene> {
     const hasBegun = () => !!this.scene.flow?.job && isNew(this.scene.flow.job);
     yield* this.wait(hasBegun, "no coordinator accepted the job", patience, (ms) => Math.min(this.hop, ms * 1_000));
     return yield* this.demonstration.script(this);
+  }
+
+  /** Says what the picture shows at the next stop. */
+  show(spotlight: Spotlight): void {
+    this.spotlights.set(this.stops.length, spotlight);
   }
 
   get flow(): Flow {
@@ -112,6 +123,37 @@ export class JobStaging extends Staging<Demonstration, Scene> {
       () => this.mapsUnderWay.find(hasWritten),
       "no map task was seen writing",
       () => this.hop + Math.max(0, Math.min(4 * this.hop, ...this.mapsUnderWay.map(timeLeft))),
+    );
+  }
+
+  /** Waits until a map task has its files under their final names. */
+  untilMapIsDone(): Script<FlowTask> {
+    return this.until(
+      () => this.flow.maps.find(({ state }) => state === "done"),
+      "no map was completed",
+      () => 5 * this.hop,
+    );
+  }
+
+  /** Waits until a reduce task has fetched its file from every map. */
+  untilFetched(): Script<FlowTask> {
+    const hasFetched = ({ attempts }: FlowTask) => attempts.some(({ fetchedAt }) => fetchedAt !== null);
+    return this.until(
+      () => this.flow.reduces.find(hasFetched),
+      "no reduce task fetched its files",
+      () => this.nearLastMap(4),
+    );
+  }
+
+  /** Waits until an attempt at one of the `tasks` has renamed its files, and has yet to be counted for that. */
+  untilRename(tasks: () => readonly FlowTask[]): Script<FlowTask> {
+    const attempts = () => tasks().flatMap((task) => task.attempts);
+    const isNear = () =>
+      attempts().some(({ activity }) => activity?.doing === "writing" || activity?.doing === "renaming");
+    return this.until(
+      () => tasks().find(({ output }) => output),
+      "no file was renamed",
+      () => (isNear() ? this.hop : this.nearLastMap(4)),
     );
   }
 

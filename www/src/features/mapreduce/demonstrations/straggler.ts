@@ -2,14 +2,19 @@
 
 import { span } from "@splitbrain/shared/format.js";
 import { CannotStage } from "../../../engine/demonstrations/staging.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import type { Demonstration } from "./staging.js";
 
 /** The straggler's speed, in percent. */
 const SPEED = 1;
 
 export const straggler: Demonstration = {
-  title: "A straggler",
-  steps: ["A worker becomes 100 times slower", "The reduce tasks wait for its map", "That map is completed"],
+  title: DEMONSTRATIONS.mapreduce.straggler,
+  steps: [
+    "A worker becomes 100 times slower",
+    "The reduce tasks wait for its map",
+    "The first attempt to finish completes the map",
+  ],
   cluster: { backupTasks: true },
   rule: () => "backup-tasks",
 
@@ -31,16 +36,23 @@ export const straggler: Demonstration = {
     const worker = staging.name(slow.worker);
     const map = `map ${slow.map}`;
     yield* staging.act({ do: "speed", node: slow.worker, percent: SPEED });
-    yield* staging.stepDone();
+    staging.show({ on: ["maps"], task: slow.map });
+    yield* staging.stepDone(
+      `${worker} gets ${map}, and becomes 100 times slower. Such a worker is called a straggler.`,
+    );
 
     yield* staging.until(() => staging.job.mapsDone >= flow.maps.length - 1, "the other maps were not completed");
     const waitsSince = staging.scene.now;
-    yield* staging.stepDone();
+    staging.show({ on: ["maps"], task: slow.map });
+    yield* staging.stepDone(
+      `Only ${map} is left. The reduce tasks need every map’s output, so the whole job waits for it.`,
+    );
     const winner = yield* staging.until(
       () => task().attempts.find(({ attempt }) => attempt === task().counted),
       `${map} was not completed`,
       () => 5 * staging.hop,
     );
+    staging.show({ on: ["maps"], task: slow.map });
     const { now } = staging.scene;
     if (staging.without) {
       const until = winner.attempt === slow.attempt ? "" : " before its timeout";

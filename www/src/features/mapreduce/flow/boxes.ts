@@ -101,7 +101,7 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
   const titleRoom = titleHeight(row);
   const { kind, partition, isTabStop, level = titleRoom } = options;
   return guard([file, box.x, box.y, box.width, box.height, row, level], () => {
-    const { title, note, state, cells, behind, opens, renamedFrom, replicas = [] } = file;
+    const { title, state, cells, behind, opens, renamedFrom, replicas = [] } = file;
     const roomBelow = (top: number) =>
       Math.floor((box.height - top - HEIGHT.foot + 1) / row) - Math.min(1, replicas.length);
     const isLow = !isDown && kind === "intermediate" && roomBelow(titleRoom) < 2;

@@ -54,13 +54,8 @@ export class JobDetails extends Panel {
         inset: 2px auto 4px 8px;
       }
       @media (max-width: 620px) {
-        .card.sheet {
-          position: fixed;
-          z-index: 20;
-          inset: auto 0 0;
-          width: auto;
-          height: 58dvh;
-          border-radius: 14px 14px 0 0;
+        .card {
+          width: calc(100% - 16px);
         }
       }
       header {
@@ -160,10 +155,7 @@ export class JobDetails extends Panel {
           : "task";
     const step = (sign: string, word: string, to: Opened | null) =>
       drawStep(sign, `${word} ${noun}`, to && (() => this.#show(to, this.#trail, false)));
-    // A sheet would cover an author's page, or the buttons of a demonstration.
-    const isSheet = this.connection.draftScope === "" && !this.#job.state.spotlight;
-    const classes = `card${this.#isLeft ? " left" : ""}${isSheet ? " sheet" : ""}`;
-    return html`<div class=${classes} role="region" aria-label="Part of the job"
+    return html`<div class="card ${this.#isLeft ? "left" : ""}" role="region" aria-label="Part of the job"
       @keydown=${(event: KeyboardEvent) => event.key === "Escape" && consume(event, this.#close)}><header class="small">
         ${back ? drawStep("←", `Back to ${nameOf(back, flow)}`, () => this.#show(back, this.#trail.slice(0, -1), true)) : nothing}
         <nav aria-label="Breadcrumb">${task && part.kind !== "task" ? html`${this.#drawLink(task)}<span class="soft" aria-hidden="true">›</span>` : nothing}

@@ -1,0 +1,40 @@
+// The files between the two phases: how a pair gets into one, what it looks like there, and who reads it (MapReduce §3.1).
+
+import { count } from "@splitbrain/shared/format.js";
+import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
+import type { Demonstration } from "./staging.js";
+
+export const intermediateFiles: Demonstration = {
+  title: DEMONSTRATIONS.mapreduce["intermediate-files"],
+  steps: [
+    "Map task X writes mr-X-Y for reduce task Y",
+    "hash(key) % nReduce chooses Y",
+    "Each line is one pair, in JSON",
+    "Reduce task Y reads mr-X-Y from every map",
+  ],
+  cluster: { mapReduce: "lab", intermediate: "shared" },
+
+  *script(staging) {
+    const { number: map } = yield* staging.untilMapIsDone();
+    const reduces = staging.flow.reduces.length;
+    staging.show({ on: ["maps", "files"], task: map });
+    yield* staging.stepDone(
+      `Map ${map} has written ${count(reduces, "file")}, one for each reduce task. The file mr-X-Y goes from map X to reduce Y.`,
+    );
+
+    staging.show({ on: ["maps"], task: map, opens: { kind: "emitted", index: map } });
+    yield* staging.stepDone(
+      `Y is the key’s partition: by default hash(key) % nReduce, with nReduce = ${reduces}. Equal keys get the same Y.`,
+    );
+
+    const sizes = [...staging.flow.matrix.slice(map * reduces, (map + 1) * reduces)];
+    const largest = sizes.indexOf(Math.max(...sizes));
+    staging.show({ on: ["files"], task: map, opens: { kind: "intermediate", map, reduce: largest } });
+    yield* staging.stepDone(`This is mr-${map}-${largest} as it is stored: one line of JSON for each pair.`);
+
+    const { number: reduce } = yield* staging.untilFetched();
+    staging.show({ on: ["reduces"], task: reduce });
+    const files = count(staging.flow.maps.length, "file");
+    return `Reduce ${reduce} has read the ${files} named mr-X-${reduce}. Every map chose the same Y for a key, so all of its values meet in one task.`;
+  },
+};

@@ -322,7 +322,7 @@ test("in a column of 650 px a question and its buttons are in sight, and the nam
   await areInSight(tab, raft.getByRole("region", { name: "Story" }).locator("button.primary:enabled"));
 
   await job.evaluate((one) => one.scrollIntoView());
-  for (const name of [/coordinator/, /shared store/]) {
+  for (const name of [/coordinator/, /^Storage/]) {
     const node = job.getByRole("button", { name }).first();
     // The box of a range includes text that overflows or is clipped.
     const text = await node.evaluate((one) => {

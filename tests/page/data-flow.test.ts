@@ -83,6 +83,35 @@ test("the keys reach a word and a task", async ({ arrive }) => {
   await page.locator("sb-job-details").getByRole("heading", { name: /map 1/i }).waitFor();
 });
 
+test("Storage lists its files, a file shows its JSON, and a crash has left orphans", async ({ arrive }) => {
+  const run = new JobRun().until(({ maps }) => maps[1]?.attempts[0]?.temporary?.parts.every((bytes) => bytes > 0));
+  const { id, name } = run.workerOf(1);
+  const page = await arrive({
+    size: "laptop",
+    hash: await run.act({ do: "crash", node: id }).toTheEnd().wait(100).link(),
+  });
+  const details = page.getByRole("region", { name: "Part of the job" });
+  const files = details.getByRole("table", { name: "Files" });
+
+  await part(page, /^mr-0-1/).click();
+  await details.getByRole("button", { name: "Raw JSON" }).click();
+  const text = await details.getByRole("group", { name: "Text of mr-0-1" }).textContent();
+  expect(text).toBe('{"Key":"ship","Value":"1"}\n{"Key":"waits","Value":"1"}\n');
+  await details.getByRole("button", { name: "Close" }).click();
+
+  await page.getByRole("button", { name: /^Storage/ }).click();
+  await files.getByRole("row", { name: /^mr-1-0 .* renamed it from tmp-map-1-2-0$/ }).waitFor();
+  expect(await files.getByRole("row").count()).toBe(3 + 6 + 2);
+  expect(await barriers(page)).toEqual([]);
+
+  await details.getByRole("button", { name: "Go to the crash" }).click();
+  const orphans = files.getByRole("row", { name: `orphan: ${name} never renamed it` });
+  await orphans.first().waitFor();
+  expect(await texts(orphans.getByRole("button"))).toEqual(["tmp-map-1-1-0", "tmp-map-1-1-1"]);
+  await orphans.last().getByRole("button").click();
+  await details.getByText('{"Key":"sings","Value":"1"}').waitFor();
+});
+
 test("faults are drawn: a crashed attempt and its successor, lost output, and a backup that wins", async ({
   arrive,
 }) => {
@@ -90,8 +119,8 @@ test("faults are drawn: a crashed attempt and its successor, lost output, and a 
   const { id, name } = run.workerOf(1);
   const page = await arrive({ hash: await run.act({ do: "crash", node: id }).wait(4_000).link() });
   await part(page, new RegExp(`^map 1, ${name} crashed, timeout in 5\\.\\d s`)).waitFor();
-  await box(page, "temporary").getByRole("button", { name: "sings 1" }).waitFor();
-  expect(await part(page, /^temporary, never renamed/).count()).toBe(2);
+  await box(page, "tmp-map-1-1-1").getByRole("button", { name: "sings 1" }).waitFor();
+  expect(await part(page, /^tmp-map-1-1-\d, orphan/).count()).toBe(2);
   await new Lab(page).stage.getByRole("button", { name: `${name}, worker, crashed` }).click();
   await page.getByRole("region", { name: "Inspector" }).getByRole("heading", { name }).waitFor();
 

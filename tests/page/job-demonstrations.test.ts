@@ -3,6 +3,7 @@
 
 import { expect } from "vitest";
 import { atJobs } from "./support/job.js";
+import { Lab } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
 import { test } from "./support/visit.js";
 
@@ -19,6 +20,26 @@ test("a demonstration borrows its settings, stops with its conclusion in sight, 
   expect(await combiner.isChecked()).toBe(true);
   await card.getByRole("button", { name: "Continue" }).click();
   await expect.poll(() => combiner.isChecked()).toBe(false);
+});
+
+test("on a phone, each stop brings its subject into sight, and Next keeps the focus", async ({ arrive }) => {
+  const lab = new Lab(await arrive({ size: "phone", hash: "#mapreduce/show/atomic-rename" }));
+  const picture = lab.page.locator("sb-data-flow");
+  const subjects = [
+    picture.getByRole("button", { name: /^tmp-map-\d-1-1, temporary/ }).first(),
+    picture.getByRole("row", { name: /will rename it to mr-\d-0/ }).first(),
+    picture.getByRole("button", { name: /^mr-\d-1, renamed from tmp-map-\d-1-1/ }).first(),
+    picture.getByRole("button", { name: /^mr-out-\d, renamed from tmp-reduce-\d-1-0/ }).first(),
+  ];
+  const next = lab.demonstration.getByRole("button", { name: /^(Next|Continue)$/ });
+  await next.waitFor();
+  for (const [stop, subject] of subjects.entries()) {
+    await lab.rests();
+    await comesIntoSight(subject, `the subject of stop ${stop}`);
+    await comesIntoSight(next, "Next");
+    await lab.page.keyboard.press("Enter");
+  }
+  await lab.demonstration.waitFor({ state: "detached" });
 });
 
 test("“Crash a worker” starts a job if none runs, and the timeline opens the crashed attempt's task", async ({

@@ -8,6 +8,7 @@ import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { encoded } from "./support/code.js";
 import { Lab, until } from "./support/lab.js";
+import { comesIntoSight } from "./support/sight.js";
 import { type Arrive, type Size, test } from "./support/visit.js";
 
 await init();
@@ -44,6 +45,12 @@ const firstRowIs = (table: Locator, row: string) =>
     (rows) => rows[0] === row,
     `the first row is ${row}`,
   );
+
+async function showsFirstLines(page: Page) {
+  const lines = page.getByRole("list", { name: "Result" }).getByRole("listitem");
+  await comesIntoSight(lines.last(), "the result");
+  expect((await lines.allTextContents()).slice(0, 2)).toEqual(["the 1440", "xa 1"]);
+}
 
 async function downloaded(page: Page, name: string): Promise<Buffer> {
   const [download] = await Promise.all([
@@ -104,6 +111,7 @@ test("the keyboard goes down from a task to the records of its files, which foll
 
 test("on a phone, skew leads to its heaviest key, which is then followed", async ({ arrive }) => {
   const { page, column, details } = await afterJob(arrive, "phone");
+  await showsFirstLines(page);
   await page.getByText(/^Skew: partition \d holds .* × the median\.$/).waitFor();
   await page.getByText(/^No combiner: the shuffle moves 2,160 pairs/).waitFor();
   await page.getByRole("button", { name: "Heaviest keys" }).click();
@@ -119,8 +127,9 @@ test("on a phone, skew leads to its heaviest key, which is then followed", async
   await details.getByRole("heading", { name: /^map \d+$/ }).waitFor();
 });
 
-test("the output is sorted, searched and downloaded", async ({ arrive }) => {
+test("the output shows at once, and is sorted, searched and downloaded", async ({ arrive }) => {
   const { page, details } = await afterJob(arrive, "laptop", { combine: true });
+  await showsFirstLines(page);
   await page.getByText(/^The combiner cut 2,160 pairs \(\d+ KB\) to 732 \(\d+ KB\)\.$/).waitFor();
   await page.getByRole("button", { name: "Open the output" }).click();
   await details.getByText("✓ The output equals the sequential run's.").waitFor();

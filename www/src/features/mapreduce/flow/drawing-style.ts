@@ -19,7 +19,12 @@ export const drawingStyle = css`
   .drawing :focus-visible {
     outline-offset: -2px;
   }
+  /* The outline dims the rest of the drawing. */
+  .drawing:has(.spotlight) {
+    clip-path: inset(0 -6px -4px);
+  }
   .spotlight {
+    outline: 3000px solid color-mix(in srgb, var(--ground) 45%, transparent);
     border: 2px solid var(--accent);
     border-radius: 9px;
     pointer-events: none;

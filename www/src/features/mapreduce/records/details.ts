@@ -41,7 +41,7 @@ export class JobDetails extends Panel {
       .card {
         position: absolute;
         z-index: 4;
-        inset: 2px 8px 4px auto;
+        inset: 0 8px 4px auto;
         display: flex;
         flex-direction: column;
         width: min(100% - 16px, max(340px, min(470px, 50%)));
@@ -51,7 +51,7 @@ export class JobDetails extends Panel {
         box-shadow: 0 1px 5px #0002;
       }
       .card.left {
-        inset: 2px auto 4px 8px;
+        inset: 0 auto 4px 8px;
       }
       @media (max-width: 620px) {
         .card {
@@ -62,7 +62,7 @@ export class JobDetails extends Panel {
         display: flex;
         align-items: center;
         gap: 4px;
-        padding: 8px 8px;
+        padding: 4px 8px;
         border-bottom: 1px solid var(--line);
       }
       nav {

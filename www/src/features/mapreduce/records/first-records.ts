@@ -26,7 +26,6 @@ export class FirstRecords extends Panel {
     .heading {
       display: flex;
       flex-wrap: wrap;
-      justify-content: space-between;
       gap: 0 8px;
     }
     li {
@@ -69,7 +68,7 @@ export class FirstRecords extends Panel {
     if (total === 0) return html`<div class="heading"><b>${this.heading}</b></div><p class="soft">${this.empty}</p>`;
 
     const all = count(total, recordNoun(this.source));
-    return html`<div class="heading"><b>${this.heading}</b><span class="soft">${rows.length < total ? `${rows.length} of ${all}` : all}</span></div>
+    return html`<div class="heading"><b>${this.heading}</b><span class="soft">${rows.length < total ? `${rows.length} of ${all}` : all}</span><slot></slot></div>
       <ul aria-label=${this.heading}>${rows.map((row) => this.#drawRow(row))}</ul>`;
   }
 

@@ -65,7 +65,8 @@ export function exists(part: Opened, { job, maps, reduces }: Flow): boolean {
  * row by row.
  */
 export function neighbour(part: Opened, step: 1 | -1, flow: Flow): Opened | null {
-  if (part.kind === "result" || part.kind === "storage" || part.kind === "temporary") return null;
+  if (part.kind === "result" || part.kind === "storage" || part.kind === "temporary" || part.kind === "function")
+    return null;
   const partitions = flow.reduces.length;
   const at = part.kind === "intermediate" ? part.map * partitions + part.reduce + step : part.index + step;
   const next: Opened =

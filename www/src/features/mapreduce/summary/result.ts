@@ -12,8 +12,8 @@ import { jobStateOf } from "../state.js";
 
 const MIN_WIDTH_BESIDE = 620;
 /** The part of the picture's height that the result may take below the summary. */
-const SHARE_BELOW = 0.42;
-/** The heights of a line, and of the heading, the link and the padding together. */
+const SHARE_BELOW = 0.45;
+/** The heights of a line, and of the padding with a heading that wraps. */
 const HEIGHT = { line: 18, frame: 54 };
 
 export function drawFirstLines(connection: Connection, view: View, job: FlowJob, room: Size) {
@@ -22,9 +22,10 @@ export function drawFirstLines(connection: Connection, view: View, job: FlowJob,
   const lines = Math.max(2, Math.floor((height - HEIGHT.frame) / HEIGHT.line));
   return html`<div class="result ${isBelow ? "below" : ""}">
     <sb-first-records heading="Result" .connection=${connection} .view=${view} .source=${WHOLE_OUTPUT} .limit=${lines}
-      .empty=${whyEmpty(job)}></sb-first-records>
-    <button class="link" title="Sort, search and download the whole output"
-      @click=${() => jobStateOf(connection).open({ kind: "result" })}>Show all</button>
+      .empty=${whyEmpty(job)}>
+      <button class="link" title="Sort, search and download the whole output"
+        @click=${() => jobStateOf(connection).open({ kind: "result" })}>Show all</button>
+    </sb-first-records>
   </div>`;
 }
 
@@ -39,13 +40,23 @@ export const resultStyle = css`
   .result {
     grid-area: 1 / 2;
     align-self: start;
-    width: 220px;
+    width: 230px;
     padding: 6px 8px;
     border: 1px solid var(--faint);
     border-radius: 8px;
     background: var(--card);
     font-size: 12px;
     line-height: 18px;
+  }
+  .result button.link {
+    position: relative;
+    margin-left: auto;
+  }
+  /* A finger needs a larger target than the text. */
+  .result button.link::after {
+    content: "";
+    position: absolute;
+    inset: min(0px, 50% - var(--touch) / 2) 0;
   }
   .result.below {
     grid-area: 2 / 1;

@@ -8,7 +8,8 @@ const tracks = (widths: readonly number[]) => unsafeCSS(widths.map((width) => `$
 export const summaryStyle = css`
   :host {
     height: 100%;
-    contain: size layout;
+    contain: layout;
+    container-type: size;
   }
   .summary {
     display: grid;
@@ -116,6 +117,12 @@ export const summaryStyle = css`
     min-height: 54px;
     font-size: 11px;
     line-height: 16px;
+  }
+  /* In so little room, the notes would leave none for the drawing. */
+  @container (max-height: 130px) {
+    .summary .notes {
+      display: none;
+    }
   }
   .notes p {
     margin: 0;

@@ -129,7 +129,7 @@ export class Facts extends Panel {
       last === 0 ? "empty" : `${base > 0 ? `${base + 1} ` : ""}to ${last}${term === null ? "" : `, term ${term}`}`;
     /** Describes a snapshot by the last index that it covers; 0 means that there is none. */
     const base = (index: number) => (index === 0 ? "none" : `to ${index}`);
-    // `config.maxRaftState` is set if the servers take snapshots. `server.waiting` lists the clients' requests that
+    // `frame.maxRaftState` is set if the servers take snapshots. `server.waiting` lists the clients' requests that
     // await a reply, and `server.receiving` counts the bytes that have arrived of a snapshot.
     return html`
       <table class="state" aria-label="Persistent state of ${node.name}">
@@ -151,7 +151,7 @@ export class Facts extends Panel {
             (d) => describeLog(d.base, d.lastIndex, d.lastIndex === server.lastIndex ? server.lastTerm : null),
           )}
           ${
-            server.base > 0 || server.durable.base > 0 || view.config.maxRaftState
+            server.base > 0 || server.durable.base > 0 || frame.maxRaftState
               ? persistentRow(
                   "snapshot",
                   (s) => base(s.base),

@@ -32,7 +32,7 @@ test("on a phone, each stop brings its subject into sight, and Next keeps the fo
     picture.getByRole("button", { name: /^mr-out-\d, renamed from tmp-reduce-\d-1-0/ }).first(),
   ];
   const next = lab.demonstration.getByRole("button", { name: /^(Next|Continue)$/ });
-  await next.waitFor();
+  await next.focus();
   for (const [stop, subject] of subjects.entries()) {
     await lab.rests();
     await comesIntoSight(subject, `the subject of stop ${stop}`);

@@ -42,7 +42,7 @@ test("neither an achievement nor a notice moves or covers the picture, and an ac
 }) => {
   const lab = await Lab.at(await arrive({ size: "laptop" }));
   await lab.fast();
-  const column = await lab.column.boundingBox();
+  const details = await lab.button("Details").boundingBox();
   const stage = await lab.stage.boundingBox();
   if (!stage) throw new Error("The cluster is not drawn");
   await lab.button("Cut off the leader").click();
@@ -51,7 +51,7 @@ test("neither an achievement nor a notice moves or covers the picture, and an ac
   await lab.pause();
   expect((await card.boundingBox())?.y).toBeGreaterThanOrEqual(stage.y + stage.height);
   expect(await lab.stage.boundingBox()).toEqual(stage);
-  expect(await lab.column.boundingBox()).toEqual(column);
+  expect(await lab.button("Details").boundingBox()).toEqual(details);
   expect(await card.getByRole("link", { name: "More ideas" }).getAttribute("href")).toBe("#learn/free-play");
   await card.evaluate((one) => one.getAnimations()[0]?.finish());
   await card.waitFor({ state: "detached" });

@@ -29,6 +29,7 @@ test("scripts and a text that are dropped on the first screen finish in two clic
   await jobs.run.click();
   await jobs.toTheEnd();
   expect(await jobs.lines()).toEqual(['"ship"\t1', '"whale"\t2000']);
+  await page.getByText(/^\d notes? on your program$/).click();
   await page.getByText("each file is one map task").waitFor();
   await page.getByRole("textbox", { name: "Key to follow" }).fill("ship");
   await page.getByRole("list", { name: 'The path of “"ship"”' }).getByText("sea.txt:2002").waitFor();

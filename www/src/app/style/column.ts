@@ -173,7 +173,7 @@ export const columnStyle = css`
     }
     .side.with-card > .dock {
       flex: none;
-      max-height: 20dvh;
+      max-height: 18dvh;
     }
     /* The picture gets the room of a folded form, and of what a demonstration does not need. */
     .side:not(.with-card):has(> [folded]) > .column:not(:has(.detail, sb-inspector)),

@@ -123,16 +123,6 @@ export const workspaceStyle = css`
   :host([home]) .picture {
     margin: 24px 24px 0 0;
   }
-  .caption {
-    flex: none;
-    height: 56px;
-    margin: 0;
-    padding: 4px 24px 0;
-    overflow: hidden;
-    color: var(--soft);
-    text-align: center;
-    text-wrap: balance;
-  }
 
   @container (max-width: 1100px) {
     .layout {
@@ -159,6 +149,10 @@ export const workspaceStyle = css`
     .layout:has(sb-run-bar[folded]):not(:has(.detail, sb-inspector)),
     .layout:has(.side.with-card) {
       --side-share: 0fr;
+    }
+    /* With both a card and a pane below it, the picture needs the room of these two. */
+    .layout:has(.with-card :is(.detail, sb-inspector)) :is(sb-fault-bar, sb-timeline) {
+      display: none;
     }
     /* A lesson needs more room for its words. A question also takes that of the controls, so the picture keeps its size. */
     .layout.told {
@@ -187,11 +181,6 @@ export const workspaceStyle = css`
     }
     :host([home]) .picture {
       margin: 0;
-    }
-    .caption {
-      height: 44px;
-      padding: 0 12px;
-      font-size: 12px;
     }
   }
 `;

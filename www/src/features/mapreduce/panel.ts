@@ -35,9 +35,15 @@ export class MapReduce extends Panel {
     void this.connection.refresh();
   }
 
-  async goToDemonstrations(): Promise<void> {
+  /** Shows the form on a phone, at the steps of the followed key if there is one. */
+  async unfold(): Promise<void> {
     this.#job.state.showForm(true);
     await beforePaint();
+    this.renderRoot.querySelector("sb-follow-key[following]")?.scrollIntoView({ block: "nearest" });
+  }
+
+  async goToDemonstrations(): Promise<void> {
+    await this.unfold();
     const demonstrations = this.renderRoot.querySelector<HTMLElement>("sb-job-demonstrations");
     demonstrations?.scrollIntoView({ block: "nearest" });
     const choices = demonstrations?.shadowRoot?.querySelector("sb-job-show-me");

@@ -112,9 +112,9 @@ export const columnLook = css`
     min-height: max(28px, var(--touch));
     padding-block: 2px;
   }
-  /* The card of a demonstration takes the place of the form. */
+  /* The card of a demonstration comes first, then the followed key. */
   .demonstrating .form {
-    display: none;
+    order: 1;
   }
   .demonstrating sb-job-demonstrations {
     order: -1;

@@ -27,6 +27,7 @@ const GOALS = {
     "job",
     "duplicate",
     "install",
+    "stale-snapshot",
     "retry",
     "lost-reply",
     "task-timeout",

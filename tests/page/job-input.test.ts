@@ -5,8 +5,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, onTestFinished } from "vitest";
-import { atJobs } from "./support/job.js";
+import { drop } from "./support/drop.js";
+import { atJobs, WORD_COUNT } from "./support/job.js";
 import { comesIntoSight } from "./support/sight.js";
+import { withSlowEngine } from "./support/slow-engine.js";
 import { test } from "./support/visit.js";
 
 function folderOf(files: Record<string, string | Buffer>): string {
@@ -69,7 +71,7 @@ test("reading can be cancelled, and keeps the files that were read", async ({ ar
     buffer: Buffer.from("a"),
   }));
   await page.getByLabel("Input files").setInputFiles(files);
-  await page.getByText("Reading file 2 of 3…").waitFor();
+  await page.getByRole("heading", { name: "Reading file 2 of 3…" }).waitFor();
   await page.getByRole("button", { name: "Cancel reading" }).click();
   await page.getByText("You cancelled, so 2 files were not read.").waitFor();
   await page.getByText("1 file, 1 B").waitFor();
@@ -80,6 +82,7 @@ test("a typed key is told in five steps and in the headline", async ({ arrive })
   const { page } = lab;
   await jobs.run.click();
   await jobs.toTheEnd();
+  await jobs.showForm();
   const field = page.getByRole("textbox", { name: "Key to follow" });
   await field.fill("Whale");
   await page.getByRole("heading", { name: "No map task emitted “Whale”." }).waitFor();
@@ -99,4 +102,18 @@ test("a typed key is told in five steps and in the headline", async ({ arrive })
   await headline.waitFor();
   await page.getByRole("combobox", { name: "Input" }).selectOption("own");
   await headline.waitFor({ state: "hidden" });
+});
+
+test("Run just after a drop runs the dropped program on the dropped data, and the headline tells the steps", async ({
+  arrive,
+}) => {
+  const { lab, jobs } = await atJobs(arrive);
+  const { page } = lab;
+  await jobs.run.evaluate((button: HTMLElement) => window.addEventListener("drop", () => button.click()));
+  await withSlowEngine(page, async () => {
+    await drop(page, { "count.js": WORD_COUNT, "tides.txt": "ebb, flood, ebb" });
+    await page.getByRole("heading", { name: /^(Trying the program|Submitting (a|the) job)…/ }).waitFor();
+  });
+  await jobs.toTheEnd();
+  expect(await jobs.lines()).toEqual(["ebb 2", "flood 1"]);
 });

@@ -8,8 +8,10 @@ import { expect, test, vi } from "vitest";
 import { exercises } from "../../tests/jobs/exercises.mjs";
 import { chapters } from "../build/texts.js";
 import type { Connection } from "../src/engine/connection.js";
+import { activityOf } from "../src/features/mapreduce/activity.js";
 import { injectWorkerFault } from "../src/features/mapreduce/demonstrations/worker-faults.js";
 import { filesChange, inputChange } from "../src/features/mapreduce/input/choice.js";
+import { intakeOf } from "../src/features/mapreduce/input/intake.js";
 import { downloadOutput } from "../src/features/mapreduce/records/download.js";
 import { runDraft, runToEnd } from "../src/features/mapreduce/run.js";
 import { jobStateOf } from "../src/features/mapreduce/state.js";
@@ -192,4 +194,35 @@ test("the draft of a saved run has the program, the input and the options of its
   const theirs = connect();
   await theirs.openScript(await mine.script());
   expect(jobStateOf(theirs).draft).toMatchObject({ program: "sort", input: "run", reduceTasks: 3, combine: true });
+});
+
+const TOTAL = `function map(key, line, emit) { emit(...line.split(",")); }
+const reduce = (shop, amounts) => amounts.reduce((sum, amount) => sum + Number(amount), 0);`;
+const SALES = new File(["kiosk,2\nmill,5\nkiosk,30\n"], "sales.txt");
+
+test("Run waits for a program in JavaScript that was just chosen with its data, and names each step", async () => {
+  const connection = await connectTo("mapreduce");
+  const told = new Set<string | undefined>();
+  jobStateOf(connection).subscribe(() => told.add(activityOf(connection)?.text));
+  intakeOf(connection).choose([SALES, new File([TOTAL], "total.js")]);
+  expect(await linesOfDraft(connection)).toEqual(["kiosk 32", "mill 5"]);
+  expect([...told]).toEqual(
+    expect.arrayContaining(["Reading sales.txt…", "Trying the program…", "Submitting the job…"]),
+  );
+  expect(activityOf(connection)).toBeNull();
+});
+
+test("two programs in JavaScript are refused, and a waiting Run starts nothing", async () => {
+  const connection = await connectTo("mapreduce");
+  intakeOf(connection).choose([SALES, new File([TOTAL], "a.js"), new File([TOTAL], "b.js")]);
+  expect(await runDraft(connection)).toBe(false);
+  expect(connection.notice?.text).toContain("a.js and b.js");
+});
+
+test("Cancel between two steps of Run submits no job", async () => {
+  const connection = await connectTo("mapreduce");
+  const started = runDraft(connection);
+  connection.cancel();
+  expect(await started).toBe(false);
+  expect(jobStateOf(connection).submission).toEqual({ kind: "none" });
 });

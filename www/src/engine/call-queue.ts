@@ -19,6 +19,10 @@ export class CallQueue {
   waiting = 0;
   /** Whether the user has cancelled. A task that makes many calls resets this, and checks it between calls. */
   cancelled = false;
+  /** How often the user has cancelled. Work that consists of several tasks compares this between them. */
+  cancellations = 0;
+  /** Whether a new engine is restoring the run of a lost one. */
+  isRecovering = false;
   /** Cancels the download for which the running task waits. */
   download: AbortController | undefined;
   #last: Promise<unknown> = Promise.resolve();
@@ -40,7 +44,7 @@ export class CallQueue {
     const turn = this.#last
       .then(() => this.#withProgressBar(label, task))
       .catch(async (error: unknown) => {
-        if (error instanceof EngineLost) await this.recover(label, error);
+        if (error instanceof EngineLost) await this.#restore(label, error);
         else this.notices.say(sentence(errorText(error)), "error");
         this.notices.setBusy(null);
         throw new Handled(error);
@@ -103,6 +107,7 @@ export class CallQueue {
 
   /** Cancels the running task: opening a run, seeking or running ahead. */
   cancel(): void {
+    this.cancellations++;
     this.download?.abort();
     // `giveUp` rejects the current call, so that `inFreshEngine` goes back to the old engine.
     if (this.#isOpening) {
@@ -110,8 +115,17 @@ export class CallQueue {
       return;
     }
     this.cancelled = true;
+    // If the engine that restores the run were stopped too, the run would be lost.
+    if (this.isRecovering) return;
     // A user program cannot be interrupted, so its engine is stopped. The run is then restored in a new one.
     if (this.engine.interprets && this.engine.silence > SLOW_MS) this.engine.giveUp();
+  }
+
+  async #restore(label: string, lost: EngineLost): Promise<void> {
+    this.isRecovering = true;
+    if (lost instanceof Cancelled) this.notices.setBusy({ label: "Restoring the run", fraction: 0 });
+    await this.recover(label, lost);
+    this.isRecovering = false;
   }
 
   #newEngine(): Engine {

@@ -153,6 +153,12 @@ export class Connection {
   get busy() {
     return this.#notices.busy;
   }
+  get isRecovering() {
+    return this.#queue.isRecovering;
+  }
+  get cancellations() {
+    return this.#queue.cancellations;
+  }
   get awaitingConsent() {
     return this.#consent.pending;
   }

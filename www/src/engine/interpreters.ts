@@ -6,9 +6,13 @@ import { isPython } from "@splitbrain/shared/jobs/language.js";
 import { PYTHON_BYTES } from "@splitbrain/shared/optional-parts.js";
 import { codesIn } from "@splitbrain/shared/saved-run.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
+import { realClock } from "./clock.js";
 import { download } from "./download.js";
 import { SharedDownload, type Watcher } from "./shared-download.js";
 import type { Extras, PythonFiles } from "./worker/contract.js";
+
+/** If Python has started before, the engine answers within this time, and a progress bar would only flicker. */
+const QUICK_START_MS = 200;
 
 const python = new SharedDownload<PythonFiles>("Python", PYTHON_BYTES, async (read, signal) => {
   const fetched = (name: "python" | "stdlib") => download(name, "Python", { signal }).then(read);
@@ -49,7 +53,8 @@ export async function loadInterpreters(queue: CallQueue, codes: readonly string[
     progress: (fraction) => notices.setBusy({ label: "Downloading Python", fraction }),
   });
 
-  if (files) notices.setBusy({ label: "Starting Python", fraction: 1 });
-  await queue.engine.call((host) => host.interpret(files), LONG_CALL_MS);
+  const showStart = () => notices.setBusy({ label: "Starting Python", fraction: 0 });
+  const timer = files && realClock.after(QUICK_START_MS, showStart);
+  await queue.engine.call((host) => host.interpret(files), LONG_CALL_MS).finally(() => realClock.cancel(timer));
   if (files) notices.setBusy(busyBefore);
 }

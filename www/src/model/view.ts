@@ -64,6 +64,12 @@ export interface Busy {
   readonly fraction: number;
 }
 
+/** What the page is doing outside the run, in the words of a headline. */
+export interface Activity {
+  readonly text: string;
+  readonly hint: string;
+}
+
 export interface Notice {
   /** A `failure` says why the opened run failed. It stands below the headline, where it covers no server. */
   readonly kind: "info" | "error" | "failure";

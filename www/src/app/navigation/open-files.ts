@@ -7,7 +7,7 @@ import { addressOf, PLACES, placeFor } from "../../model/places.js";
 import { dropped, droppedHistories, type Inbox } from "../../ui/files/drops.js";
 import { kindOf } from "../../ui/files/kind.js";
 import { LIMITS } from "../../ui/files/limits.js";
-import { listDropped, programAmong } from "../../ui/files/listing.js";
+import { isJavaScript, listDropped, programAmong } from "../../ui/files/listing.js";
 import { type RunFile, readText } from "../../ui/files/read.js";
 import type { Page } from "../page.js";
 import { loadWorkshop } from "../shell/load-later.js";
@@ -22,8 +22,8 @@ export async function openFiles(
   const isAtJobs = page.route?.place === "mapreduce";
   const isForJob = isAtJobs ? await isJobInput(files) : await hasScripts(page, files, entries);
   if (isForJob) {
-    const { connection } = isAtJobs ? page : await page.visit("mapreduce");
     const intake = await tracked(import("../../features/mapreduce/input/intake.js"));
+    const { connection } = isAtJobs ? page : await page.visit("mapreduce");
     return intake.intakeOf(connection).drop(files, entries);
   }
 
@@ -56,7 +56,7 @@ async function isJobInput([first, second]: readonly File[]): Promise<boolean> {
     .slice(0, 64)
     .text()
     .catch(() => "");
-  const isProgram = /\.m?js$/i.test(first.name);
+  const isProgram = isJavaScript(first);
   // In UTF-16, every other byte of these characters is zero.
   const isSavedRun = /^\W*"splitbrain"\s*:/.test(head.replaceAll("\0", ""));
   return !isProgram && !isSavedRun;

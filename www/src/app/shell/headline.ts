@@ -1,8 +1,9 @@
 import { html, nothing } from "lit";
 import type { Workspace } from "../workspace.js";
 
-export function drawHeadline({ connection, place, scenes, workshop }: Workspace) {
+export function drawHeadline({ connection, panels, place, scenes, workshop }: Workspace) {
   const { view } = connection;
-  return html`<sb-headline .connection=${connection} .view=${view} .instead=${workshop.layout?.headline(view) ?? null} ?embedded=${!place}
+  const activity = panels.activity && { ...panels.activity, name: panels.activity.text, step: null };
+  return html`<sb-headline .connection=${connection} .view=${view} .instead=${workshop.layout?.headline(view) ?? activity} ?embedded=${!place}
     >${place ? scenes.drawLinks() : nothing}</sb-headline>`;
 }

@@ -26,7 +26,7 @@ export function drawBusy(connection: Connection) {
     title="Stop this where it is"
     @click=${() => connection.cancel()}
   >Cancel</button>
-    <progress max="1" .value=${fraction} aria-label=${label}></progress></div>`;
+    <progress max="1" value=${fraction || nothing} aria-label=${label}></progress></div>`;
 }
 
 function drawAchievement(workspace: Workspace) {

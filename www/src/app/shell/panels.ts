@@ -7,7 +7,7 @@ import type { Steps } from "../../features/run/steps/panel.js";
 import type { Tab } from "../../model/parts.js";
 import { PLACES } from "../../model/places.js";
 import { DETAILS, type Section, toolsOf } from "../../model/sections.js";
-import type { View } from "../../model/view.js";
+import type { Activity, View } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
 import { Resized } from "../../ui/dom/resized.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
@@ -37,6 +37,8 @@ export class Panels extends Controller {
   @redraws view: View | null = null;
   /** Whether the column is below the picture. */
   @redraws isNarrow = false;
+  /** What the tools are doing before a job can start. */
+  @redraws activity: Activity | null = null;
   readonly cardRoom = new CardRoom(this.workspace);
   /** When `view` was set, on the page's clock. */
   #viewAt = 0;

@@ -2,7 +2,7 @@
 
 import { html, nothing } from "lit";
 import type { Section } from "../../model/sections.js";
-import type { View } from "../../model/view.js";
+import type { Activity, View } from "../../model/view.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 
@@ -38,6 +38,9 @@ export function drawSection(
 export function drawRunBar(section: Section | null, { connection, panels, scenes }: Workspace) {
   const { view } = panels;
   if (section !== "mapreduce" || !view || view.frame.protocol || view.config.workers === 0) return nothing;
-  return html`<sb-run-bar part="panel" .connection=${connection} .view=${view} .latest=${connection.view?.frame.job ?? null}
+  const showActivity = (event: CustomEvent<Activity | null>) => {
+    panels.activity = event.detail;
+  };
+  return html`<sb-run-bar part="panel" @sb-activity=${showActivity} .connection=${connection} .view=${view} .latest=${connection.view?.frame.job ?? null}
     .busy=${connection.busy} ?editing=${scenes.shown === "program"} ?folds=${panels.isNarrow && section === panels.tools}></sb-run-bar>`;
 }

@@ -9,6 +9,7 @@ import { Cancelled, EngineLost } from "../../engine/watchdog.js";
 import { fractionDone } from "../../model/jobs.js";
 import { isInCharge, type View } from "../../model/view.js";
 import { breakdownOf, clusterOf, configFor, isSameCluster, isUnderWay } from "./cluster.js";
+import { intakeOf } from "./input/intake.js";
 import { moduleOf } from "./job-draft.js";
 import { jobStateOf, type Submission } from "./state.js";
 
@@ -32,20 +33,32 @@ interface How {
 export async function runDraft(connection: Connection, { toEnd = false, anyway = false }: How = {}): Promise<boolean> {
   const state = jobStateOf(connection);
   if (state.submission.kind === "preparing") return false;
-  state.report({ kind: "preparing" });
   if (connection.busy) connection.cancel();
+  const { cancellations } = connection;
+  const begin = (step: string) => {
+    // Cancel does not interrupt a short call of the engine.
+    if (connection.cancellations !== cancellations) throw new Handled(new Cancelled());
+    state.report({ kind: "preparing", step });
+  };
+  begin("Reading the input");
   // The notice about opened scripts would take the room of the progress bar.
   if (state.isPython) connection.dismiss();
   try {
+    if (!(await intakeOf(connection).finished())) throw new Error("Your files were not read.");
     // A run that is still being opened is the one that the user means.
     await connection.refresh();
     const opened = connection.view?.opened;
+    await state.job();
+
+    begin("Trying the program");
     const { job, notes } = await checkedJob(connection);
     const objection = anyway ? null : await tryProgram(connection, job);
     if (objection) {
       state.report(objection);
       return false;
     }
+
+    begin("Submitting the job");
     const config = await configOfDraft(connection, job);
     // The view is up to date only when the engine has finished what it was asked before.
     await connection.refresh();
@@ -56,7 +69,9 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     state.report({ kind: "none" });
     if (toEnd) void runToEnd(connection);
     else connection.play();
-    if (remark) connection.say(remark);
+    // The remark is outdated once a worker crashes or restarts.
+    const down = stillDown(connection.view);
+    if (remark) connection.sayWhile(remark, (view) => stillDown(view) === down);
     return true;
   } catch (error) {
     state.report(refusalFor(error, state.isPython));

@@ -46,7 +46,8 @@ export type Opened =
 
 /** How far Run has come. A `tried` program has failed only on a part of the input, so the user may run it anyway. */
 export type Submission =
-  | { readonly kind: "none" | "preparing" }
+  | { readonly kind: "none" }
+  | { readonly kind: "preparing"; readonly step: string }
   | { readonly kind: "refused"; readonly message: string }
   | { readonly kind: "invalid" | "tried"; readonly problem: Problem };
 

@@ -5,6 +5,7 @@ import type { WorkerFault } from "../../model/fault-table.js";
 import type { Highlight, OperationRef } from "../../model/operation-trace.js";
 import type { Scene } from "../../model/places.js";
 import type { Selection } from "../../model/selection.js";
+import type { Activity } from "../../model/view.js";
 import type { RunFile } from "../files/read.js";
 
 /** The events that elements send to the page, with their details. */
@@ -25,6 +26,8 @@ interface PageEvents {
   "sb-cover": unknown;
   /** Keeps the card of a demonstration in sight; null when the demonstration has ended. */
   "sb-card": HTMLElement | null;
+  /** Shows an activity in place of the run's headline; null when it has ended. */
+  "sb-activity": Activity | null;
   /** Shows the causes of a step by its number. */
   "sb-why": number;
   /** Opens the dialog that shares the run. */

@@ -1,5 +1,10 @@
 // Files that the user drops or chooses.
 
+import { perConnection } from "../../engine/per-connection.js";
+
+/** The last drop on a place. `delivered` resolves when its files have reached the part of the page that reads them. */
+export const lastDropOf = perConnection(() => ({ delivered: Promise.resolve() }));
+
 export const DROP_EVENTS = ["dragover", "dragleave", "drop"] as const;
 
 /**

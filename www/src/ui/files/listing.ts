@@ -1,6 +1,7 @@
 // Lists the files that the user chooses or drops, with those in folders.
 
 import type { Source } from "@splitbrain/shared/jobs/read.js";
+import { LIMITS } from "./limits.js";
 
 export interface Listing {
   readonly sources: readonly Source[];
@@ -9,19 +10,46 @@ export interface Listing {
 }
 
 export const isScript = ({ name }: Pick<Source, "name">): boolean => /\.py$/i.test(name);
+export const isJavaScript = ({ name }: Pick<Source, "name">): boolean => /\.m?js$/i.test(name);
 
 /** More scripts than this are a source tree. */
 const MAX_SCRIPTS = 20;
 
-/** Returns the files that are a MapReduce program. A plot.py in a folder of logs is none. */
+const textOf = (source: Source): Promise<string> =>
+  Promise.resolve()
+    .then(() => new Response(source.stream()).text())
+    .catch(() => "");
+
+/** Returns the files that are a MapReduce program. The others are its input. */
 export async function programAmong(sources: readonly Source[]): Promise<Source[]> {
+  const python = await pythonAmong(sources);
+  return python.length > 0 ? python : javaScriptAmong(sources);
+}
+
+/** A plot.py in a folder of logs is no program. */
+async function pythonAmong(sources: readonly Source[]): Promise<Source[]> {
   const scripts = sources.filter(isScript);
   if (scripts.length > MAX_SCRIPTS) return [];
   if (scripts.length === sources.length) return scripts;
-  const texts = await Promise.all(scripts.map((one) => new Response(one.stream()).text().catch(() => "")));
+  const texts = await Promise.all(scripts.map(textOf));
   return [...texts, ...scripts.map(({ name }) => name)].some((text) => /stdin|input\(|mrjob|mapper|reducer/i.test(text))
     ? scripts
     : [];
+}
+
+async function javaScriptAmong(sources: readonly Source[]): Promise<Source[]> {
+  const scripts = sources.filter((one) => isJavaScript(one) && one.size <= LIMITS.jobProgram.bytes);
+  if (scripts.length > MAX_SCRIPTS) return [];
+  const texts = await Promise.all(scripts.map(textOf));
+  return scripts.filter((_, i) => definesJob(texts[i] ?? ""));
+}
+
+/** A library may define a `map` too, but that emits nothing. */
+function definesJob(code: string): boolean {
+  const definesMap = /^(export )?(function|const|let|var) +(map|steps)\b/m.test(code);
+  const thirdParameter = /\bmap[ =:]*(?:function *)?\(\w+, *\w+, *(\w+)/.exec(code)?.[1];
+  const callsEmit = new RegExp(`[^.\\w]${thirdParameter ?? "emit"} *\\(`).test(code);
+  return definesMap && callsEmit;
 }
 
 const sourceOf = (file: File, name: string): Source => ({ name, size: file.size, stream: () => file.stream() });

@@ -353,13 +353,30 @@ export const controls = css`
     background: var(--line);
   }
   progress::-webkit-progress-bar {
-    background: var(--line);
+    background: none;
   }
   progress::-webkit-progress-value {
     background: var(--accent);
   }
   progress::-moz-progress-bar {
     background: var(--accent);
+  }
+  /* Stripes stand for work of unknown length. */
+  progress:indeterminate {
+    background: repeating-linear-gradient(90deg, var(--accent) 0 12px, var(--line) 0 24px) 0 / 24px;
+  }
+  progress:indeterminate::-moz-progress-bar {
+    background: none;
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    progress:indeterminate {
+      animation: stripes 1s steps(12) infinite;
+    }
+  }
+  @keyframes stripes {
+    to {
+      background-position: 24px;
+    }
   }
   .hidden-text {
     position: absolute;

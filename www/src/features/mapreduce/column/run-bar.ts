@@ -8,9 +8,12 @@ import { customElement, property } from "lit/decorators.js";
 import type { Job, Task } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { countDone, fractionDone, keyOf, repetitions } from "../../../model/jobs.js";
-import { type Busy, isClaiming, isInCharge, type View } from "../../../model/view.js";
+import { type Activity, type Busy, isClaiming, isInCharge, type View } from "../../../model/view.js";
+import { send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
+import { activityOf } from "../activity.js";
 import { breakdownOf, isUnderWay } from "../cluster.js";
+import { intakeOf } from "../input/intake.js";
 import type { MapReduce } from "../panel.js";
 import { downloadOutput } from "../records/download.js";
 import { SEQUENTIAL_RUN } from "../records/words.js";
@@ -36,9 +39,26 @@ export class RunBar extends Panel {
   @property({ type: Boolean }) folds = false;
 
   readonly #job = new JobStateController(this);
+  readonly #redraw = () => this.requestUpdate();
+  #activity: Activity | null = null;
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    intakeOf(this.connection).listeners.delete(this.#redraw);
+    this.#announce(null);
+  }
 
   protected override willUpdate() {
+    if (!this.isConnected) return;
+    intakeOf(this.connection).listeners.add(this.#redraw);
     this.toggleAttribute("folded", this.folds && !this.#job.state.isFormOpen);
+    this.#announce(activityOf(this.connection));
+  }
+
+  #announce(activity: Activity | null): void {
+    if (activity?.text === this.#activity?.text) return;
+    this.#activity = activity;
+    send(this, "sb-activity", activity);
   }
 
   override render() {
@@ -53,7 +73,7 @@ export class RunBar extends Panel {
     const isUnused = !job && !isRunning && !isPreparing && !connection.story;
     const title = isRunning ? "Cancel this job, and start the one above" : "Submit the job to the coordinator";
     return html`<div class="outcome">
-        ${isStale ? html`<div class="phase"><p role="status">Getting ready…</p></div>` : this.#drawOutcome(job, isEarlier)}</div>
+        ${isStale ? this.#drawWait() : this.#drawOutcome(job, isEarlier)}</div>
       ${job && !isStale ? drawProgress(job) : nothing}
       <div class="buttons">
         <button class="primary" title=${title} aria-disabled=${isPreparing} @click=${() => void runDraft(connection)}
@@ -62,6 +82,12 @@ export class RunBar extends Panel {
         ${job?.phase === "done" && !isStale ? drawDownload(connection) : nothing}
         ${this.folds && isUnused ? this.#drawShowMe() : nothing} ${this.folds ? this.#drawFold() : nothing}
       </div>`;
+  }
+
+  /** Says why Run is not available. A progress bar names the activity itself, so only the hint is added to that. */
+  #drawWait() {
+    const { text = "Getting ready…", hint = "" } = this.#activity ?? {};
+    return html`<div class="phase"><p role="status">${this.busy ? hint : text}</p></div>`;
   }
 
   /** `isEarlier`: the user has changed the form since `job` was submitted. */
@@ -75,8 +101,12 @@ export class RunBar extends Panel {
       ${this.editing ? nothing : html`<sb-job-remarks .connection=${connection} .view=${view}></sb-job-remarks>`}`;
   }
 
+  get #form(): MapReduce | null {
+    return this.parentElement?.querySelector("sb-mapreduce") ?? null;
+  }
+
   #drawShowMe() {
-    const go = () => this.parentElement?.querySelector<MapReduce>("sb-mapreduce")?.goToDemonstrations();
+    const go = () => this.#form?.goToDemonstrations();
     return html`<button title="Go to the demonstrations: a crash, a straggler, a combiner and more" @click=${go}>Show me…</button>`;
   }
 
@@ -84,7 +114,7 @@ export class RunBar extends Panel {
     const { state } = this.#job;
     const { isFormOpen } = state;
     return html`<button title="The program, the input, the cluster and the followed key" aria-expanded=${isFormOpen}
-      @click=${() => state.showForm(!isFormOpen)}>Edit job <span aria-hidden="true">${isFormOpen ? "▾" : "▴"}</span></button>`;
+      @click=${() => (isFormOpen ? state.showForm(false) : this.#form?.unfold())}>Edit job <span aria-hidden="true">${isFormOpen ? "▾" : "▴"}</span></button>`;
   }
 }
 

@@ -168,7 +168,7 @@ export class JobInputElement extends Connected {
     const about = SAMPLES.find(({ name }) => name === input)?.about ?? `${count(brought.length, "split")}.`;
     const button = { label: "Use your own files", name: "Input files", style: "link", chooses: "files" } as const;
     return html`<p class="fine">${about}
-      ${drawFileButton({ ...button, title: "Choose input files and Python scripts, or drop them anywhere on this page" }, this.#addChosen)}</p>`;
+      ${drawFileButton({ ...button, title: "Choose input files and your program, or drop them anywhere on this page" }, this.#addChosen)}</p>`;
   }
 
   #drawOwn() {
@@ -199,7 +199,7 @@ export class JobInputElement extends Connected {
     return html`<div class="going small">
       <p class="fine">${text}</p>
       <button aria-label="Cancel reading" @click=${() => this.#intake.cancel()}>Cancel</button>
-      <progress aria-label="Reading files" value=${fraction ?? nothing}></progress>
+      <progress aria-label="Reading files" value=${fraction || nothing}></progress>
     </div>`;
   }
 

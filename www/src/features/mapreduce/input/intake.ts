@@ -9,6 +9,7 @@ import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
 import { clock, type Timer } from "../../../engine/clock.js";
 import type { Connection } from "../../../engine/connection.js";
 import { perConnection } from "../../../engine/per-connection.js";
+import { lastDropOf } from "../../../ui/files/drops.js";
 import { type Listing, listDropped, listFiles, programAmong } from "../../../ui/files/listing.js";
 import { withDecoder } from "../../../ui/files/read.js";
 import { openScripts } from "../program/file.js";
@@ -37,6 +38,8 @@ export class Intake {
   #cancelled = new AbortController();
   #nextNotice: Timer | undefined;
   #queue = Promise.resolve();
+  /** The number of readings that have failed or were cancelled. */
+  #failures = 0;
 
   constructor(private readonly connection: Connection) {}
 
@@ -48,7 +51,16 @@ export class Intake {
     this.#enqueue(() => listDropped(files, entries));
   }
 
+  /** Waits for the files that the user has brought so far. Returns false if their reading fails or is cancelled. */
+  async finished(): Promise<boolean> {
+    const failuresBefore = this.#failures;
+    await lastDropOf(this.connection).delivered;
+    await this.#queue;
+    return this.#failures === failuresBefore;
+  }
+
   cancel(): void {
+    this.#failures++;
     this.#cancelled.abort();
     this.#cancelled = new AbortController();
   }
@@ -70,7 +82,10 @@ export class Intake {
     const { signal } = this.#cancelled;
     this.#queue = this.#queue
       .then(() => this.#read(list, signal))
-      .catch((error: unknown) => this.connection.showError(error))
+      .catch((error: unknown) => {
+        this.#failures++;
+        this.connection.showError(error);
+      })
       .finally(() => this.#show(null));
   }
 

@@ -4,9 +4,11 @@ import { list } from "@splitbrain/shared/format.js";
 import { isPython } from "@splitbrain/shared/jobs/language.js";
 import { readFiles, type Source } from "@splitbrain/shared/jobs/read.js";
 import { scriptsOf } from "@splitbrain/shared/jobs/scripts.js";
+import type { Text } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import { download } from "../../../ui/dom/dom.js";
 import { LIMITS } from "../../../ui/files/limits.js";
+import { isScript } from "../../../ui/files/listing.js";
 import { checkSize, readText, withDecoder } from "../../../ui/files/read.js";
 import { zipped } from "../records/download.js";
 import { jobStateOf } from "../state.js";
@@ -19,16 +21,20 @@ import { withScripts } from "./scripts.js";
  */
 export async function openProgramFile(connection: Connection, file: File): Promise<void> {
   const { text, note } = await readText(file, LIMITS.jobProgram);
+  replaceProgram(connection, text);
+  connection.remark(note);
+}
+
+function replaceProgram(connection: Connection, text: string): void {
   const state = jobStateOf(connection);
   // The user still has the file, so its text need not be set aside later.
   state.code.supplied.add(text);
   state.replaceProgram(text);
-  connection.remark(note);
 }
 
 /**
- * Puts scripts in Python into the user's own program. Throws an error for the user, and changes nothing, if one cannot
- * be read.
+ * Puts scripts in Python, or one in JavaScript, into the user's own program. Throws an error for the user, and changes
+ * nothing, if one cannot be read.
  */
 export async function openScripts(
   connection: Connection,
@@ -36,7 +42,7 @@ export async function openScripts(
   signal: AbortSignal,
 ): Promise<void> {
   const limit = LIMITS.jobProgram;
-  checkSize({ name: "The Python code", size: sources.reduce((sum, { size }) => sum + size, 0) }, limit);
+  checkSize({ name: "The code", size: sources.reduce((sum, { size }) => sum + size, 0) }, limit);
   const { files, bad } = await withDecoder((decode) => readFiles(sources, { decode, signal, maxBytes: limit.bytes }));
   if (signal.aborted) return;
   if (bad[0]) throw new Error(`${bad[0].name} was not opened. ${bad[0].problem}`);
@@ -44,6 +50,27 @@ export async function openScripts(
   const twice = brought.find(({ name }, i) => brought.findIndex((one) => one.name === name) < i);
   if (twice) throw new Error(`Several files are named ${twice.name}. Choose the files of one job.`);
 
+  const state = jobStateOf(connection);
+  const asides = state.code.asides.length;
+  const opened = brought.every(isScript) ? takePython(connection, brought) : takeJavaScript(connection, brought);
+  const aside = state.code.asides.length > asides ? ["The earlier one is set aside below the editor."] : [];
+  const fileNotes = files.flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`));
+  connection.say([opened, ...aside, ...fileNotes].join(" "));
+}
+
+/** Replaces the program, and returns a sentence that says so. */
+function takeJavaScript(connection: Connection, brought: readonly Text[]): string {
+  const [program, other] = brought;
+  if (!program || other)
+    throw new Error(
+      `There are several programs: ${list(brought.map(({ name }) => name))}. Choose one, with its input.`,
+    );
+  replaceProgram(connection, program.text);
+  return `Your program is ${program.name}.`;
+}
+
+/** Merges the scripts into the program, and returns sentences that say what it now consists of. */
+function takePython(connection: Connection, brought: readonly Text[]): string {
   const state = jobStateOf(connection);
   const before = state.draft.program === "script" && state.isPython ? state.code.text : "";
   const present = before ? scriptsOf(before) : [];
@@ -54,18 +81,9 @@ export async function openScripts(
   if (present.every(({ text }) => code.includes(text.trim()) || supplied.has(text.trim()))) supplied.add(before);
   for (const { text } of brought) supplied.add(text.trim());
   const names = (text: string) => list(programFilesOf(state.draft, text));
-  const asides = state.code.asides.length;
   state.replaceProgram(code, !isWhole || names(code) === names(before) ? before : "");
-  connection.say(
-    [
-      isWhole ? [] : `Opened ${list(brought.map(({ name }) => name))}.`,
-      `Your program is ${names(code)}.`,
-      state.code.asides.length > asides ? "The earlier one is set aside below the editor." : [],
-      files.flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`)),
-    ]
-      .flat()
-      .join(" "),
-  );
+  const opened = isWhole ? "" : `Opened ${list(brought.map(({ name }) => name))}. `;
+  return `${opened}Your program is ${names(code)}.`;
 }
 
 /** Several scripts are saved as one archive. Never rejects: a notice says what went wrong. */

@@ -10,7 +10,7 @@ import { isNarrow, send } from "../../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../../ui/dom/focus.js";
 import { Resized } from "../../../ui/dom/resized.js";
 import { chosenFiles, dropZone } from "../../../ui/files/drops.js";
-import { isScript } from "../../../ui/files/listing.js";
+import { isJavaScript, isScript } from "../../../ui/files/listing.js";
 import { intakeOf } from "../input/intake.js";
 import "../../../ui/drafts/status.js";
 import { drawFileButton } from "../../../ui/files/button.js";
@@ -162,7 +162,8 @@ export class JobProgram extends Panel {
     const { source, draft } = state;
     const open = (event: Event) => {
       const files = chosenFiles(event);
-      if (files.some(isScript)) intakeOf(connection).choose(files);
+      const hasData = files.length > 1 && !files.every(isJavaScript);
+      if (hasData || files.some(isScript)) intakeOf(connection).choose(files);
       else if (files.length > 1) connection.say("A program in JavaScript is one file. Choose only that one.", "error");
       else if (files[0]) openProgramFile(connection, files[0]).catch(connection.showError);
     };

@@ -31,8 +31,8 @@ export class HeadlineBox extends Styled {
   @property({ attribute: false }) view: View | null = null;
   /** Whether this is in an author's page, which has headings of its own and less room. */
   @property({ type: Boolean, reflect: true }) embedded = false;
-  /** A sentence that takes the place of the run's own. */
-  @property({ attribute: false }) instead: Pick<Told, "text" | "hint" | "step"> | null = null;
+  /** A sentence that takes the place of the run's own. One with a new `name` is shown at once. */
+  @property({ attribute: false }) instead: (Pick<Told, "text" | "hint" | "step"> & { name?: string }) | null = null;
   @query(".text") private text!: HTMLElement;
   @query("h1") private heading!: HTMLElement;
   @query(".hint") private hint!: HTMLElement;
@@ -66,6 +66,7 @@ export class HeadlineBox extends Styled {
       frame.worst?.text,
       recorded,
       subject?.name,
+      this.instead?.name,
     ];
     const hasChanged = context.some((one, i) => one !== this.#context[i]);
     const playsOn = connection.playing && !hasChanged && frame.moment.step >= this.#step;

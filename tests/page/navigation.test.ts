@@ -210,7 +210,7 @@ for (const [size, width] of [
       const left = (await page.getByRole("group", { name: "Cluster", exact: true }).first().boundingBox())?.x ?? 0;
       const own = [await lab.playButton("Play").boundingBox(), await lab.button("Step").boundingBox()];
       boxes.add(JSON.stringify(own.map((box) => box && { ...box, x: Math.round(box.x - left) })));
-      for (const part of [page.locator("html"), page.getByRole("banner"), lab.column])
+      for (const part of [page.locator("html"), page.getByRole("banner"), lab.column, lab.column.locator(".column")])
         expect(await part.evaluate((one) => one.scrollWidth - one.clientWidth), address).toBe(0);
       expect(await page.evaluate(() => document.documentElement.scrollHeight), address).toBe(720);
     }

@@ -4,10 +4,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { inputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { Action, Job } from "splitbrain";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { exercises } from "../../tests/jobs/exercises.mjs";
 import { chapters } from "../build/texts.js";
 import type { Connection } from "../src/engine/connection.js";
+import { Engine } from "../src/engine/watchdog.js";
 import { activityOf } from "../src/features/mapreduce/activity.js";
 import { injectWorkerFault } from "../src/features/mapreduce/demonstrations/worker-faults.js";
 import { filesChange, inputChange } from "../src/features/mapreduce/input/choice.js";
@@ -225,4 +226,23 @@ test("Cancel between two steps of Run submits no job", async () => {
   connection.cancel();
   expect(await started).toBe(false);
   expect(jobStateOf(connection).submission).toEqual({ kind: "none" });
+});
+
+test("after Cancel the page says that it restores the run, and another Cancel does not lose the run", async () => {
+  const connection = await connectTo("mapreduce");
+  jobStateOf(connection).replaceProgram(TOTAL);
+  paste(connection, "mill,5");
+  await linesOfDraft(connection);
+  // Cancel stops only an engine that has been silent for long.
+  const silence = vi.spyOn(Engine.prototype, "silence", "get").mockReturnValue(10_000);
+  onTestFinished(() => silence.mockRestore());
+
+  const started = runDraft(connection);
+  connection.cancel();
+  while (!connection.isRecovering) await new Promise(setImmediate);
+  expect(activityOf(connection)?.text).toBe("Restoring the earlier run…");
+  await new Promise(setImmediate);
+  connection.cancel();
+  expect(await started).toBe(false);
+  expect(connection.notice?.text).toMatch(/^Cancelled/);
 });

@@ -3,7 +3,7 @@
 
 import { html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { beforePaint } from "../../engine/clock.js";
+import { beforePaint, clock } from "../../engine/clock.js";
 import { focusSetting } from "../../ui/dom/setting.js";
 import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
@@ -59,10 +59,12 @@ export class MapReduce extends Panel {
   }
 
   readonly #onCard = ({ detail: card }: CustomEvent<HTMLElement | null>) => {
-    const hasEnded = this.isDemonstrating && !card;
+    if (this.isDemonstrating === (card !== null)) return;
     this.isDemonstrating = card !== null;
-    // The focus goes back to the list of demonstrations, which a folded form would hide.
-    if (hasEnded) this.#job.state.showForm(true);
+    // A folded form hides what gets the focus: the card until the next paint, and afterwards the list of demonstrations.
+    if (card)
+      clock.beforePaint(() => card.shadowRoot?.querySelector<HTMLElement>(".primary")?.focus({ preventScroll: true }));
+    else this.#job.state.showForm(true);
   };
 
   override render() {

@@ -168,7 +168,7 @@ const TO_THE_CLUSTER: readonly ActionButton[] = [
   ["a slow network", /The quality of every link was changed/, fromTheMenu("Slow network")],
   ["a bridge", /The network was split: S1 S2 \| S4 S5\./, fromTheMenu("Build a bridge")],
   ["healing", /The network healed/, (at) => at.hand.press(at.lab.button("Heal"))],
-  ["links cut one way", /The link from S\d to S\d was cut/, fromTheMenu("Block messages to the leader")],
+  ["links cut one way", /The link from S\d to S\d was cut/, fromTheMenu("Deafen the leader")],
   ["everything repaired", /The network healed|The quality .* was changed/, fromTheMenu("Repair all")],
   ["a new seed", /The random seed was changed to \d+/, fromTheMenu("Continue with a new seed")],
   [

@@ -222,7 +222,7 @@ test("a leader in the minority commits nothing, and follows the majority once th
 
   // A partition replaces earlier cuts: only the links between the two pairs stay cut, and the bridge reaches everyone.
   await lab.pause();
-  await lab.doBreak("Block messages to the leader");
+  await lab.doBreak("Deafen the leader");
   await page.keyboard.press("p");
   await page.getByRole("dialog").getByRole("button", { name: "Bridge" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Partition", exact: true }).click();

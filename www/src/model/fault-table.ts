@@ -168,7 +168,7 @@ const table = (frame: Frame): Record<string, readonly Fault[]> => ({
     fault("Cut off a group", "Its replicas reach only each other", hasShards, cutOffGroup, "shards"),
     fault("Partition…", "Choose the sides, or drag a line through the ring", hasPeers(2), () => "partition"),
     fault("Build a bridge", "Only one node reaches both sides", (one) => hasPeers(3)(one) && !one.shards, bridge),
-    fault("Block messages to the leader", "It can send, but not receive", hasFollowers, deafenLeader),
+    fault("Deafen the leader", "It can send, but not receive", hasFollowers, deafenLeader),
     fault("Hold the leader's messages", "They wait until you heal the network", hasFollowers, holdMessagesOfLeader),
   ],
   Messages: [

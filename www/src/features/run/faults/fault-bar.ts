@@ -50,7 +50,7 @@ export class FaultBar extends Connected {
       color: var(--accent);
     }
     ${offerStyle}
-    .repair[aria-disabled="true"]:not(:focus) {
+    .repair[aria-disabled="true"]:not(:focus-visible) {
       visibility: hidden;
     }
     .restart {
@@ -93,6 +93,11 @@ export class FaultBar extends Connected {
       .restart {
         flex: none;
         width: 66px;
+      }
+    }
+    @container bar (max-width: 340px) {
+      button {
+        padding: 0 2px;
       }
     }
   `;

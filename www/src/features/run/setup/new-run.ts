@@ -97,7 +97,7 @@ export class NewRun extends Dialog {
         <div class="row end"><button
           type="button"
           title="Copy the settings of the current run"
-          @click=${() => void this.#fillForm(this.view?.config ?? null)}
+          @click=${() => void this.#fillForm(this.view && { ...this.view.config, maxRaftState: this.view.frame.maxRaftState })}
         >Like the last run</button>
           <button type="button" title="Pick a random seed" @click=${this.#drawSeed}>Another seed</button>
           <button type="button" title="Keep this run (Escape)" @click=${() => this.close()}>Cancel</button>

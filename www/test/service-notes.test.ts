@@ -24,11 +24,13 @@ test("a search for the leader names each server, counts as the client does, and 
   const connection = await connectTo("raft");
   connection.askedOperations = 1;
   const client = 5;
-  const search = () => searchOf(viewOf(connection).operations[0], viewOf(connection).now);
+  const search = () =>
+    searchOf(viewOf(connection).operations[0], viewOf(connection).frame.leader, viewOf(connection).now);
   await runUntil(connection, ({ frame }) => frame.leader !== null);
   const old = viewOf(connection).frame.leader as number;
   await connection.act({ do: "put", client, key: "x", value: "1" });
   await advance(connection, 500_000);
+  expect(search()).toEqual([]);
 
   await connection.act({ do: "crash", node: old }, { do: "put", client, key: "x", value: "2" });
   expect(search()).toEqual([]);
@@ -40,6 +42,7 @@ test("a search for the leader names each server, counts as the client does, and 
   expect(search().map(({ result }) => result)).toContain("not the leader");
   expect(search()).toContainEqual({ server: leader, attempt, result: "replied", hasFailed: false });
 
+  expect(searchOf(viewOf(connection).operations[0], old, viewOf(connection).now)).toEqual([]);
   await advance(connection, 2_000_000);
   expect(search()).toEqual([]);
 });

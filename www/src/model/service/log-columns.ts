@@ -61,9 +61,10 @@ export function startShowing(indexes: readonly number[], rows: readonly LogRow[]
   return first > Math.max(...rows.map((row) => row.lastIndex)) - count ? "latest" : first;
 }
 
-/** Returns the width of each column without a duplicate. Those with one take their room first. */
+/** Returns the width of the narrowest column. Those with a duplicate take their room first. */
 export function plainWidth(columns: readonly Column[], { log, duplicateColumn }: Widths): number {
   const duplicates = columns.filter(({ hasDuplicate }) => hasDuplicate).length;
-  const rest = (log - duplicates * duplicateColumn) / Math.max(1, columns.length - duplicates);
+  if (duplicates === columns.length) return log / duplicates;
+  const rest = (log - duplicates * duplicateColumn) / (columns.length - duplicates);
   return Math.min(log / columns.length, rest);
 }

@@ -16,16 +16,22 @@ export interface Asked {
 }
 
 /** Returns the servers that a client has asked in its search for the leader; none unless an attempt has failed. */
-export function searchOf(way: Way | undefined, now: Micros): Asked[] {
+export function searchOf(way: Way | undefined, leader: NodeId | null, now: Micros): Asked[] {
   if (!way?.path.some(({ kind }) => FAILED_ATTEMPTS[kind])) return [];
   const { path, attempts, returned } = way;
   if (returned && now > returned.at + SHOWN_FOR) return [];
+  // A new client only guesses who leads, so its redirects are routine.
+  const isRoutine = way.number === 1 && !path.some(({ kind }) => kind === "timed-out");
+  if (isRoutine && (returned || way.logged.length > 0)) return [];
 
   const events = path.filter(({ kind }) => kind === "sent" || FAILED_ATTEMPTS[kind]);
   const lastEvents = new Map(events.map(({ node, kind }) => [node, kind]));
   const answers = way.answers.filter(({ done, step }) => done && returned && step <= returned.step);
   // A late answer can come from another server than the one that was asked last.
   const answerer = returned && (answers.at(-1) ?? events.at(-1))?.node;
+  // Under another leader, “not the leader” could stand beside the server that leads.
+  if (returned && answerer !== leader) return [];
+
   return [...lastEvents].map(([server, kind]) => {
     const attempt = attempts.length < MAX_RECORDED ? attempts.findLastIndex(({ node }) => node === server) + 1 : null;
     if (server === answerer) return { server, attempt, result: "replied", hasFailed: false };

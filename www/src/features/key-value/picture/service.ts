@@ -166,7 +166,7 @@ export class Service extends Connected {
       machines: this.#machines,
       cutOff: cutOff(frame),
       followed,
-      search: searchOf(followed, view.now),
+      search: searchOf(followed, frame.leader, view.now),
       selected: this.selected,
       select: (node) => send(this, "sb-select", { node }),
       follow: (operation) => send(this, "sb-follow", operation),

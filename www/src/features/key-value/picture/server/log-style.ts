@@ -193,13 +193,11 @@ export const logStyle = css`
     margin-top: 2px;
     line-height: 16px;
   }
-  .gauge svg {
+  .gauge .fill {
     position: absolute;
     inset: 0;
-    width: 100%;
-    height: 100%;
     border-radius: inherit;
-    fill: color-mix(in oklab, var(--accent) 38%, var(--card));
+    background: color-mix(in oklab, var(--accent) 38%, var(--card));
   }
   .gauge span {
     position: relative;

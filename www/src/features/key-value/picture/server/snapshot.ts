@@ -4,8 +4,8 @@
 import { bytes } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
+import { ref } from "lit/directives/ref.js";
 import type { LogRow, Node, StateMachine } from "splitbrain";
-import { n } from "../../../../model/geometry/geometry.js";
 import type { ServiceLayout } from "../../../../model/service/layout.js";
 import { sizeAgainst, sizeInWords } from "../../../../model/service/wording.js";
 import { nameIn } from "../../../../model/view.js";
@@ -55,9 +55,10 @@ function drawGauge(
 ): TemplateResult {
   // On a phone, the column's title has the limit.
   const text = `log ${isPhone ? sizeInWords(size) : sizeAgainst(size, limit)}`;
-  const percent = limit === null ? 0 : Math.min(100, (100 * size) / limit);
+  const share = limit === null ? 0 : Math.min(1, size / limit);
   const hasText = entry >= ENTRY_FOR_TEXT && width >= 60;
-  return html`<div class="gauge"><svg><rect width="${n(percent)}%" height="100%" /></svg>${
-    hasText ? html`<span>${text}</span>` : nothing
-  }</div>`;
+  // The content security policy forbids a style attribute.
+  const setWidth = (bar?: Element) => (bar as HTMLElement | undefined)?.style.setProperty("width", `${100 * share}%`);
+  const fill = html`<div class="fill" ${ref(setWidth)}></div>`;
+  return html`<div class="gauge">${fill}${hasText ? html`<span>${text}</span>` : nothing}</div>`;
 }

@@ -44,6 +44,18 @@ test.each([
   expect([...database.values()]).toEqual(kept);
 });
 
+test("a reloaded tab makes room if a second copy of its run does not fit", async () => {
+  vi.spyOn(performance, "getEntriesByType").mockReturnValue([{ type: "reload" } as PerformanceNavigationTiming]);
+  database.set("key", "old");
+  const run = new LargeRun();
+  await run.read(["key"]);
+  vi.spyOn(database, "set").mockImplementationOnce(() => {
+    throw new Error("full");
+  });
+  await expect(run.write(["new"])).rejects.toThrow("full");
+  expect(database.size).toBe(0);
+});
+
 test("only the old runs of other tabs are cleaned up", async () => {
   const kept = ["splitbrain.run/1/own", `splitbrain.run/${Date.now()}/recent`, "splitbrain.raft"];
   for (const key of [...kept, "splitbrain.run/1/other"]) database.set(key, "");

@@ -27,13 +27,17 @@ export class LargeRun {
     for (const [script] of outdated) this.written.delete(script);
     await delMany(outdated.map(([, key]) => key));
 
-    for (const script of scripts) {
-      if (this.written.has(script)) continue;
-      const key = newKey(SESSION_KEY);
-      await set(key, script);
-      this.written.set(script, key);
+    try {
+      for (const script of scripts) {
+        if (this.written.has(script)) continue;
+        const key = newKey(SESSION_KEY);
+        await set(key, script);
+        this.written.set(script, key);
+      }
+    } finally {
+      // If the storage has no room for two copies, this lets the next write succeed.
+      await delMany(this.#inherited.splice(0));
     }
-    await delMany(this.#inherited.splice(0));
   }
 }
 

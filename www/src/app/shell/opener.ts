@@ -99,7 +99,7 @@ export class Opener extends Controller {
       await this.keeper?.restore(saved);
       this.link = saved.hash;
       // A large run has new keys now.
-      this.keeper?.save();
+      await this.keeper?.keep();
     } catch (error) {
       connection.showError(error);
     }

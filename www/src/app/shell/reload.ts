@@ -65,7 +65,7 @@ export class RunKeeper {
     if (recorded === before.recorded || this.#isRestoring) return;
     // A small run that was only opened has nothing to lose, so it needs no warning.
     const hasActed = view?.opened === before.opened;
-    if (hasActed || this.#large || this.#largeScripts().length > 0) void this.#keep();
+    if (hasActed || this.#large || this.#largeScripts().length > 0) void this.keep();
   }
 
   /** Saves the run at once. Returns false if a reload would lose any of it. */
@@ -76,11 +76,11 @@ export class RunKeeper {
 
   stopListening(): void {
     window.removeEventListener("beforeunload", this.#confirmLoss);
-    window.removeEventListener("focus", this.#keep);
+    window.removeEventListener("focus", this.keep);
   }
 
   /** Saves the run, and warns once if that fails. */
-  readonly #keep = async (): Promise<void> => {
+  readonly keep = async (): Promise<void> => {
     await this.#writeLarge();
     const opened = this.connection.view?.opened;
     if (opened === this.#warnedAbout || this.save()) return;
@@ -93,7 +93,7 @@ export class RunKeeper {
     if (this.#largeScripts().length > 0) {
       window.addEventListener("beforeunload", this.#confirmLoss);
       // Another tab may have removed the entries as old ones while this tab was in the background.
-      window.addEventListener("focus", this.#keep);
+      window.addEventListener("focus", this.keep);
     } else if (!this.#large) return;
 
     const write = async () => (await this.#loadLarge()).write(this.#largeScripts());

@@ -51,6 +51,7 @@ const ACTIONS: ReadonlyMap<string, Kind> = new Map([
     ask: "send a node a request",
     start: "give a server a command",
     snapshot: "take a snapshot",
+    maxraftstate: "change maxraftstate",
     transfer: "transfer leadership",
     join: "let a group join",
     leave: "let a group leave",

@@ -91,10 +91,6 @@ export const sectionOf = (system: string): string => system.toLowerCase().replac
 export const isChallenge = ({ questions, goal }: Pick<Listed, "questions" | "goal">): boolean =>
   questions === 0 && goal !== "";
 
-/** The lesson at which to go on: the first one that is not done. Returns null if all are done. */
-export const firstUnfinished = (all: readonly Lesson[], { done }: Pick<Progress, "done">): Lesson | null =>
-  all.find(({ story }) => !done.has(story.name)) ?? null;
-
 /**
  * Returns the lesson that Continue opens: the half-done one that was read most recently, else the one that was opened
  * last, else the first one. It skips finished lessons, and returns null if all are finished.

@@ -149,7 +149,7 @@ test("a lesson has its own run and address, and Back returns to it where it was"
   await page.goBack();
   await lab.story.getByRole("heading", { name: first.title }).waitFor();
   await page.getByRole("link", { name: "split/brain" }).click();
-  await page.getByText("Continue with").getByRole("link", { name: first.title }).waitFor();
+  await page.locator('dt:text-is("Continue") + dd').getByRole("link", { name: first.title }).waitFor();
 });
 
 test("a run with servers and a job opens whole, and the visitor's own run there is kept", async ({ arrive }) => {

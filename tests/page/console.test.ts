@@ -110,7 +110,7 @@ test("a demonstration can be cancelled, and violates linearizability with a rule
   const traffic = page.getByRole("switch", { name: "Steady traffic" });
   await traffic.click();
   await lab.showMe("A snapshot for a server that fell behind");
-  await card.getByRole("listitem").filter({ hasText: "A follower crashes: done" }).waitFor();
+  await card.getByRole("listitem").filter({ hasText: "misses three writes: done" }).waitFor();
   await lab.button("End the demonstration").click();
   await until(
     async () => (await traffic.isChecked()) && (await lab.servers()).every(({ role }) => role !== "crashed"),

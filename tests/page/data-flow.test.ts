@@ -105,7 +105,7 @@ test("Storage lists its files, a file shows its JSON, and a crash has left orpha
   expect(await barriers(page)).toEqual([]);
 
   await details.getByRole("button", { name: "Go to the crash" }).click();
-  const orphans = files.getByRole("row", { name: `orphan: ${name} never renamed it` });
+  const orphans = files.getByRole("row", { name: `orphan, left by ${name}` });
   await orphans.first().waitFor();
   expect(await texts(orphans.getByRole("button"))).toEqual(["tmp-map-1-1-0", "tmp-map-1-1-1"]);
   await orphans.last().getByRole("button").click();

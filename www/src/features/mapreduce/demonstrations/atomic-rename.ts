@@ -9,10 +9,10 @@ import type { Demonstration } from "./staging.js";
 export const atomicRename: Demonstration = {
   title: DEMONSTRATIONS.mapreduce["atomic-rename"],
   steps: [
-    "A map task writes under temporary names",
-    "Its files are complete, but not yet renamed",
-    "One atomic step gives them their final names",
-    "A reduce task renames its output in the same way",
+    "A map writes under temporary names",
+    "Its files are complete",
+    "One atomic step renames them",
+    "A reduce task renames its output too",
   ],
   cluster: { mapReduce: "lab", backupTasks: false, intermediate: "shared" },
 
@@ -21,7 +21,7 @@ export const atomicRename: Demonstration = {
     const worker = staging.name(writer.worker);
     const temporary = temporaryName(writer, 0);
     const final = finalName(staging.map(writer.map), 0);
-    const itsFiles: Spotlight = { on: ["maps", "files"], task: writer.map };
+    const itsFiles: Spotlight = { on: ["files", "maps"], task: writer.map };
     staging.show(itsFiles);
     yield* staging.stepDone(
       `A crash could leave a file half written. So ${worker} writes under temporary names, such as ${temporary}.`,
@@ -41,7 +41,7 @@ export const atomicRename: Demonstration = {
     );
 
     const reduce = yield* staging.untilRename(() => staging.flow.reduces);
-    staging.show({ on: ["reduces", "outputs"], task: reduce.number });
-    return `No matter when a worker crashes, a reader of ${final} or ${finalName(reduce, 0)} finds the complete file or none at all.`;
+    staging.show({ on: ["outputs", "reduces"], task: reduce.number });
+    return "No matter when a worker crashes, a reader of a final name finds either the complete file or no file.";
   },
 };

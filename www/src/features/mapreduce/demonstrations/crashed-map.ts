@@ -12,7 +12,8 @@ export const crashedMap: Demonstration = {
   steps: [
     "A map task writes temporary files",
     "Its worker crashes before the rename",
-    "The coordinator hears nothing from it",
+    "The files stay behind as orphans",
+    "The coordinator hears nothing",
     "Only a new attempt can complete the task",
   ],
   // A backup would take the task over before its timeout.
@@ -29,9 +30,13 @@ export const crashedMap: Demonstration = {
     staging.show(itsFiles);
     yield* staging.stepDone(`${worker} runs ${map}, and has begun to write its output to temporary files.`);
     yield* staging.act({ do: "crash", node: victim.worker });
+    staging.show(itsFiles);
+    yield* staging.stepDone(
+      `${worker} crashes before it can rename its files. The coordinator does not know that yet.`,
+    );
     staging.show(isPaper ? itsFiles : { ...itsFiles, opens: { kind: "storage" } });
     yield* staging.stepDone(
-      `${worker} crashes before the rename. Its temporary files stay ${isPaper ? "on its disk" : "in Storage"} as orphans, which no task reads.`,
+      `${worker}’s temporary files stay ${isPaper ? "on its disk" : "in Storage"} as orphans. They may be incomplete, but no task reads them.`,
     );
 
     const { timeout } = staging;

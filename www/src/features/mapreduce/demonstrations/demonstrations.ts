@@ -56,6 +56,11 @@ export class JobShowMe extends ShowMe<JobStaging> {
     return OFFERED;
   }
 
+  /** The sentences speak of the view Data flow. */
+  protected override reveal(stop: number | null) {
+    if (stop === 0) send(this, "sb-scene", "flow");
+  }
+
   /** Between two stops nothing is open, because it would cover what happens. */
   protected override updated() {
     super.updated();

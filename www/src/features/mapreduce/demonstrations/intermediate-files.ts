@@ -7,10 +7,10 @@ import type { Demonstration } from "./staging.js";
 export const intermediateFiles: Demonstration = {
   title: DEMONSTRATIONS.mapreduce["intermediate-files"],
   steps: [
-    "Map task X writes mr-X-Y for reduce task Y",
+    "Map X writes mr-X-Y for reduce Y",
     "hash(key) % nReduce chooses Y",
     "Each line is one pair, in JSON",
-    "Reduce task Y reads mr-X-Y from every map",
+    "Reduce Y reads mr-X-Y from every map",
   ],
   cluster: { mapReduce: "lab", intermediate: "shared" },
 
@@ -22,9 +22,11 @@ export const intermediateFiles: Demonstration = {
       `Map ${map} has written ${count(reduces, "file")}, one for each reduce task. The file mr-X-Y goes from map X to reduce Y.`,
     );
 
-    staging.show({ on: ["maps"], task: map, opens: { kind: "emitted", index: map } });
+    const isMapped = () => staging.job.mapsDone === staging.flow.maps.length;
+    yield* staging.until(isMapped, "the maps were not completed", () => staging.nearLastMap(4));
+    staging.show({ on: ["files"] });
     yield* staging.stepDone(
-      `Y is the key’s partition: by default hash(key) % nReduce, with nReduce = ${reduces}. Equal keys get the same Y.`,
+      `By default, Y is hash(key) % nReduce, and here nReduce is ${reduces}. So a key gets the same Y in every map.`,
     );
 
     const sizes = [...staging.flow.matrix.slice(map * reduces, (map + 1) * reduces)];
@@ -33,8 +35,8 @@ export const intermediateFiles: Demonstration = {
     yield* staging.stepDone(`This is mr-${map}-${largest} as it is stored: one line of JSON for each pair.`);
 
     const { number: reduce } = yield* staging.untilFetched();
-    staging.show({ on: ["reduces"], task: reduce });
+    staging.show({ on: ["reduces", "files"] });
     const files = count(staging.flow.maps.length, "file");
-    return `Reduce ${reduce} has read the ${files} named mr-X-${reduce}. Every map chose the same Y for a key, so all of its values meet in one task.`;
+    return `Reduce ${reduce} has read the ${files} with Y = ${reduce}. So it has all values of its keys, whichever map emitted them.`;
   },
 };

@@ -31,7 +31,7 @@ export const mapAndReduce: Demonstration = {
     );
 
     const { number: reduce } = yield* staging.untilFetched();
-    staging.show({ on: ["reduces"], task: reduce });
+    staging.show({ on: ["reduces", "files"] });
     yield* staging.stepDone(
       `The shuffle: reduce ${reduce} fetches its share of the pairs from every map, and groups their values by key.`,
     );

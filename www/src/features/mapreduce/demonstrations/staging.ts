@@ -126,7 +126,7 @@ export class JobStaging extends Staging<Demonstration, Scene> {
     );
   }
 
-  /** Waits until a map task has its files under their final names. */
+  /** Waits until a map task is completed. */
   untilMapIsDone(): Script<FlowTask> {
     return this.until(
       () => this.flow.maps.find(({ state }) => state === "done"),
@@ -145,7 +145,7 @@ export class JobStaging extends Staging<Demonstration, Scene> {
     );
   }
 
-  /** Waits until an attempt at one of the `tasks` has renamed its files, and has yet to be counted for that. */
+  /** Waits until an attempt at one of the `tasks` has renamed its files. The coordinator does not have its report yet. */
   untilRename(tasks: () => readonly FlowTask[]): Script<FlowTask> {
     const attempts = () => tasks().flatMap((task) => task.attempts);
     const isNear = () =>

@@ -1,4 +1,4 @@
-// A frozen worker's task times out, and another worker completes it. The first worker's late report is then ignored
+// A paused worker's task times out, and another worker completes it. The first worker's late report is then ignored
 // (MapReduce §3.3, §4.9).
 
 import { count, span } from "@splitbrain/shared/format.js";
@@ -9,11 +9,11 @@ import type { Demonstration } from "./staging.js";
 export const taskTimeout: Demonstration = {
   title: DEMONSTRATIONS.mapreduce["task-timeout"],
   steps: [
-    "A worker freezes during a map",
+    "A worker is paused during a map",
     "The coordinator waits for its report",
     "The task times out and is reassigned",
     "Another worker completes it",
-    "The frozen worker wakes up and reports late",
+    "The first worker resumes and reports late",
   ],
   // In the paper, pings take the place of the timeout.
   cluster: { mapReduce: "lab", backupTasks: false, intermediate: "shared" },
@@ -31,7 +31,7 @@ export const taskTimeout: Demonstration = {
     yield* staging.act({ do: "pause", node: sleeper.worker });
     staging.show(itsTask);
     yield* staging.stepDone(
-      `${worker} freezes during ${map}. The coordinator allows ${span(timeout)} for each task, and is counting down.`,
+      `${worker} is paused in the middle of ${map}. The coordinator allows ${span(timeout)} for each task, and counts down.`,
     );
 
     const halfTime = sleeper.from + timeout / 2;

@@ -29,6 +29,8 @@ const TIGHT = 114;
 const REDUCE_WITH_NOTE = 146;
 /** The width at which the title of a file has room for a long note. */
 const WIDE_TITLE = 160;
+/** The height of a title with two lines. */
+const TWO_LINES = 2 * MIN_ROW - 2;
 
 function drawCell(pen: Pen, { text, value, key, isLit }: Cell) {
   const look = `${value === null ? "word" : "record"}${isLit ? " lit" : ""}`;
@@ -105,12 +107,11 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     const roomBelow = (top: number) =>
       Math.floor((box.height - top - HEIGHT.foot + 1) / row) - Math.min(1, replicas.length);
     const isLow = !isDown && kind === "intermediate" && roomBelow(titleRoom) < 2;
-    const usualTop = roomBelow(level) >= Math.max(cells.length, file.expected) ? level : titleRoom;
+    const top = isLow ? 0 : roomBelow(level) >= Math.max(cells.length, file.expected) ? level : titleRoom;
     // In a narrow box, the old and the new name take a line each.
-    const leastTop = renamedFrom && box.width < WIDE_TITLE ? 2 * MIN_ROW : 0;
-    const top = isLow ? 0 : Math.max(usualTop, leastTop);
+    const namesHeight = Math.max(top, renamedFrom && box.width < WIDE_TITLE ? TWO_LINES : 0);
     const rowsIn = (width: number) => fitted(pen, cells, width, roomBelow(top), kind === "output" && !isDown);
-    const hasTwoLines = box.height >= 2 * MIN_ROW - 2;
+    const hasTwoLines = box.height >= TWO_LINES;
     const hasNote = !isLow || (state !== "available" && state !== "absent" && hasTwoLines);
     const sideOfRename = hasTwoLines ? SIDE.longTitle : WIDE_TITLE;
     const usualSide = hasNote || title.length > 6 ? SIDE.longTitle : SIDE.title;
@@ -131,7 +132,7 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     return html`${behind.length > 0 ? html`<div class="behind ${isAbandoned ? "abandoned" : ""}" ${placed(box)}></div>` : nothing}
       <div class="box file ${kind} ${state} ${hue} ${look}" role="group" aria-label=${title} ${placed(box)}>
         <div class="title" role=${opens ? "button" : nothing} tabindex=${opens ? (isTabStop ? 0 : -1) : nothing} title=${name}
-          ${placed(isLow ? { width: side } : { height: top })} @click=${() => opens && pen.open(opens)}>
+          ${placed(isLow ? { width: side } : { height: namesHeight })} @click=${() => opens && pen.open(opens)}>
           <div class="named" role="img" aria-label=${name}>${names}</div>
         </div>
         ${drawRows(pen, rows)}${isLow && more > 0 ? html`<span class="note" aria-hidden="true">+${more}</span>` : nothing}

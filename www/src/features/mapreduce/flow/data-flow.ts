@@ -6,7 +6,6 @@ import { errorText } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { NodeId } from "splitbrain";
-import type { Box } from "../../../model/geometry/layout.js";
 import type { Flow, FlowJob } from "../../../model/job.js";
 import { isAsInPaper } from "../../../model/jobs.js";
 import type { Selection } from "../../../model/selection.js";
@@ -38,7 +37,7 @@ import { drawMessages, portsIn } from "./messages.js";
 import { drawNodes } from "./nodes.js";
 import { recordStyle } from "./record-style.js";
 import { MAX_DETAILED_BYTES, Sources } from "./sources.js";
-import { frameOf } from "./spotlight.js";
+import { frameOf, type Spotlight } from "./spotlight.js";
 import { frameStyle } from "./style.js";
 
 /** The size for which the picture is designed. In a larger box it grows. */
@@ -254,12 +253,7 @@ export class DataFlow extends Connected {
       follow: (key) => state.follow(key),
       open: (opened) => state.open(opened),
     };
-    return drawDetailed(pen, contents, this.#following, view, this.#spotlightIn(layout));
-  }
-
-  #spotlightIn(layout: FlowLayout): Box | null {
-    const { spotlight } = this.#job.state;
-    return spotlight && frameOf(spotlight, layout);
+    return drawDetailed(pen, contents, this.#following, view, state.spotlight && frameOf(state.spotlight, layout));
   }
 
   #drawSummary(view: View, draft: DraftShape | null, room: Size) {
@@ -285,16 +279,21 @@ export class DataFlow extends Connected {
     drawing.style.zoom = String(scale);
     drawing.style.setProperty("--row", `${layout.row}px`);
     if (!layout.isDown || this.figure) return;
-    const spotlight = this.#spotlightIn(layout);
-    if (spotlight) this.#scrollToBox(spotlight, scale);
+    const { spotlight } = this.#job.state;
+    if (spotlight) this.#scrollToSpotlight(spotlight, layout, scale);
     else this.#scrollWithJob(layout, scale);
   }
 
-  /** Scrolls a box of a narrow drawing to the middle, once. A box that is too high begins at the top. */
-  #scrollToBox({ y, height }: Box, scale: number) {
-    const roomAbove = Math.max(ABOVE_HEIGHT, (this.body.clientHeight - height * scale) / 2);
-    const top = y * scale - roomAbove;
-    const part = `box at ${top}`;
+  /** Scrolls a spotlight to the middle of a narrow drawing, once. */
+  #scrollToSpotlight(spotlight: Spotlight, layout: FlowLayout, scale: number) {
+    const room = this.body.clientHeight - ABOVE_HEIGHT;
+    const whole = frameOf(spotlight, layout);
+    const box =
+      whole && whole.height * scale <= room ? whole : frameOf({ ...spotlight, on: spotlight.on.slice(0, 1) }, layout);
+    if (!box) return;
+
+    const top = box.y * scale - ABOVE_HEIGHT - Math.max(0, room - box.height * scale) / 2;
+    const part = `spotlight at ${top}`;
     if (part === this.#scrolledTo) return;
     this.#scrolledTo = part;
     this.body.scrollTo({ top, behavior: "instant" });

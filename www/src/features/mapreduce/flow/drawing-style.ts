@@ -19,15 +19,22 @@ export const drawingStyle = css`
   .drawing :focus-visible {
     outline-offset: -2px;
   }
-  /* The outline dims the rest of the drawing. */
-  .drawing:has(.spotlight) {
-    clip-path: inset(0 -6px -4px);
-  }
   .spotlight {
-    outline: 3000px solid color-mix(in srgb, var(--ground) 45%, transparent);
     border: 2px solid var(--accent);
     border-radius: 9px;
     pointer-events: none;
+  }
+  /* The outline dims the other boxes. With forced colours it would be opaque. */
+  @media (forced-colors: none) and (prefers-contrast: no-preference) {
+    .spotlight {
+      outline: 3000px solid color-mix(in srgb, var(--ground) 40%, transparent);
+    }
+  }
+  .drawing:has(> .spotlight) {
+    clip-path: inset(0 -6px -4px);
+  }
+  .drawing:has(> .spotlight) .heading {
+    z-index: 1;
   }
 
   .heading {
@@ -123,10 +130,23 @@ export const drawingStyle = css`
   }
   .file.renamed .title {
     display: flex;
+    flex: none;
     flex-flow: row wrap;
     align-content: center;
     justify-content: start;
     gap: 0 4px;
+    line-height: 13px;
+  }
+  /* The rows move closer to make room for the second name. Without one of them, the file would look incomplete. */
+  .file.renamed:not(.low),
+  .renamed .rows {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .renamed .rows > div {
+    align-items: center;
+    min-height: 0;
   }
   .renamed .name {
     color: var(--good);

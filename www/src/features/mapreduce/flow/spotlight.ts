@@ -5,6 +5,7 @@ import type { Opened } from "../state.js";
 import type { FlowLayout } from "./layout.js";
 
 export interface Spotlight {
+  /** A narrow drawing that has no room for all of these shows the first. */
   readonly on: readonly ("splits" | "maps" | "files" | "reduces" | "outputs")[];
   /** The number of the one task whose boxes are meant; otherwise all are. */
   readonly task?: number;

@@ -55,7 +55,7 @@ export class JobStorage extends PartView {
   }
 
   #drawOrphanNote({ orphans }: FileListing) {
-    if (orphans > 0) return html`<span class="hold">No task reads the ${count(orphans, "orphan")}.</span>`;
+    if (orphans > 0) return html`<span class="hold">${count(orphans, "orphan")} will never be renamed.</span>`;
     const { job, maps, reduces } = this.flow;
     if (job?.phase !== "done") return nothing;
     const attempts = [...maps, ...reduces].flatMap((task) => task.attempts);
@@ -73,7 +73,7 @@ export class JobStorage extends PartView {
   #about({ source, writer, orphan, renamedFrom, finalName }: ListedFile): string {
     const worker = writer ? nameIn(this.view.frame, writer.worker) : "a worker";
     if (source.kind === "split") return `input, from ${this.flow.splits[source.map]?.name}`;
-    if (orphan) return `✕ orphan: ${worker} never renamed it`;
+    if (orphan) return `✕ orphan, left by ${worker}`;
     if (finalName) return `${worker} will rename it to ${finalName}`;
     return renamedFrom ? `${worker} renamed it from ${renamedFrom}` : `written by ${worker}`;
   }

@@ -100,7 +100,7 @@ test("Storage lists its files, a file shows its JSON, and a crash has left orpha
   await details.getByRole("button", { name: "Close" }).click();
 
   await page.getByRole("button", { name: /^Storage/ }).click();
-  await files.getByRole("row", { name: /^mr-1-0 .* renamed it from tmp-map-1-2-0$/ }).waitFor();
+  await files.getByRole("row", { name: /^mr-1-0 .* was tmp-map-1-2-0$/ }).waitFor();
   expect(await files.getByRole("row").count()).toBe(3 + 6 + 2);
   expect(await barriers(page)).toEqual([]);
 

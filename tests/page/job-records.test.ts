@@ -109,7 +109,9 @@ test("the keyboard goes down from a task to the records of its files, which foll
   expect(await maps.evaluate((list) => list.matches(":focus"))).toBe(true);
 });
 
-test("on a phone, skew leads to its heaviest key, which is then followed", async ({ arrive }) => {
+test("on a phone, skew leads to its heaviest key, which is then followed, and Storage has room for its files", async ({
+  arrive,
+}) => {
   const { page, column, details } = await afterJob(arrive, "phone");
   await showsFirstLines(page);
   await page.getByText(/^Skew: partition \d holds .* × the median\.$/).waitFor();
@@ -125,6 +127,14 @@ test("on a phone, skew leads to its heaviest key, which is then followed", async
     .waitFor({ state: "attached" });
   await column(/^Map tasks/).click();
   await details.getByRole("heading", { name: /^map \d+$/ }).waitFor();
+  await details.getByRole("button", { name: "Close" }).click();
+
+  await page.getByRole("button", { name: /^Storage/ }).click();
+  await comesIntoSight(details.getByRole("row", { name: /^mr-out-3/ }), "the fourth file");
+  await details.getByRole("button", { name: "Next files" }).click();
+  await details.getByRole("row", { name: /^split-11/ }).waitFor();
+  await details.getByRole("button", { name: "Actions…" }).click();
+  await page.getByRole("region", { name: "Inspector" }).getByRole("heading", { name: "Storage" }).waitFor();
 });
 
 test("the output shows at once, and is sorted, searched and downloaded", async ({ arrive }) => {

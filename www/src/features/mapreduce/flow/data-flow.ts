@@ -142,8 +142,10 @@ export class DataFlow extends Connected {
     const width = this.size.width / this.#zoom;
     const narrow = width < NARROW;
     const select = (node: NodeId) => {
-      send(this, "sb-select", { node });
-      if (node === view?.flow?.store.id) this.#job.state.open({ kind: "storage" });
+      const isStorage = node === view?.flow?.store.id;
+      // A phone has no room for the inspector beside the list of files, so the list has a button for it.
+      send(this, "sb-select", isStorage && isNarrow() ? null : { node });
+      if (isStorage) this.#job.state.open({ kind: "storage" });
     };
     this.#drawn = null;
     return html`<div class="frame ${narrow ? "narrow" : ""}">

@@ -1,14 +1,8 @@
 import { css } from "lit";
 
 export const followStyle = css`
-  /* The column keeps room for the bar with Run, which does not stick to its top while a key is followed. */
   :host([following]) {
-    scroll-margin-top: -52px;
-  }
-  @container (max-width: 820px) {
-    :host([following]) {
-      scroll-margin-top: -58px;
-    }
+    scroll-margin-top: 4px;
   }
   p {
     margin: 0;

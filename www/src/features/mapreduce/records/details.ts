@@ -4,6 +4,7 @@ import { css, html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
 import type { Flow } from "../../../model/job.js";
 import { nameIn } from "../../../model/view.js";
+import { isNarrow, send } from "../../../ui/dom/dom.js";
 import { consume, focused } from "../../../ui/dom/focus.js";
 import { Panel } from "../../../ui/panel.js";
 import { JobStateController, type Opened } from "../state.js";
@@ -161,6 +162,7 @@ export class JobDetails extends Panel {
         <nav aria-label="Breadcrumb">${task && part.kind !== "task" ? html`${this.#drawLink(task)}<span class="soft" aria-hidden="true">›</span>` : nothing}
           <h2 class="title" tabindex="-1" aria-current="location">${partition === null ? nothing : drawSwatch(partition)}${nameOf(part, flow)}</h2></nav>
         ${before || after ? [step("‹", "Previous", before), step("›", "Next", after)] : nothing}
+        ${part.kind === "storage" && isNarrow() ? this.#drawStorageFaults(flow) : nothing}
         ${drawStep("✕", "Close", this.#close)}
       </header>
       <div class="content" tabindex="0" role="group" aria-label="Details of ${nameOf(part, flow)}">${
@@ -168,6 +170,14 @@ export class JobDetails extends Panel {
           ? this.#drawPart(part, flow)
           : html`<p class="empty">${flow.job ? "The job at this moment has no such part." : "No job has been submitted yet."}</p>`
       }</div></div>`;
+  }
+
+  #drawStorageFaults({ store }: Flow) {
+    const inspect = () => {
+      this.#close();
+      send(this, "sb-select", { node: store.id });
+    };
+    return html`<button title="Crash, cut off or pause Storage" @click=${inspect}>Actions…</button>`;
   }
 
   #drawPart(part: Opened, flow: Flow) {

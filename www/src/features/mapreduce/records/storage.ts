@@ -75,6 +75,6 @@ export class JobStorage extends PartView {
     if (source.kind === "split") return `input, from ${this.flow.splits[source.map]?.name}`;
     if (orphan) return `✕ orphan, left by ${worker}`;
     if (finalName) return `${worker} will rename it to ${finalName}`;
-    return renamedFrom ? `${worker} renamed it from ${renamedFrom}` : `written by ${worker}`;
+    return renamedFrom ? `by ${worker}, was ${renamedFrom}` : `by ${worker}`;
   }
 }

@@ -160,6 +160,7 @@ export function wordOf(action: Action): string {
   if (action.do === "link") return action.state;
   if (action.do === "request") return "ask";
   if (action.do === "quality") return "links";
+  if (action.do === "max-raft-state") return "maxraftstate";
   if (action.do !== "flight") return action.do;
   // A fate with a value, such as `{ delay: 100 }`, is named by its key.
   return typeof action.fate === "string" ? action.fate : (Object.keys(action.fate)[0] ?? "");

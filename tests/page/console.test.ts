@@ -146,7 +146,7 @@ test("a demonstration repeats without its rule, warns of that, and never undoes 
   await lab.conclude();
   await error.waitFor({ state: "hidden" });
   await card.getByText("skipped the duplicate").waitFor();
-  await lab.stage.getByRole("button", { name: /^C1, client, append x b, attempt [23]/ }).waitFor();
+  await lab.stage.getByRole("button", { name: /^C1, client, append x a, attempt 3/ }).waitFor();
   await lab.button("Try it without “Detect duplicates”").click();
   await lab.conclude();
   await card.getByText("took effect twice: a get returns “abb”").waitFor();

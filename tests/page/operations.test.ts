@@ -68,6 +68,6 @@ test("a client's pending operation and a server's table lead to their operations
 
   await lab.stage.getByRole("button", { name: /^C1, client, put x 1/ }).click();
   await lab.page.getByRole("region", { name: "Inspector" }).getByRole("button", { name: "#1 put x 1" }).click();
-  await pathOf(lab, "put x 1").getByText("no answer yet").waitFor();
+  await pathOf(lab, "put x 1").getByText("waiting").waitFor();
   expect(await litEntries(lab).count()).toBe(0);
 });

@@ -68,6 +68,7 @@ test("an entry that was never committed is told, and so is each server that was 
     "sent to S1 → logged at 7 → S1: no answer → S2: not the leader → sent again, to S3",
   );
   expect(told(["sent", 1], ["redirected", 1])).toBe("S2: not the leader");
+  expect(told(["sent", 1], ["redirected", 1], ["sent", 2])).toBe("S2: not the leader → sent to S3");
   expect(told(["sent", 1], ["request-lost", 1], ["timed-out", 1])).toBe("S2: no answer");
 });
 

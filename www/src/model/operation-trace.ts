@@ -37,7 +37,8 @@ export function stopsOf(way: Way, name: (node: NodeId) => string): Stop[] {
   const orMore = path.length < MAX_RECORDED ? "" : "+";
   for (const [i, event] of path.entries()) {
     if (isImplied(path, i)) continue;
-    const { text, kind } = inWords(way, event, stops.length === 0, name(event.node));
+    const isRetry = path.slice(0, i).some(({ kind }) => kind !== "sent" && kind !== "redirected");
+    const { text, kind } = inWords(way, event, isRetry, name(event.node));
     const earlier = search.get(text);
     if (earlier) {
       earlier.attempts += 1;
@@ -72,9 +73,9 @@ function isImplied(path: readonly PathEvent[], i: number): boolean {
   }
 }
 
-function inWords(way: Way, { kind, index }: PathEvent, isFirst: boolean, node: string): Pick<Stop, "text" | "kind"> {
+function inWords(way: Way, { kind, index }: PathEvent, isRetry: boolean, node: string): Pick<Stop, "text" | "kind"> {
   const words: Record<PathEvent["kind"], [string, Stop["kind"]]> = {
-    sent: [isFirst ? `sent to ${node}` : `sent again, to ${node}`, "plain"],
+    sent: [isRetry ? `sent again, to ${node}` : `sent to ${node}`, "plain"],
     "request-lost": ["request lost", "fault"],
     redirected: [`${node}: ${FAILED_ATTEMPTS.redirected}`, "fault"],
     "timed-out": [`${node}: ${FAILED_ATTEMPTS["timed-out"]}`, "fault"],

@@ -14,7 +14,7 @@ export function drawStops(way: Way, connection: Connection, { frame }: View): Te
         html`<li><button title="Go to this moment, ${seconds(at)}" aria-current=${step === frame.moment.step ? "step" : nothing}
           @click=${() => connection.goTo(at, step)}><span class="stop ${kind}">${text}</span></button></li>`,
     )}
-    ${way.returned ? nothing : html`<li><span class="stop pending">no answer yet</span></li>`}
+    ${way.returned ? nothing : html`<li><span class="stop pending">waiting</span></li>`}
   </ol>`;
 }
 

@@ -93,7 +93,7 @@ export const stateMachineStyle = css`
     font: 10px / var(--lineHeight) system-ui, sans-serif;
     color: var(--soft);
   }
-  .card:not(.phone) :is(.store, .table) > :is(.rest, .found) {
+  .card:not(.phone) :is(.drawing, .table) > :is(.rest, .found) {
     font-size: 11px;
   }
   .with-rest .rest {

@@ -128,6 +128,7 @@ test("on a phone, skew leads to its heaviest key, which is then followed, and St
   await column(/^Map tasks/).click();
   await details.getByRole("heading", { name: /^map \d+$/ }).waitFor();
   await details.getByRole("button", { name: "Close" }).click();
+  expect(await column(/^Map tasks/).evaluate((list) => list.matches(":focus"))).toBe(true);
 
   await page.getByRole("button", { name: /^Storage/ }).click();
   await comesIntoSight(details.getByRole("row", { name: /^mr-out-3/ }), "the fourth file");

@@ -37,7 +37,7 @@ export const lostOutput: Demonstration = {
     const held = holders.filter((id) => id === victim).length;
     yield* staging.act({ do: "crash", node: victim });
     staging.show({ on: ["files"] });
-    yield* staging.stepDone(`${worker} crashes. The files of its ${count(held, "completed map")} are now unreachable.`);
+    yield* staging.stepDone(`${worker} crashes. Its map output is complete, but no other worker can reach its disk.`);
 
     const failures = () => staging.flow.reduces.flatMap(({ attempts }) => attempts).filter(({ end }) => end === "lost");
     const isDead = () => staging.flow.workers.some(({ dead }) => dead);

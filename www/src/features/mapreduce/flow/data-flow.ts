@@ -148,7 +148,7 @@ export class DataFlow extends Connected {
       if (isStorage) this.#job.state.open({ kind: "storage" });
     };
     this.#drawn = null;
-    return html`<div class="frame ${narrow ? "narrow" : ""}">
+    return html`<div class="frame ${narrow ? "narrow" : ""} ${this.#job.state.opened ? "under-details" : ""}">
       ${view?.flow?.job?.chain ? html`<sb-job-chain .connection=${this.connection} .view=${view}></sb-job-chain>` : nothing}
       <div class="strip" role="group" aria-label="The cluster" @keydown=${onPictureKey}>
         ${view && width > 0 ? drawNodes({ view, width: this.room?.width ?? width, isNarrow: narrow, selected: this.selected, select }) : nothing}

@@ -35,6 +35,12 @@ export const frameStyle = css`
   .frame.narrow {
     padding-inline: 8px;
   }
+  /* On a phone the details take the place of the picture, so the keyboard must not reach what is under them. */
+  @media (max-width: 620px) {
+    .under-details {
+      visibility: hidden;
+    }
+  }
   .body {
     flex: 1;
     min-height: 0;

@@ -2,6 +2,7 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
+import { clock } from "../../../engine/clock.js";
 import type { Flow } from "../../../model/job.js";
 import { nameIn } from "../../../model/view.js";
 import { isNarrow, send } from "../../../ui/dom/dom.js";
@@ -244,8 +245,10 @@ export class JobDetails extends Panel {
 
   readonly #close = () => {
     this.#job.state.open(null);
-    if (this.#opener instanceof HTMLElement || this.#opener instanceof SVGElement)
-      this.#opener.focus({ preventScroll: true });
+    const opener = this.#opener;
+    // A phone shows the picture again only after the next update.
+    if (opener instanceof HTMLElement || opener instanceof SVGElement)
+      clock.beforePaint(() => opener.focus({ preventScroll: true }));
   };
 
   #show(part: Opened, trail: Opened[], takesFocus: boolean) {

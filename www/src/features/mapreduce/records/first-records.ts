@@ -68,7 +68,8 @@ export class FirstRecords extends Panel {
     if (total === 0) return html`<div class="heading"><b>${this.heading}</b></div><p class="soft">${this.empty}</p>`;
 
     const all = count(total, recordNoun(this.source));
-    return html`<div class="heading"><b>${this.heading}</b><span class="soft">${rows.length < total ? `${rows.length} of ${all}` : all}</span><slot></slot></div>
+    const tally = rows.length < total ? `${rows.length} of ${all}` : all;
+    return html`<div class="heading"><b>${this.heading}</b><span class="soft">${tally}</span><slot></slot></div>
       <ul aria-label=${this.heading}>${rows.map((row) => this.#drawRow(row))}</ul>`;
   }
 

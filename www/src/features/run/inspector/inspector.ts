@@ -250,7 +250,7 @@ export class Inspector extends Panel {
         ${isAllowed("cut", "open", "hold") ? this.#links(node) : nothing}
         ${isAllowed("drop", "duplicate", "deliver", "release", "delay") ? this.#messages(node, allowed !== null) : nothing}
         ${this.view.config.program && (node.kind === "server" || this.view.config.seating?.service) ? this.#drawGoDetails(node) : nothing}
-        ${protocol ? nothing : html`<details ?open=${hasRoom}><summary>State</summary>${this.#facts(node)}</details>`}`,
+        ${protocol ? nothing : html`<details ?open=${hasRoom}><summary>State of ${displayName(node)}</summary>${this.#facts(node)}</details>`}`,
     );
   }
 

@@ -1,0 +1,196 @@
+// Opens every pair of panels in each of the three places, and looks at each pair in three windows.
+
+import type { Locator } from "playwright-core";
+import { expect } from "vitest";
+import { idle } from "./support/holding.js";
+import { atJobs, JobPanel } from "./support/job.js";
+import { Lab, until } from "./support/lab.js";
+import { comesIntoSight } from "./support/sight.js";
+import { unreachableControls } from "./support/unreachable.js";
+import { SIZES, test } from "./support/visit.js";
+
+const LAPTOP = { width: 1366, height: 680 };
+const PHONE = { width: 390, height: 750 };
+
+interface Panel {
+  readonly name: string;
+  /** What the page has while the panel is open. */
+  readonly content: Locator;
+  open(): Promise<unknown>;
+  close(): Promise<unknown>;
+}
+
+async function resize({ page }: Lab, size: typeof PHONE) {
+  await page.setViewportSize(size);
+  await idle(page);
+}
+
+async function faultsAtEachSize(lab: Lab, state: string): Promise<string[]> {
+  const faults: string[] = [];
+  for (const size of [PHONE, LAPTOP, SIZES.desk]) {
+    await resize(lab, size);
+    const where = `${state} at ${size.width}×${size.height}`;
+    if ((await lab.demonstration.count()) > 0) await comesIntoSight(lab.demonstration, `with ${where}, the card`);
+    const found = await unreachableControls(lab.page);
+    faults.push(...found.map((fault) => `${where}: ${fault}`));
+  }
+  return faults;
+}
+
+/** Keeps each panel open while it opens the later ones, last to first. So the first panel is opened only once. */
+async function faultsOfPairs(lab: Lab, panels: readonly Panel[]): Promise<string[]> {
+  const faults: string[] = [];
+  for (const [i, first] of panels.slice(0, -1).entries()) {
+    await first.open();
+    for (const second of panels.slice(i + 1).reverse()) {
+      await first.content.waitFor();
+      await second.open();
+      await second.content.waitFor();
+      faults.push(...(await faultsAtEachSize(lab, `${first.name} and ${second.name}`)));
+      await second.close();
+    }
+    // A demonstration takes an achievement away.
+    if (await first.content.isVisible()) await first.close();
+  }
+  return faults;
+}
+
+function achievement(lab: Lab, earn: () => Promise<void>): Panel {
+  const content = lab.page.getByRole("region", { name: "Achievement" });
+  const open = async () => {
+    await earn();
+    // The card would fade in real time.
+    await content.evaluate((card: HTMLElement) => card.style.setProperty("animation", "none"));
+    await lab.pause();
+  };
+  return { name: "an achievement", content, open, close: () => lab.button("Dismiss the achievement").click() };
+}
+
+/** The card is at its largest with the conclusion. */
+const demonstration = (lab: Lab, title: string): Panel => ({
+  name: "a demonstration",
+  content: lab.demonstration,
+  open: () => lab.showMe(title).then(() => lab.conclude()),
+  close: async () => {
+    await lab.button("End the demonstration").click();
+    await lab.pause();
+  },
+});
+
+function commonPanels(lab: Lab, node: Locator): Panel[] {
+  const { page } = lab;
+  const toggleTimeline = () => lab.button(/^Larger timeline/).click();
+  const unfoldAll = (open: boolean) =>
+    lab.column.locator("details").evaluateAll((all, open) => {
+      for (const one of all) one.toggleAttribute("open", open);
+    }, open);
+  return [
+    {
+      name: "a notice",
+      content: page.getByText("Select a node first"),
+      open: () => page.locator("sb-page").press("c"),
+      close: () => lab.button("Dismiss").click(),
+    },
+    {
+      name: "the inspector",
+      content: lab.button("Close the inspector"),
+      open: () => node.press("Enter"),
+      close: () => lab.button("Close the inspector").click(),
+    },
+    {
+      name: "Details",
+      content: lab.section("Checks"),
+      open: () => lab.show("Checks"),
+      close: () => lab.button("Details").click(),
+    },
+    { name: "unfolded sections", content: lab.column, open: () => unfoldAll(true), close: () => unfoldAll(false) },
+    {
+      name: "the larger timeline",
+      content: page.getByRole("button", { name: /^Larger timeline/, expanded: true }),
+      open: toggleTimeline,
+      close: toggleTimeline,
+    },
+  ];
+}
+
+for (const [hash, title] of [
+  ["#raft", "Make two leaders"],
+  ["#kv", "A lost reply and a retry"],
+] as const) {
+  test(`no pair of panels hides a control in ${hash}`, async ({ arrive }) => {
+    const lab = new Lab(await arrive({ hash }));
+    const server = lab.page.locator(".picture").getByRole("button", { name: /^S1\b/ }).first();
+    await lab.fast();
+    await lab.page
+      .locator(".picture")
+      .getByRole("button", { name: /^S\d.*leader/ })
+      .first()
+      .waitFor();
+    const panels = [
+      achievement(lab, () => lab.doBreak("Cut off the leader")),
+      demonstration(lab, title),
+      ...commonPanels(lab, server),
+    ];
+    expect(await faultsOfPairs(lab, panels)).toEqual([]);
+  });
+}
+
+async function finishWithCrash(lab: Lab) {
+  const jobs = new JobPanel(lab.page);
+  await jobs.run.click();
+  await lab.button("Crash a worker").click();
+  await jobs.toTheEnd();
+}
+
+test("no pair of panels hides a control in #mapreduce", async ({ arrive }) => {
+  const { lab } = await atJobs(arrive);
+  const flow = lab.page.locator("sb-data-flow");
+  const closeFile = lab.page.locator("sb-job-details").getByRole("button", { name: "Close", exact: true });
+  const file: Panel = {
+    name: "a file",
+    content: closeFile,
+    open: () =>
+      flow
+        .getByRole("button", { name: /^split 0/i })
+        .first()
+        .press("Enter"),
+    close: () => closeFile.click(),
+  };
+  const panels = [
+    achievement(lab, () => finishWithCrash(lab)),
+    demonstration(lab, "A straggler"),
+    ...commonPanels(lab, flow.getByRole("button", { name: /^W1\b/ })),
+    file,
+  ];
+  expect(await faultsOfPairs(lab, panels)).toEqual([]);
+});
+
+test("after a crash, a phone shows mostly the data flow, Storage hides nothing, and pasting does not move Run", async ({
+  arrive,
+}) => {
+  const { lab, jobs } = await atJobs(arrive);
+  const flow = lab.page.locator("sb-data-flow");
+  await resize(lab, LAPTOP);
+  const card = achievement(lab, () => finishWithCrash(lab));
+  await card.open();
+  await flow.getByRole("button", { name: /^stor/i }).click();
+  expect(await faultsAtEachSize(lab, "Storage")).toEqual([]);
+
+  await card.close();
+  await lab.page.locator("sb-page").press("Escape");
+  await resize(lab, PHONE);
+  expect((await flow.boundingBox())?.height).toBeGreaterThan(PHONE.height / 2);
+
+  for (const size of [PHONE, LAPTOP]) {
+    await resize(lab, size);
+    const before = await jobs.run.boundingBox();
+    await jobs.text("shop,amount\nkiosk,2\nmill,5");
+    expect((await jobs.run.boundingBox())?.y).toBeCloseTo(before?.y ?? 0, 0);
+    await jobs.input("Three short texts");
+  }
+
+  // A demonstration's job folds the form, with the button that had the focus.
+  await resize(lab, PHONE);
+  await lab.showMe("Crash during a map");
+  await until(() => lab.button("Next").evaluate((next) => next.matches(":focus")), Boolean, "Next has the focus");
+});

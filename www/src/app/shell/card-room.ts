@@ -28,6 +28,8 @@ export class CardRoom extends Controller {
 
   #fit(): void {
     if (!this.card) return;
+    // The size also changes when the card leaves the page or comes back, and `hasCard` with it.
+    this.workspace.requestUpdate();
     this.#column?.style.setProperty("--card-height", `${this.card.offsetHeight}px`);
     this.card.scrollIntoView({ block: "nearest" });
   }

@@ -70,6 +70,7 @@ export const workspaceStyle = css`
   .scene-choice {
     display: none;
     position: relative;
+    z-index: 1;
     height: 44px;
     margin: -4px -8px 0 0;
     padding: 4px 16px 16px 6px;

@@ -69,9 +69,9 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     state.report({ kind: "none" });
     if (toEnd) void runToEnd(connection);
     else connection.play();
-    // The remark is outdated once a worker crashes or restarts.
     const down = stillDown(connection.view);
-    if (remark) connection.sayWhile(remark, (view) => stillDown(view) === down);
+    if (remark) connection.say(remark);
+    else if (down) connection.sayWhile(down, (view) => isUnderWay(view) && stillDown(view) === down);
     return true;
   } catch (error) {
     state.report(refusalFor(error, state.isPython));
@@ -147,7 +147,7 @@ async function prepareCluster(connection: Connection, job: JobInput, config: Con
     const hasCoordinator = ({ frame }: View) => isInCharge(frame);
     await connection.runUntil("Waiting for a coordinator", hasCoordinator, MAX_START_TIME, () => 0);
   }
-  return breakdown ? `The job runs on a new cluster, because ${breakdown} in the old one.` : stillDown(connection.view);
+  return breakdown ? `The job runs on a new cluster, because ${breakdown} in the old one.` : null;
 }
 
 /** A cluster keeps its faults from one job to the next. */

@@ -13,18 +13,17 @@ export class AchievementCard extends Panel {
   static override styles = [
     css`
       .line {
-        margin: 4px 6px;
         min-height: 32px;
         box-sizing: border-box;
         display: flex;
         gap: 8px;
         align-items: center;
-        padding: 2px 2px 2px 8px;
+        padding: 4px 8px 4px 12px;
         font-size: 12px;
         line-height: 16px;
-        background: var(--card);
-        border: 1px solid var(--good);
-        border-radius: 8px;
+        background: color-mix(in oklab, var(--good) 5%, var(--card));
+        border-top: 1px solid var(--line);
+        box-shadow: inset 4px 0 var(--good);
         animation: fade 1s 14s both;
       }
       /* It stays while it is being read or used. */
@@ -57,6 +56,7 @@ export class AchievementCard extends Panel {
         padding: 0 8px;
         min-height: max(24px, var(--touch));
         border-color: transparent;
+        background: none;
       }
     `,
   ];

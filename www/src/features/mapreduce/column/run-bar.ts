@@ -107,14 +107,16 @@ export class RunBar extends Panel {
 
   #drawShowMe() {
     const go = () => this.#form?.goToDemonstrations();
-    return html`<button title="Go to the demonstrations: a crash, a straggler, a combiner and more" @click=${go}>Show me…</button>`;
+    return html`<button title="Go to the demonstrations: a crash, a straggler, a combiner and more"
+      @click=${go}>Show me…</button>`;
   }
 
   #drawFold() {
     const { state } = this.#job;
     const { isFormOpen } = state;
+    const toggle = () => (isFormOpen ? state.showForm(false) : this.#form?.unfold());
     return html`<button title="The program, the input, the cluster and the followed key" aria-expanded=${isFormOpen}
-      @click=${() => (isFormOpen ? state.showForm(false) : this.#form?.unfold())}>Edit job <span aria-hidden="true">${isFormOpen ? "▾" : "▴"}</span></button>`;
+      @click=${toggle}>Edit job <span aria-hidden="true">${isFormOpen ? "▾" : "▴"}</span></button>`;
   }
 }
 

@@ -20,10 +20,12 @@ export function drawFirstLines(connection: Connection, view: View, job: FlowJob,
   const isBelow = room.width < MIN_WIDTH_BESIDE;
   const height = room.height * (isBelow ? SHARE_BELOW : 1);
   const lines = Math.max(2, Math.floor((height - HEIGHT.frame) / HEIGHT.line));
+  // The details of a part of the job would cover the button.
+  const hasDetails = jobStateOf(connection).opened !== null;
   return html`<div class="result ${isBelow ? "below" : ""}">
     <sb-first-records heading="Result" .connection=${connection} .view=${view} .source=${WHOLE_OUTPUT} .limit=${lines}
       .empty=${whyEmpty(job)}>
-      <button class="link" title="Sort, search and download the whole output"
+      <button class="link" title="Sort, search and download the whole output" ?hidden=${hasDetails}
         @click=${() => jobStateOf(connection).open({ kind: "result" })}>Show all</button>
     </sb-first-records>
   </div>`;

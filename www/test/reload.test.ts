@@ -41,6 +41,9 @@ test.each([
   const run = new LargeRun();
   await run.read(["key"]);
   await run.write(["new"]);
+  // Another reload at this point would still look for the old entry.
+  expect([...database.values()]).toEqual(["old", "new"]);
+  await run.write(["new"]);
   expect([...database.values()]).toEqual(kept);
 });
 
@@ -53,7 +56,14 @@ test("a reloaded tab makes room if a second copy of its run does not fit", async
     throw new Error("full");
   });
   await expect(run.write(["new"])).rejects.toThrow("full");
-  expect(database.size).toBe(0);
+  expect([...database.values()]).toEqual(["old"]);
+
+  vi.spyOn(database, "set").mockImplementationOnce((key, script) => {
+    expect(database.size).toBe(0);
+    return database.set(key, script);
+  });
+  await run.write(["new"]);
+  expect([...database.values()]).toEqual(["new"]);
 });
 
 test("only the old runs of other tabs are cleaned up", async () => {

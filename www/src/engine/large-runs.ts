@@ -9,8 +9,12 @@ import { navigationType, newKey, removeOldEntries } from "./tab-entries.js";
 export class LargeRun {
   /** The key of each script that this page has finished writing. */
   readonly written = new Map<string, string>();
-  /** The entries from before the reload, which are removed once this page has written its own. */
+  /**
+   * The entries from before the reload. They outlive the first write, because the run is still being restored then, and
+   * another reload would need them.
+   */
   #inherited: string[] = [];
+  #isFirstWrite = true;
 
   /** Returns the scripts in these entries, by key. */
   async read(entries: string[]): Promise<Map<string, string | undefined>> {
@@ -22,21 +26,19 @@ export class LargeRun {
 
   /** Makes the entries hold exactly these scripts. Rejects if the storage is full or blocked. */
   async write(scripts: readonly string[]): Promise<void> {
+    if (!this.#isFirstWrite) await delMany(this.#inherited.splice(0));
+    this.#isFirstWrite = false;
+
     const existing = await keys();
     const outdated = [...this.written].filter(([script, key]) => !scripts.includes(script) || !existing.includes(key));
     for (const [script] of outdated) this.written.delete(script);
     await delMany(outdated.map(([, key]) => key));
 
-    try {
-      for (const script of scripts) {
-        if (this.written.has(script)) continue;
-        const key = newKey(SESSION_KEY);
-        await set(key, script);
-        this.written.set(script, key);
-      }
-    } finally {
-      // If the storage has no room for two copies, this lets the next write succeed.
-      await delMany(this.#inherited.splice(0));
+    for (const script of scripts) {
+      if (this.written.has(script)) continue;
+      const key = newKey(SESSION_KEY);
+      await set(key, script);
+      this.written.set(script, key);
     }
   }
 }

@@ -71,6 +71,10 @@ describe("what a task allows", () => {
     expect(new Allowed(most, [0, 1]).refusal([{ do: "crash", node: 0 }])).not.toBeNull();
     expect(new Allowed(most, [0, 0]).refusal([{ do: "rule", rule: "one-vote", on: false }])).toMatch(/switch a rule/);
   });
+  test("a change of maxraftstate is allowed by the word that stories use for it", () => {
+    const allowed = new Allowed([{ what: "maxraftstate", most: 1 }], [0]);
+    expect(allowed.refusal([{ do: "max-raft-state", bytes: 800 }])).toBeNull();
+  });
   test("every act of the page's stories has a name in plain words", () => {
     const folder = new URL("../../core/scenarios/", import.meta.url);
     const words = readdirSync(folder, { recursive: true, encoding: "utf8" })

@@ -53,6 +53,41 @@ test.each([
     expect(await first(phrase, place), place).toBe(expected);
 });
 
+test.each([
+  ["intermediate Map output", "#mapreduce/show/intermediate-files"],
+  ["mr-out-X", "#mapreduce/show/map-and-reduce"],
+  ["reduces can't start until the last map has finished", "#story=mapreduce/reduce-after-maps"],
+  ["crashed workers", "#mapreduce/show/worker-crash"],
+  ["re-issue the task to a different worker", "#mapreduce/show/task-timeout"],
+  ["wait for ten seconds", "#mapreduce/show/task-timeout"],
+  ["partially written files", "#mapreduce/show/atomic-rename"],
+  ["os.Rename", "#mapreduce/show/atomic-rename"],
+  ["ioutil.TempFile", "#mapreduce/show/atomic-rename"],
+  ["Map and Reduce functions", "#mapreduce/show/map-and-reduce"],
+  ["RequestVoteArgs", "#raft/show/election"],
+  ["resets the election timeout", "#raft/show/election"],
+  ["heartbeat intervals", "Settings: Heartbeat every, ms"],
+  ["split vote", "#raft/show/split-vote"],
+  ["advancing the commitIndex", "#raft/show/replication"],
+  ["election restriction", "#story=raft/election-restriction"],
+  ["rejoin of partitioned leader", "#raft/show/two-leaders"],
+  ["leader backs up quickly over incorrect follower logs", "#raft/show/log-repair"],
+  ["no agreement if too many followers disconnect", "#kv/show/no-majority"],
+  ["append new log entries", "#raft/show/replication"],
+  ["strong consistency", "#kv/show/linearizability"],
+  ["Clerk.Append()", "#kv/show/operations"],
+  ["searching for the leader", "#kv/show/wrong-leader"],
+  ["uniquely identify client operations", "#kv/show/retry"],
+  ["executing the request twice", "#kv/show/retry"],
+  ["no progress in minority", "#kv/show/no-majority"],
+  ["optimization for read-only operations", "#story=raft/read-index"],
+  ["rebooting server", "#raft/show/reboot"],
+  ["discard log entries that precede the snapshot", "#kv/show/maxraftstate"],
+  ["falls far behind the leader", "#kv/show/install-snapshot"],
+])("“%s”, from the labs' handouts, finds %s first", async (phrase, expected) => {
+  expect(await first(phrase)).toBe(expected);
+});
+
 test("every lab item, demonstration, common question and experiment is first for its own title", async () => {
   const demonstrations = Object.entries(DEMONSTRATIONS).flatMap(([place, titles]) =>
     Object.entries(titles).map(([name, title]) => ({ title, address: `#${place}/show/${name}` })),

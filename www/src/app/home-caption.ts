@@ -1,4 +1,4 @@
-// What stands below the cluster of the home page: a sentence about it, and the button that breaks it.
+// The caption below the home page's cluster: a sentence about the cluster, and a button that breaks it.
 
 import { html } from "lit";
 import { customElement, property } from "lit/decorators.js";

@@ -22,7 +22,7 @@ export interface SavedSession {
   readonly left: readonly SuspendedRun[];
   /** The text of the story that was open. */
   readonly story: string | null;
-  /** The answers in that story. Releases up to 1.2 stored none. */
+  /** The answers in that story. Releases up to 1.1 stored none. */
   readonly reading?: SuspendedStory;
   /** The link that the run was opened from; empty if there is none. */
   readonly hash: string;

@@ -22,7 +22,7 @@ const SUGGESTED_PLACES: readonly PlaceId[] = ["raft", "kv", "shards", "mapreduce
 /** The lessons have entries of their own, and so have the papers' experiments. */
 const UNLISTED_PLACES: readonly PlaceId[] = ["lesson", "elections", "sort"];
 
-/** Makes an entry that goes to an address. One with a fragment is a place of this page, and any other a page beside it. */
+/** Makes an entry that goes to an address. A fragment stays within this page, and any other address loads a new one. */
 export function linkTo(page: Page, address: string, entry: Omit<Entry, "run">): Entry {
   const aliases = [entry.aliases, ALIASES[address]].filter(Boolean).join(",");
   const run = () => (address === "" || address.startsWith("#") ? page.router.go(address) : location.assign(address));

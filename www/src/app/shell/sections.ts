@@ -34,7 +34,7 @@ export function drawSection(
   }
 }
 
-/** Draws a job's buttons if `section` is its form. They stand outside the form, so that they do not scroll with it. */
+/** Draws a job's buttons if `section` is its form. They are outside the form, so that they do not scroll with it. */
 export function drawRunBar(section: Section | null, { connection, panels, scenes }: Workspace) {
   const { view } = panels;
   if (section !== "mapreduce" || !view || view.frame.protocol || view.config.workers === 0) return nothing;

@@ -51,7 +51,7 @@ function drawSystem({ section, title, chapters }: System) {
     ${chapters.map((chapter) => drawGroup(chapter, "Lessons"))}${section === "raft" ? practice : nothing}</div>`;
 }
 
-/** `beforeLessons` stands between the heading of the lessons and their first chapter. */
+/** `beforeLessons` is drawn between the heading of the lessons and their first chapter. */
 function sectionsOf(catalogue: Catalogue, beforeLessons: unknown): Section[] {
   const { systems, challenges, tutorials, museum, stories } = catalogue;
   return [

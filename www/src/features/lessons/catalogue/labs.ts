@@ -1,4 +1,4 @@
-// "Labs 1 to 3": a card for each thing that the labs of MIT 6.824 consist of. A card leads to its demonstration.
+// "Labs 1 to 3": a card for each topic of the labs of MIT 6.824. A card leads to its demonstration.
 
 import { html, nothing } from "lit";
 import { LABS, type Lab, type LabItem } from "../../../model/labs.js";

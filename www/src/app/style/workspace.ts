@@ -151,8 +151,9 @@ export const workspaceStyle = css`
     .layout:has(.side.with-card) {
       --side-share: 0fr;
     }
-    /* With both a card and a pane below it, the picture needs the room of these two. */
-    .layout:has(.with-card :is(.detail, sb-inspector)) :is(sb-fault-bar, sb-timeline) {
+    /* Above a card the picture needs the room of the faults, and above a further pane that of the timeline too. */
+    .layout:has(.with-card) sb-fault-bar,
+    .layout:has(.with-card :is(.detail, sb-inspector)) sb-timeline {
       display: none;
     }
     /* A lesson needs more room for its words. A question also takes that of the controls, so the picture keeps its size. */

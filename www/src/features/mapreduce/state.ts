@@ -334,8 +334,18 @@ export class JobState {
     // After a reload, the stored choices are newer than the jobs of the restored run.
     const isReload = stored?.after === this.#lastFingerprint;
     this.#brought = isReload ? [] : jobs;
-    this.#set(isFirst ? this.#lostParts(last, isReload) : { cluster: {} });
+    const setAside = stored && !last ? this.#jobSetAside(stored.after) : undefined;
+    this.#set(isFirst ? this.#lostParts(last ?? setAside, isReload || setAside !== undefined) : { cluster: {} });
     this.#lastInput = last && isReload ? this.#inputParts : [];
+  }
+
+  /**
+   * Returns the last job of the replaced run, if it has this fingerprint. The address of a demonstration can replace a
+   * restored run before the draft has seen it.
+   */
+  #jobSetAside(fingerprint: string): SavedJob | undefined {
+    const job = jobsIn(this.connection.replacedRuns.at(-1)?.script ?? "").at(-1);
+    return job && fingerprintOf(job.app, job.inputs) === fingerprint ? job : undefined;
   }
 
   /**

@@ -6,6 +6,7 @@ import { repairs } from "../../../engine/demonstrations/leftovers.js";
 import { Runner } from "../../../engine/demonstrations/runner.js";
 import { clusterOf } from "../cluster.js";
 import { runDraft } from "../run.js";
+import { jobsIn } from "../saved-jobs.js";
 import { type JobDraft, jobStateOf } from "../state.js";
 import { type Demonstration, JobStaging } from "./staging.js";
 
@@ -23,9 +24,15 @@ export function jobRunner(connection: Connection, changed: () => void): Runner<J
   let loan: { readonly own: Settings; readonly borrowed: Settings } | null = null;
 
   function giveBack(): void {
-    // Settings that the user has changed meanwhile stay.
-    if (loan && JSON.stringify(settings()) === JSON.stringify(loan.borrowed)) state.change(loan.own);
+    if (!loan) return;
+    const { own, borrowed } = loan;
     loan = null;
+
+    // Settings that the user has changed meanwhile stay.
+    if (JSON.stringify(settings()) === JSON.stringify(borrowed)) state.change(own);
+    // A new run replaces the cluster. Unless it brings a job, the draft still has the borrowed combiner.
+    else if (own.combine !== borrowed.combine && jobsIn(connection.recorded ?? "").length === 0)
+      state.change({ combine: own.combine });
   }
 
   async function prepare({ cluster, combine }: Demonstration): Promise<boolean> {

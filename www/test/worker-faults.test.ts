@@ -43,6 +43,15 @@ test("a crash just after Run waits for that job", async () => {
   expect(connection.playing).toBe(true);
 });
 
+test("a crash that waits for Run does not happen if Run is cancelled", async () => {
+  const connection = await connectToJobs();
+  const clicks = [runDraft(connection), crash(connection)];
+  connection.cancel();
+  await Promise.all(clicks);
+
+  expect(crashed(connection)).toEqual([]);
+});
+
 test.each([
   { when: "with its job", move: runToEnd },
   { when: "at a rewind to before it", move: (connection: Connection) => connection.seek(1) },

@@ -7,6 +7,7 @@ import type { Connection } from "../../../engine/connection.js";
 import type { WorkerFault } from "../../../model/fault-table.js";
 import type { FlowWorker } from "../../../model/job.js";
 import type { View } from "../../../model/view.js";
+import { isUnderWay } from "../cluster.js";
 import { runDraft } from "../run.js";
 import { type JobState, jobStateOf } from "../state.js";
 
@@ -72,7 +73,9 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
 
   const state = jobStateOf(connection);
   if (state.submission.kind === "preparing") {
-    if (await isSubmitted(state)) await hitBusyWorker(fault, connection);
+    const isAccepted = await preparation(state);
+    // A cancelled Run is not refused, but starts no job.
+    if (isAccepted && isUnderWay(connection.view ?? view)) await hitBusyWorker(fault, connection);
   } else if (isRunning(view)) {
     await hitBusyWorker(fault, connection);
   } else if (await runDraft(connection)) {
@@ -81,7 +84,7 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
 }
 
 /** Waits for the job that Run is preparing. Returns false if it was refused. */
-function isSubmitted(state: JobState): Promise<boolean> {
+function preparation(state: JobState): Promise<boolean> {
   return new Promise((resolve) => {
     const unsubscribe = state.subscribe(() => {
       if (state.submission.kind === "preparing") return;

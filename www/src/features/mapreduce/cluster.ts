@@ -99,7 +99,7 @@ export function breakdownOf({ config, frame, flow }: View): string | null {
   const up = (kind: string) => frame.nodes.filter((node) => node.kind === kind && node.status === "up").length;
   if (up("worker") === 0) return "no worker is up";
   if (up("coordinator") === 0) return "no coordinator is up";
-  if (up("store") === 0) return "the storage is not up";
+  if (up("store") === 0) return "Storage is not up";
   if (config.coordinator === "replicated" && 2 * up("server") <= config.servers)
     return "no majority of the servers is up";
   return flow?.workers.every(({ status, cutOff }) => status !== "up" || cutOff) ? "every worker is cut off" : null;

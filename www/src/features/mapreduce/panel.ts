@@ -50,7 +50,7 @@ export class MapReduce extends Panel {
     choices?.shadowRoot?.querySelector<HTMLElement>(".choices button")?.focus({ preventScroll: true });
   }
 
-  /** Shows the form, even if a demonstration has hidden it, and moves the focus to one of its settings. */
+  /** Shows the form, even during a demonstration, and moves the focus to one of its settings. */
   async showSetting(name: JobSetting): Promise<void> {
     this.isDemonstrating = false;
     this.#job.state.showForm(true);

@@ -48,6 +48,7 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     // A run that is still being opened is the one that the user means.
     await connection.refresh();
     const opened = connection.view?.opened;
+    // Downloading and splitting the input belong to this step. The state keeps the splits.
     await state.job();
 
     begin("Trying the program");

@@ -104,7 +104,7 @@ export abstract class Staging<Shown extends Outline = Outline, Seen extends Scen
   }
 
   /** Ends a line, and stops with `sentence` as the headline. The conclusion ends the last line. */
-  *stepDone(sentence = `${this.demonstration.steps[this.stops.length]}.`): Script {
+  *stepDone(sentence: string): Script {
     yield { stop: this.#addStop(sentence) };
   }
 

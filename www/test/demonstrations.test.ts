@@ -314,6 +314,8 @@ describe("the stops of the labs' items", () => {
       (at) => {
         const asked = newest(at(4)).attempts.map(({ node }) => at(4).frame.nodes[node]?.server?.role ?? "crashed");
         expect(asked).toEqual(["crashed", "follower", "leader"]);
+        const reply = at(3).frame.flights.find(({ to }) => to === newest(at(3)).client);
+        expect(reply?.arrivesAt).toBe(at(3).now + 1);
       },
     ],
     [

@@ -33,7 +33,7 @@ export const noMajority: Demonstration = {
       `${staging.name(leader)} adds “${write().text}” to its log. It must not apply it before a majority has it.`,
     );
 
-    yield* staging.until(() => write().returned ?? write().attempts.length > 2, `${name} did not retry`, "brisk");
+    yield* staging.until(() => write().returned ?? write().attempts.length > 2, `${name} did not retry`);
     if (write().returned)
       return `${staging.name(leader)} answered without a majority, so this write can still be lost.`;
     yield* staging.stepDone(`${name} times out and asks other servers, but none can commit. It keeps retrying.`);

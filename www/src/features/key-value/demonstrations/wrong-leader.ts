@@ -44,6 +44,9 @@ export const wrongLeader: Demonstration = {
     );
 
     const { node } = yield* staging.until(() => event("redirected"), "no follower answered");
+    // Near the follower, the reply would cover the note “not the leader”.
+    const reply = staging.scene.frame.flights.find(({ from, to }) => from === node && to === client);
+    if (reply?.arrivesAt) yield* staging.playTo(reply.arrivesAt - 1);
     yield* staging.stepDone(`${staging.name(node)} is a follower, so it replies “not the leader” (ErrWrongLeader).`);
 
     yield* staging.until(() => write().returned, `${name} found no leader`);

@@ -100,6 +100,15 @@ test("the visitor's own run is kept once, however many addresses of demonstratio
   expect(connection.replacedRuns).toHaveLength(2);
 });
 
+test("ending a demonstration does not move a run that has replaced its own", async () => {
+  const connection = await connectTo("raft");
+  const { runner } = await start(connection, OF_RAFT.reboot);
+  await openDemonstration(connection, "raft", "election");
+  const { now } = viewOf(connection);
+  await runner.finish();
+  expect(viewOf(connection).now).toBe(now);
+});
+
 test("an unknown demonstration is an error, and leaves the run alone", async () => {
   const connection = await connectTo("raft");
   await openDemonstration(connection, "raft", "constructor");

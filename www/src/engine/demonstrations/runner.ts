@@ -191,7 +191,8 @@ export class Runner<S extends Staging> {
     const latest = this.#latest;
     this.#release();
     // An action in the past would begin a branch without the demonstration.
-    if (connection.view && isBefore(positionOf(connection.view), latest)) await connection.seek(latest.at, latest.step);
+    if (connection.view?.opened === opened && isBefore(positionOf(connection.view), latest))
+      await connection.seek(latest.at, latest.step);
     await connection.dropNextReply(null);
     // Another run may have been opened meanwhile, which the repairs would not fit.
     if (connection.view?.opened !== opened) return;

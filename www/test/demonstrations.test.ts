@@ -200,6 +200,37 @@ test.each([
   }
 });
 
+describe("with a rule off that the demonstration is not about", () => {
+  function stageWithout(rule: string, demonstration: Demonstration) {
+    const cluster = new Cluster({ servers: 5 });
+    cluster.act({ do: "rule", rule, on: false });
+    return cluster.stage(demonstration);
+  }
+
+  test.each([
+    ["majority-to-win", OF_RAFT.election, "a property was violated"],
+    ["random-election-timeout", OF_RAFT.election, "it needs random election timeouts"],
+    ["heartbeats-checked", OF_RAFT["log-repair"], "a property was violated"],
+    ["log-consistency-check", OF_RAFT["log-repair"], "a property was violated"],
+    ["majority-to-commit", OF_SERVICE["no-majority"], "a property was violated"],
+    ["sessions-in-snapshot", OF_SERVICE.maxraftstate, "a property was violated"],
+    ["ask-last-leader", OF_SERVICE["wrong-leader"], "clients that remember the leader"],
+    ["answer-after-apply", lostReply, "before it applied the write"],
+  ])("it ends with the reason, if its sentences need %s", (rule, demonstration, reason) => {
+    expect(() => stageWithout(rule, demonstration)).toThrow(reason);
+  });
+
+  test("a commit without a majority ends before the line about the majority", () => {
+    const { conclusion, stops } = stageWithout("majority-to-commit", replication);
+    expect(conclusion).toContain("without waiting for a majority");
+    expect(stops).toHaveLength(3);
+  });
+
+  test("a retry with a new number is described as one", () => {
+    expect(stageWithout("retry-keeps-number", lostReply).staging.stops[2]?.sentence).toContain("with a new number");
+  });
+});
+
 describe("Raft", () => {
   const leaders = ({ frame }: Scene) => frame.nodes.filter(({ server }) => server?.role === "leader");
 

@@ -17,6 +17,7 @@ export const deposedLeader: Demonstration = {
     "The first client asks the old leader",
   ],
   rule: () => "reads-through-the-log",
+  otherRules: ["majority-to-commit", "answer-after-apply"],
 
   *script(staging) {
     const { clients } = yield* calm(staging, 2);

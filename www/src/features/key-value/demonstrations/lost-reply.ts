@@ -20,6 +20,7 @@ export const lostReply: Demonstration = {
     "The new leader receives the duplicate",
   ],
   rule: ({ service }) => (service === "versions" ? "versions-checked" : "duplicate-detection"),
+  otherRules: ["sessions-on-every-replica", "retry-keeps-number"],
 
   *script(staging) {
     const { clients, followers } = yield* calm(staging);
@@ -39,6 +40,7 @@ export const lostReply: Demonstration = {
 
     yield* staging.until(() => !staging.scene.frame.dropping, "the leader did not answer");
     const lost = yield* staging.until(() => after(0, "reply-lost"), "the leader did not answer");
+    if (staging.isOff("answer-after-apply")) throw new CannotStage("the leader answered before it applied the write");
     yield* staging.stepDone(
       `${staging.name(lost.node)} has applied “${write().text}”, but its reply is lost. ${sender} cannot know whether the write happened.`,
     );
@@ -47,9 +49,8 @@ export const lostReply: Demonstration = {
       `${staging.name(successor)} is the new leader. Its log has the write too, because a majority had stored it.`,
     );
     yield* staging.until(() => after(lost.step, "sent"), "the client did not retry");
-    yield* staging.stepDone(
-      `${sender} times out, and sends the request again with the same number, #${write().number}.`,
-    );
+    const number = staging.isOff("retry-keeps-number") ? "a new number" : `the same number, #${write().number}`;
+    yield* staging.stepDone(`${sender} times out, and sends the request again with ${number}.`);
 
     // The new leader may execute the first entry only now, so the duplicate is the event at another index.
     const first = write().path.find(({ kind }) => kind === "committed")?.index;

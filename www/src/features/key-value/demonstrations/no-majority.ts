@@ -2,6 +2,7 @@
 
 import { list } from "@splitbrain/shared/format.js";
 import type { Action } from "splitbrain";
+import { CannotStage } from "../../../engine/demonstrations/staging.js";
 import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import { calm, complete, majorityOf, put, sizeOf } from "./cluster.js";
 import type { Demonstration } from "./staging.js";
@@ -34,8 +35,7 @@ export const noMajority: Demonstration = {
     );
 
     yield* staging.until(() => write().returned ?? write().attempts.length > 2, `${name} did not retry`);
-    if (write().returned)
-      return `${staging.name(leader)} answered without a majority, so this write can still be lost.`;
+    if (write().returned) throw new CannotStage(`${staging.name(leader)} answered without a majority`);
     yield* staging.stepDone(`${name} times out and asks other servers, but none can commit. It keeps retrying.`);
 
     yield* staging.act({ do: "restart", node: followers[0] });

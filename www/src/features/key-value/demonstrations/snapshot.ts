@@ -51,6 +51,7 @@ export const staleSnapshot: Demonstration = {
     "It applies newer entries",
     "The second copy arrives too late",
   ],
+  otherRules: ["snapshot-monotone"],
 
   *script(staging) {
     if (staging.scene.config.snapshotChunk) throw new CannotStage("it needs snapshots that are sent in one message");

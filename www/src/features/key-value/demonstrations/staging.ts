@@ -1,9 +1,17 @@
 // Stages a demonstration of Raft or the key/value service: it sends operations, and plays slowly while their messages
 // travel.
 
+import { inWords, list } from "@splitbrain/shared/format.js";
 import type { Flight, Micros, NodeId, OperationId, Server, Way } from "splitbrain";
 import type { Producer } from "../../../engine/demonstrations/runner.js";
-import { CannotStage, type Found, type Outline, type Script, Staging } from "../../../engine/demonstrations/staging.js";
+import {
+  CannotStage,
+  type Found,
+  isViolated,
+  type Outline,
+  type Script,
+  Staging,
+} from "../../../engine/demonstrations/staging.js";
 import type { Operation } from "../../../model/console-command.js";
 import type { View } from "../../../model/view.js";
 import { switchOff } from "./cluster.js";
@@ -11,6 +19,8 @@ import { switchOff } from "./cluster.js";
 export type Scene = Pick<View, "config" | "frame" | "now" | "operations">;
 
 export interface Demonstration extends Outline {
+  /** The rules besides `rule` whose absence the script explains. */
+  readonly otherRules?: readonly string[];
   /** Plays up to the decisive moment, and returns the conclusion. Throws `CannotStage`. */
   script(staging: ServiceStaging): Script<string>;
 }
@@ -33,7 +43,30 @@ export class ServiceStaging extends Staging<Demonstration, Scene> {
 
   protected *play(): Script<string> {
     if (this.without) yield* switchOff(this, this.without);
-    return yield* this.demonstration.script(this);
+    const conclusion = yield* this.demonstration.script(this);
+    this.#rejectUnexplainedViolation();
+    return conclusion;
+  }
+
+  override *stepDone(sentence: string): Script {
+    this.#rejectUnexplainedViolation();
+    yield* super.stepDone(sentence);
+  }
+
+  /** A script's sentences may be false once a rule that it takes for granted is broken. */
+  #rejectUnexplainedViolation(): void {
+    const { config, frame } = this.scene;
+    // Local reads falsify nothing, because every script quotes what a get has returned.
+    const missing = frame.rulesOff.filter((rule) => rule !== "reads-through-the-log");
+    if (missing.length === 0 || !isViolated(frame)) return;
+    const explained = [this.demonstration.rule?.(config), ...(this.demonstration.otherRules ?? [])];
+    if (frame.rulesOff.some((rule) => explained.includes(rule))) return;
+    const names = missing.map((rule) => `“${inWords(rule)}”`);
+    throw new CannotStage(`without ${list(names)}, a property was violated`);
+  }
+
+  isOff(rule: string): boolean {
+    return this.scene.frame.rulesOff.includes(rule);
   }
 
   /** Returns the state of a server that the script has not crashed. */

@@ -17,6 +17,7 @@ export const wrongLeader: Demonstration = {
   ],
 
   *script(staging) {
+    if (staging.isOff("ask-last-leader")) throw new CannotStage("it needs clients that remember the leader");
     const [client] = (yield* calm(staging)).clients;
     const name = staging.name(client);
     yield* complete(staging, client, put(staging, "x", "1"));

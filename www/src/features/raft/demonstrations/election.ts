@@ -1,6 +1,7 @@
 // Heartbeats keep a leader in office, and their absence starts an election (Raft §5.2).
 
 import type { Flight, NodeId } from "splitbrain";
+import { CannotStage } from "../../../engine/demonstrations/staging.js";
 import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import { calm, sizeOf } from "../../key-value/demonstrations/cluster.js";
 import type { Demonstration } from "../../key-value/demonstrations/staging.js";
@@ -16,6 +17,7 @@ export const election: Demonstration = {
   ],
 
   *script(staging) {
+    if (staging.isOff("random-election-timeout")) throw new CannotStage("it needs random election timeouts");
     const { leader, followers } = yield* calm(staging, 0);
     const old = staging.name(leader);
     const term = termOf(staging, leader);

@@ -5,7 +5,7 @@ import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import { applyEverywhere, calm, complete, cutOff, elect, put } from "../../key-value/demonstrations/cluster.js";
 import type { Demonstration } from "../../key-value/demonstrations/staging.js";
 import { nextIndex } from "../command.js";
-import { isOff, termOf } from "./servers.js";
+import { termOf } from "./servers.js";
 
 export const logRepair: Demonstration = {
   title: DEMONSTRATIONS.raft["log-repair"],
@@ -58,8 +58,6 @@ export const logRepair: Demonstration = {
     const hasMatch = () => (progress()?.matchIndex ?? 0) >= guess - 1;
     const hasBackedUp = () => (progress()?.nextIndex ?? guess) <= index || hasMatch();
     yield* staging.until(hasBackedUp, `${leaderName} did not back up`, "slow", stale);
-    if (isOff(staging, "log-consistency-check"))
-      return `${name} does not check the previous entry, so nothing repairs its log.`;
     yield* staging.stepDone(
       `${name} rejects each AppendEntries whose previous entry it lacks. So ${leaderName} has backed up nextIndex, from ${guess} to ${progress()?.nextIndex}.`,
     );

@@ -5,7 +5,7 @@ import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import { applyEverywhere, calm, majorityOf, put, sizeOf } from "../../key-value/demonstrations/cluster.js";
 import type { Demonstration } from "../../key-value/demonstrations/staging.js";
 import { nextIndex } from "../command.js";
-import { isOff, termOf } from "./servers.js";
+import { termOf } from "./servers.js";
 
 export const replication: Demonstration = {
   title: DEMONSTRATIONS.raft.replication,
@@ -16,6 +16,7 @@ export const replication: Demonstration = {
     "A majority has it, so it is committed",
     "Every server applies the entry",
   ],
+  otherRules: ["majority-to-commit"],
 
   *script(staging) {
     const { leader, followers, clients } = yield* calm(staging);
@@ -39,18 +40,21 @@ export const replication: Demonstration = {
     const isSent = () => staging.scene.frame.flights.some(carriesEntries) || followers.some(hasEntry);
     yield* staging.until(isSent, "no follower got the entry", "slow", leader);
     yield* staging.halfway(carriesEntries);
+    const committed = `${name} committed “${write().text}” at index ${index}`;
+    const commit = () => staging.until(() => write().committed, "the entry was not committed", "slow", leader);
+    if (staging.isOff("majority-to-commit")) {
+      yield* commit();
+      return `${committed} without waiting for a majority, so a crash could have lost it.`;
+    }
     yield* staging.stepDone(`${name} sends the entry to every follower in an AppendEntries message.`);
 
-    yield* staging.until(() => write().committed, "the entry was not committed", "slow", leader);
+    yield* commit();
     yield* staging.stepDone(
       `${name} has enough acknowledgements, commits entry ${index}, and replies. Its next AppendEntries tells the followers.`,
     );
 
     yield* staging.until(() => write().returned, "the client got no reply");
     yield* applyEverywhere(staging);
-    const committed = `${name} committed “${write().text}” at index ${index}`;
-    if (isOff(staging, "majority-to-commit"))
-      return `${committed} without waiting for a majority, so a crash could have lost it.`;
     return (
       `${committed} once ${majorityOf(staging)} of ${sizeOf(staging)} servers had stored it. ` +
       "Any majority that elects a later leader includes one of them."

@@ -5,4 +5,3 @@ import type { ServiceStaging } from "../../key-value/demonstrations/staging.js";
 
 export const termOf = (staging: ServiceStaging, id: NodeId): number => staging.node(id).server?.term ?? 0;
 export const leads = (staging: ServiceStaging, id: NodeId): boolean => staging.node(id).server?.role === "leader";
-export const isOff = ({ scene }: ServiceStaging, rule: string): boolean => scene.frame.rulesOff.includes(rule);

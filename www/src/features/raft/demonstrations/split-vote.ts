@@ -6,7 +6,7 @@ import { CannotStage } from "../../../engine/demonstrations/staging.js";
 import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import { calm, majorityOf } from "../../key-value/demonstrations/cluster.js";
 import type { Demonstration, ServiceStaging } from "../../key-value/demonstrations/staging.js";
-import { isOff, leads, termOf } from "./servers.js";
+import { leads, termOf } from "./servers.js";
 
 export const splitVote: Demonstration = {
   title: DEMONSTRATIONS.raft["split-vote"],
@@ -17,6 +17,7 @@ export const splitVote: Demonstration = {
     "The candidates time out and try again",
   ],
   rule: () => "one-vote-a-term",
+  otherRules: ["majority-to-win"],
 
   *script(staging) {
     const { config } = staging.scene;
@@ -35,7 +36,7 @@ export const splitVote: Demonstration = {
 
     const winners = yield* countVotes(staging, election);
     if (winners.length > 1) {
-      const cause = isOff(staging, "one-vote-a-term")
+      const cause = staging.isOff("one-vote-a-term")
         ? "servers voted for several candidates, so each got a majority"
         : "an election rule is off";
       return `${list(winners)} each won term ${term}, because ${cause}. They can now write different entries at the same index.`;
@@ -48,7 +49,7 @@ export const splitVote: Demonstration = {
     const hasRetried = (id: NodeId) => termOf(staging, id) > term;
     yield* staging.until(() => followers.some(hasRetried), "no candidate timed out");
     const split = `Nobody got ${majorityOf(staging)} votes in term ${term}`;
-    const areTimeoutsEqual = isOff(staging, "random-election-timeout");
+    const areTimeoutsEqual = staging.isOff("random-election-timeout");
     if (areTimeoutsEqual) {
       const laterWinners = yield* countVotes(staging, election);
       if (laterWinners.length === 0)

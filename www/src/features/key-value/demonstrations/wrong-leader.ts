@@ -25,7 +25,9 @@ export const wrongLeader: Demonstration = {
     const { leader, followers } = yield* calm(staging);
     const old = staging.name(leader);
     yield* staging.act({ do: "crash", node: leader });
-    // The server that the client asks next must lose the election.
+    // The server that the client asks next must lose the election. A late heartbeat would reset its postponed timer.
+    const isSilent = () => staging.scene.frame.flights.every(({ from }) => from !== leader);
+    yield* staging.until(isSilent, "messages kept arriving", "brisk");
     const [, longestTimeout] = staging.scene.config.electionTimeout;
     yield* staging.act({ do: "postpone", node: followers[0], timer: "election", by: 2 * longestTimeout });
     const successor = staging.name(yield* elect(staging, followers.toReversed()));

@@ -11,7 +11,6 @@ use super::state::{ClusterState, Event, Remedy};
 use crate::base::counted;
 use crate::base::time::Time;
 use crate::cluster::member::Member;
-use crate::cluster::overload::backlog;
 use crate::cluster::watch::Watch;
 use crate::protocols::kv::Service;
 use crate::protocols::mapreduce::{JobView, Rule, Stage};
@@ -188,7 +187,7 @@ sentences! {
             when (let Some(leader) = now.leader && let Some(other) = now.member_in_later_term())
             with (leader = now.name(leader), term = now.term(leader), other = now.name(other), later = now.term(other));
         "{leader} leads term {term}, but is overloaded: {writes} wait for its disk."
-            when (let Some(leader) = now.leader && let Some(writes) = backlog(now.world, leader))
+            when (let Some(leader) = now.leader && let Some(writes) = now.leader_backlog())
             with (leader = now.name(leader), term = now.term(leader), writes = counted(writes, "write"));
         "{leader} leads term {term} and is serving steady traffic from {clients}."
             when (let Some(leader) = now.leader && !now.loaded_clients().is_empty() && now.missing_heartbeats().is_empty())
@@ -272,6 +271,8 @@ sentences! {
             when (now.remedy() == Some(Remedy::Resume));
         "The load causes elections: heartbeats queue behind one disk write per request. Switch on Batching."
             when (now.is_overloaded());
+        "Each request is a disk write of its own, and the disk cannot keep up. Switch on Batching."
+            when (now.leader_backlog().is_some());
         "Wait: the others will elect a leader."
             when (now.leader_without_majority().is_some());
         "{leader} will step down when it sees the higher term."

@@ -9,6 +9,7 @@ use crate::cluster::headline_events::{Decisive, MIN_EVENT_TIME, Rank, Report};
 use crate::cluster::member::client;
 use crate::cluster::member::phrases::Topic;
 use crate::cluster::member::{Member, View};
+use crate::cluster::overload::backlog;
 use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{Roster, leader, server};
 use crate::cluster::watch::Watch;
@@ -212,6 +213,12 @@ impl<'a> ClusterState<'a> {
         if self.focus == Some(Focus::Raft) { "send a command" } else { "put a key" }
     }
 
+    /// Returns the number of waiting writes of a leader that could commit, if they hold back its heartbeats.
+    pub(super) fn leader_backlog(&self) -> Option<u64> {
+        backlog(self.world, self.leader.filter(|_| self.leader_can_commit)?)
+    }
+
+    /// Returns true if the load has caused an election.
     pub(super) fn is_overloaded(&self) -> bool {
         self.watch.news().is_overloaded
     }

@@ -29,7 +29,8 @@ const SHORT: [&str; 4] = [
 
 /// Sentences that need a load, a chosen system, or a fault of MapReduce. The random runs have none of these,
 /// so [`taught`] stages them.
-const STAGED: [&str; 30] = [
+const STAGED: [&str; 31] = [
+    "Each request is a disk write of its own, and the disk cannot keep up. Switch on Batching.",
     "{leader} leads term {term}, but is overloaded: {writes} wait for its disk.",
     "The load causes elections: heartbeats queue behind one disk write per request. Switch on Batching.",
     "The coordinator pings its workers. If one stays silent, its tasks and its completed maps run again.",

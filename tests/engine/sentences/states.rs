@@ -324,6 +324,10 @@ pub(crate) const HINTS: &[Judgement] = &[
         "The load causes elections: heartbeats queue behind one disk write per request. Switch on Batching.",
         |now, _| has_concurrent_requests(now.world),
     ),
+    (
+        "Each request is a disk write of its own, and the disk cannot keep up. Switch on Batching.",
+        |now, _| now.world.disk(now.leader.unwrap()).unwrap().pending.len() > 1,
+    ),
     ("Wait: the others will elect a leader.", |now, _| is_lonely(now, now.leader) && will_commit(now, &[])),
     ("{leader} will step down when it sees the higher term.", |now, gaps| {
         let leader = gaps.node(now, 0);

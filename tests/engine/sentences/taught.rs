@@ -469,7 +469,8 @@ fn elections_under_a_load_are_explained_and_batching_ends_them() {
     let blames_load = |said: Headline| said.hint.starts_with("The load causes elections");
 
     let mut lab = under_load(false);
-    assert!(!blames_load(lab.play_until("S2 leads term 1, but is overloaded: ")));
+    let said = lab.play_until("S2 leads term 1, but is overloaded: ");
+    assert!(said.hint.starts_with("Each request is a disk write of its own"), "{said:?}");
     assert!(blames_load(lab.play_until("S1 timed out: S2's heartbeats are stuck behind ")));
     let first_election = lab.0.world().now();
     assert!((0..100).all(|_| blames_load(lab.play(20))));

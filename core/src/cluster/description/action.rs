@@ -58,11 +58,9 @@ pub(super) fn sentence(
                 && matches!(&**old, MemberConfig::Server(old) if old.max_raft_state != new.max_raft_state) =>
         {
             let limit = new.max_raft_state.map_or("off".into(), |bytes| crate::base::counted(bytes, "byte"));
-            // The servers change in a row, and only the last step is news.
-            if roster.servers().last() != Some(*node) {
-                return Sentence::quiet(format!("{}'s maxraftstate is now {limit}.", names.of(*node)));
-            }
-            format!("Every server's maxraftstate is now {limit}.")
+            // The servers change in a row at one instant, so a list of steps needs only the last.
+            let topic = if roster.servers().last() == Some(*node) { Topic::Fault } else { Topic::Quiet };
+            return Sentence::plain(topic, format!("Every server's maxraftstate is now {limit}."));
         }
         Action::Configure(node, config) => describe_configuration(&names.of(*node), config),
         Action::Call(node, _) if let Some(Intervention::ClockOffset(offset)) = step.intervention() => {

@@ -24,7 +24,7 @@ import { drawLabs, sectionOfLab } from "./labs.js";
 import { countDone, drawAnswers, drawGroup, drawTiles } from "./parts.js";
 import { pictureStyle } from "./pictures/picture.js";
 import { catalogueStyle } from "./style.js";
-import "../free-play.js";
+import "./free-play.js";
 import { progress } from "../../../ui/progress.js";
 import "../story-editor.js";
 

@@ -4,11 +4,11 @@ import { errorText, inWords } from "@splitbrain/shared/format.js";
 import { css, html } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Feat } from "splitbrain";
-import { extras } from "../../engine/extras.js";
-import { isChecked } from "../../ui/dom/dom.js";
-import { Styled } from "../../ui/panel.js";
-import { progress, saveProgress } from "../../ui/progress.js";
-import { managed } from "./achievements/achievements.js";
+import { extras } from "../../../engine/extras.js";
+import { isChecked } from "../../../ui/dom/dom.js";
+import { Styled } from "../../../ui/panel.js";
+import { progress, saveProgress } from "../../../ui/progress.js";
+import { managed } from "../achievements/achievements.js";
 
 @customElement("sb-free-play")
 export class FreePlay extends Styled {

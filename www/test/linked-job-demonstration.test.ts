@@ -32,16 +32,24 @@ async function runOwnJob(): Promise<Connection> {
   return connection;
 }
 
-test("the program and the files stay, and the user can go back to the run", async () => {
+test("it runs the small word count, and keeps the user's program, files and run", async () => {
   const connection = await runOwnJob();
   const { recorded } = connection;
   await openDemonstration(connection, "mapreduce", "combiner");
   await jobRunner(connection, () => {}).start(withCombiner);
-  expect(jobStateOf(connection)).toMatchObject({ source: PROGRAM, draft: { input: "own", files: FILES } });
+  expect(viewOf(connection).frame.job?.app).toBe("word-count");
+  expect(jobStateOf(connection)).toMatchObject({
+    code: { text: PROGRAM },
+    draft: { input: "short-texts", files: FILES },
+  });
 
   await connection.takeBack();
   expect(JSON.parse(connection.recorded ?? "").acts).toEqual(JSON.parse(recorded ?? "").acts);
   expect(viewOf(connection).config.workers).toBe(7);
+  expect(jobStateOf(connection)).toMatchObject({
+    source: PROGRAM,
+    draft: { input: "run", brought: [{ name: "mine.txt" }] },
+  });
 });
 
 test("after a reload the files come back, even if the column has never shown the restored run", async () => {

@@ -1,9 +1,11 @@
 // How a tab keeps its runs for a reload, with maps in place of the browser's storage.
 
 import { beforeEach, expect, test, vi } from "vitest";
+import { openDemonstration } from "../src/app/navigation/demonstration.js";
 import { RunKeeper } from "../src/app/shell/reload.js";
 import { LargeRun, removeOldRuns } from "../src/engine/large-runs.js";
-import { advance, connectTo } from "./connection.js";
+import type { SavedSession } from "../src/engine/session-run.js";
+import { advance, connect, connectTo } from "./connection.js";
 
 const database = vi.hoisted(() => new Map<string, string>());
 vi.mock("idb-keyval", () => ({
@@ -72,6 +74,20 @@ test("only the old runs of other tabs are cleaned up", async () => {
   referTo("splitbrain.run/1/own");
   await removeOldRuns();
   expect([...database.keys()]).toEqual(kept);
+});
+
+test.each([true, false])("a reload remembers whether the run is the visitor's own (%s)", async (isOwn) => {
+  const storage = new Map<string, string>();
+  vi.stubGlobal("sessionStorage", { getItem: storage.get.bind(storage), setItem: storage.set.bind(storage) });
+  const before = await connectTo("raft");
+  if (isOwn) await before.act({ do: "crash", node: 0 });
+  new RunKeeper("raft", before, () => "").save();
+
+  const after = connect();
+  const keeper = new RunKeeper("raft", after, () => "");
+  await keeper.restore((await keeper.read()) as SavedSession);
+  await openDemonstration(after, "raft", "reboot");
+  expect(after.replacedRuns).toHaveLength(isOwn ? 1 : 0);
 });
 
 test("a run whose entry is gone is reported as lost", async () => {

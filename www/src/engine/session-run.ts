@@ -26,6 +26,8 @@ export interface SavedSession {
   readonly reading?: SuspendedStory;
   /** The link that the run was opened from; empty if there is none. */
   readonly hash: string;
+  /** False if the visitor has not changed the run, so that a link may replace it for good. Releases up to 1.1 stored none. */
+  readonly isOwn?: boolean;
   /** Set if the storage had no room for the other branches. */
   readonly isPruned?: boolean;
 }

@@ -83,7 +83,7 @@ export class RunKeeper {
   readonly keep = async (): Promise<void> => {
     await this.#writeLarge();
     const opened = this.connection.view?.opened;
-    if (opened === this.#warnedAbout || this.save()) return;
+    if (opened === this.#warnedAbout || this.save() || this.connection.demonstration) return;
     this.#warnedAbout = opened;
     this.connection.say(AT_RISK, "error");
   };
@@ -126,10 +126,10 @@ export class RunKeeper {
   }
 
   #session(): SavedSession | null {
-    const { replacedRuns: left, story } = this.connection;
+    const { replacedRuns: left, story, isOwnRun: isOwn } = this.connection;
     const run = this.connection.suspend();
     const text = story?.context.listed?.text ?? null;
-    return run && { run, left, story: text, reading: story?.suspend(), hash: this.link() };
+    return run && { run, left, story: text, reading: story?.suspend(), hash: this.link(), isOwn };
   }
 }
 
@@ -142,6 +142,7 @@ async function reopen(connection: Connection, saved: SavedSession): Promise<void
     if (!later) throw new Error(DOWNLOAD_FAILED);
     await later.reopen(connection, saved);
   }
+  if (saved.isOwn === false) connection.isOwnRun = false;
   connection.restoreLeft(saved.left);
   if (saved.isPruned) connection.say("The browser had room for only the current branch of your run.");
 }

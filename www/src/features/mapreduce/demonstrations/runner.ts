@@ -5,9 +5,10 @@ import type { Connection } from "../../../engine/connection.js";
 import { repairs } from "../../../engine/demonstrations/leftovers.js";
 import { Runner } from "../../../engine/demonstrations/runner.js";
 import { clusterOf } from "../cluster.js";
+import { FIRST_DRAFT } from "../job-draft.js";
 import { runDraft } from "../run.js";
 import { jobsIn } from "../saved-jobs.js";
-import { type JobDraft, jobStateOf } from "../state.js";
+import { type JobDraft, type JobState, jobStateOf } from "../state.js";
 import { type Demonstration, JobStaging } from "./staging.js";
 
 /** Another worker must be there to take a task over. */
@@ -38,6 +39,7 @@ export function jobRunner(connection: Connection, changed: () => void): Runner<J
   async function prepare({ cluster, combine }: Demonstration): Promise<boolean> {
     const { view } = connection;
     if (!view) return false;
+    if (connection.askedDemonstration) chooseFirstJob(state);
     const own = settings();
     const workers = Math.max(MIN_WORKERS, own.cluster.workers ?? 0);
     const borrowed = { cluster: { ...own.cluster, workers, ...cluster }, combine: combine ?? own.combine };
@@ -59,4 +61,13 @@ export function jobRunner(connection: Connection, changed: () => void): Runner<J
     changed();
   });
   return runner;
+}
+
+/**
+ * Chooses the small word count, because the user's last job may be broken, or too large to show its records. The menus
+ * keep the user's own program and files.
+ */
+function chooseFirstJob(state: JobState): void {
+  const { program, input, skipHeader, reduceTasks, records, combine } = FIRST_DRAFT;
+  state.change({ program, input, skipHeader, reduceTasks, records, combine });
 }

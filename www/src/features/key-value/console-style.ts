@@ -129,6 +129,12 @@ export const consoleStyle = css`
       margin-top: 0;
       padding: 0;
     }
+    /* In a low window an empty transcript would push the demonstrations out of sight. */
+    @media (max-height: 800px) {
+      .transcript:not(:has(li)) {
+        display: none;
+      }
+    }
     .transcript button {
       border-radius: 9px;
     }

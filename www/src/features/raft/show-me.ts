@@ -3,6 +3,7 @@
 import { css } from "lit";
 import { customElement } from "lit/decorators.js";
 import { ShowMe } from "../../ui/show-me/show-me.js";
+import { PHONE } from "../../ui/show-me/style.js";
 import type { ServiceStaging } from "../key-value/demonstrations/staging.js";
 import { OF_RAFT } from "./demonstrations/all.js";
 
@@ -24,6 +25,23 @@ export class RaftShowMe extends ShowMe<ServiceStaging> {
       gap: 4px;
       padding-inline: 6px 2px;
       font-size: 12px;
+    }
+    /* “More” takes the place of the fourth button. */
+    @container ${PHONE} {
+      .offer {
+        grid-template-columns: 1fr 1fr;
+        gap: 4px;
+      }
+      .offer > .link {
+        grid-area: 2 / 2;
+        text-align: center;
+      }
+      .choices {
+        display: contents;
+      }
+      [aria-expanded="false"] + .choices :nth-child(4):not(.last) {
+        display: none;
+      }
     }
   `;
 

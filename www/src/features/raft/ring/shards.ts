@@ -128,17 +128,12 @@ function drawAgent(context: Context, node: Node, box: Box, fault: string, activi
   // In a command, the number after “at” is a version.
   const spelled =
     node.kind === "user" && box.width >= 170 ? activity.replace(/ at (\d+)$/, " at version $1") : activity;
+  const kind = node.kind === "user" ? "client" : node.kind;
   const drawing = svg`${drawCardBox(box, 10)}
     <text class="bold" x=${n(box.x + 11)} y=${n(box.y + 19)} font-size="13">${node.name}
-      <tspan class=${fault ? "trouble" : "soft"} font-weight="400" font-size="12">${fault || node.kind}</tspan></text>
+      <tspan class=${fault ? "trouble" : "soft"} font-weight="400" font-size="12">${fault || kind}</tspan></text>
     <text class=${activity === "idle" ? "soft" : ""} x=${n(box.x + 11)} y=${n(box.y + 36)} font-size="12">${fitted(spelled, box.width - 20, 12)}</text>`;
-  return nodeButton(
-    context,
-    node,
-    "client",
-    [node.name, node.kind, fault, activity].filter(Boolean).join(", "),
-    drawing,
-  );
+  return nodeButton(context, node, "client", [node.name, kind, fault, activity].filter(Boolean).join(", "), drawing);
 }
 
 /** Draws a server of the store in the colour of its term, or a replica in grey. Only a leader is filled. */

@@ -3,12 +3,12 @@
 import { html } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Action } from "splitbrain";
-import { clock } from "../engine/clock.js";
+import { clock, tracked } from "../engine/clock.js";
 import { type Held, hold, type Sentence } from "../features/run/headline/hold.js";
 import { isDecisive } from "../model/headline.js";
-import { homeAction } from "../model/home-action.js";
+import { type HomeAction, homeAction } from "../model/home-action.js";
 import type { View } from "../model/view.js";
-import { Connected } from "../ui/panel.js";
+import { Connected, DOWNLOAD_FAILED } from "../ui/panel.js";
 import { captionStyle } from "./style/home.js";
 
 @customElement("sb-home-caption")
@@ -30,17 +30,25 @@ export class HomeCaption extends Connected {
   override render() {
     if (!this.view) return html`<p>A Raft cluster is starting in your browser.</p>`;
     const { label, hint, effect } = homeAction(this.view);
-    const isWaiting = effect.length === 0 && this.connection.playing;
+    const isWaiting = effect !== "repair" && effect.length === 0 && this.connection.playing;
     // A button with `disabled` would lose the focus.
     return html`<p>${this.#wasPressed ? "" : "This Raft cluster runs in your browser."} ${this.#held?.shown.text}</p>
       <button title=${hint} aria-disabled=${isWaiting} @click=${() => void this.#press(effect)}>${label}</button>`;
   }
 
-  async #press(effect: readonly Action[]) {
+  async #press(effect: HomeAction["effect"]) {
     this.#wasPressed = true;
-    if (effect.length > 0) await this.connection.act(...effect);
+    const actions = effect === "repair" ? await this.#repairs() : effect;
+    if (actions.length > 0) await this.connection.act(...actions);
     this.#held = null;
     this.requestUpdate();
     this.connection.play();
+  }
+
+  async #repairs(): Promise<readonly Action[]> {
+    const repairs = await tracked(import("../model/repairs.js")).catch(() =>
+      this.connection.say(DOWNLOAD_FAILED, "error"),
+    );
+    return repairs && this.view ? repairs.repairAll(this.view).effect : [];
   }
 }

@@ -3,20 +3,20 @@
 import type { Action, Frame } from "splitbrain";
 import type { Offer } from "./fault-table.js";
 import { partOf } from "./members.js";
-import { repairAll } from "./repairs.js";
 import type { View } from "./view.js";
 
 export interface HomeAction extends Pick<Offer, "label" | "hint"> {
-  /** Empty while an election is under way. */
-  readonly effect: readonly Action[];
+  /** Empty while an election is under way. The code of the repairs is not in the first load, so they are only named. */
+  readonly effect: readonly Action[] | "repair";
 }
 
 /** Crashing the leader also restarts the servers that are down, so that a majority is left after any number of presses. */
-export function homeAction(view: Pick<View, "frame" | "config">): HomeAction {
+export function homeAction(view: Pick<View, "frame">): HomeAction {
   const { leader, nodes } = view.frame;
   const label = "Crash the leader";
-  if (leader === null)
-    return mayBeStuck(view.frame) ? repairAll(view) : { label, hint: "Wait for the election", effect: [] };
+  if (leader === null && mayBeStuck(view.frame))
+    return { label: "Repair all", hint: "Faults may keep the cluster from electing a leader", effect: "repair" };
+  if (leader === null) return { label, hint: "Wait for the election", effect: [] };
 
   const restarts = nodes
     .filter(({ status }) => status === "down")

@@ -58,9 +58,9 @@ function laboratoryKeys(workspace: Workspace) {
     e: () => workspace.presenter.set(true),
     d: () => workspace.scenes.next(),
     h: () => void connection.act({ do: "heal" }),
-    c: () => selection.act("crash"),
-    i: () => selection.act("isolate"),
-    t: () => selection.act("fire"),
+    c: () => void selection.act("crash"),
+    i: () => void selection.act("isolate"),
+    t: () => void selection.act("fire"),
     w: () => {
       const step = connection.view && headline(connection.view).step;
       if (step !== null) void panels.showCauses(step);

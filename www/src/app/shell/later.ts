@@ -23,3 +23,4 @@ import "../share/share.js";
 export { removeOldRuns } from "../../engine/large-runs.js";
 export { openLinked, reopen } from "../../features/lessons/linked.js";
 export { watch } from "../../features/lessons/quiz.js";
+export { toggles, whyNothing } from "../../model/toggles.js";

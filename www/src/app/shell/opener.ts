@@ -2,7 +2,6 @@
 
 import { tracked } from "../../engine/clock.js";
 import { PROTOCOL } from "../../model/fragments.js";
-import { SHARDS_MIX, startLoad } from "../../model/load.js";
 import { PLACES, type Route, type RunPlace } from "../../model/places.js";
 import { isStarted } from "../../ui/progress.js";
 import { openLink } from "./address.js";
@@ -85,7 +84,13 @@ export class Opener extends Controller {
   async loadShards(): Promise<void> {
     const { connection } = this.workspace;
     const users = connection.view?.frame.nodes.filter(({ kind }) => kind === "user") ?? [];
-    if (users.length > 0) await connection.act(...users.map((user) => startLoad(user, SHARDS_MIX))).catch(() => {});
+    if (users.length === 0) return;
+    try {
+      const { SHARDS_MIX, startLoad } = await tracked(import("../../model/load.js"));
+      await connection.act(...users.map((user) => startLoad(user, SHARDS_MIX)));
+    } catch (error) {
+      connection.showError(error);
+    }
   }
 
   /** Reopens the run that the place had before a reload. If `link` then replaces it, the visitor can go back to it. */

@@ -4,7 +4,6 @@
 import { beforePaint, tracked } from "../../engine/clock.js";
 import { followedWay, type Highlight, highlightOf, type OperationRef } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
-import { toggles, whyNothing } from "../../model/toggles.js";
 import type { View } from "../../model/view.js";
 import { isNarrow } from "../../ui/dom/dom.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
@@ -76,16 +75,17 @@ export class SelectionState extends Controller {
    * Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that is
    * not possible.
    */
-  act(command: "crash" | "isolate" | "fire"): void {
+  async act(command: "crash" | "isolate" | "fire"): Promise<void> {
     const { connection } = this.workspace;
     const { view } = connection;
-    if (!view || !this.selected || !("node" in this.selected)) {
-      connection.say("Select a node first: click it, or Tab to the stage and press Enter on it.");
-      return;
-    }
+    if (!view || !this.selected || !("node" in this.selected))
+      return connection.say("Select a node first: click it, or Tab to the stage and press Enter on it.");
+
     const { node } = this.selected;
-    const why = whyNothing(view.frame, node, command);
+    const later = await loadLater();
+    if (!later) return connection.say(DOWNLOAD_FAILED, "error");
+    const why = later.whyNothing(view.frame, node, command);
     if (why) connection.say(why);
-    else void connection.act(...toggles(view.frame, node)[command]);
+    else await connection.act(...later.toggles(view.frame, node)[command]);
   }
 }

@@ -31,6 +31,7 @@ export class CardRoom extends Controller {
     // The size also changes when the card leaves the page or comes back, and `hasCard` with it.
     this.workspace.requestUpdate();
     this.#column?.style.setProperty("--card-height", `${this.card.offsetHeight}px`);
+    this.#column?.scrollTo(0, 0);
     this.card.scrollIntoView({ block: "nearest" });
   }
 }

@@ -131,8 +131,8 @@ export class Scenes extends Controller {
 
   /** Shows a view. In the laboratory that changes the address. */
   choose(scene: Scene): void {
-    if (this.workspace.place) send(this.workspace, "sb-go", this.#addressOf(scene));
-    else this.chosen = scene;
+    if (!this.workspace.place) this.chosen = scene;
+    else if (scene !== this.shown) send(this.workspace, "sb-go", this.#addressOf(scene));
   }
 
   /** Shows the next view, and the first one after the last. */

@@ -27,6 +27,7 @@ export const columnStyle = css`
   .with-card > .column {
     min-height: min(var(--card-height, 0px) + 8px, 55dvh);
     scroll-padding-block: 4px;
+    overflow-anchor: none;
   }
   .column:focus-visible {
     outline-offset: -2px;

@@ -21,9 +21,17 @@ test("an item of the labs waits for the keyboard at every stop, and leads to the
   await lab.conclude();
   await lab.demonstration.getByRole("link", { name: "Persistence" }).click();
   await headline.getByText("saves to disk").waitFor();
+  await lab.demonstration.getByText("commitIndex 2, 2 keys in the store").waitFor();
   expect(await lab.button(/my run/).count(), "a demonstration's run is not the visitor's").toBe(0);
 
   await lab.button("End the demonstration").press("Enter");
   expect(await lab.button("Reboot a server").evaluate((button) => button.matches(":focus"))).toBe(true);
   expect(new URL(page.url()).hash, "a reload keeps the run").toBe("#raft");
+
+  // A job's demonstration chooses its view, which must add nothing to the browser's history.
+  await lab.go("Learn");
+  await page.getByRole("link", { name: /Atomic rename/ }).click();
+  await lab.conclude();
+  await page.goBack();
+  expect(new URL(page.url()).hash).toBe("#learn");
 });

@@ -51,7 +51,7 @@ async function start(connection: Connection, demonstration: Demonstration) {
 
 test("every line waits for Next, and its sentence stays until the next stop", async () => {
   const { runner, next, seen } = await start(await connectTo("raft"), OF_RAFT["two-leaders"]);
-  for (const reached of [1, 2, 3]) {
+  for (const reached of [1, 2, 3, 4]) {
     const { headline } = seen();
     expect([runner.reached, runner.conclusion]).toEqual([reached, null]);
     expect(await next()).toEqual([headline]);

@@ -314,9 +314,10 @@ describe("the stops of the labs' items", () => {
             .find(({ peer }) => peer === id)?.nextIndex ?? 0;
         expect(newest(at(2)).committed).not.toBeNull();
         expect(newest(at(1)).logged.map(({ node }) => node)).toEqual([id]);
-        expect(guess(4)).toBeLessThan(guess(3));
-        expect(lastTerm(4)).toBe(lastTerm(3));
-        expect(lastTerm(5)).toBeGreaterThan(lastTerm(4));
+        expect(at(4).frame.flights.map(({ from }) => from)).toContain(id);
+        expect(guess(5)).toBeLessThan(guess(3));
+        expect(lastTerm(5)).toBe(lastTerm(3));
+        expect(lastTerm(6)).toBeGreaterThan(lastTerm(5));
       },
     ],
     [

@@ -1,7 +1,9 @@
 // The demonstrations that Raft offers, and the rules that change how they end.
 
-import { css } from "lit";
+import { count } from "@splitbrain/shared/format.js";
+import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
+import { nameIn, nodeOf } from "../../model/view.js";
 import { ShowMe } from "../../ui/show-me/show-me.js";
 import { PHONE } from "../../ui/show-me/style.js";
 import type { ServiceStaging } from "../key-value/demonstrations/staging.js";
@@ -26,6 +28,22 @@ export class RaftShowMe extends ShowMe<ServiceStaging> {
       padding-inline: 6px 2px;
       font-size: 12px;
     }
+    .state {
+      display: grid;
+      grid-template-columns: auto 1fr;
+      gap: 2px 8px;
+      margin: 6px 0 0;
+      padding: 6px 8px;
+      border-radius: 6px;
+      background: var(--sunk);
+      font-size: 12px;
+    }
+    .state dt {
+      font-weight: 600;
+    }
+    .state dd {
+      margin: 0;
+    }
     /* “More” takes the place of the fourth button. */
     @container ${PHONE} {
       .offer {
@@ -46,4 +64,16 @@ export class RaftShowMe extends ShowMe<ServiceStaging> {
   `;
 
   protected readonly offered = OF_RAFT;
+
+  /** The ring draws neither a vote nor a store, and does not tell disk from memory. */
+  protected override drawCardEnd() {
+    const { frame } = this.view;
+    const node = nodeOf(frame, this.runner.staging?.inspected);
+    if (!node?.durable) return nothing;
+    const { name, durable, server } = node;
+    return html`<dl class="state">
+      <dt>${name}’s disk</dt><dd>currentTerm ${durable.term}, votedFor ${nameIn(frame, durable.votedFor)}, log to ${durable.lastIndex}</dd>
+      <dt>Memory</dt><dd>${server ? `commitIndex ${server.commitIndex}, ${count(server.storeSize, "key")} in the store` : "lost in the crash"}</dd>
+    </dl>`;
+  }
 }

@@ -39,6 +39,7 @@ export const linearizability: Demonstration = {
       return "No order of the operations explains every answer, so this history is not linearizable.";
     if (verdict !== "linearizable")
       return "The order of the log does not decide this history. Open History under Details to check it.";
-    return "Each dot is inside its bar, and in the order of the dots every get returns the latest put. So this history is linearizable.";
+    const middle = overlapping.reply === later.reply ? "put 2, get → 2" : "get → 1, put 2";
+    return `The dots give the order put 1, ${middle}, get → 2. Each get returns the latest put, and each dot is inside its bar, so the history is linearizable.`;
   },
 };

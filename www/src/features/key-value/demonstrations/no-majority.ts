@@ -41,8 +41,8 @@ export const noMajority: Demonstration = {
     yield* staging.act({ do: "restart", node: followers[0] });
     yield* staging.until(() => write().returned, "the write got no answer", "brisk");
     return (
-      `With ${staging.name(followers[0])} back, ${majority} stored the write, and ${name} got its answer. ` +
-      "Without a majority, the service waits rather than confirm a write that could be lost."
+      `With ${staging.name(followers[0])} back, ${majority} stored the write, and the leader answered the request that had been waiting. ` +
+      "The service never confirms a write that could be lost."
     );
   },
 };

@@ -29,7 +29,9 @@ export const installSnapshot: Demonstration = {
     yield* staging.stepDone(`${name} has crashed, and the others have committed three writes without it.`);
 
     const base = yield* discardLogs(staging, leader, follower);
-    yield* staging.stepDone(`The others save their stores as snapshots, and discard their logs up to entry ${base}.`);
+    yield* staging.stepDone(
+      `The others are told to take snapshots now. They save their stores, and discard their logs up to entry ${base}.`,
+    );
 
     const { from } = yield* restartForSnapshot(staging, follower);
     const sender = staging.name(from);

@@ -41,6 +41,9 @@ export class ServiceStaging extends Staging<Demonstration, Scene> {
   /** The operation whose log entries the conclusion cites, if that is not the newest one. */
   cited: OperationId | null = null;
 
+  /** The server whose disk and memory the card lists. */
+  inspected: NodeId | null = null;
+
   protected *play(): Script<string> {
     if (this.without) yield* switchOff(this, this.without);
     const conclusion = yield* this.demonstration.script(this);

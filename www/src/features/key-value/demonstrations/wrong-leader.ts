@@ -20,7 +20,8 @@ export const wrongLeader: Demonstration = {
     if (staging.isOff("ask-last-leader")) throw new CannotStage("it needs clients that remember the leader");
     const [client] = (yield* calm(staging)).clients;
     const name = staging.name(client);
-    yield* complete(staging, client, put(staging, "x", "1"));
+    // The first write finds the leader, so the picture of the second one has no search yet.
+    for (const value of ["0", "1"]) yield* complete(staging, client, put(staging, "x", value));
     yield* applyEverywhere(staging);
     const { leader, followers } = yield* calm(staging);
     const old = staging.name(leader);

@@ -34,6 +34,9 @@ export const crashedMap: Demonstration = {
     yield* staging.stepDone(
       `${worker} crashes before it can rename its files. The coordinator does not know that yet.`,
     );
+    // Writes that are on their way still reach the files.
+    const isSilent = () => staging.scene.frame.flights.every(({ from }) => from !== victim.worker);
+    yield* staging.until(isSilent, "messages kept arriving", () => staging.hop);
     staging.show(isPaper ? itsFiles : { ...itsFiles, opens: { kind: "storage" } });
     yield* staging.stepDone(
       `${worker}’s temporary files stay ${isPaper ? "on its disk" : "in Storage"} as orphans. They may be incomplete, but no task reads them.`,

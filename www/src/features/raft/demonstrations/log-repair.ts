@@ -1,6 +1,6 @@
 // A leader finds the last entry that a follower shares with it, and overwrites the rest (Raft §5.3).
 
-import type { NodeId } from "splitbrain";
+import type { Flight, NodeId } from "splitbrain";
 import { DEMONSTRATIONS } from "../../../model/demonstrations.js";
 import { applyEverywhere, calm, complete, cutOff, elect, put } from "../../key-value/demonstrations/cluster.js";
 import type { Demonstration } from "../../key-value/demonstrations/staging.js";
@@ -14,6 +14,7 @@ export const logRepair: Demonstration = {
     "The others commit different entries",
     "The server restarts with its old log",
     "The consistency check fails",
+    "The leader backs up nextIndex",
     "The leader overwrites the conflict",
   ],
 
@@ -52,14 +53,23 @@ export const logRepair: Demonstration = {
     const guess = (yield* staging.until(progress, `${leaderName} did not take over`, "brisk", leader)).nextIndex;
     yield* staging.act({ do: "restart", node: stale });
     yield* staging.stepDone(
-      `${leaderName} takes over, and ${name} restarts. ${leaderName} assumes that their logs match: its nextIndex for ${name} is ${guess}.`,
+      `${name} restarts after one more election, which ${leaderName} won. A new leader assumes that all logs match: nextIndex is ${guess}.`,
     );
 
     const hasMatch = () => (progress()?.matchIndex ?? 0) >= guess - 1;
+    const isRejection = ({ from, to, reply }: Flight) => reply && from === stale && to === leader;
+    const hasRejected = () => staging.scene.frame.flights.some(isRejection) || hasMatch();
+    yield* staging.until(hasRejected, `${name} did not answer`, "slow", stale);
+    yield* staging.halfway(isRejection);
+    yield* staging.stepDone(
+      `Each AppendEntries names the entry before it. ${name} has no entry ${guess - 1}, so it replies with a rejection (−).`,
+    );
+
     const hasBackedUp = () => (progress()?.nextIndex ?? guess) <= index || hasMatch();
     yield* staging.until(hasBackedUp, `${leaderName} did not back up`, "slow", stale);
+    yield* staging.halfway(({ to }) => to === stale);
     yield* staging.stepDone(
-      `${name} rejects each AppendEntries whose previous entry it lacks. So ${leaderName} has backed up nextIndex, from ${guess} to ${progress()?.nextIndex}.`,
+      `After each rejection, ${leaderName} backs up nextIndex and asks again. It is now ${progress()?.nextIndex}, and before that entry the logs match.`,
     );
 
     yield* staging.until(hasMatch, `${name} did not catch up`, "slow", stale);

@@ -24,6 +24,7 @@ export const reboot: Demonstration = {
       yield* complete(staging, clients[0], put(staging, key, String(nextIndex(staging.scene.frame))));
     yield* applyEverywhere(staging);
     yield* staging.until(() => staging.node(follower).writes.length === 0, `${name} did not save its log`);
+    staging.inspected = follower;
     const { commitIndex } = server();
     yield* staging.stepDone(`Before ${name} replies to anyone, it saves to disk: ${savedState(staging, follower)}.`);
 

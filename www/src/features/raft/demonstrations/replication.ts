@@ -25,9 +25,9 @@ export const replication: Demonstration = {
     const name = staging.name(leader);
     // The client may ask a follower first.
     yield* staging.until(() => write().attempts.some(({ node }) => node === leader), "the client found no leader");
-    yield* staging.halfway(({ from }) => from === clients[0]);
+    const redirected = write().attempts.length > 1 ? ", after a follower has redirected it" : "";
     yield* staging.stepDone(
-      `${staging.name(clients[0])} sends “${write().text}” to ${name}. Only the leader accepts commands.`,
+      `${staging.name(clients[0])} sends “${write().text}” to ${name}${redirected}. Only the leader accepts commands.`,
     );
 
     const { index } = yield* staging.until(() => write().logged[0], "the command did not reach the leader");

@@ -23,6 +23,7 @@ export const twoLeaders: Demonstration = {
     "A client writes to the old leader",
     "The majority elects a new leader",
     "Another client writes a different value",
+    "The two sides have different logs",
   ],
   ending: "Heal the network",
   rule: () => "majority-to-commit",
@@ -57,6 +58,10 @@ export const twoLeaders: Demonstration = {
     );
 
     yield* complete(staging, second, toNewLeader);
+    yield* staging.stepDone(
+      `${staging.name(second)} writes x=${value + 2} through ${staging.name(successor)}, which reaches a majority. The log of ${oldLeader} has x=${value + 1} instead.`,
+    );
+
     const done = `${staging.name(successor)} committed x=${value + 2}`;
     if (stuck().committed)
       return (

@@ -125,9 +125,12 @@ export class Learn extends Connected {
   override connectedCallback() {
     super.connectedCallback();
     const scroller = this.parentElement;
-    scroller?.addEventListener("scroll", () => this.#positions.set(this.section, scroller.scrollTop), {
-      signal: this.signal,
-    });
+    // A scroll event comes with the next frame, and a click may leave the page before that.
+    for (const type of ["scroll", "click"])
+      scroller?.addEventListener(type, () => this.#positions.set(this.section, scroller.scrollTop), {
+        signal: this.signal,
+        capture: true,
+      });
     this.#mustScroll = true;
     this.requestUpdate();
     if (!this.loaded) void this.#load();

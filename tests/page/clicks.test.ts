@@ -43,7 +43,7 @@ async function click(locator: Locator) {
   await locator.page().mouse.click(x, y);
 }
 
-describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)", (size) => {
+describe.each(["laptop", "phone"] as const)("two clicks from the home page (%s)", (size) => {
   const home = { size, hash: "", first: true };
   async function enter(page: Page, system: string): Promise<Lab> {
     await click(page.getByRole("main").getByRole("link", { name: new RegExp(`^${system}`) }));
@@ -51,12 +51,37 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
   }
   const conclusion = (lab: Lab, text: RegExp) => lab.page.getByRole("group", { name: "Demonstration" }).getByText(text);
 
-  test("a put is answered", async ({ arrive }) => {
+  test("a put is answered, a duplicate is skipped, a snapshot is installed, and a leader is replaced", async ({
+    arrive,
+  }) => {
     const lab = await enter(await arrive(home), "Key/value");
     await click(lab.button("Example: put x 1"));
     await seen(lab.transcript.getByRole("button", { name: "C1> put x 1 ok" }));
     // It is the last of the tools, and a laptop has room for all of them.
     if (size === "laptop") await seen(lab.page.getByRole("switch", { name: "No local reads" }));
+
+    await click(lab.button("A lost reply and a retry"));
+    await lab.conclude();
+    await seen(conclusion(lab, /skipped the duplicate/));
+    await lab.rests();
+    await seen(lab.stage.getByRole("button", { name: /^Entry .*duplicate/ }).first());
+    await click(lab.button("Continue"));
+
+    await click(lab.button("A snapshot for a server that fell behind"));
+    await lab.conclude();
+    await seen(conclusion(lab, /installed its snapshot/));
+    await lab.rests();
+    await seen(lab.button(/snapshot: .*installed from S\d/).filter({ hasText: /from S\d/ }));
+    await seen(lab.button("Continue"));
+
+    await lab.page.goBack();
+    await enter(lab.page, "Raft");
+    await lab.button("Crash the leader").waitFor();
+    const old = await lab.leader();
+    await click(lab.button("Crash the leader"));
+    const next = await lab.leader(({ term }) => term > old.term);
+    expect(next.name).not.toBe(old.name);
+    await seen(lab.server(next.name).locator(".body"));
   });
 
   test("a job runs, and a third click follows a key", async ({ arrive }) => {
@@ -78,35 +103,5 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
     await jobs.reach("map", 1);
     await lab.page.locator("sb-mapreduce summary").first().press("Enter");
     await comesIntoSight(jobs.run, "Run, while the cluster's settings are unfolded");
-  });
-
-  test("a leader is replaced", async ({ arrive }) => {
-    const lab = await enter(await arrive(home), "Raft");
-    await lab.button("Crash the leader").waitFor();
-    const old = await lab.leader();
-    await click(lab.button("Crash the leader"));
-    const next = await lab.leader(({ term }) => term > old.term);
-    expect(next.name).not.toBe(old.name);
-    await seen(lab.server(next.name).locator(".body"));
-  });
-
-  test("a duplicate is seen being skipped", async ({ arrive }) => {
-    const lab = await enter(await arrive(home), "Key/value");
-    await click(lab.button("A lost reply and a retry"));
-    await lab.conclude();
-    await seen(conclusion(lab, /skipped the duplicate/));
-    await lab.rests();
-    await seen(lab.stage.getByRole("button", { name: /^Entry .*duplicate/ }).first());
-    await seen(lab.button("Continue"));
-  });
-
-  test("a snapshot is seen being installed", async ({ arrive }) => {
-    const lab = await enter(await arrive(home), "Key/value");
-    await click(lab.button("A snapshot for a server that fell behind"));
-    await lab.conclude();
-    await seen(conclusion(lab, /installed its snapshot/));
-    await lab.rests();
-    await seen(lab.button(/snapshot: .*installed from S\d/).filter({ hasText: /from S\d/ }));
-    await seen(lab.button("Continue"));
   });
 });

@@ -65,7 +65,11 @@ export class Connection {
   draftScope = "";
   subject: Subject | null = null;
   /** The demonstration that is open. */
-  demonstration: { readonly subject: Subject | null; finish(): Promise<void> } | null = null;
+  demonstration: {
+    readonly subject: Subject | null;
+    readonly isAboutTimeline: boolean;
+    finish(): Promise<void>;
+  } | null = null;
   /** The name of the demonstration that an address asks for, until the place's tools have started it. */
   askedDemonstration: string | null = null;
   /** Called after the user has done something to the cluster. */

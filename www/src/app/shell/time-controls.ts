@@ -21,7 +21,7 @@ export function drawTime(workspace: Workspace, theme: Theme) {
       parts.controls.has("timeline")
         ? html`<sb-timeline role=${workspace.place ? "region" : "group"} aria-label="Timeline" .connection=${connection} .view=${panels.view} .theme=${theme}
             .lanes=${workspace.scenes.isAboutJob ? "workers" : lanes} .followed=${selection.followed} ?bare=${isHome}
-            ?slim=${workspace.place && lanes === "servers" && !workspace.scenes.isAboutJob}></sb-timeline>`
+            ?tall=${connection.demonstration?.isAboutTimeline} ?slim=${workspace.place && lanes === "servers" && !workspace.scenes.isAboutJob}></sb-timeline>`
         : nothing
     }`;
 }

@@ -89,6 +89,10 @@ export class Runner<S extends Staging> {
     return view && this.staging ? stopsReached(this.staging.stops, positionOf(view), this.#wanted) : 0;
   }
 
+  get isAboutTimeline(): boolean {
+    return this.staging?.demonstration.isAboutTimeline ?? false;
+  }
+
   /** The conclusion, while the reader is at the last stop. */
   get conclusion(): string | null {
     return this.reached === this.staging?.stops.length ? this.staging.conclusion : null;

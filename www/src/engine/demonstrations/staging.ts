@@ -26,6 +26,8 @@ export interface Outline {
   readonly steps: readonly string[];
   /** The label of the button that ends it after its conclusion, if the repair is worth watching. */
   readonly ending?: string;
+  /** Whether its sentences speak of the timeline, which then has its full height on a phone too. */
+  readonly isAboutTimeline?: boolean;
   /** Returns the name of the rule without which it ends badly. */
   rule?(config: Config): string;
 }

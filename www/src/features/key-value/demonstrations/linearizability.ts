@@ -13,6 +13,7 @@ export const linearizability: Demonstration = {
     "A later get must see the put",
     "The checker looks for one valid order",
   ],
+  isAboutTimeline: true,
 
   *script(staging) {
     const [writer, reader] = (yield* calm(staging, 2)).clients as readonly [NodeId, NodeId];

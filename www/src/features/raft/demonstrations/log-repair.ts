@@ -42,7 +42,7 @@ export const logRepair: Demonstration = {
     yield* complete(staging, second, nextPut());
     yield* applyEverywhere(staging);
     yield* staging.stepDone(
-      `${staging.name(interim)} wins term ${termOf(staging, interim)}, and commits two writes. Its entry ${index} differs from ${name}’s.`,
+      `${staging.name(interim)} wins term ${termOf(staging, interim)}, and commits two writes. ${name}’s entry ${index} is hatched: it has another term, so it conflicts.`,
     );
 
     // A leader's first guess is the end of its own log, so only a later leader guesses too high.
@@ -53,7 +53,7 @@ export const logRepair: Demonstration = {
     const guess = (yield* staging.until(progress, `${leaderName} did not take over`, "brisk", leader)).nextIndex;
     yield* staging.act({ do: "restart", node: stale });
     yield* staging.stepDone(
-      `${name} restarts after one more election, which ${leaderName} won. A new leader assumes that all logs match: nextIndex is ${guess}.`,
+      `${staging.name(interim)} hands over to ${leaderName}, and ${name} restarts. A new leader assumes that all logs match: nextIndex (△) is ${guess}.`,
     );
 
     const hasMatch = () => (progress()?.matchIndex ?? 0) >= guess - 1;
@@ -62,19 +62,19 @@ export const logRepair: Demonstration = {
     yield* staging.until(hasRejected, `${name} did not answer`, "slow", stale);
     yield* staging.halfway(isRejection);
     yield* staging.stepDone(
-      `Each AppendEntries names the entry before it. ${name} has no entry ${guess - 1}, so it replies with a rejection (−).`,
+      `AppendEntries names the previous entry’s index and term. ${name} has no entry ${guess - 1}, so it rejects it (−).`,
     );
 
     const hasBackedUp = () => (progress()?.nextIndex ?? guess) <= index || hasMatch();
     yield* staging.until(hasBackedUp, `${leaderName} did not back up`, "slow", stale);
     yield* staging.halfway(({ to }) => to === stale);
     yield* staging.stepDone(
-      `After each rejection, ${leaderName} backs up nextIndex and asks again. It is now ${progress()?.nextIndex}, and before that entry the logs match.`,
+      `After each rejection, ${leaderName} backs up nextIndex (△) and asks again. It is now ${progress()?.nextIndex}, and before that entry the logs match.`,
     );
 
     yield* staging.until(hasMatch, `${name} did not catch up`, "slow", stale);
     return (
-      `${name} deleted its entry ${index}, and took ${leaderName}’s entries instead. ` +
+      `${name} deleted its entry ${index}, now crossed out, and took ${leaderName}’s entries instead. ` +
       "That is safe: the entry was never committed, so no client was told that it was done."
     );
   },

@@ -1,4 +1,5 @@
-// The timeline has a fixed height, so the picture above it never moves. It grows only when the user unfolds it.
+// The timeline has a fixed height, so the picture above it never moves. It grows when the user unfolds it, and on a
+// phone for a demonstration that is about it.
 
 import { css } from "lit";
 
@@ -38,6 +39,9 @@ export const timelineStyle = css`
     :host {
       height: 62px;
       padding-right: 0;
+    }
+    :host([tall]:not([unfolded])) {
+      height: 106px;
     }
     :host([load]) {
       --chart: 76px;

@@ -41,6 +41,9 @@ export const linearizability: Demonstration = {
     if (verdict !== "linearizable")
       return "The order of the log does not decide this history. Open History under Details to check it.";
     const middle = overlapping.reply === later.reply ? "put 2, get → 2" : "get → 1, put 2";
-    return `The dots give the order put 1, ${middle}, get → 2. Each get returns the latest put, and each dot is inside its bar, so the history is linearizable.`;
+    return (
+      `The dots give the order put 1, ${middle}, get → 2. ` +
+      "Each get returns the latest put, and each dot is inside its bar, so the history is linearizable."
+    );
   },
 };

@@ -67,7 +67,10 @@ export const lostReply: Demonstration = {
     if (second.kind === "remembered")
       return `${server} found the retry in its table of last requests and repeated the answer, so the write took effect once.`;
     if (second.kind === "skipped")
-      return `${twice}, but took effect once: ${server} noted #${write().number} in its table of last requests at entry ${first}, and so skipped the duplicate.`;
+      return (
+        `${twice}, but took effect once: ` +
+        `${server} noted #${write().number} in its table of last requests at entry ${first}, and so skipped the duplicate.`
+      );
     if (second.kind === "refused") return `${twice}, but took effect once: ${server} refused the outdated version.`;
     staging.cited = { client, life: write().life, number: write().number };
     const { reply } = yield* complete(staging, client, { do: "get", key });

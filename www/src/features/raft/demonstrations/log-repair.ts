@@ -42,7 +42,8 @@ export const logRepair: Demonstration = {
     yield* complete(staging, second, nextPut());
     yield* applyEverywhere(staging);
     yield* staging.stepDone(
-      `${staging.name(interim)} wins term ${termOf(staging, interim)}, and commits two writes. ${name}’s entry ${index} is hatched: it has another term, so it conflicts.`,
+      `${staging.name(interim)} wins term ${termOf(staging, interim)}, and commits two writes. ` +
+        `${name}’s entry ${index} is hatched: it has another term, so it conflicts.`,
     );
 
     // A leader's first guess is the end of its own log, so only a later leader guesses too high.

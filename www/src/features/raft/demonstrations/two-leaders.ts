@@ -59,7 +59,8 @@ export const twoLeaders: Demonstration = {
 
     yield* complete(staging, second, toNewLeader);
     yield* staging.stepDone(
-      `${staging.name(second)} writes x=${value + 2} through ${staging.name(successor)}, which reaches a majority. The log of ${oldLeader} has x=${value + 1} instead.`,
+      `${staging.name(second)} writes x=${value + 2} through ${staging.name(successor)}, which reaches a majority. ` +
+        `The log of ${oldLeader} has x=${value + 1} instead.`,
     );
 
     const done = `${staging.name(successor)} committed x=${value + 2}`;

@@ -221,8 +221,9 @@ for (const { by, visitor, hand } of HANDS) {
 
     await drag(true, -10);
     await until(when, (now) => / from .* to /.test(now), "the server is restarted");
+    // The bar shows its new end during the drag, before the run has changed.
+    await until(roles, (now) => now.get(old.name) === "follower", "the picture shows the restart");
     await lab.rests();
-    expect((await roles()).get(old.name)).not.toBe("crashed");
 
     await crash.click();
     expect(await barriers(page)).toEqual([]);

@@ -47,7 +47,7 @@ pub enum Found<N: Node> {
     },
     /// The action replaced this configuration of a node.
     #[cfg(splitbrain_unstable)]
-    Config(Rc<N::Config>),
+    Config(alloc::boxed::Box<N::Config>),
 }
 
 impl<N: Node> Step<N> {

@@ -73,6 +73,8 @@ const demonstration = (lab: Lab, title: string): Panel => ({
   open: () => lab.showMe(title).then(() => lab.conclude()),
   close: async () => {
     await lab.button("End the demonstration").click();
+    // The run plays on only once the cluster is repaired.
+    await idle(lab.page);
     await lab.pause();
   },
 });

@@ -6,7 +6,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { FileText, RecordSource } from "../../../model/job.js";
 import { Panel } from "../../../ui/panel.js";
 import { Answer } from "./answer.js";
-import { drawStep, piecesStyle } from "./pieces.js";
+import { drawStep, piecesStyle, stackStyle } from "./pieces.js";
 
 const PAGE_BYTES = 8_192;
 
@@ -14,13 +14,8 @@ const PAGE_BYTES = 8_192;
 export class JobFileText extends Panel {
   static override styles = [
     piecesStyle,
+    stackStyle,
     css`
-      :host {
-        display: flex;
-        flex-direction: column;
-        gap: 6px;
-        min-height: 0;
-      }
       pre {
         flex: 1 1 auto;
         min-height: 48px;

@@ -136,3 +136,13 @@ export const piecesStyle = css`
     cursor: default;
   }
 `;
+
+/** Stacks the rows of an element, and lets it shrink so that its records can scroll. */
+export const stackStyle = css`
+  :host {
+    display: flex;
+    flex-direction: column;
+    gap: 6px;
+    min-height: 0;
+  }
+`;

@@ -11,7 +11,7 @@ import { LineageController } from "../follow/lineage.js";
 import { JobStateController } from "../state.js";
 import { Answer } from "./answer.js";
 import { outputOrderOf } from "./download.js";
-import { drawKey, drawPages, drawSwatch, piecesStyle } from "./pieces.js";
+import { drawKey, drawPages, drawSwatch, piecesStyle, stackStyle } from "./pieces.js";
 import { recordNoun } from "./words.js";
 
 const PAGE_ROWS = 50;
@@ -25,13 +25,8 @@ interface Order {
 export class JobRecords extends Panel {
   static override styles = [
     piecesStyle,
+    stackStyle,
     css`
-      :host {
-        display: flex;
-        flex-direction: column;
-        gap: 6px;
-        min-height: 0;
-      }
       .scroll {
         flex: 1 1 auto;
         min-height: 48px;

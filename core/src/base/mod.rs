@@ -12,6 +12,7 @@ pub mod tagged;
 pub mod rules;
 pub mod notes;
 mod prose;
+pub(crate) mod spelling;
 #[cfg_attr(not(splitbrain_unstable), path = "unstable_nop.rs")]
 pub(crate) mod unstable;
 
@@ -19,3 +20,5 @@ pub use crate::compat::base::*;
 pub(crate) use prose::counted;
 #[doc(hidden)]
 pub use prose::{join_with_and, with_commas};
+#[doc(hidden)]
+pub use spelling::unknown_word;

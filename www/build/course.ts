@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { firstRunOf, parseCourse, ruleOf } from "../../web/shared/src/examples/course.js";
 
 export const SCENARIOS = join(import.meta.dirname, "../../core/scenarios");
 const TUTORIALS = ["raft", "exactly-once", "mapreduce", "lost-entry", "paxos", "your-raft"];
@@ -13,12 +14,6 @@ function tutorial(name: string) {
   const find = (pattern: RegExp) => pattern.exec(page)?.[1]?.replaceAll(/\s+/g, " ") ?? "";
   return { address, title: find(/<title>(.+)<\/title>/), about: find(/name="description"\s+content="([^"]+)"/) };
 }
-
-/** Returns the rule with which a story runs again; undefined if it has only one run. */
-export const ruleOf = (text: string): string | undefined => /^again with (\S+)$/m.exec(text)?.[1];
-
-/** Returns a story without its second run, which only “Show me” plays. */
-const firstRunOf = (text: string): string => text.replace(/^checkpoint\n/m, "").replace(/\n+again with .*/s, "\n");
 
 /** What the page shows of a scenario before it runs. */
 function listed(name: string) {
@@ -46,24 +41,7 @@ function listed(name: string) {
  * report.
  */
 export function course() {
-  const chapters: { system: string; title: string; about: string; lessons: string[] }[] = [];
-  const names: string[] = [];
-  let chapter: (typeof chapters)[number] | undefined;
-  let system = "";
-  for (const line of readFileSync(join(SCENARIOS, "course.txt"), "utf8").split("\n")) {
-    const [word = "", ...rest] = line.split(" ");
-    if (word === "" || word.startsWith("#")) continue;
-    if (word === "system") system = rest.join(" ");
-    else if (word === "chapter") {
-      chapter = { system, title: rest.join(" "), about: "", lessons: [] };
-      chapters.push(chapter);
-    } else if (word === "about" && chapter) chapter.about = rest.join(" ");
-    else if (word === "stories") chapter = undefined;
-    else {
-      chapter?.lessons.push(word);
-      names.push(word);
-    }
-  }
+  const { chapters, names } = parseCourse(readFileSync(join(SCENARIOS, "course.txt"), "utf8"));
   return {
     course: chapters,
     stories: names.map(listed),

@@ -2,7 +2,8 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { ruleOf, SCENARIOS } from "./course.js";
+import { ruleOf } from "../../web/shared/src/examples/course.js";
+import { SCENARIOS } from "./course.js";
 
 export function ruleStories(): { rule: string; text: string }[] {
   const files = readdirSync(SCENARIOS, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".txt"));

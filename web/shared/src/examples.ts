@@ -1,0 +1,14 @@
+// The example stories and protocols by name, for the command and the library. Each kind is loaded when it is first used.
+
+/**
+ * Returns the text of each story by the name that `story=` takes in the page, such as `raft/election`. `without/RULE` and
+ * `with/RULE` have the same text, with both runs.
+ */
+export async function exampleStories(): Promise<ReadonlyMap<string, string>> {
+  return (await import("./examples/stories.js")).STORIES;
+}
+
+/** Returns the code of each example protocol by its name, such as `paxos`. */
+export async function exampleProtocols(): Promise<ReadonlyMap<string, string>> {
+  return (await import("./examples/protocols.js")).PROTOCOLS;
+}

@@ -113,6 +113,13 @@ export class SplitBrain extends HTMLElement implements Cluster {
     clock.cancel(this.#endTimer);
     SplitBrain.connected.add(this);
     SplitBrain.joined();
+    // An `async` script can define the element before the browser has parsed the story between its tags.
+    if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", () => this.#onParsed());
+    else this.#onParsed();
+  }
+
+  #onParsed() {
+    if (!this.isConnected) return;
     // CSS cannot select the host by its children, so an inline protocol or story is recorded as a custom state.
     if (this.querySelector('[type="text/splitbrain-protocol"]')) this.#states.add("tall");
     if (this.querySelector('[type="text/splitbrain-story"]')) this.#states.add("story");

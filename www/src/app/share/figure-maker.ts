@@ -8,10 +8,11 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import type { FigurePicture, StoryView } from "../../model/emphasis.js";
-import { withOptions } from "../../model/places.js";
-import { copyOrShow, snippet } from "../../ui/dom/copy.js";
+import { type Embedding, phoneHeight } from "../../model/snippet.js";
 import { download, isChecked, textOf } from "../../ui/dom/dom.js";
 import { Styled } from "../../ui/panel.js";
+import type { Snippet } from "../../ui/snippet.js";
+import "../../ui/snippet.js";
 import { picturesOf } from "../embed/picture.js";
 import type { SplitBrain } from "../embed/split-brain.js";
 import type { Workspace } from "../workspace.js";
@@ -34,8 +35,6 @@ const FORMATS = {
 type Format = keyof typeof FORMATS;
 
 const SECOND = 1_000_000;
-
-const LOCAL_SNIPPET = "This snippet works only on this computer. To publish the figure, host the page or save a file.";
 
 @customElement("sb-figure-maker")
 export class FigureMaker extends Styled {
@@ -97,6 +96,7 @@ export class FigureMaker extends Styled {
   @state() private progress: number | null = null;
   @state() private status: string | TemplateResult = "";
   @query("split-brain") private preview!: SplitBrain;
+  @query("sb-snippet") private snippet!: Snippet;
 
   override disconnectedCallback() {
     super.disconnectedCallback();
@@ -142,9 +142,9 @@ export class FigureMaker extends Styled {
       </div>
       <div class="side">
         <fieldset ?disabled=${saving !== null}>${this.#drawSettings()}</fieldset>
-        <button class="primary" title="HTML that shows this figure in your own page"
-          @click=${this.#copySnippet}>Copy snippet</button>
-        ${isReachable(location) ? nothing : html`<p class="hold">${LOCAL_SNIPPET}</p>`}
+        <button class="primary" title="Shows this figure in your own page, in HTML, Markdown or MDX"
+          @click=${() => this.snippet.copyElement()}>Copy snippet</button>
+        <sb-snippet .source=${() => this.#embedding()}></sb-snippet>
         <div class="field" role="group" aria-label="Save as">Save as<div class="row">${saveButtons}</div></div>
         ${saving ? this.#drawProgress(saving) : nothing}
         <p class="soft" role="status">${this.status}</p>
@@ -202,10 +202,10 @@ export class FigureMaker extends Styled {
       @change=${onChange} /></label>`;
   }
 
-  async #copySnippet() {
-    const fragment = withOptions(this.run.link, this.#settings);
-    const text = snippet(fragment, this.#title, this.preview.offsetHeight);
-    this.status = await copyOrShow(text, "Snippet");
+  #embedding(): Embedding {
+    const attributes = this.#settings;
+    const frameHeight = Math.max(this.preview.offsetHeight, phoneHeight(attributes.picture));
+    return { link: this.run.link, attributes, title: this.#title, frameHeight };
   }
 
   async #save(format: Format) {

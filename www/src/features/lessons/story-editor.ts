@@ -1,12 +1,12 @@
 // The page on which a visitor writes a story: a wide editor beside the reference of the language.
 
 import { css, html, nothing } from "lit";
-import { customElement, property, state } from "lit/decorators.js";
+import { customElement, property, query, state } from "lit/decorators.js";
 import type { Forms } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
 import { cancelExtras, extras } from "../../engine/extras.js";
+import { storyEmbedding } from "../../model/snippet.js";
 import { loadEditor } from "../../ui/code-editor/load.js";
-import { snippet } from "../../ui/dom/copy.js";
 import { download, fileOf, textOf } from "../../ui/dom/dom.js";
 import { withCode } from "../../ui/dom/inline-code.js";
 import { drawFileButton } from "../../ui/files/button.js";
@@ -15,6 +15,8 @@ import { encode, STORY } from "@splitbrain/shared/link.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
 import { Connected } from "../../ui/panel.js";
+import type { Snippet } from "../../ui/snippet.js";
+import "../../ui/snippet.js";
 import { ownStory } from "./own-story.js";
 
 const OPEN_STORY = {
@@ -40,10 +42,6 @@ until a leader within 5 s
 answered
 take A majority can go on without the others.
 `;
-
-/** A figure would leave these lines out. */
-const NEEDS_NARRATOR = /^\s*(question|goal|again)\s/m;
-const FIGURE_HEIGHT = 480;
 
 @customElement("sb-own-story")
 export class OwnStory extends Connected {
@@ -116,6 +114,7 @@ export class OwnStory extends Connected {
   @property({ attribute: false }) visited: Connection | null = null;
   @state() private forms: readonly Forms[] | null = null;
   @state() private editorState: "none" | "loading" | "loaded" | "failed" = "none";
+  @query("sb-snippet") private snippet!: Snippet;
 
   override connectedCallback() {
     super.connectedCallback();
@@ -169,9 +168,11 @@ export class OwnStory extends Connected {
         >${busy ? "Running…" : "Run the story"}</button>
         ${busy ? html`<button title="Stops it. The text stays" @click=${cancelExtras}>Cancel</button>` : nothing}
         <button title="Saves the text as a file" @click=${() => download("story.txt", [ownStory.text])}>Save as file</button>
-        <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copy("link")}>Copy link</button>
-        <button title="Lines of HTML that show the story in a page of yours" ?disabled=${busy} @click=${() => void this.#copy("snippet")}>Copy snippet</button>
-      </div>`;
+        <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copyLink()}>Copy link</button>
+        <button title="Shows the story in your own page, in HTML, Markdown or MDX" ?disabled=${busy}
+          @click=${() => this.snippet.copyElement()}>Copy snippet</button>
+      </div>
+      <sb-snippet .source=${() => storyEmbedding(ownStory.text)}></sb-snippet>`;
   }
 
   #drawReference() {
@@ -215,23 +216,16 @@ export class OwnStory extends Connected {
     this.editorState = isLoaded && this.forms ? "loaded" : "failed";
   }
 
-  async #copy(what: "link" | "snippet") {
+  async #copyLink() {
     await ownStory.working(async () => {
       // The URL fragment `#story=` followed by the whole text, encoded.
       const fragment = STORY + (await encode(ownStory.text));
-      const title = /^\s*title (.+)$/m.exec(ownStory.text)?.[1] ?? "A story";
-      const text =
-        what === "link"
-          ? location.href.replace(/#.*$/, "") + fragment
-          : NEEDS_NARRATOR.test(ownStory.text)
-            ? snippet(`${fragment}&controls=step,crash`, title)
-            : snippet(`${fragment}&figure`, title, FIGURE_HEIGHT);
       try {
-        await navigator.clipboard.writeText(text);
+        await navigator.clipboard.writeText(location.href.replace(/#.*$/, "") + fragment);
       } catch {
-        throw new Error(`The browser does not let the page copy the ${what}. Save the story as a file instead.`);
+        throw new Error("The browser does not let the page copy the link. Save the story as a file instead.");
       }
-      this.connection.say(`The ${what} to your story is copied. Nothing is sent anywhere: the text travels inside it.`);
+      this.connection.say("The link to your story is copied. Nothing is sent anywhere: the text travels inside it.");
     });
   }
 

@@ -1,0 +1,74 @@
+// The snippets that show a figure or a cluster in an author's page. Each is valid as HTML, as CommonMark and as MDX, so
+// none has a blank line, a `style` or an event handler.
+
+import { encode, STORY } from "@splitbrain/shared/link.js";
+import { withOptions } from "./places.js";
+
+/** The address at which a site serves the files of `splitbrain copy`, unless its author names another. */
+export const DEFAULT_FOLDER = "/splitbrain/";
+
+/** What a snippet shows. */
+export interface Embedding {
+  /** A fragment that begins with `#run=` or `#story=`. */
+  readonly link: string;
+  /** The other attributes of the element. A boolean attribute has the empty string. */
+  readonly attributes: Readonly<Record<string, string | undefined>>;
+  /** The name of the frame, for screen readers. */
+  readonly title: string;
+  /** A height in pixels that is enough on a phone. Without a script, a frame cannot follow its content. */
+  readonly frameHeight: number;
+}
+
+/** A figure would leave out these lines of a story. */
+const NEEDS_NARRATOR = /^\s*(question|goal|again)\s/m;
+/** The height in pixels of a cluster with its story below it, as on a phone. */
+const NARRATED_HEIGHT = 640;
+
+/** Returns the height in pixels that a usual figure needs on a phone, where a job's stages are below each other. */
+export function phoneHeight(picture?: string): number {
+  if (picture === "logs") return 360;
+  return picture === "flow" ? 800 : 520;
+}
+
+/** Returns how a story is embedded: as a figure, unless it has a question, a goal or a second run. */
+export async function storyEmbedding(text: string): Promise<Embedding> {
+  const link = STORY + (await encode(text));
+  const title = /^\s*title (.+)$/m.exec(text)?.[1] ?? "A story";
+  const height = phoneHeight(/^\s*submit\s/m.test(text) ? "flow" : undefined);
+  return NEEDS_NARRATOR.test(text)
+    ? { link, title, attributes: { controls: "step crash" }, frameHeight: Math.max(height, NARRATED_HEIGHT) }
+    : { link, title, attributes: { figure: "" }, frameHeight: height };
+}
+
+/** Returns the element, after the line that loads it from `folder`. A browser runs a repeated module only once. */
+export function elementSnippet({ link, attributes }: Embedding, folder: string): string {
+  return [
+    // React 19 runs a script after a navigation within the site only if it is `async`.
+    `${openingTag("script", { type: "module", async: "", src: fileIn(folder, "splitbrain.js") })}</script>`,
+    // CommonMark takes an unknown tag for a block of HTML only if it is alone on its line.
+    openingTag("split-brain", { ...attributes, story: link }),
+    "This figure appears when splitbrain.js has loaded.",
+    "</split-brain>",
+  ].join("\n");
+}
+
+/** Returns a frame that loads from `folder`. */
+export function frameSnippet({ link, attributes, title, frameHeight }: Embedding, folder: string): string {
+  const src = fileIn(folder, "embed.html") + withOptions(link, attributes);
+  // React needs the capital in `frameBorder`, and HTML ignores it.
+  return `${openingTag("iframe", { title, width: "100%", height: String(frameHeight), frameBorder: "0", src })}</iframe>`;
+}
+
+const fileIn = (folder: string, file: string): string => `${folder.replace(/\/$/, "")}/${file}`;
+
+function openingTag(tag: string, attributes: Embedding["attributes"]): string {
+  const written = Object.entries(attributes).flatMap(([name, value]) => {
+    if (value === undefined) return [];
+    return value === "" ? name : `${name}="${escaped(value)}"`;
+  });
+  return `<${tag} ${written.join(" ")}>`;
+}
+
+/** Escapes line breaks, and the characters that HTML, Markdown or the templates of a site generator would interpret. */
+const escaped = (text: string): string =>
+  text.replaceAll("&", "&amp;").replaceAll(/["<>{}[\]`\\$\t\n\r]/g, (character) => `&#${character.charCodeAt(0)};`);

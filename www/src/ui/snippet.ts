@@ -1,0 +1,84 @@
+// What stands below a button Copy snippet: the author's set-up and, after the first copy, the rarer choices.
+
+import { errorText } from "@splitbrain/shared/format.js";
+import { isReachable } from "@splitbrain/shared/link.js";
+import { css, html, nothing, type TemplateResult } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import { DEFAULT_FOLDER, type Embedding, elementSnippet, frameSnippet } from "../model/snippet.js";
+import { copyOrShow } from "./dom/copy.js";
+import { textOf } from "./dom/dom.js";
+import { store, stored } from "./dom/storage.js";
+import { Styled } from "./panel.js";
+
+const FOLDER_KEY = "splitbrain.snippet-folder";
+
+@customElement("sb-snippet")
+export class Snippet extends Styled {
+  static override styles = css`
+    p {
+      margin: 0;
+      font-size: 12px;
+    }
+    code {
+      color: var(--ink);
+      white-space: nowrap;
+      user-select: all;
+    }
+    .row {
+      max-width: 420px;
+      margin-block: 8px;
+      align-items: end;
+    }
+    .row .field {
+      flex: 1 1 110px;
+    }
+  `;
+
+  /** Returns what the snippet shows. It is called at each copy. */
+  @property({ attribute: false }) source!: () => Embedding | Promise<Embedding>;
+  @state() private status: string | TemplateResult = "";
+  @state() private hasCopied = false;
+  #folder = stored(FOLDER_KEY) ?? "";
+
+  copyElement(): Promise<void> {
+    return this.#copy(elementSnippet, DEFAULT_FOLDER);
+  }
+
+  #copyFrame(): Promise<void> {
+    // Any site can frame a hosted playground, whereas its script loads elsewhere only if its server allows that.
+    return this.#copy(frameSnippet, isReachable(location) ? new URL(".", location.href).href : DEFAULT_FOLDER);
+  }
+
+  async #copy(write: typeof elementSnippet, defaultFolder: string): Promise<void> {
+    this.status = "Copying…";
+    try {
+      const text = write(await this.source(), this.#folder.trim() || defaultFolder);
+      this.status = await copyOrShow(text, "Snippet", write === frameSnippet ? "Frame copied." : "Copied.");
+      this.hasCopied = true;
+    } catch (error) {
+      this.status = html`<span class="hold">${errorText(error)}</span>`;
+    }
+  }
+
+  override render() {
+    return html`<p class="soft">Once for all snippets: install the package, and run
+        <code>npx splitbrain copy splitbrain</code> in your site's folder of static files.</p>
+      ${this.hasCopied ? this.#drawChoices() : nothing}
+      <p role="status">${this.status}</p>`;
+  }
+
+  #drawChoices() {
+    return html`<div class="row">
+      <label class="field" title="The address of the copied files. Under a base path it is like /blog/splitbrain/">Folder on your site
+        <input placeholder=${DEFAULT_FOLDER} spellcheck="false" autocapitalize="off" .value=${this.#folder}
+          @input=${this.#setFolder} /></label>
+      <button title="An iframe, for a site that allows no scripts" @click=${this.#copyFrame}>Copy as a frame</button>
+    </div>`;
+  }
+
+  #setFolder(event: Event) {
+    this.#folder = textOf(event);
+    store(FOLDER_KEY, this.#folder);
+    this.status = "Copy again to use this folder.";
+  }
+}

@@ -5,6 +5,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { patched } from "./patch.mjs";
+import { PUBLIC_CALLS, withInternalMarks } from "./public-calls.mjs";
 
 const MODULES = ["splitbrain", "player", "labs", "script"];
 /** The player serves only the element, which runs in browsers. */
@@ -58,6 +59,6 @@ function rewrite(file, edit) {
 
 for (const name of MODULES) {
   rewrite(`${name}.js`, (glue) => withErrorBeforeInit(withQuickStrings(glue)));
-  rewrite(`${name}.d.ts`, withDisposable);
+  rewrite(`${name}.d.ts`, (types) => withDisposable(withInternalMarks(types, PUBLIC_CALLS[name])));
 }
 for (const name of MODULES_FOR_NODE) writeFileSync(join(folder, `${name}.node.js`), entryForNode(name));

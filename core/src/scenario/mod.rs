@@ -101,6 +101,7 @@ mod harmless_crashes;
 mod goal_checker;
 mod solution;
 mod statement;
+mod session;
 mod language;
 mod values;
 mod write;
@@ -122,6 +123,7 @@ pub use parse::PANELS;
 pub use question::{Answered, Choice, Question};
 pub use run::{Failure, Played, Transcript};
 pub use second_run::SecondRun;
+pub use session::{PlayError, PlayErrorKind, Session};
 pub use statement::acts;
 pub use write::{Narration, write, write_named_test, write_showing, write_test};
 

@@ -101,9 +101,9 @@ pub(super) struct Runner {
     /// The first `until` line that version 0.1.0 passed at once by mistake.
     corrected: Option<u32>,
     /// The transcript so far.
-    text: String,
+    pub(super) text: String,
     /// Each paragraph of the narration so far, with its moment.
-    said: Vec<(RunPosition, String)>,
+    pub(super) said: Vec<(RunPosition, String)>,
     /// True if the previous line was narration, so that the next one continues its paragraph.
     is_in_paragraph: bool,
     /// The questions that are still to be answered.
@@ -204,7 +204,7 @@ impl Runner {
 
     /// Runs lines in order. Fails if a property breaks that the scenario does not list in `breaks`, unless a
     /// rule was off. Also sets `corrected`, so that the reader of an old scenario can be warned.
-    fn run_lines(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
+    pub(super) fn run_lines(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
         for line in lines {
             let failed = |why| Failure { line: line.number, why };
             // Version 0.1.0 accepted a client's answer to an earlier operation, so such a line now waits
@@ -238,6 +238,14 @@ impl Runner {
         Ok(())
     }
 
+    /// Takes note that the run has moved without a line. The counts of notes begin again, and so does a
+    /// paragraph.
+    pub(super) fn skip_to_now(&mut self) {
+        self.stage.last_visited_step = self.stage.timeline.now().step;
+        self.stage.note_counts.clear();
+        self.is_in_paragraph = false;
+    }
+
     /// Returns a copy of the stage after the story's last line, from which its goal begins. The counts that
     /// facts such as `S3 noted …` read are cleared first, so that what the story has done cannot reach the
     /// goal.
@@ -264,9 +272,8 @@ impl Runner {
     }
 
     /// Returns true if the line `beat` would do exactly this action at this moment. The code that converts a
-    /// recorded run into a scenario tests its candidate lines with this. The line is not run, but a `submit`
-    /// line empties `job_inputs`, as running it would.
-    pub(super) fn would_do(&mut self, beat: &Beat, act: &Act) -> bool {
+    /// recorded run into a scenario tests its candidate lines with this. The line is not run.
+    pub(super) fn would_do(&self, beat: &Beat, act: &Act) -> bool {
         match beat {
             Beat::Do(Statement::Flight(flights, fate)) => {
                 // `between` is the sender and the receiver, as ids. The line must select exactly the action's
@@ -456,6 +463,10 @@ impl Runner {
             self.stage.timeline.act(act)?;
             self.record_new_steps();
         }
+        // A job that was refused leaves its texts for the next attempt.
+        if matches!(statement, Statement::Submit(_)) {
+            self.job_inputs.clear();
+        }
         Ok(())
     }
 
@@ -473,8 +484,8 @@ impl Runner {
     }
 
     /// Resolves the names in a statement, and returns its actions in order; no actions for a statement on
-    /// messages. A job takes its inputs out of `job_inputs`.
-    fn resolve_acts(&mut self, statement: &Statement) -> Result<Vec<Act>, String> {
+    /// messages.
+    fn resolve_acts(&self, statement: &Statement) -> Result<Vec<Act>, String> {
         Ok(match statement {
             Statement::Node(words, statement) => {
                 let acts = words.iter().map(|word| Ok(node_act(self.stage.node(word)?, statement.clone())));
@@ -522,7 +533,7 @@ impl Runner {
                 alloc::vec![Act::Members { node, voters, single: true }]
             }
             Statement::Submit(spec) => {
-                let job = super::job::with_texts(spec, core::mem::take(&mut self.job_inputs));
+                let job = super::job::with_texts(spec, self.job_inputs.clone());
                 alloc::vec![Act::Submit {
                     job: job.with_guessed_language(&self.stage.timeline.config().engine)
                 }]

@@ -46,13 +46,33 @@ pub fn write(script: &SavedRun<Watch>, title: &str) -> Result<String, String> {
 
 /// The same as [`write()`], with the lines that say what the page shows.
 pub fn write_showing(script: &SavedRun<Watch>, title: &str, shown: &Shown) -> Result<String, String> {
-    shown.picture.as_deref().map(check_picture).transpose()?;
+    let shown = shown_lines(shown)?;
     // The placeholder follows the first line, so that there is already something to see.
     let placeholder = Narration { step: 0, text: "Say here what your readers see.".into() };
-    let (mut head, mut text) = write_lines(script, title, slice::from_ref(&placeholder), None)?;
+    let (head, mut text) = write_lines(script, title, slice::from_ref(&placeholder), &[], None)?;
     if text.is_empty() {
         text = format!("> {}\n", placeholder.text);
     }
+    Ok(format!("{head}{shown}\n{text}"))
+}
+
+/// The same as [`write_showing`], with these paragraphs in place of the placeholder. They are sorted by their
+/// positions, and none is after the moment at which the run was saved.
+pub(super) fn write_narrated(
+    script: &SavedRun<Watch>,
+    title: &str,
+    shown: &Shown,
+    paragraphs: &[(SavedPosition, &str)],
+) -> Result<String, String> {
+    let shown = shown_lines(shown)?;
+    let (head, text) = write_lines(script, title, &[], paragraphs, None)?;
+    Ok(format!("{head}{shown}\n{text}"))
+}
+
+/// Returns the lines of the head that say what the page shows.
+fn shown_lines(shown: &Shown) -> Result<String, String> {
+    shown.picture.as_deref().map(check_picture).transpose()?;
+    let mut head = String::new();
     for (word, value) in [("picture", &shown.picture), ("select", &shown.select), ("follow", &shown.follow)] {
         match value.as_deref() {
             Some(value) if is_plain(value) => head += &format!("{word} {value}\n"),
@@ -63,7 +83,7 @@ pub fn write_showing(script: &SavedRun<Watch>, title: &str, shown: &Shown) -> Re
             None => {}
         }
     }
-    Ok(format!("{head}\n{text}"))
+    Ok(head)
 }
 
 /// Writes a run that breaks a property as a scenario that fails if the property holds. `said` is its
@@ -84,27 +104,39 @@ pub fn write_named_test(
     said: &[Narration],
     broken: &str,
 ) -> Result<String, String> {
-    let (head, text) = write_lines(script, title, said, Some(broken))?;
+    let (head, text) = write_lines(script, title, said, &[], Some(broken))?;
     Ok(format!("{head}\n{text}"))
 }
 
-/// Writes a run as a scenario with the narration `said`, and returns its head and its body. If `expected`
-/// names a property, the body ends by asserting that it is broken. Fails if it is not, or if the scenario
-/// would not reproduce the run.
+/// Writes a run as a scenario, and returns its head and its body. Narration in `said` follows the line that
+/// passes its step, whereas the story stops for each of the `paragraphs`. If `expected` names a property, the
+/// body ends by asserting that it is broken. Fails if it is not, or if the scenario would not reproduce the
+/// run.
 fn write_lines(
     script: &SavedRun<Watch>,
     title: &str,
     said: &[Narration],
+    paragraphs: &[(SavedPosition, &str)],
     expected: Option<&str>,
 ) -> Result<(String, String), String> {
     let head = head_lines(&script.config);
     let mut writer = Writer::open(&script.config, said)?;
+    let mut paragraphs = paragraphs.iter().peekable();
+    let mut advance = |writer: &mut Writer<'_>, to: SavedPosition| {
+        while let Some((told, text)) = paragraphs.next_if(|(told, _)| told.step <= to.step) {
+            // Going back over idle time makes no branch, so an action can be earlier than such a paragraph.
+            writer.write_waits(SavedPosition { at: told.at.min(to.at), step: told.step })?;
+            writer.write_line(&format!("> {text}"))?;
+        }
+        writer.write_waits(to)
+    };
+
     // A saved run also has the actions that follow its position.
     for recorded in script.acts.iter().take_while(|recorded| recorded.after < script.saved.step) {
-        writer.write_waits(SavedPosition { at: recorded.at, step: recorded.after })?;
+        advance(&mut writer, SavedPosition { at: recorded.at, step: recorded.after })?;
         writer.write_act(&recorded.act)?;
     }
-    writer.write_waits(script.saved)?;
+    advance(&mut writer, script.saved)?;
     if let Some(name) = expected {
         let verdicts = writer.runner.stage.timeline.subject().verdicts();
         let last = verdicts

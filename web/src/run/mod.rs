@@ -7,6 +7,7 @@ pub mod checks;
 pub mod rules;
 pub mod achievements;
 mod deferred;
+mod lines;
 
 use crate::addons::guest::current_guest;
 use crate::addons::protocol::runtime;
@@ -22,6 +23,7 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::describe::describe_step;
 use splitbrain::protocols::mapreduce::{Bytes, Hash, JobError};
+use splitbrain::scenario::Session;
 use splitbrain::sim::timeline::{MAX_TIME, SavedRun, Target, Timeline};
 use std::collections::BTreeSet;
 
@@ -39,6 +41,8 @@ pub struct Run {
     unfinished_seek: Option<Seek>,
     /// The request to drop the next reply, until a reply was dropped.
     reply_drop: Option<ReplyDrop>,
+    /// None until lines of a story are played on this run.
+    session: Option<Box<Session>>,
 }
 
 /// A seek that may take several calls.
@@ -111,7 +115,7 @@ impl Run {
     /// Wraps a timeline that has only its first branch. `bundled` has the hashes of the page's own texts that
     /// its jobs read.
     fn from_timeline(timeline: Deferred, bundled: BTreeSet<Hash>) -> Run {
-        Run { timeline, labels: Vec::new(), bundled, unfinished_seek: None, reply_drop: None }
+        Run { timeline, labels: Vec::new(), bundled, unfinished_seek: None, reply_drop: None, session: None }
     }
 
     /// Returns the timeline of the run, with its marks and records. The first call may have to replay the

@@ -13,6 +13,7 @@ mod job;
 mod directive;
 mod goal;
 mod second_run;
+mod continuation;
 mod tokens;
 mod blanks;
 
@@ -30,6 +31,7 @@ use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+pub(super) use continuation::continuation;
 pub(super) use costs::site_lines;
 pub(super) use directive::directive;
 pub(super) use fact::{FACTS, FIXED, properties};
@@ -136,6 +138,8 @@ enum Part {
     Solution,
     /// The lines after `again with`.
     SecondRun,
+    /// Lines that a program plays on an existing run.
+    Continuation,
 }
 
 /// Parses a line after the head into the scenario, and returns the part to which the next line belongs.

@@ -14,6 +14,7 @@ pub mod search;
 pub mod difference;
 pub mod write_story;
 pub mod story_jobs;
+pub mod simulation;
 mod saved_run;
 pub mod addons;
 

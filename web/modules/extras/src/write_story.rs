@@ -3,6 +3,7 @@
 use splitbrain::cluster::Act;
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::scenario::write_showing;
+use splitbrain::sim::timeline::Recorded;
 use splitbrain_player::story::parse_script;
 use splitbrain_web::javascript::convert::from_js;
 use splitbrain_web::javascript::error::Code;
@@ -35,15 +36,21 @@ pub fn write_story(
         None => Default::default(),
     };
     let run = parse_script(script, programs)?;
+    if programs == Some(true) {
+        refuse_scripts(&run.acts)?;
+    }
+    write_showing(&run, title, &shown).map_err(|why| Code::Refused.error(why))
+}
 
-    // A story gets the interpreter only for a module, so it would not replay such a job.
+/// Fails if a job is a `script`. A story gets the interpreter only for a module, so it would not replay one.
+pub(crate) fn refuse_scripts(acts: &[Recorded<Act>]) -> Result<(), JsError> {
     let is_script =
         |act: &Act| matches!(act, Act::Submit { job } if matches!(job.spec().app, Program::Script { .. }));
-    if programs == Some(true) && run.acts.iter().any(|recorded| is_script(&recorded.act)) {
+    if acts.iter().any(|recorded| is_script(&recorded.act)) {
         return Err(Code::Refused.error(
             "a story cannot run a job in the format of release 1.0: start a new run, and run the same \
              program there as a module",
         ));
     }
-    write_showing(&run, title, &shown).map_err(|why| Code::Refused.error(why))
+    Ok(())
 }

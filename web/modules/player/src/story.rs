@@ -225,12 +225,14 @@ pub fn with_jobs_of_both_runs(text: &str) -> Option<Scenario> {
     Some(scenario)
 }
 
-fn syntax_error(error: ScenarioError) -> JsError {
+/// Converts a mistake in the text of a story to the error `invalid-story`.
+pub fn syntax_error(error: ScenarioError) -> JsError {
     let thrown = with_field(Code::InvalidStory.error(error.to_string()), "line", error.line.into());
     with_field(thrown, "reason", error.why.into())
 }
 
-fn run_error(Failure { line, why }: Failure) -> JsError {
+/// Converts a failed line of a story to the error `invalid-story`.
+pub fn run_error(Failure { line, why }: Failure) -> JsError {
     syntax_error(ScenarioError { line, why })
 }
 
@@ -242,7 +244,7 @@ fn supplied_protocol(code: Option<String>, nodes: Option<u16>) -> Option<Protoco
 
 /// Parses a scenario, and checks in short trial runs that its protocol hides no state. `supplied` is a
 /// protocol that the caller supplies. A protocol that is not ours is refused unless `programs` is true.
-fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Result<Scenario, JsError> {
+pub fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Result<Scenario, JsError> {
     if programs != Some(true)
         && Source::read(text, supplied).map_err(syntax_error)?.is_some_and(|source| !source.is_ours())
     {

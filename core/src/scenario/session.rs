@@ -1,0 +1,152 @@
+//! Plays lines of the scenario language on a run that a program also controls in other ways.
+
+use super::run::Runner;
+use super::write::write_narrated;
+use super::{Beat, Failure, Line, Scenario, ScenarioError, Shown, parse};
+use crate::cluster::watch::Watch;
+use crate::sim::timeline::{RunPosition, SavedPosition, Timeline};
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::{fmt, mem};
+
+/// What the lines that were played on one run have left for later ones: the names of nodes, the texts of the
+/// next job, and the narration.
+pub struct Session {
+    /// Between calls it holds an unused timeline, because the caller owns the run.
+    runner: Runner,
+    title: String,
+    shown: Shown,
+    /// Where the run stood after the last line.
+    position: RunPosition,
+}
+
+/// A line that could not be played.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PlayError {
+    /// Why it has failed.
+    pub kind: PlayErrorKind,
+    /// The line, from 1.
+    pub line: u32,
+    /// A message for people.
+    pub why: String,
+}
+
+/// The cause of a [`PlayError`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum PlayErrorKind {
+    /// The line cannot be parsed. None of the lines was played.
+    Syntax,
+    /// The line is not possible at this moment, or names a node that does not exist.
+    Refused,
+    /// The fact of an `until` line did not become true in time.
+    Timeout,
+    /// The fact of an `expect` line is false.
+    Expectation,
+}
+
+impl fmt::Display for PlayError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "line {}: {}", self.line, self.why)
+    }
+}
+
+impl core::error::Error for PlayError {}
+
+impl Default for Session {
+    fn default() -> Session {
+        let empty = Scenario { title: "A simulation".into(), ..Scenario::default() };
+        Session::open(&empty, Shown::default()).expect("the default cluster is valid")
+    }
+}
+
+impl Session {
+    /// Plays a story up to its end or its goal, on a new run that has the story's config.
+    pub fn from_story(run: &mut Timeline<Watch>, story: &Scenario, shown: Shown) -> Result<Session, Failure> {
+        let mut session = Session::open(story, shown)?;
+        session.with_run(run, |runner| runner.run_lines(&story.lines, story))?;
+        Ok(session)
+    }
+
+    /// Plays actions, narration, and lines such as `until` and `expect`. The lines before a failed one keep
+    /// their effect. A violated property is not an error here: write `expect all properties hold`.
+    pub fn play(&mut self, run: &mut Timeline<Watch>, text: &str) -> Result<(), PlayError> {
+        self.with_run(run, |runner| {
+            let syntax_error =
+                |ScenarioError { line, why }| PlayError { kind: PlayErrorKind::Syntax, line, why };
+            let lines = parse::continuation(text, runner.stage.program()).map_err(syntax_error)?;
+            lines.iter().try_for_each(|line| play_line(runner, line))
+        })
+    }
+
+    /// Writes the run up to its present moment as a story, with the narration that belongs to its branch.
+    /// Fails if the story would not reproduce the run.
+    pub fn story(&self, run: &Timeline<Watch>, title: Option<&str>) -> Result<String, String> {
+        let title = title.unwrap_or(&self.title).trim();
+        if title.is_empty() || title.contains(['\n', '\r']) {
+            return Err("a title must be one line of text".into());
+        }
+
+        let told = self.runner.said.iter().filter(|(position, _)| has_passed(run, *position));
+        let mut paragraphs: Vec<_> = told
+            .map(|(told, text)| (SavedPosition { at: told.at, step: told.step }, text.as_str()))
+            .collect();
+        // A program may go back in time to add narration.
+        paragraphs.sort_by_key(|(position, _)| (position.step, position.at));
+        write_narrated(&run.saved_run(), title, &self.shown, &paragraphs)
+    }
+
+    fn open(story: &Scenario, shown: Shown) -> Result<Session, Failure> {
+        let runner = Runner::open(story)?;
+        let position = runner.stage.timeline.now();
+        Ok(Session { runner, title: story.title.clone(), shown, position })
+    }
+
+    /// Lends the run to the runner while `work` is done.
+    fn with_run<T>(&mut self, run: &mut Timeline<Watch>, work: impl FnOnce(&mut Runner) -> T) -> T {
+        mem::swap(run, &mut self.runner.stage.timeline);
+        if self.runner.stage.timeline.now() != self.position {
+            self.runner.skip_to_now();
+        }
+        let result = work(&mut self.runner);
+        mem::swap(run, &mut self.runner.stage.timeline);
+
+        self.position = run.now();
+        // Nothing reads the transcript, which would grow with the run.
+        self.runner.text.clear();
+        result
+    }
+}
+
+fn play_line(runner: &mut Runner, Line { number, beat }: &Line) -> Result<(), PlayError> {
+    let Err(why) = runner.beat(beat) else { return Ok(()) };
+    let is_false = |fact| runner.stage.holds(fact) == Ok(false);
+    let kind = match beat {
+        Beat::Until(fact, _) if is_false(fact) => PlayErrorKind::Timeout,
+        Beat::Expect(fact) if is_false(fact) => PlayErrorKind::Expectation,
+        _ => PlayErrorKind::Refused,
+    };
+    Err(PlayError { kind, line: *number, why })
+}
+
+/// Returns true if the way from the run's beginning to its present moment leads through `position`.
+fn has_passed(run: &Timeline<Watch>, mut position: RunPosition) -> bool {
+    let fork_of = |branch: u32| run.branches().nth(branch as usize).and_then(|branch| branch.forked_at);
+    let is_reached =
+        |position: RunPosition, end: RunPosition| position.step <= end.step && position.at <= end.at;
+
+    // Both are followed back to their common branch. A branch has a higher number than its parent.
+    let mut end = run.now();
+    while is_reached(position, end) {
+        if position.branch == end.branch {
+            return true;
+        }
+        match fork_of(position.branch.max(end.branch)) {
+            Some(fork) if end.branch > position.branch => end = fork,
+            Some(fork) if is_reached(position, fork) => position.branch = fork.branch,
+            _ => break,
+        }
+    }
+    false
+}

@@ -1,0 +1,43 @@
+//! Plays lines of the scenario language on a run. Only the extras export these calls, so the first module
+//! contains no parser.
+
+use super::Run;
+use crate::Playground;
+use crate::javascript::error::{CallError, Code};
+use splitbrain::scenario::{Failure, PlayError, Scenario, Session, Shown};
+
+impl Playground {
+    /// Opens a run, and plays a story on it up to its end or its goal.
+    pub fn from_story(story: &Scenario, shown: Shown) -> Result<Playground, Failure> {
+        let mut run =
+            Run::open(story.config.clone()).map_err(|error| Failure { line: 1, why: error.message })?;
+        let session = Session::from_story(run.timeline.recorded_mut(), story, shown)?;
+        run.session = Some(Box::new(session));
+        Ok(Playground { run })
+    }
+
+    /// Plays lines from the present moment, and returns the one that has failed, if any.
+    pub fn play(&mut self, lines: &str) -> Result<Option<PlayError>, CallError> {
+        let run = &mut self.run;
+        // Lines move the timeline directly, so they would let that reply pass.
+        if run.reply_drop.is_some() {
+            return Err(Code::Refused.because(
+                "`dropNextReply` still waits for a reply: go on with `call` or `runFor`, or use the line `drop the answer to C1`",
+            ));
+        }
+
+        run.unfinished_seek = None;
+        let timeline = run.timeline.recorded_mut();
+        let result = run.session.get_or_insert_default().play(timeline, lines);
+        if timeline.now().branch as usize > run.labels.len() {
+            run.labels.push(lines.trim().lines().next().unwrap_or_default().into());
+        }
+        Ok(result.err())
+    }
+
+    /// Writes the run up to the present moment as a story, with the narration of its lines.
+    pub fn story(&mut self, title: Option<&str>) -> Result<String, CallError> {
+        let session = self.run.session.get_or_insert_default();
+        session.story(self.run.timeline.bare(), title).map_err(|why| Code::Refused.because(why))
+    }
+}

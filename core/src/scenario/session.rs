@@ -62,9 +62,16 @@ impl Default for Session {
 }
 
 impl Session {
-    /// Plays a story up to its end or its goal, on a new run that has the story's config.
-    pub fn from_story(run: &mut Timeline<Watch>, story: &Scenario, shown: Shown) -> Result<Session, Failure> {
+    /// Plays a story up to its end or its goal, on a new run that has the story's config. Narration before
+    /// `first_narrated_line` is left out, as a [second run](super::SecondRun) needs.
+    pub fn from_story(
+        run: &mut Timeline<Watch>,
+        story: &Scenario,
+        shown: Shown,
+        first_narrated_line: u32,
+    ) -> Result<Session, Failure> {
         let mut session = Session::open(story, shown)?;
+        session.runner.first_narrated_line = first_narrated_line;
         session.with_run(run, |runner| runner.run_lines(&story.lines, story))?;
         Ok(session)
     }

@@ -7,11 +7,15 @@ use crate::javascript::error::{CallError, Code};
 use splitbrain::scenario::{Failure, PlayError, Scenario, Session, Shown};
 
 impl Playground {
-    /// Opens a run, and plays a story on it up to its end or its goal.
-    pub fn from_story(story: &Scenario, shown: Shown) -> Result<Playground, Failure> {
+    /// Opens a run, and plays a story on it with [`Session::from_story`].
+    pub fn from_story(
+        story: &Scenario,
+        shown: Shown,
+        first_narrated_line: u32,
+    ) -> Result<Playground, Failure> {
         let mut run =
             Run::open(story.config.clone()).map_err(|error| Failure { line: 1, why: error.message })?;
-        let session = Session::from_story(run.timeline.recorded_mut(), story, shown)?;
+        let session = Session::from_story(run.timeline.recorded_mut(), story, shown, first_narrated_line)?;
         run.session = Some(Box::new(session));
         Ok(Playground { run })
     }

@@ -2,7 +2,7 @@
 
 use crate::write_story::refuse_scripts;
 use serde::Serialize;
-use splitbrain::scenario::{Head, PlayError, PlayErrorKind};
+use splitbrain::scenario::{Head, PlayError, PlayErrorKind, SecondRun};
 use splitbrain_player::story::{parse, run_error, syntax_error};
 use splitbrain_player::to_js;
 use splitbrain_web::Playground;
@@ -32,12 +32,16 @@ impl From<PlayError> for FailedLine {
     }
 }
 
-/// Plays a story with its programs, and returns the run at its end, or where its goal begins.
+/// Plays a story with its programs, and returns the run at its end, or where its goal begins. With
+/// `again`, plays its second run if it has one.
 #[wasm_bindgen(js_name = openStory)]
-pub fn open_story(text: &str) -> Result<Playground, JsError> {
-    let story = parse(text, Some(true), None)?;
+pub fn open_story(text: &str, again: bool) -> Result<Playground, JsError> {
+    let (story, first_narrated_line) = match SecondRun::parse(text).map_err(syntax_error)? {
+        Some(second) if again => (second.scenario, second.line),
+        _ => (parse(text, Some(true), None)?, 1),
+    };
     let head = Head::read(text).map_err(syntax_error)?;
-    Playground::from_story(&story, head.shown).map_err(run_error)
+    Playground::from_story(&story, head.shown, first_narrated_line).map_err(run_error)
 }
 
 /// Plays lines of a story on a run, and returns the one that has failed, if any.

@@ -5,7 +5,7 @@ import { printNote, showStatus } from "./terminal.js";
 /** The milliseconds between two lines in a file, a pipe or the log of a CI system. */
 const PAUSE = 5_000;
 
-/** On a terminal this is one line that changes. Elsewhere it is a new line every few seconds. */
+/** On a terminal this is one line that changes. Elsewhere, and with `TERM=dumb`, it is a new line every few seconds. */
 export class Progress {
   readonly #isTerminal: boolean;
   readonly #timer: NodeJS.Timeout | undefined;
@@ -16,7 +16,8 @@ export class Progress {
    * as a file.
    */
   constructor(line: string, { pause = PAUSE, inLines = false } = {}) {
-    this.#isTerminal = process.stderr.isTTY && !process.env.CI && !inLines;
+    const canEraseLine = process.stderr.isTTY && process.env.TERM !== "dumb";
+    this.#isTerminal = canEraseLine && !process.env.CI && !inLines;
     this.#timer = this.#isTerminal ? undefined : setInterval(() => printNote([this.line]), pause);
     this.show(line);
   }

@@ -13,7 +13,8 @@ const megabytesIn = (path) =>
 test("the large parts are copied only on request, and then stay", () => {
   const folder = new Folder();
   const { stdout } = folder.run("splitbrain copy public/my\\ clusters", 0);
-  assert.match(stdout, /<script type="module" src="\/my%20clusters\/splitbrain.js"><\/script>/);
+  assert.match(stdout, /<script type="module" async src="\/my%20clusters\/splitbrain.js"><\/script>/);
+  assert.match(stdout, /^ {2}<split-brain [^<]+>\n.+\n {2}<\/split-brain>$/m);
   assert.match(stdout, /--texts adds \d+ MB.*--go adds \d+ MB.*--python adds \d+ MB/s);
   assert.ok(megabytesIn(ours("web/pkg/page")) - megabytesIn(folder.at("public")) > 20);
   const has = (...names) => names.map((name) => folder.has(`public/my clusters/${name}`));

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { ours } from "../go/support/class.mjs";
 import { Folder, history, NO_PROGRAM, program } from "./support.mjs";
 
@@ -15,7 +16,7 @@ const folder = new Folder({
 const out = (line, exitCode = 0) => folder.run(line, exitCode).stdout;
 const json = (words, exitCode) => JSON.parse(out(`splitbrain ${words} --json`, exitCode));
 
-test("each help fits into 100 columns", () => {
+test("each help fits into 100 columns, and ends with the address of a manual in the package", () => {
   const overview = out("splitbrain");
   const names = new Set([...overview.matchAll(/^ {2}splitbrain (\w+)/gm)].map(([, name]) => name));
   assert.deepEqual(
@@ -25,7 +26,13 @@ test("each help fits into 100 columns", () => {
   const helps = new Map([...names].map((name) => [name, out(`splitbrain help ${name}`)]));
   for (const [name, help] of helps) {
     assert.match(help, new RegExp(`^Usage: splitbrain ${name}.*Exit codes: `, "s"));
-    assert.doesNotMatch(overview + help, /^.{101}/m);
+  }
+  for (const help of [overview, ...helps.values()]) {
+    // The user chooses where the package is, and so how long its address is.
+    assert.doesNotMatch(help.replaceAll(pathToFileURL(ours("web/pkg")).href, ""), /^.{101}/m);
+    assert.match(help, /\nManual: \S+\n$/);
+    for (const [, address] of help.matchAll(/^Manual: (.+)/gm))
+      assert.match(readFileSync(new URL(address), "utf8"), /<h1/);
   }
   assert.equal(out("splitbrain check x --wrong -h"), helps.get("check"));
   assert.match(helps.get("check"), /\|--Wx1--\|/);
@@ -52,8 +59,9 @@ test("a typo gets a suggestion and the exit code for a usage error", () => {
 });
 
 test("bash completes commands, options and their values", () => {
+  out("splitbrain completion bash >completion.sh");
   const offers = (...words) =>
-    out(`eval "$(splitbrain completion bash)"; COMP_WORDS=(splitbrain ${words.join(" ")}); COMP_CWORD=${words.length}
+    out(`eval "$(cat completion.sh)"; COMP_WORDS=(splitbrain ${words.join(" ")}); COMP_CWORD=${words.length}
       _splitbrain splitbrain '${words.at(-1)}' '${words.at(-2) ?? "splitbrain"}'; echo "\${COMPREPLY[*]}"`).trim();
   assert.equal(offers("c"), "check copy completion");
   assert.equal(offers("search", "p.js", "--n"), "--nodes --needs");

@@ -87,6 +87,13 @@ test("--needs and --without show which assumptions it needs", () => {
   assert.match(out("too-few.js --needs", 1), /With all assumptions +breaks\n.*1 assumption left/);
 });
 
+test("an example is searched on its own number of nodes, and its printed test runs", () => {
+  assert.match(out("chain --runs 2 --jobs 1", 0), /^chain on 4 nodes/);
+  const [{ counterexample }] = json("chandy-lamport --without loss --jobs 1", 1).searches;
+  assert.match(counterexample.test.command, /chandy-lamport-\w+\.story\.txt --protocol chandy-lamport$/);
+  assert.ok(folder.run(counterexample.test.command, 1).stdout.includes(counterexample.property));
+});
+
 test("a search that checks nothing cannot tell", () => {
   folder.write("no-property.js", FIXED.replace(/always.*/, ""));
   assert.match(out("no-property.js --runs 5", 3), /Cannot tell: the protocol declares no property/);

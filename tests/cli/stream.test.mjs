@@ -133,7 +133,7 @@ test("it needs no WebAssembly", () => {
 
 test("a wrong use is explained", () => {
   folder.refuses("splitbrain stream count.js", 2, /Name a phase first/);
-  folder.refuses("splitbrain stream map wordcount one.txt", 2, /one of these: word-count/);
+  folder.refuses("splitbrain stream map wordcount one.txt", 2, /did you mean `word-count`/);
   folder.refuses("splitbrain stream map count.js one.txt none.txt", 2, /none.txt cannot be read/);
   folder.refuses("splitbrain stream reduce count.js one.txt --skip-header", 2, /only for “stream map”/);
   assert.match(folder.run("splitbrain stream map average-length one.txt", 0).stderr, /partition is not called/);

@@ -52,6 +52,9 @@ export function parseArguments<Name extends CommandName>(name: Name, words: read
 /** Throws `UsageError` for a first word that is no command, with the nearest command as a suggestion. */
 export function refuseCommand(word: string): never {
   const advice = "“splitbrain --help” lists the commands.";
+  const meant = COMMAND_NAMES.find((name) => declarationOf(name).suggestedFor?.includes(word));
+  if (meant) throw new UsageError(`Unknown command '${word}'. Did you mean ${meant}? ${advice}`);
+
   const program = quiet(new Command("splitbrain")).option("--version");
   for (const name of COMMAND_NAMES) program.addCommand(commandOf(name));
   // Commander would take `--` for the end of the options, and then print its own help.
@@ -63,7 +66,9 @@ export function refuseCommand(word: string): never {
 export function helpOf(name: CommandName): string[] {
   const helpWidth = Math.min(process.stdout.columns || MAX_COLUMNS, MAX_COLUMNS);
   const command = commandOf(name).configureHelp({ helpWidth });
-  return `${command.helpInformation()}\n${new Help().boxWrap(declarationOf(name).notes, helpWidth)}`.split("\n");
+  const { notes, manuals } = declarationOf(name);
+  const text = `${command.helpInformation()}\n${new Help().boxWrap(notes, helpWidth)}`;
+  return [...text.split("\n"), "", ...manuals.map(manualLine)];
 }
 
 /** Returns the lines of the help that lists the commands. */
@@ -81,7 +86,15 @@ export function overview(): string[] {
     "",
     "To read a file from the standard input, write - as its name.",
     "The npm package is a library too: see its README.",
+    "",
+    manualLine("command"),
   ];
+}
+
+/** Returns the line with the address of a manual in the installed package. It is never wrapped, so it stays a link. */
+function manualLine(name: string): string {
+  const path = `../page/docs/${name}.html`;
+  return `Manual: ${new URL(path, import.meta.url)}`;
 }
 
 function commandOf(name: CommandName): Command {

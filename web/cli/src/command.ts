@@ -51,10 +51,11 @@ export function errorLines(error: unknown): string[] {
 
 /**
  * Returns the only file among a command's arguments. Throws `UsageError` if there is none or several. For that message,
- * `what` names the kind of file, and `example` is a valid command.
+ * `what` names the kind of file, and `example` is a valid command. `advice` is a further sentence if there is none.
  */
-export function oneFile([file, ...others]: readonly string[], what: string, example: string): string {
-  if (file === undefined) throw new UsageError(`Which ${what}? Name its file, as in “splitbrain ${example}”.`);
+export function oneFile([file, ...others]: readonly string[], what: string, example: string, advice = ""): string {
+  if (file === undefined)
+    throw new UsageError(`Which ${what}? Name its file, as in “splitbrain ${example}”. ${advice}`.trimEnd());
   if (others.length > 0) throw new UsageError(`One ${what} at a time: “${others.join(" ")}” is too much.`);
   return file;
 }

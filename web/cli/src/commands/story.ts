@@ -1,37 +1,55 @@
 // `splitbrain story`: runs a story, and prints its narration and its link.
 
 import { watchFile } from "node:fs";
+import { exampleStories } from "@splitbrain/shared/examples.js";
 import { count, errorText, seconds } from "@splitbrain/shared/format.js";
 import { languageOf } from "@splitbrain/shared/jobs/language.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { type Story, setInterpreter, story, storyJobModules, storyProgram } from "splitbrain/extras";
 import type { Arguments } from "../arguments.js";
-import { errorLines, interruption, type Outcome, oneFile } from "../command.js";
+import { errorLines, interruption, type Outcome, oneFile, UsageError } from "../command.js";
 import { loadEngine, loadInterpreter } from "../engine.js";
-import { nameOf, readText } from "../io/input.js";
+import { nameOf } from "../io/input.js";
+import { ABOUT_STORIES, filesAmong, protocolNamed, readSource, type Source, storyNamed } from "../io/source.js";
 import { print, printNote } from "../io/terminal.js";
 import { refuseUnwatchable } from "../io/watch.js";
 import { baseOf } from "../option-values.js";
 
-/** Runs the story file that the arguments name; with `--watch`, again after each change. */
-export async function run({ values, operands }: Arguments<"story">): Promise<Outcome> {
-  const file = oneFile(operands, "story", "story lost-leader.txt");
+/** Runs the story that the arguments name; with `--watch`, again after each change. */
+export async function run({ values, operands, given }: Arguments<"story">): Promise<Outcome> {
+  if (values.list) {
+    const hasMore = operands.length > 0 || given.some((option) => option !== "list" && option !== "json");
+    if (hasMore) throw new UsageError("--list runs no story. Use it alone, or with --json.");
+    return listExamples();
+  }
+
+  const source = await storyNamed(oneFile(operands, "story", "story lost-leader.txt", ABOUT_STORIES));
+  const protocol = values.protocol === undefined ? undefined : await protocolNamed(values.protocol);
   const base = values.base === undefined ? "" : baseOf(values.base);
-  const files = values.protocol === undefined ? [file] : [file, values.protocol];
+  const files = filesAmong(protocol ? [source, protocol] : [source]);
   if (values.watch) refuseUnwatchable(files, values.json);
   loadEngine();
-  const first = await runStory(file, base, values.protocol);
+  const first = await runStory(source, base, protocol);
   if (!values.watch) return first;
 
   const exitCode = interruption();
   const show = (lines: readonly string[]) =>
     print([...lines, "", `Waiting for ${files.join(" or ")} to change. Ctrl+C ends it.`, ""]);
-  const rerun = async () => show(await runStory(file, base, values.protocol).then(({ lines }) => lines, errorLines));
+  const rerun = async () => show(await runStory(source, base, protocol).then(({ lines }) => lines, errorLines));
   // The path is watched, not the file, because many editors save by putting a new file in the place of the old one.
   for (const path of files) watchFile(path, { interval: 200 }, rerun);
   await show(first.lines);
   return { lines: [], exitCode: await exitCode };
+}
+
+async function listExamples(): Promise<Outcome> {
+  const examples = [...(await exampleStories())];
+  // `with/RULE` would repeat the row of `without/RULE`.
+  const distinct = examples.filter(([name]) => !name.startsWith("with/"));
+  const stories = distinct.map(([name, text]) => ({ name, title: /^title (.+)$/m.exec(text)?.[1] ?? "" }));
+  const width = Math.max(...stories.map(({ name }) => name.length));
+  return { lines: stories.map(({ name, title }) => `${name.padEnd(width)}  ${title}`), json: { stories }, exitCode: 0 };
 }
 
 /** Returns what the engine returns, or its message about an error in the story. A trap of the engine is thrown. */
@@ -45,19 +63,19 @@ function orError<Value>(work: () => Value): { value: Value } | { error: string }
 }
 
 /**
- * Runs a story file, with the program in the file `protocol` if one is named. Returns its narration and its link to the
+ * Runs a story, with the program `protocol` if one is named. Returns its narration and its link to the
  * page at `base`, or its error with exit code 1.
  */
-async function runStory(path: string, base: string, protocol: string | undefined): Promise<Outcome> {
-  const file = nameOf(path);
-  const text = readText(path);
-  const code = protocol === undefined ? undefined : readText(protocol);
-  const program = orError(() => storyProgram(text, code));
+async function runStory(source: Source, base: string, protocol: Source | undefined): Promise<Outcome> {
+  const file = nameOf(source.name);
+  const text = readSource(source);
+  const code = protocol && readSource(protocol);
+  const program = orError(() => storyProgram(text, code, protocol?.nodes));
   const jobModules = storyJobModules(text);
   if (jobModules?.some((module) => languageOf(module) === "python")) await loadBothInterpreters();
   else if (("value" in program && program.value) || jobModules) await loadInterpreter();
   // `true` allows the story's own code to run.
-  const result = "error" in program ? program : orError(() => story(text, true, code));
+  const result = "error" in program ? program : orError(() => story(text, true, code, protocol?.nodes));
   if ("error" in result)
     return {
       lines: [`${file}: ${result.error}`, "", "The story does not hold."],
@@ -65,11 +83,14 @@ async function runStory(path: string, base: string, protocol: string | undefined
       exitCode: 1,
     };
 
+  const { warnings = [] } = result.value;
+  await printNote(warnings.map(({ line, text }) => `${file}: line ${line}: warning: ${text}.`));
+
   // A link has only the story, so with `--protocol` it would show another program, or none.
-  const link = protocol === undefined ? await linkTo(text, base) : null;
+  const link = protocol === undefined ? await linkTo(source, text, base) : null;
   const closing =
     protocol !== undefined
-      ? [`The story holds with ${nameOf(protocol)}.`]
+      ? [`The story holds with ${nameOf(protocol.name)}.`]
       : link === null
         ? ["The story holds. It is too long for a link: put its file beside your page."]
         : ["The story holds. Its link:", link];
@@ -77,7 +98,7 @@ async function runStory(path: string, base: string, protocol: string | undefined
   const secondRun = again && { rule: again.rule, beats: again.story.beats, take: again.story.take };
   return {
     lines: [...narrationLines(result.value), "", ...closing],
-    json: { file, holds: true, title, beats, questions, take, goal, corrected, again: secondRun, link },
+    json: { file, holds: true, title, beats, questions, take, goal, corrected, again: secondRun, link, warnings },
     exitCode: 0,
   };
 }
@@ -93,11 +114,10 @@ async function loadBothInterpreters(): Promise<void> {
 }
 
 /** Returns the link to a story; null if it is too long for one. */
-const linkTo = (text: string, base: string): Promise<string | null> =>
-  encode(text).then(
-    (code) => `${base}${STORY}${code}`,
-    () => null,
-  );
+async function linkTo({ name, example }: Source, text: string, base: string): Promise<string | null> {
+  const reference = example === undefined ? await encode(text).catch(() => null) : name;
+  return reference === null ? null : `${base}${STORY}${reference}`;
+}
 
 /** Returns the lines to print for a story: its title, and its one or two runs. */
 function narrationLines(first: Story): string[] {

@@ -1,6 +1,7 @@
 // The table of the commands. Parsing, help, suggestions and the shells' completions all come from it.
 
 import { buildCommands } from "@splitbrain/go-host/runtime/refusal.js";
+import { PROTOCOL_NAMES } from "@splitbrain/shared/examples/protocol-index.js";
 import { EXAMPLES } from "@splitbrain/shared/jobs/programs.js";
 import { OPTIONAL_PARTS } from "@splitbrain/shared/optional-parts.js";
 import { LABS } from "../labs/table.js";
@@ -26,6 +27,10 @@ export interface Declaration {
   /** Its lines in the overview: what follows the command's name, and what that does. */
   readonly examples: readonly (readonly [operands: string, about: string])[];
   readonly usage: string;
+  /** The names of its manuals in `docs`, without the extension. */
+  readonly manuals: readonly string[];
+  /** Words that users try in place of its name. The error then suggests this command. */
+  readonly suggestedFor?: readonly string[];
   /** The help before and after the options. Long lines are wrapped. A backslash at the end of a line continues it. */
   readonly description: string;
   readonly notes: string;
@@ -63,7 +68,7 @@ const INPUT = "Input:";
 const CHECKS = "Checks:";
 const HADOOP = "Hadoop's settings:";
 const CLUSTER = "Cluster:";
-export const PROGRAMS = EXAMPLES.filter(
+const PROGRAMS = EXAMPLES.filter(
   ({ code, group }) => code !== null && group !== "challenges" && group !== "python",
 ).map(({ name }) => name);
 const WHAT = "What to run:";
@@ -101,6 +106,8 @@ export const COMMANDS = {
   play: {
     examples: [["", "serve the laboratory on this machine; it needs no network"]],
     usage: "[options]",
+    manuals: ["playground"],
+    suggestedFor: ["serve", "server", "start", "open"],
     description: "Serves the laboratory and its tutorials, and prints the address to open. It needs no network.",
     options: {
       port: { value: "n", default: "8080", about: "the port; 0 takes any free one" },
@@ -116,6 +123,7 @@ export const COMMANDS = {
       ["raft.wasm", "check a lab that you have built yourself"],
     ],
     usage: "<folder or program> [options]",
+    manuals: ["labs"],
     description: `Checks your lab in Go. Your MapReduce, Raft or key/value service runs as the nodes of a simulated \
 cluster, in which the seed decides every delay, loss and crash. The same seed gives the same run. A lab for which we \
 have no tests is checked by the Go tests in its folder, as with --own.
@@ -175,6 +183,7 @@ Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, 
   file: {
     examples: [["", "write splitbrain_test.go, which you need to build a lab yourself"]],
     usage: "",
+    manuals: ["labs"],
     description:
       "Writes splitbrain_test.go into this folder, which should be that of your lab: mr, kvsrv1, raft, raft1, " +
       "kvraft or kvraft1. Your normal tests never see the file.",
@@ -186,6 +195,7 @@ Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, 
   grade: {
     examples: [["class/", "grade the labs of a whole class"]],
     usage: "<folder> [options]",
+    manuals: ["grading"],
     description:
       "Grades a class. Each subfolder (a student's repository) and each .wasm file in the folder is a " +
       "submission; all else is listed as skipped. The same submissions, options and Go version give identical " +
@@ -255,6 +265,7 @@ Exit codes: 0 all are graded or the shard is done, 1 a submission has no verdict
   merge: {
     examples: [["shards/*", "join the results of “grade --shard”"]],
     usage: "<folder>... [options]",
+    manuals: ["grading"],
     description:
       "Joins the folders that “splitbrain grade --shard” wrote. The result has the same bytes as one grading " +
       "of the whole class. It refuses if a shard is missing, is there twice, or had other submissions, options " +
@@ -269,6 +280,7 @@ Exit codes: 0 all are graded or the shard is done, 1 a submission has no verdict
       ["*.log", "tell from the logs of Raft servers when there was no leader, and why"],
     ],
     usage: "<history> [options]\n       splitbrain check <log or folder>... [options]",
+    manuals: ["histories", "logs"],
     description: `Checks whether a history is linearizable: Jepsen's events (EDN, JSON, CSV or its log), a line of \
 JSON for each operation, etcd's operations.json or the folder of its report, or the page porcupine-*.html that a \
 failed test of MIT 6.5840 writes.
@@ -364,17 +376,20 @@ prints a draft pattern file for you to edit.`,
 
   search: {
     examples: [["p.js", "search for a run that breaks your protocol in JavaScript"]],
-    usage: "<file> [options]",
+    usage: "<file or example> [options]",
+    manuals: ["protocols"],
     description: `Runs a protocol in JavaScript under the random faults that its assumptions allow, and checks its \
 properties. It prints which faults it has tried. A counterexample is shrunk, and comes with a link to the page and a \
 regression test.
 
-  splitbrain search paxos.js --nodes 5 --runs 10000
+  splitbrain search paxos --nodes 5 --runs 10000
   splitbrain search snapshot.js --needs
+
+The examples are ${PROTOCOL_NAMES.join(", ")}. A file wins over an example of the same name.
 
 Each run has its own seed. The lowest seed that fails is reported, so the result is the same on any number of cores. A search that finds nothing is no proof.`,
     options: {
-      nodes: { value: "n", group: WHAT, about: "from 1 to 25 (default: as cluster(…) in the file says, or 3)" },
+      nodes: { value: "n", group: WHAT, about: "from 1 to 25 (default: as the example or cluster(…) says, or 3)" },
       runs: { value: "n", default: "1000", group: WHAT, about: "the number of runs" },
       seed: { value: "n", default: "1", group: WHAT, about: "the seed of the first run; the others count up from it" },
       shard: { value: "i/n", group: WHAT, about: "only the ith of n shares of the runs, from 1/n to n/n" },
@@ -395,15 +410,22 @@ Each run has its own seed. The lowest seed that fails is reported, so the result
 
   story: {
     examples: [["story.txt", "run a story, and print its narration and its link"]],
-    usage: "<file> [options]",
-    description:
-      "Runs a story, and prints its narration and its link. The page's story editor, at #learn/write, describes the language.",
+    usage: "<file or example> [options]",
+    manuals: ["scenarios"],
+    description: `Runs a story, and prints its narration and its link. A file wins over an example of the same name.
+
+  splitbrain story lost-leader.txt --watch
+  splitbrain story raft/election`,
     options: {
       base: {
         value: "address",
         about: "the address of the page, to get a whole link; without it, the part from # is printed",
       },
-      protocol: { value: "file", about: "the protocol that the nodes run; it replaces the story's own" },
+      protocol: {
+        value: "file",
+        about: "the protocol that the nodes run, or an example such as paxos; it replaces the story's own",
+      },
+      list: { about: "print the names and titles of the example stories" },
       watch: { about: "run it again whenever the file is saved" },
       json,
     },
@@ -413,6 +435,7 @@ Each run has its own seed. The lowest seed that fails is reported, so the result
   job: {
     examples: [["p.js *.txt", "run a MapReduce job on the simulated cluster"]],
     usage: "<program> <file or folder>... [options]",
+    manuals: ["mapreduce-programs", "python"],
     description: `Runs a MapReduce job on the simulated cluster, writes its output files, and compares them with those \
 of a sequential run. A trial then varies what a real cluster may do differently, and names each problem with a key, \
 two results and a remedy. The same input, options and seed give the same run.
@@ -504,6 +527,7 @@ from the records of --expect, or --strict meets a problem, 2 usage error or a pr
   stream: {
     examples: [["all p.js", "run the same program on any amount of data, also in a pipe"]],
     usage: "all|map|combine|reduce <program> [file or folder]... [options]",
+    manuals: ["mapreduce-programs"],
     description: `Runs a MapReduce program on an input of any size, by the contract of Hadoop Streaming: lines come \
 in, and lines with a key, a tab and a value go out. Counters go to the standard error.
 
@@ -557,6 +581,7 @@ load, or input that cannot be read or is not sorted; 130 or 143 interrupted.`,
   copy: {
     examples: [["static/sb", "copy the files of the element <split-brain> into your site"]],
     usage: "<folder> [options]",
+    manuals: ["embedding"],
     description: `Copies what a static site needs for the element <split-brain> and for the frame embed.html, and prints the script tag for your page.
 
   splitbrain copy public/splitbrain
@@ -574,6 +599,7 @@ part that the folder already has is kept up to date without its flag.`,
   completion: {
     examples: [["bash", "print the completions for bash, zsh, fish or powershell"]],
     usage: "<shell>",
+    manuals: ["command"],
     description: `Prints a script with which a shell completes commands and options. Add its line to the shell's start-up file:
 
   bash         eval "$(splitbrain completion bash)"

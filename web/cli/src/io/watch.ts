@@ -12,9 +12,10 @@ import { STANDARD_INPUT } from "./input.js";
  */
 const PAUSE = 150;
 
-/** Throws `UsageError` if `--watch` is combined with `--json` or with the standard input. */
+/** Throws `UsageError` if `--watch` is combined with `--json` or with the standard input, or has no file. */
 export function refuseUnwatchable(files: readonly string[], isJson: boolean): void {
   if (isJson) throw new UsageError("--watch prints for people. Leave out --json, or --watch.");
+  if (files.length === 0) throw new UsageError("--watch needs a file of yours, because an example never changes.");
   if (files.includes(STANDARD_INPUT)) throw new UsageError("--watch needs files, not the standard input.");
 }
 

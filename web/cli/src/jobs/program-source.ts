@@ -5,11 +5,11 @@ import { existsSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { EXERCISES } from "@splitbrain/shared/jobs/exercises.js";
 import { type Language, languageOf, type Program } from "@splitbrain/shared/jobs/language.js";
-import { codeOf, type Example, exampleNamed, type Records } from "@splitbrain/shared/jobs/programs.js";
+import { codeOf, EXAMPLES, type Example, exampleNamed, type Records } from "@splitbrain/shared/jobs/programs.js";
 import { isBuiltIn, joinScripts } from "@splitbrain/shared/jobs/scripts.js";
 import { UsageError } from "../command.js";
-import { PROGRAMS } from "../commands/table.js";
 import { decodeText, MAX_TEXT, nameOf, readBytes, STANDARD_INPUT } from "../io/input.js";
+import { unknownExample } from "../io/source.js";
 
 export interface ProgramSource {
   /** Its name in messages. */
@@ -60,9 +60,8 @@ function programNamed(word: string, pattern: string | undefined): ProgramSource 
   if (example?.name !== "grep" && pattern !== undefined) throw new UsageError("--pattern is only for grep.");
   if (example) return { name: word, code: codeOf(example, pattern), language: example.language, example };
   if (word !== STANDARD_INPUT && !/[./\\]/.test(word) && !existsSync(word)) {
-    throw new UsageError(
-      `There is no program “${word}”. Name a .js or .py file, or one of these: ${PROGRAMS.join(", ")}.`,
-    );
+    const names = EXAMPLES.map(({ name }) => name);
+    throw unknownExample(word, "program", names, "“splitbrain job --help” lists the examples.");
   }
   if (/\.(java|jar|go|scala|rb)$/.test(word))
     throw new UsageError(`${word} cannot run here: a MapReduce program is written in JavaScript or Python.`);

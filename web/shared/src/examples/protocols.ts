@@ -1,6 +1,6 @@
 // The code of the example protocols, in the order of their index.
 
-import index from "../../../../core/example-protocols/index.json";
+import { PROTOCOL_NAMES } from "./protocol-index.js";
 
 const FOLDER = "../../../../core/example-protocols";
 const FILES = import.meta.glob<string>("../../../../core/example-protocols/*.js", {
@@ -10,5 +10,5 @@ const FILES = import.meta.glob<string>("../../../../core/example-protocols/*.js"
 });
 
 export const PROTOCOLS: ReadonlyMap<string, string> = new Map(
-  index.map(({ name }) => [name, FILES[`${FOLDER}/${name}.js`] ?? ""]),
+  PROTOCOL_NAMES.map((name) => [name, FILES[`${FOLDER}/${name}.js`] ?? ""]),
 );

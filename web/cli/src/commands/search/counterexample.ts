@@ -38,7 +38,7 @@ export async function saveCounterexample(
   const kept = { seed, property, link, savedRun: link === null ? save(script, "run.json", options) : null };
   if (typeof small === "string") return { ...kept, events: [why], notShrunk: small, test: null };
   const file = save(small.regression, "story.txt", options);
-  const command = `splitbrain story ${quoted(file)} --protocol ${quoted(options.file)}`;
+  const command = `splitbrain story ${quoted(file)} --protocol ${quoted(options.source.name)}`;
   return { ...kept, events: small.beats, notShrunk: null, test: { file, command } };
 }
 
@@ -46,9 +46,9 @@ export async function saveCounterexample(
  * Writes a file, and returns its path. The name comes from the contents, so the test of one bug never replaces that of
  * another. If the user has edited that file, the name gets a number.
  */
-function save(text: string, ending: string, { file, out }: Options): string {
+function save(text: string, ending: string, { source, out }: Options): string {
   const folder = new OutputFolder(out, (contents) => String(contents) === text);
-  const stem = `${parse(nameOf(file)).name.replaceAll(/[^\p{L}\p{N}_]+/gu, "-")}-${hashOf(text).slice(0, 8)}`;
+  const stem = `${parse(nameOf(source.name)).name.replaceAll(/[^\p{L}\p{N}_]+/gu, "-")}-${hashOf(text).slice(0, 8)}`;
   const taken = folder.names();
   for (let copy = 1; ; copy++) {
     const name = `${stem}${copy > 1 ? `-${copy}` : ""}.${ending}`;

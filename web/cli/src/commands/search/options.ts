@@ -2,6 +2,7 @@
 
 import type { Arguments } from "../../arguments.js";
 import { oneFile, UsageError } from "../../command.js";
+import { ABOUT_PROTOCOLS, filesAmong, protocolNamed, type Source } from "../../io/source.js";
 import { refuseUnwatchable } from "../../io/watch.js";
 import { baseOf, jobsOf, numberIn, positiveInteger, type Shard, shardOf } from "../../option-values.js";
 
@@ -17,7 +18,7 @@ export interface Seeds {
 }
 
 export interface Options {
-  readonly file: string;
+  readonly source: Source;
   readonly nodes: number | undefined;
   /** Only those of the shard, if there is one. */
   readonly seeds: Seeds;
@@ -32,15 +33,15 @@ export interface Options {
   readonly base: string;
 }
 
-export function optionsOf({ values, operands }: Arguments<"search">): Options {
-  const file = oneFile(operands, "protocol", "search paxos.js");
+export async function optionsOf({ values, operands }: Arguments<"search">): Promise<Options> {
+  const source = await protocolNamed(oneFile(operands, "protocol", "search mine.js", ABOUT_PROTOCOLS));
   const { needs, watch, out, without = null } = values;
-  if (watch) refuseUnwatchable([file], values.json);
+  if (watch) refuseUnwatchable(filesAmong([source]), values.json);
   if (needs && without !== null)
     throw new UsageError("--needs drops each assumption in turn. Leave out --without, or --needs.");
   const shard = values.shard === undefined ? null : shardOf(values.shard);
   return {
-    file,
+    source,
     nodes: values.nodes === undefined ? undefined : numberIn("nodes", values.nodes, 1, MAX_NODES),
     seeds: seedsOf(numberIn("seed", values.seed, 0, MAX_FIRST_SEED), positiveInteger("runs", values.runs), shard),
     shard,

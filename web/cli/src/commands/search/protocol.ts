@@ -3,7 +3,8 @@
 import { Worker } from "node:worker_threads";
 import { count } from "@splitbrain/shared/format.js";
 import { UsageError } from "../../command.js";
-import { nameOf, readText } from "../../io/input.js";
+import { nameOf } from "../../io/input.js";
+import { readSource } from "../../io/source.js";
 import { ask, endWorker } from "../../worker-pool.js";
 import type { Options } from "./options.js";
 import type { Answers, Refusal, Request } from "./worker.js";
@@ -17,12 +18,12 @@ export type Protocol = Pick<Answers["try"], "nodes" | "assumptions" | "propertie
 
 /** Throws `UsageError` if the file cannot be searched as the options say, and the signal's reason when that aborts. */
 export async function loadProtocol(options: Options, signal: AbortSignal): Promise<Protocol> {
-  const name = nameOf(options.file);
-  const code = readText(options.file);
+  const name = nameOf(options.source.name);
+  const code = readSource(options.source);
   // With `stderr`, what the engine prints when it fails does not reach the terminal.
   const startWorker = () => new Worker(WORKER, { workerData: code, stderr: true });
   const worker = startWorker();
-  const request: Request = { do: "try", nodes: options.nodes ?? DEFAULT_NODES };
+  const request: Request = { do: "try", nodes: options.nodes ?? options.source.nodes ?? DEFAULT_NODES };
   const trial = await ask<Answers["try"] | Refusal>(worker, request, options.timeout, signal).finally(() =>
     endWorker(worker, signal),
   );
@@ -42,5 +43,5 @@ export async function loadProtocol(options: Options, signal: AbortSignal): Promi
   return { nodes, assumptions, properties, startWorker };
 }
 
-export const cannotRun = ({ file }: Options, why: string): UsageError =>
-  new UsageError(`${nameOf(file)} cannot run: ${why.replace(/\.$/, "")}.`);
+export const cannotRun = ({ source }: Options, why: string): UsageError =>
+  new UsageError(`${nameOf(source.name)} cannot run: ${why.replace(/\.$/, "")}.`);

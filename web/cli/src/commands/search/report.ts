@@ -20,11 +20,11 @@ const LABEL_WIDTH = 14;
 export function report(protocol: Protocol, options: Options, results: readonly Result[]): string[] {
   const named = ({ id, title }: Protocol["assumptions"][number]) => `${title} (${id})`;
   const { assumptions, properties, nodes } = protocol;
-  const { file, seeds, shard, without, needs } = options;
+  const { source, seeds, shard, without, needs } = options;
   const titleOf = (result: Result) => assumptions.filter(({ id }) => id === result.without).map(named)[0];
   const share = shard ? `, shard ${shard.index}/${shard.of}` : "";
   const heading = [
-    `${nameOf(file)} on ${count(nodes, "node")}: up to ${count(seeds.count, "run")} from seed ${seeds.from}${share}`,
+    `${nameOf(source.name)} on ${count(nodes, "node")}: up to ${count(seeds.count, "run")} from seed ${seeds.from}${share}`,
     ...labelled("Properties", properties),
     ...labelled("Assumes", assumptions.filter(({ id }) => id !== without).map(named)),
     ...labelled("Without", assumptions.filter(({ id }) => id === without).map(named)),

@@ -14,14 +14,14 @@ import { type Result, Searcher } from "./searcher.js";
 
 const EXIT_CODES = { holds: 0, broken: 1, unknown: 3 };
 
-export function run(args: Arguments<"search">): Promise<Outcome> {
-  const options = optionsOf(args);
+export async function run(args: Arguments<"search">): Promise<Outcome> {
+  const options = await optionsOf(args);
   checkOutput(options);
   return interruptible((signal) => (options.watch ? watch : searchFile)(options, signal));
 }
 
 async function searchFile(options: Options, signal: AbortSignal): Promise<Outcome> {
-  const file = nameOf(options.file);
+  const file = nameOf(options.source.name);
   const progress = new Progress(`reading ${file}`);
   try {
     const protocol = await loadProtocol(options, signal);
@@ -56,11 +56,11 @@ function outcomeOf(searches: readonly Result[]): keyof typeof EXIT_CODES {
  */
 async function watch(options: Options, interrupted: AbortSignal): Promise<Outcome> {
   // This refuses a mistyped name, for which it is no use to wait.
-  sizeOf(options.file);
+  sizeOf(options.source.name);
   let unfinished: readonly string[] = [];
   while (!interrupted.aborted) {
     const outdated = new AbortController();
-    const saved = nextSave(() => [options.file], interrupted).finally(() => outdated.abort());
+    const saved = nextSave(() => [options.source.name], interrupted).finally(() => outdated.abort());
     const lines = await searchFile(options, outdated.signal).then(
       (outcome) => outcome.lines,
       (error: unknown) => {
@@ -71,7 +71,7 @@ async function watch(options: Options, interrupted: AbortSignal): Promise<Outcom
     );
     unfinished = outdated.signal.aborted ? lines : [];
     if (!outdated.signal.aborted)
-      await print([...lines, "", `Waiting for ${options.file} to change. Ctrl+C ends it.`, ""]);
+      await print([...lines, "", `Waiting for ${options.source.name} to change. Ctrl+C ends it.`, ""]);
     await saved;
   }
   return { lines: unfinished, exitCode: 0 };

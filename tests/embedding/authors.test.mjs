@@ -184,7 +184,11 @@ test("a story of an author's own is a file, stands between the tags, or comes as
   assert.match(await tell("open none.txt"), /There is no file “none\.txt” here: the site answered 404/);
   assert.match(await tell("open own.html"), /There is a web page and no story at \/own\.html/);
   assert.match(await tell("open https://example.org/a.txt"), /is not on the site of this page/);
-  assert.match(await tell("baet 3"), /“baet” is not a command\. Use beat, play, pause, .*crash, /);
+  assert.match(await tell("baet 3"), /`baet` is not a command: did you mean `beat`\?/);
+  assert.match(await tell("crsh leader"), /did you mean `crash`\?/);
+  assert.match(await tell("picture rign"), /did you mean `ring`\?/);
+  for (const name of ["raft/electon", "election"])
+    assert.match(await tell(`open ${name}`), /is not a story: did you mean .*`raft\/election`/);
   await tab.close();
 });
 
@@ -223,7 +227,7 @@ test("the panel MapReduce shows the data flow, and text runs a job and follows a
   const { tab, wrong } = await visit("job.html", body);
   const cluster = tab.locator("split-brain");
   const tell = (command) => cluster.evaluate((one, command) => one.do(command), command);
-  await assert.rejects(tell("run word-cuont"), /no program “word-cuont”. Choose from: word-count/);
+  await assert.rejects(tell("run word-cuont"), /`word-cuont` is not an example program: did you mean `word-count`/);
   for (const command of ["run word-count", "pause", "skip 5 s", "follow whale"]) await tell(command);
   await cluster.locator("sb-data-flow").getByText("mr-out-0").waitFor();
   await cluster.locator("sb-follow-key").getByText("whale 4").first().waitFor();
@@ -350,7 +354,7 @@ test("the diagram is a picture that the text can change, and the wheel over it s
   await tab.getByRole("link", { name: "ring" }).click();
   await diagram.waitFor({ state: "detached" });
   await cluster.evaluate((one) => one.setAttribute("picture", "pie"));
-  await cluster.getByText("There is no picture “pie”").waitFor();
+  await cluster.getByText("`pie` is not a picture").waitFor();
   assert.deepEqual(wrong, []);
   await tab.close();
 });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { marked } from "marked";
 import { scratch } from "./support/packed.mjs";
 import { open, served } from "./support/reader.mjs";
 
@@ -12,6 +13,7 @@ const copy = (from, to, filter) =>
   cpSync(new URL(from, import.meta.url), join(folder, to), { recursive: true, filter });
 copy("../../www/dist", "splitbrain", (path) => !/dist.(index\.html|offline\.js|texts|go)$/.test(path));
 copy("../../web/pkg/widget/widget.js", "widget.js", () => true);
+copy("inputs/saved-run.json", "saved-run.json", () => true);
 const address = await served(folder);
 
 const SCRIPT = '<script type="module" src="splitbrain/splitbrain.js"></script>';
@@ -61,7 +63,7 @@ test("the manual's figures print their last moment without a visit, and fit a ph
   await tab.close();
 });
 
-test("a figure keeps its height through beats and actions, explains mistakes, and opens in the playground", async () => {
+test("a figure keeps its height through beats and actions, explains mistakes, and opens in the playground", async (t) => {
   const { tab, wrong } = await visit(
     "actions.html",
     `${SCRIPT}<split-brain figure story="raft/election" to="beat 2" select="S2" actions="Stop it: crash leader"></split-brain>`,
@@ -95,6 +97,38 @@ test("a figure keeps its height through beats and actions, explains mistakes, an
   const [playground] = await Promise.all([tab.waitForEvent("popup"), button(figure, "Open in the playground").click()]);
   await playground.locator("sb-page").getByRole("button", { name: /^S2,/, pressed: true }).waitFor();
   await playground.close();
+
+  const show = (html) => tab.locator("body").evaluate((body, html) => body.setHTMLUnsafe(html), html);
+  await t.test("a saved run's file is shown at its moment, in a figure and in a cluster", async () => {
+    for (const attributes of ["figure", 'controls="step"', 'controls="editor"']) {
+      await show(`<split-brain ${attributes} story="saved-run.json"></split-brain>`);
+      await command(figure, "pause");
+      await figure.getByText("1.715 s").first().waitFor();
+      assert.equal(await figure.getByRole("alert").count(), 0);
+    }
+  });
+
+  await t.test("a text that Markdown has changed gets the cause, and the remedy works", async () => {
+    const inline = readFileSync(new URL("inputs/inline.md", import.meta.url), "utf8");
+    await show(marked.parse(inline));
+    await figure.getByText("Markdown has changed the story between the tags. Remove all blank lines").waitFor();
+    await show(marked.parse(inline.replaceAll("\n\n", "\n")));
+    await figure.getByText("One server has the votes of a majority.").waitFor();
+
+    // MDX makes elements of the lines.
+    await show('<split-brain><script type="text/splitbrain-protocol"></script></split-brain>');
+    await figure.evaluate((element) => {
+      const copy = element.cloneNode(true);
+      copy.firstChild.appendChild(document.createElement("p")).append("start(() => ");
+      element.replaceWith(copy);
+    });
+    await figure.getByText("In MDX, write protocol={`…`}").waitFor();
+  });
+
+  await t.test("an element that is defined while the page is parsed waits for the text between its tags", async () => {
+    await tab.setContent('<split-brain><script type="text/splitbrain-story">title Late</script></split-brain>');
+    assert.ok(await figure.evaluate((element) => element.matches(":state(story)")));
+  });
   await tab.close();
 });
 

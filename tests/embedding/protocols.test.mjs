@@ -110,7 +110,7 @@ test("text asks and crashes the nodes, changes their program, and is told what i
     ["show 'tape'", /“tape” is not in the program/],
     ["skip soon", /^Say how much time/],
     ["ask N1 get", /get/],
-    ["chnage", /“chnage” is not a command\. Use beat, .*change, restore, .*ask/],
+    ["chnage", /`chnage` is not a command: did you mean `change`/],
     ["change 'disk(' to 'disk(('", /cannot run\. Line 1: /],
   ])
     assert.match(await tell(cluster, command), error);
@@ -133,7 +133,7 @@ test("the manual's program between the tags runs, and an author is told of each 
     ["none.js", /There is no file “none\.js” here: the site answered 404/],
     ["tags.html", /There is a web page and no protocol at \/tags\.html/],
     [`${await served(folder)}register.js`, /is not on the site of this page/],
-    ["pacsos", /There is no protocol “pacsos”.* paxos, multi-paxos/],
+    ["pacsos", /`pacsos` is not a file or an example protocol.* `paxos`/],
   ]) {
     await set("protocol", protocol);
     await cluster.getByRole("alert").getByText(error).waitFor();

@@ -83,7 +83,9 @@ test("a link opens a story of the page, or brings its own", async ({ arrive }) =
   // A story with two runs gets a snippet that plays both.
   await editor.fill("title Twice\nwithout fast-backup\ncheckpoint\n> First.\nagain with fast-backup\n> Second.\n");
   await own.getByRole("button", { name: "Copy snippet" }).click();
-  await page.getByText("The snippet to your story is copied.").waitFor();
+  await own.getByLabel("Folder on your site").fill(new URL(".", page.url()).href);
+  await own.getByRole("button", { name: "Copy as a frame" }).click();
+  await own.getByText("Frame copied.").waitFor();
   const snippet = await page.evaluate(() => navigator.clipboard.readText());
   const frame = /src="([^"]+)"/.exec(snippet)?.[1]?.replaceAll("&amp;", "&") ?? "";
   await theirs.page.goto(frame);
@@ -103,7 +105,7 @@ test("a link opens a story of the page, or brings its own", async ({ arrive }) =
 
   // What names no story is told, and a cluster runs all the same.
   const lost = await Lab.at(await arrive({ hash: "#story=raft/nothing" }));
-  await lost.page.getByText("There is no story “raft/nothing” here.").waitFor();
+  await lost.page.getByText("`raft/nothing` is not a story").waitFor();
 });
 
 test("a story without an end is cancelled, and the next one runs", async ({ arrive }) => {

@@ -47,11 +47,11 @@ async function openFigureTab(page: Page) {
 }
 
 /** The real clipboard is shared with the tests that run at the same time. */
-async function copySnippet(page: Page): Promise<string> {
+async function copySnippet(page: Page, name = "Copy snippet"): Promise<string> {
   await page.evaluate(() => {
     navigator.clipboard.writeText = async (text) => sessionStorage.setItem("copied", text);
   });
-  await button(page, "Copy snippet").click();
+  await button(page, name).click();
   await page
     .getByText(/copied\./i)
     .first()
@@ -59,9 +59,15 @@ async function copySnippet(page: Page): Promise<string> {
   return page.evaluate(() => sessionStorage.getItem("copied") ?? "");
 }
 
+/** Copies the snippet again, with the folder in which the tests' site has the element. */
+async function copyForOurSite(page: Page): Promise<string> {
+  await page.getByLabel("Folder on your site").fill(new URL(inject("address")).pathname);
+  return copySnippet(page);
+}
+
 /** Shows a post on the same site. */
 async function publish(page: Page, body: string) {
-  const address = new URL("post.html", inject("address")).href;
+  const address = new URL("posts/raft/post.html", inject("address")).href;
   const post = `<!doctype html><link rel="icon" href="data:,"><body style="max-width: 680px; margin: auto">${body}`;
   await page.route(address, (route) => route.fulfill({ contentType: "text/html; charset=utf-8", body: post }));
   await page.goto(address);
@@ -85,9 +91,10 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
     const now = await lab.now();
 
     await openFigureTab(page);
-    const snippet = await copySnippet(page);
-    await page.getByText("This snippet works only on this computer.").waitFor();
-    const frame = await publish(page, snippet);
+    await page.getByText("npx splitbrain copy splitbrain").waitFor();
+    expect(await copySnippet(page)).toContain(' src="/splitbrain/splitbrain.js"');
+    const snippet = await copyForOurSite(page);
+    const frame = await publish(page, await copySnippet(page, "Copy as a frame"));
 
     await frame.locator("sb-figure[ready]").waitFor();
     if (place === "MapReduce") await frame.locator("figcaption").getByText("All 4 “whale” pairs meet").waitFor();
@@ -104,6 +111,11 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
       ];
       await expect.poll(() => frame.locator("sb-figure").evaluate(misfit)).toEqual([false, false, false]);
     }
+
+    await publish(page, snippet);
+    await page.locator("sb-figure[ready]").waitFor();
+    await chosen(page).waitFor();
+    expect(await page.getByTitle("Simulated time").innerText()).toBe(`${(now / 1e6).toFixed(3)} s`);
   });
 
 test("a link, a story and the story's snippet keep the view, the selected node and the followed operation", async ({
@@ -122,14 +134,15 @@ test("a link, a story and the story's snippet keep the view, the selected node a
   await button(page, "Share").click();
   await button(page, "Make this a story").click();
   await page.getByRole("textbox", { name: "Story" }).getByText("My story").waitFor();
-  const snippet = await copySnippet(page);
+  await copySnippet(page);
+  const snippet = await copyForOurSite(page);
   await button(page, "Run the story").click();
   await page.getByRole("button", { name: /^Skip/ }).click();
   await isRestored();
 
-  const frame = await publish(page, snippet);
-  await frame.locator("sb-figure[ready]").waitFor();
-  await chosen(frame).waitFor();
+  await publish(page, snippet + snippet);
+  await page.locator("sb-figure[ready]").nth(1).waitFor();
+  await chosen(page).nth(1).waitFor();
 });
 
 test("a link's selection waits for consent, and its HTML file asks again and keeps markup as text", async ({

@@ -28,7 +28,7 @@ test("both runs of every rule open by their addresses, with a conclusion and wit
       expect(connection.story, name).toMatchObject({ questions: [], goal: null, take: expect.any(String) });
       expect(connection.story?.title).toMatch(isOn ? /^With the rule/ : /^Without the rule/);
     }
-  await expect(openLinked(connection, ruleAddress("manners"))).rejects.toThrow("There is no story of a rule “manners”");
+  await expect(openLinked(connection, ruleAddress("manners"))).rejects.toThrow("`manners` is not a rule with a story");
 });
 
 test("the course has no story that is only for a rule, and no second run", () => {

@@ -133,6 +133,9 @@ const ALIASES: Readonly<Record<string, string>> = { "#": "", "#labs": OWN_RAFT }
 /** Whether a fragment names or holds a run, a story, a protocol or a failure. */
 export const isLink = (address: string): boolean => LINKS.some(([prefix]) => address.startsWith(prefix));
 
+/** Whether a text that was given as a story is a saved run instead. No story begins with a brace. */
+export const isJson = (text: string): boolean => /^\s*\{/.test(text);
+
 /** Parses an address. Returns null if there is no such place. */
 export function routeOf(address: string): Route | null {
   const linked = LINKS.find(([prefix]) => address.startsWith(prefix))?.[1];

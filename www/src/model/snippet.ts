@@ -21,23 +21,18 @@ export interface Embedding {
 
 /** A figure would leave out these lines of a story. */
 const NEEDS_NARRATOR = /^\s*(question|goal|again)\s/m;
-/** The height in pixels of a cluster with its story below it, as on a phone. */
-const NARRATED_HEIGHT = 640;
 
-/** Returns the height in pixels that a usual figure needs on a phone, where a job's stages are below each other. */
-export function phoneHeight(picture?: string): number {
-  if (picture === "logs") return 360;
-  return picture === "flow" ? 800 : 520;
-}
+/** The usual heights in pixels on a phone, where a job's stages are stacked, and the narrator is below the cluster. */
+export const PHONE_HEIGHTS = { figure: 560, narrated: 640, job: 820 } as const;
 
 /** Returns how a story is embedded: as a figure, unless it has a question, a goal or a second run. */
 export async function storyEmbedding(text: string): Promise<Embedding> {
   const link = STORY + (await encode(text));
   const title = /^\s*title (.+)$/m.exec(text)?.[1] ?? "A story";
-  const height = phoneHeight(/^\s*submit\s/m.test(text) ? "flow" : undefined);
-  return NEEDS_NARRATOR.test(text)
-    ? { link, title, attributes: { controls: "step crash" }, frameHeight: Math.max(height, NARRATED_HEIGHT) }
-    : { link, title, attributes: { figure: "" }, frameHeight: height };
+  const kind = NEEDS_NARRATOR.test(text) ? "narrated" : "figure";
+  const attributes = kind === "narrated" ? { controls: "step crash" } : { figure: "" };
+  const hasJob = /^\s*submit\s/m.test(text);
+  return { link, title, attributes, frameHeight: PHONE_HEIGHTS[hasJob ? "job" : kind] };
 }
 
 /** Returns the element, after the line that loads it from `folder`. A browser runs a repeated module only once. */

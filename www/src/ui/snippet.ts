@@ -19,6 +19,9 @@ export class Snippet extends Styled {
       margin: 0;
       font-size: 12px;
     }
+    [role="status"] {
+      font-weight: 600;
+    }
     code {
       color: var(--ink);
       white-space: nowrap;
@@ -26,7 +29,7 @@ export class Snippet extends Styled {
     }
     .row {
       max-width: 420px;
-      margin-block: 8px;
+      margin-top: 8px;
       align-items: end;
     }
     .row .field {
@@ -61,10 +64,9 @@ export class Snippet extends Styled {
   }
 
   override render() {
-    return html`<p class="soft">Once for all snippets: install the package, and run
-        <code>npx splitbrain copy splitbrain</code> in your site's folder of static files.</p>
-      ${this.hasCopied ? this.#drawChoices() : nothing}
-      <p role="status">${this.status}</p>`;
+    return html`<p role="status">${this.status}</p>
+      <p class="soft">A snippet needs our package. Run <code>npx splitbrain copy splitbrain</code> once, in your site's folder of static files.</p>
+      ${this.hasCopied ? this.#drawChoices() : nothing}`;
   }
 
   #drawChoices() {

@@ -6,6 +6,8 @@ import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { extras, moduleFor } from "../../engine/extras.js";
 import { allowProgramsIn } from "../../engine/interpreters.js";
+import { unknownWord } from "../../engine/unknown-word.js";
+import { isJson } from "../../model/places.js";
 import { linkOf } from "../shell/address.js";
 import { downloaded, type Host, loadProtocol, open } from "./opening.js";
 import { checkPicture, showPicture } from "./picture.js";
@@ -37,7 +39,7 @@ export async function command(host: Host, text: string): Promise<void> {
     case "open":
       return open(host, linkAfterOpen(rest));
     case "picture":
-      showPicture(workspace, rest);
+      await showPicture(workspace, rest);
       return checkPicture(workspace);
     case "follow":
       return (await loadJobs(connection)).follow(connection, rest);
@@ -67,8 +69,9 @@ export function wordsOf(command: string): [word: string, rest: string] {
   return [word, rest];
 }
 
-/** In a link a space stands for a hyphen. A story's own text has several lines. */
-export const linkAfterOpen = (rest: string): string => linkOf(rest.includes("\n") ? rest : rest.replaceAll(" ", "-"));
+/** In a link a space stands for a hyphen. A story's own text, which has several lines, and a saved run keep theirs. */
+export const linkAfterOpen = (rest: string): string =>
+  linkOf(rest.includes("\n") || isJson(rest) ? rest : rest.replaceAll(" ", "-"));
 
 const COMMON_COMMANDS = ["beat", "play", "pause", "step", "back", "skip", "open", "picture"];
 const JOB_COMMANDS = ["run", "follow"];
@@ -81,8 +84,8 @@ async function loadJobs(connection: Connection) {
 }
 
 /**
- * Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all
- * commands.
+ * Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error offers
+ * the nearest command.
  */
 async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
   // `acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run
@@ -106,6 +109,6 @@ async function parseActions(connection: Connection, text: string, word: string):
       ...COMMON_COMMANDS,
       ...(config?.protocol ? PROGRAM_COMMANDS : config?.workers ? JOB_COMMANDS : []),
     ];
-    throw new Error(`“${word}” is not a command. Use ${[...new Set([...otherCommands, ...actionWords])].join(", ")}.`);
+    throw await unknownWord("a command", word, [...otherCommands, ...actionWords]);
   }
 }

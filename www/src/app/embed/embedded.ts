@@ -30,12 +30,9 @@ export function embed(element: Element, emit: Emit, states: CustomStateSet): Emb
  */
 function choosePicture(host: Host): void {
   const { workspace, element } = host;
-  try {
-    showPicture(workspace, choicesOf(host).picture ?? "");
-  } catch (error) {
-    showPicture(workspace, "");
-    workspace.connection.showError(error);
-  }
+  // The usual picture stays if the name is refused.
+  void showPicture(workspace, "");
+  showPicture(workspace, choicesOf(host).picture ?? "").catch(workspace.connection.showError);
   // The layout follows only the attribute, as the height does, so the command `picture` does not move the story.
   workspace.toggleAttribute("diagram", element.getAttribute("picture") === "diagram");
 }

@@ -2,6 +2,7 @@
 
 import { EXAMPLES, exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import type { Connection } from "../../engine/connection.js";
+import { unknownWord } from "../../engine/unknown-word.js";
 import { runDraft } from "../../features/mapreduce/run.js";
 import { jobStateOf } from "../../features/mapreduce/state.js";
 
@@ -15,10 +16,8 @@ export async function run(connection: Connection, name: string): Promise<void> {
   if (name !== "") {
     // In a link a space stands for a hyphen.
     const example = exampleNamed(name.replaceAll(" ", "-"));
-    if (!example)
-      throw new Error(
-        `There is no program “${name.slice(0, 40)}”. Choose from: ${EXAMPLES.map((one) => one.name).join(", ")}.`,
-      );
+    const names = EXAMPLES.map((one) => one.name);
+    if (!example) throw await unknownWord("an example program", name, names);
     jobStateOf(connection).chooseProgram(example.name);
   }
   if (!(await runDraft(connection)))

@@ -8,6 +8,7 @@ import { routeOf } from "../../model/places.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { openLink } from "../shell/address.js";
 import type { Workspace } from "../workspace.js";
+import { markdownError } from "./markdown.js";
 import type { SplitBrain } from "./split-brain.js";
 
 /** An author's element, with the page that it shows and the connection of that page. */
@@ -49,6 +50,14 @@ export const loadProtocol = () => downloaded(tracked(import("./protocol.js")));
  * that fails.
  */
 export async function open(host: Host, address: string): Promise<void> {
+  try {
+    await openAddress(host, address);
+  } catch (error) {
+    throw markdownError(host.element) ?? error;
+  }
+}
+
+async function openAddress(host: Host, address: string): Promise<void> {
   const link = routeOf(address)?.link ?? address;
   const { element, workspace, connection } = host;
   connection.draftScope = draftScopeOf(element);

@@ -1,6 +1,6 @@
 // What an author chooses to show: the picture, and what is selected and followed in it.
 
-import { cut } from "@splitbrain/shared/format.js";
+import { unknownWord } from "../../engine/unknown-word.js";
 import { type Emphasis, FIGURE_PICTURES, type FigurePicture } from "../../model/emphasis.js";
 import { routeOf } from "../../model/places.js";
 import type { Workspace } from "../workspace.js";
@@ -20,11 +20,10 @@ export function choicesOf({ element, workspace }: Host): Emphasis & { readonly p
   return Object.fromEntries(Object.entries(choices).filter(([, value]) => value !== undefined));
 }
 
-/** Shows the picture with this name, or the run's usual one for an empty name. Throws for an unknown name. */
-export function showPicture({ scenes }: Workspace, name: string): void {
+/** Shows the picture with this name at once, or the run's usual one for an empty name. Rejects for an unknown name. */
+export async function showPicture({ scenes }: Workspace, name: string): Promise<void> {
   const picture = FIGURE_PICTURES.find((one) => one === name);
-  if (!picture && name !== "")
-    throw new Error(`There is no picture “${cut(name, 40)}”. Choose from: ${FIGURE_PICTURES.join(", ")}.`);
+  if (!picture && name !== "") throw await unknownWord("a picture", name, FIGURE_PICTURES);
   scenes.showsLogsOnly = picture === "logs";
   scenes.chosen = picture === "logs" ? "ring" : (picture ?? null);
 }

@@ -2,6 +2,7 @@
 
 import { cut, errorText } from "@splitbrain/shared/format.js";
 import { extras } from "../../engine/extras.js";
+import { unknownWord } from "../../engine/unknown-word.js";
 import { savedProtocol } from "../../features/addons/workshop/drafts.js";
 import { loadExamples } from "../../features/addons/workshop/examples.js";
 import type { Source } from "../../features/addons/workshop/sources.js";
@@ -111,8 +112,8 @@ async function loadNamedProtocol(element: Element): Promise<NamedProtocol | null
   const { protocols } = await loadExamples();
   const shelved = protocols.find(({ name }) => name === named);
   if (shelved) return { ...shelved, nodes: nodes ?? shelved.nodes, isOurs: true };
-  const names = protocols.map(({ name }) => name).join(", ");
-  throw new Error(`There is no protocol “${cut(named, 60)}”. Name a file, such as mine.js, or choose from: ${names}.`);
+  const names = protocols.map(({ name }) => name);
+  throw await unknownWord("a file or an example protocol", named, names);
 }
 
 /** Returns the number in the attribute `nodes`; null if there is no such attribute. Throws if it is wrong. */

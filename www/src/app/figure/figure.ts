@@ -1,7 +1,7 @@
 // A figure: an embedded cluster that shows one range of its run. An action leaves that range, and the run then plays
 // freely until Reset.
 
-import { PREFIX } from "@splitbrain/shared/link.js";
+import { PREFIX, STORY } from "@splitbrain/shared/link.js";
 import type { PendingRun } from "../../engine/consent.js";
 import type { SuspendedRun } from "../../engine/session-run.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
@@ -110,7 +110,9 @@ export class Figure extends Embedded<FigureView> {
     connection.pause();
     await Promise.all([connection.refresh(), workspace.selection.storyApplied]);
 
-    const savedMoment = workspace.link.startsWith(PREFIX) ? connection.view?.frame.moment : null;
+    // The attribute `story` may also name or hold a saved run.
+    const hasEnd = workspace.link.startsWith(PREFIX) || workspace.link.startsWith(STORY);
+    const savedMoment = hasEnd ? connection.view?.frame.moment : null;
     this.#story = connection.story;
     this.#original = connection.suspend();
     this.#end = this.#story?.end ?? savedMoment ?? null;
@@ -153,7 +155,7 @@ export class Figure extends Embedded<FigureView> {
     connection.flow = Boolean(connection.view?.config.workers);
     await connection.seek(range.to.at, range.to.step);
 
-    this.#showPicture(picture);
+    await this.#showPicture(picture);
     workspace.selection.clear();
     // `follow` without a key clears the key that the earlier attributes have followed.
     if (workspace.ready && connection.flow) await command(this, "follow");
@@ -185,8 +187,8 @@ export class Figure extends Embedded<FigureView> {
   }
 
   /** Shows the picture with this name, or else the default one. */
-  #showPicture(name?: string): void {
-    showPicture(this.workspace, name || this.#defaultPicture());
+  async #showPicture(name?: string): Promise<void> {
+    await showPicture(this.workspace, name || this.#defaultPicture());
     checkPicture(this.workspace);
   }
 
@@ -282,7 +284,7 @@ export class Figure extends Embedded<FigureView> {
     if (word === "play") return connection.playing ? undefined : this.toggle();
     if (word === "beat") return this.#goToBeat(text);
     if (word === "picture") {
-      this.#showPicture(rest);
+      await this.#showPicture(rest);
       return workspace.fit();
     }
 

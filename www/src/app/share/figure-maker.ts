@@ -8,7 +8,7 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import type { FigurePicture, StoryView } from "../../model/emphasis.js";
-import { type Embedding, phoneHeight } from "../../model/snippet.js";
+import { type Embedding, PHONE_HEIGHTS } from "../../model/snippet.js";
 import { download, isChecked, textOf } from "../../ui/dom/dom.js";
 import { Styled } from "../../ui/panel.js";
 import type { Snippet } from "../../ui/snippet.js";
@@ -35,6 +35,8 @@ const FORMATS = {
 type Format = keyof typeof FORMATS;
 
 const SECOND = 1_000_000;
+/** The pixels by which a figure may be higher on a phone than in the preview, because its texts wrap. */
+const WRAPPING_ROOM = 64;
 
 @customElement("sb-figure-maker")
 export class FigureMaker extends Styled {
@@ -204,7 +206,8 @@ export class FigureMaker extends Styled {
 
   #embedding(): Embedding {
     const attributes = this.#settings;
-    const frameHeight = Math.max(this.preview.offsetHeight, phoneHeight(attributes.picture));
+    const minHeight = attributes.picture === "flow" ? PHONE_HEIGHTS.job : 0;
+    const frameHeight = Math.max(minHeight, this.preview.offsetHeight + WRAPPING_ROOM);
     return { link: this.run.link, attributes, title: this.#title, frameHeight };
   }
 

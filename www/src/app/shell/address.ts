@@ -6,15 +6,17 @@ import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
 import { PROTOCOL } from "../../model/fragments.js";
-import { isLink, routeOf } from "../../model/places.js";
+import { isJson, isLink, routeOf } from "../../model/places.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { loadLater, loadWorkshop } from "./load-later.js";
 
 /**
  * Converts the attribute `story` to a URL fragment. The attribute is a name (`raft/election`), a file
- * (`lost-leader.txt`), a link with or without its `#`, or a story's own text of several lines.
+ * (`lost-leader.txt`), a link with or without its `#`, a story's own text of several lines, or a saved run's JSON.
  */
 export function linkOf(story: string): string {
+  // The line break marks a text, in which a dot, `#` and `&` mean nothing.
+  if (isJson(story)) return `${STORY}${story}\n`;
   const fragment = `#${story.slice(story.indexOf("#") + 1)}`;
   return isLink(fragment) && !story.includes("\n") ? fragment : STORY + story;
 }

@@ -9,6 +9,8 @@ import type { Connection } from "../../engine/connection.js";
 import { ruleStories, withRun } from "../../engine/rule-stories.js";
 import type { SavedSession } from "../../engine/session-run.js";
 import { type Listed, listing } from "../../engine/stories.js";
+import { unknownWord } from "../../engine/unknown-word.js";
+import { isJson } from "../../model/places.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { checkSize, type FileText, readText } from "../../ui/files/read.js";
 import { isLaboratory } from "../../ui/progress.js";
@@ -35,16 +37,18 @@ export function listedAs(text: string): Listed {
 /**
  * Opens the story that a URL fragment `#story=…` names or contains. Throws if it is missing or has an error. `program`
  * can replace the code and the node count of the story's protocol; if it is given, the code runs without a question to
- * the user.
+ * the user. A saved run can take the place of the story, and opens as it does from a link.
  */
 export async function openLinked(connection: Connection, hash: string, program?: Listed["program"]): Promise<void> {
   const reference = hash.slice(STORY.length);
   const custom = await customStory(reference);
   const open = (listed: Listed) => openStory(connection, program ? { ...listed, program } : listed);
   if (custom === null) return open(await findBuiltIn(reference));
-  await open(listedAs(custom.text)).catch((error: unknown) => {
-    throw new Error(isFile(reference) ? `${reference}, ${errorText(error)}` : sentence(errorText(error)));
-  });
+  if (isJson(custom.text)) await connection.openScript(custom.text);
+  else
+    await open(listedAs(custom.text)).catch((error: unknown) => {
+      throw new Error(isFile(reference) ? `${reference}, ${errorText(error)}` : sentence(errorText(error)));
+    });
   connection.remark(custom.note);
 }
 
@@ -64,8 +68,14 @@ const isFile = (reference: string) => reference.includes(".") && !reference.incl
 async function customStory(reference: string): Promise<FileText | null> {
   if (reference.includes("\n")) return { text: reference, note: "" };
   if (isFile(reference)) return authorsFile(reference, "story");
-  // Only a built-in story's name has a slash. Anything else is a story's text, encoded for a link.
-  return reference.includes("/") ? null : { text: await decode(reference), note: "" };
+  if (reference.includes("/")) return null;
+  // Anything else is a story's text, encoded for a link, or a name whose folder was forgotten.
+  try {
+    return { text: await decode(reference), note: "" };
+  } catch (error) {
+    if (/^[A-Z]?[a-z\d -]+$/.test(reference)) return null;
+    throw error;
+  }
 }
 
 /** Finds a built-in story by its name, such as `raft/election`. Throws if there is none. */
@@ -77,16 +87,21 @@ async function findBuiltIn(reference: string): Promise<Listed> {
   // the error.
   const importSingle = isLaboratory() ? undefined : singleStories.get(reference);
   const single = importSingle && (await tracked(importSingle()).catch(() => null));
-  const listed = single?.default ?? (await listing()).stories.find(({ name }) => name === reference);
-  if (!listed) throw new Error(`There is no story “${reference.slice(0, 80)}” here. Learn lists all of them.`);
-  return listed;
+  if (single) return single.default;
+
+  const { stories } = await listing();
+  const listed = stories.find(({ name }) => name === reference);
+  if (listed) return listed;
+  const names = stories.map(({ name }) => name);
+  throw await unknownWord("a story", reference, names);
 }
 
 /** Finds the story of a rule. Throws if there is none. */
 async function findRuleStory(rule: string): Promise<Listed> {
-  const story = (await ruleStories()).find((one) => one.rule === rule);
-  if (!story)
-    throw new Error(`There is no story of a rule “${rule.slice(0, 80)}”. Details lists all rules, under Rules.`);
+  const stories = await ruleStories();
+  const story = stories.find((one) => one.rule === rule);
+  const rules = stories.map((one) => one.rule);
+  if (!story) throw await unknownWord("a rule with a story", rule, rules);
   // The story comes with the page, so its programs need no consent.
   return { ...listedAs(story.text), shownRule: rule, program: {} };
 }
@@ -122,7 +137,7 @@ export async function authorsFile(address: string, what: "story" | "protocol"): 
     throw new Error(`Could not download the ${what} “${name}”. Check the connection, and reload the page.`);
   if (!response.ok)
     throw new Error(`There is no file “${name}” here: the site answered ${response.status} for ${url.pathname}.`);
-  const limit = LIMITS[what];
+  const limit = what === "story" && url.pathname.endsWith(".json") ? LIMITS.run : LIMITS[what];
   checkSize({ name, size: Number(response.headers.get("content-length")) }, limit);
   // A site need not say how large a file is.
   const tooLarge = `${name} is too large: ${limit.of} has at most ${bytes(limit.bytes)}.`;

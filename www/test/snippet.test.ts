@@ -1,0 +1,47 @@
+// The snippets that Share and the story editor copy.
+
+import { decode, STORY } from "@splitbrain/shared/link.js";
+import { marked } from "marked";
+import { expect, test } from "vitest";
+import { DEFAULT_FOLDER, type Embedding, elementSnippet, frameSnippet, storyEmbedding } from "../src/model/snippet.js";
+
+const FIGURE: Embedding = {
+  link: "#run=a_b-c",
+  attributes: { figure: "", picture: "flow", select: undefined },
+  title: "A job",
+  frameHeight: 820,
+};
+
+const unescaped = (text = ""): string =>
+  text.replaceAll(/&amp;|&#(\d+);/g, (_, code) => (code ? String.fromCharCode(Number(code)) : "&"));
+
+test("the element comes with the line that loads it, and the frame has no style and no handler", () => {
+  expect(elementSnippet(FIGURE, DEFAULT_FOLDER).split("\n").slice(0, 2)).toEqual([
+    '<script type="module" async src="/splitbrain/splitbrain.js"></script>',
+    '<split-brain figure picture="flow" story="#run=a_b-c">',
+  ]);
+  expect(frameSnippet(FIGURE, "/blog/sb")).toBe(
+    '<iframe title="A job" width="100%" height="820" frameBorder="0" src="/blog/sb/embed.html#run=a_b-c&amp;figure=&amp;picture=flow"></iframe>',
+  );
+});
+
+test.each(['</script><b>"&amp;', "{{< x >}} {% y %} `code` *a* $b$ [c](d) \\", "one\n\n    two\r\n> 鯨"])(
+  "the caption %j passes through Markdown as text",
+  (caption) => {
+    const embedding = { ...FIGURE, attributes: { caption }, title: caption };
+    for (const write of [elementSnippet, frameSnippet]) {
+      const snippet = write(embedding, DEFAULT_FOLDER);
+      expect(marked.parse(`Before\n${snippet}\n\nAfter`)).toBe(`<p>Before</p>\n${snippet}\n\n<p>After</p>\n`);
+      expect(snippet).not.toMatch(/[{}`]/);
+      expect(unescaped(/ (?:caption|title)="([^"]*)"/.exec(snippet)?.[1])).toBe(caption);
+    }
+  },
+);
+
+test("a story travels whole in its link, and is a figure unless it needs the narrator", async () => {
+  const text = "title {A} story\n\n> `One` <b>\n";
+  const { link, attributes } = await storyEmbedding(text);
+  expect(await decode(link.slice(STORY.length))).toBe(text);
+  expect(attributes).toEqual({ figure: "" });
+  expect((await storyEmbedding(`${text}question Who leads?`)).attributes).toEqual({ controls: "step crash" });
+});

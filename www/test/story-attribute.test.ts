@@ -1,0 +1,42 @@
+// What the attribute `story` opens besides a story, and how it explains an author's mistakes.
+
+import { readFileSync } from "node:fs";
+import { expect, test, vi } from "vitest";
+import { linkAfterOpen } from "../src/app/embed/commands.js";
+import { linkOf } from "../src/app/shell/address.js";
+import type { Connection } from "../src/engine/connection.js";
+import { openLinked } from "../src/features/lessons/linked.js";
+import { routeOf } from "../src/model/places.js";
+import { connect, viewOf } from "./connection.js";
+
+const read = (path: string): string => readFileSync(new URL(`../../tests/${path}`, import.meta.url), "utf8").trim();
+const INDENTED = read("embedding/inputs/saved-run.json");
+const SAVED = JSON.stringify(JSON.parse(INDENTED));
+
+// The page is an author's: it has no laboratory.
+vi.stubGlobal("document", { querySelector: () => null });
+
+/** Opens a link as an element does that trusts its author's stories. */
+async function opened(link: string): Promise<Connection> {
+  const connection = connect();
+  await openLinked(connection, routeOf(link)?.link ?? "", {});
+  return connection;
+}
+
+test.each([SAVED, INDENTED])("a run's JSON opens at its moment (%#)", async (json) => {
+  const connection = await opened(linkOf(json));
+  expect(viewOf(connection).frame.moment).toMatchObject({ at: 1_714_716, step: 145 });
+  expect(connection.notice).toBeNull();
+});
+
+test.each([linkOf, linkAfterOpen])("a run's values are not read as parts of a link (%#)", async (toLink) => {
+  const value = '"value":"a b #run=c&select=d"';
+  const connection = await opened(toLink(SAVED.replace('"value":"1"', value)));
+  expect(await connection.script()).toContain(value);
+});
+
+test("a run's programs wait for consent", async () => {
+  const connection = await opened(linkOf(read("jobs/own-program.json")));
+  expect(connection.awaitingConsent?.programs).toHaveLength(1);
+  expect(connection.view).toBeNull();
+});

@@ -38,10 +38,10 @@ NODE := $(NPM) $(NODE_MARK)
 
 WASM := web/pkg/splitbrain_bg.wasm
 WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/finish-modules.mjs tools/patch.mjs tools/wasm.sh \
-	tools/clang.sh tools/versions.sh
-SHARED := $(call files,web/shared/src core/example-jobs web/modules/script/src/module web/addons/go-host/src \
-	web/addons/go-host/go web/addons/python/src tools/notices tools/patch.mjs) web/tsconfig.json www/tsconfig.json
-PAGE_SOURCES := $(SHARED) $(call files,www/src www/build core/example-protocols core/scenarios) $(wildcard web/package/protocol*.d.ts)
+	tools/public-calls.mjs tools/clang.sh tools/versions.sh
+SHARED := $(call files,web/shared/src core/example-jobs core/example-protocols core/scenarios web/modules/script/src/module \
+	web/addons/go-host/src web/addons/go-host/go web/addons/python/src tools/notices tools/patch.mjs) web/tsconfig.json www/tsconfig.json
+PAGE_SOURCES := $(SHARED) $(call files,www/src www/build) $(wildcard web/package/protocol*.d.ts)
 CLI_SOURCES := $(SHARED) $(call files,web/cli/src) tools/serve.mjs
 DIST := www/dist/index.html
 ELEMENT := web/pkg/element/element.js
@@ -110,8 +110,9 @@ $(CLI): $(NODE) $(CLI_SOURCES) web/cli/vite.config.ts $(wildcard web/cli/recipes
 	@mkdir -p web/pkg/recipes && cp web/cli/recipes/*.* web/pkg/recipes/
 	@$(step) command "bundling the command" $(BIN)/vite build web/cli
 
-$(SIMULATION): $(WASM) $(NODE) $(call files,web/simulation) www/tsconfig.json
-	@$(step) simulation "compiling splitbrain/simulation" $(BIN)/tsc -p web/simulation
+$(SIMULATION): $(WASM) $(NODE) $(SHARED) $(call files,web/simulation)
+	@$(step) simulation "bundling splitbrain/simulation" sh -ec '$(BIN)/vite build web/simulation; $(BIN)/tsc -p web/simulation'
+	@cp target/simulation-types/simulation.d.ts web/pkg/
 
 $(GO_EXAMPLE): $(GO_SOURCES)
 	@$(step) go-example "compiling the example in Go" nice node tests/go/build.mjs lost-vote

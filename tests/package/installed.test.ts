@@ -218,7 +218,16 @@ test("the examples of the manuals are strict TypeScript, also for a compiler tha
 });
 
 const GUIDE = read(ROOT, "docs/library.md");
-const [KEY_VALUE_TEST = "", JOB = "", PYTHON_JOB = "", DRAWING = "", REGIONS = ""] = blocks(GUIDE, "ts");
+const [
+  KEY_VALUE_TEST = "",
+  MEMBERS = "",
+  RULE = "",
+  FIGURE = "",
+  JOB = "",
+  PYTHON_JOB = "",
+  DRAWING = "",
+  REGIONS = "",
+] = blocks(GUIDE, "ts");
 
 /** Compiles and runs a program for Node, and returns what it prints. */
 function outputOf(program: string): string {
@@ -230,7 +239,7 @@ function outputOf(program: string): string {
 }
 
 test("the guide's cluster in three regions survives the loss of one", () => {
-  expect(REGIONS).toContain("Playground.preset");
+  expect(REGIONS).toContain("three-regions");
   expect(outputOf(REGIONS)).toBe("");
 });
 
@@ -238,6 +247,13 @@ test("the guide's key/value test passes in ten lines, and its job prints what th
   expect(KEY_VALUE_TEST.trim().split("\n").length).toBeLessThanOrEqual(10);
   expect(outputOf(KEY_VALUE_TEST)).toBe("");
   expect(outputOf(JOB)).toBe(blocks(GUIDE, "text")[0]);
+});
+
+test("the guide's programs change the members and switch off a rule", () => {
+  expect(MEMBERS).toContain("add S4");
+  expect(outputOf(MEMBERS)).toBe("");
+  expect(RULE).toContain("duplicate-detection off");
+  expect(outputOf(RULE)).toBe("");
 });
 
 test("the guide's job in Python prints what the guide says, and the package has Python once", () => {
@@ -273,14 +289,25 @@ test("the guide's drawing shows a leader, and a server that its button has crash
   await expect.poll(() => page.locator("canvas").evaluate(colourOfS1)).toBe("211,211,211,255");
 });
 
-test("the element works in a plain page, and can be imported where there is no page", async () => {
-  write(
-    "index.html",
-    '<!doctype html><script type="module" src="node_modules/splitbrain/element/element.js"></script><split-brain></split-brain>',
+test("the element and the guide's figures work in a plain page, and it can be imported without a page", async () => {
+  outputOf(FIGURE);
+  const figures = read(folder, "index.html").replace(
+    "splitbrain/splitbrain.js",
+    "node_modules/splitbrain/element/element.js",
   );
+  write("index.html", `${figures}<split-brain></split-brain>`);
   const site = await serve(folder, 0);
   onTestFinished(site.close);
-  await (await open(site.address)).getByRole("button", LEADER).waitFor();
+  const page = await open(site.address);
+  const elements = page.locator("split-brain");
+  await elements.nth(0).locator("figcaption").getByText("The other two are still a majority.").waitFor();
+  await elements
+    .nth(1)
+    .locator("figcaption")
+    .getByText(/term 2/)
+    .waitFor();
+  await elements.nth(2).scrollIntoViewIfNeeded();
+  await elements.nth(2).getByRole("button", LEADER).waitFor();
   write("render.mjs", 'import { SplitBrain, steer } from "splitbrain/element"; steer(SplitBrain);');
   expect(run(process.execPath, "render.mjs").status).toBe(0);
 });

@@ -1,6 +1,7 @@
-// `splitbrain/simulation`: a run for tests and scripts, with calls that wait for a result.
-// It uses only public calls of the engine, so it adds nothing to what the page loads.
+// `splitbrain/simulation`: a run for tests, scripts and tutorials. It takes the lines and the names of stories, waits for
+// results, and turns into a figure. It runs on the extras, so it adds nothing to what the page loads.
 
+import { encode, PREFIX, ShareError } from "@splitbrain/shared/link.js";
 import initEngine, {
   type Action,
   type Config,
@@ -9,17 +10,23 @@ import initEngine, {
   type JobInput,
   type JobOutput,
   type Micros,
+  type Moment,
   type Node,
   type NodeId,
   type NodeRef,
+  openStory,
   Playground,
+  type PresetName,
+  playLines,
   type Returned,
   setInterpreter,
   setProtocolInterpreter,
+  storyOfRun,
   type WithNames,
   // The earlier name of the extras is also their file name, which every module resolution of TypeScript finds.
 } from "splitbrain/labs";
 import initInterpreter, { run as runProgram, runProtocol } from "splitbrain/script";
+import { exampleCluster, exampleJob, exampleStory } from "./examples.js";
 
 /** A simulated second, in microseconds. */
 export const SECOND: Micros = 1_000_000;
@@ -33,11 +40,30 @@ const OPERATIONS = ["get", "put", "append", "cas", "delete", "put-at"] as const;
 /** An action to which a client gets one reply. */
 export type Operation = WithNames<Extract<Action, { do: (typeof OPERATIONS)[number] }>>;
 
+/** A config that may name a preset or an example protocol. */
+export interface NamedConfig extends Omit<WithNames<Partial<Config>>, "protocol"> {
+  /** A typical deployment. The other settings override it. */
+  preset?: PresetName;
+  /** The protocol that the nodes run, or the name of an example such as `paxos`. */
+  protocol?: Config["protocol"] | string;
+}
+
+/** A job whose program is an example. */
+export interface ExampleJob extends Omit<JobInput, "app"> {
+  /** The name that `splitbrain job` takes, such as `mean` or `pagerank`. */
+  app: string;
+}
+
 /**
- * A `Playground` that can also wait. A `timeout` is in simulated microseconds: by default 30 seconds, and an hour for a
- * job.
+ * A `Playground` that can also wait, and play the lines of stories. A `timeout` is in simulated microseconds: by default
+ * 30 seconds, and an hour for a job.
  */
 export interface Simulation extends Playground {
+  /**
+   * Plays one or more lines of a story: an action such as `crash leader`, `until a leader`, `wait 1 s`,
+   * `expect S1 leads`, or narration after `>`. An action takes no time.
+   */
+  do(lines: string): void;
   /** Runs for a duration in microseconds. */
   runFor(duration: Micros): void;
   /** Takes steps until the condition holds, and returns that frame. */
@@ -50,15 +76,24 @@ export interface Simulation extends Playground {
    */
   call(operation: Operation, timeout?: Micros): Returned;
   /** Submits a job, runs until it has ended, and returns its output. */
-  runJob(job: JobInput, timeout?: Micros): JobOutput;
+  runJob(job: JobInput | ExampleJob, timeout?: Micros): JobOutput;
+  /** Submits a job, and does not wait. */
+  submit(job: JobInput | ExampleJob): Moment;
+  /**
+   * Returns a link to the present moment: `#run=…`, after the address of a playground if you give one. The attribute
+   * `story` of a figure takes it.
+   */
+  link(playground?: string): Promise<string>;
+  /** Returns the run up to the present moment as the text of a story, with its narration. */
+  story(title?: string): string;
 }
 
-/** A wait that has ended without a result. The run can go on. */
+/** A call that has ended without a result. The run can go on. */
 export class SimulationError extends Error {
   override readonly name = "SimulationError";
 
   constructor(
-    readonly code: "timeout" | "job-failed" | "refused" | "invalid-argument",
+    readonly code: "timeout" | "job-failed" | "refused" | "invalid-argument" | "expectation-failed",
     message: string,
     /** For `job-failed`: the task, and the place in the program. */
     readonly failure?: Failure,
@@ -69,8 +104,11 @@ export class SimulationError extends Error {
 
 let isLoaded = false;
 
-/** Opens a run. The first call loads the engine, and the interpreter for jobs and protocols in JavaScript. */
-export async function simulate(config: WithNames<Partial<Config>> = {}): Promise<Simulation> {
+/**
+ * Opens a run: a new cluster with a config, or the end of a story, which is given by its text or by a name such as
+ * `raft/election`. The first call loads the engine, and the interpreter for jobs and protocols in JavaScript.
+ */
+export async function simulate(start: WithNames<Partial<Config>> | NamedConfig | string = {}): Promise<Simulation> {
   if (!isLoaded) {
     await Promise.all([initEngine(), initInterpreter()]);
     setInterpreter(runJavaScript);
@@ -78,15 +116,66 @@ export async function simulate(config: WithNames<Partial<Config>> = {}): Promise
     isLoaded = true;
   }
 
-  const run = Playground.open(config);
-  const waits: Omit<Simulation, keyof Playground> = {
+  const run = typeof start === "string" ? await runOfStory(start) : Playground.open(configOf(start));
+  const submit = run.submit.bind(run);
+  const calls: Omit<Simulation, Exclude<keyof Playground, "submit">> = {
+    do: (lines) => play(run, lines),
     runFor: (duration) => void run.runUntil(after(run, duration)),
     until: (condition, timeout = DEFAULT_TIMEOUT) => until(run, condition, after(run, timeout)),
     untilLeader: (timeout = DEFAULT_TIMEOUT) => untilLeader(run, after(run, timeout)),
     call: (operation, timeout = DEFAULT_TIMEOUT) => call(run, operation, after(run, timeout)),
-    runJob: (job, timeout = DEFAULT_JOB_TIMEOUT) => runJob(run, job, after(run, timeout)),
+    runJob: (job, timeout = DEFAULT_JOB_TIMEOUT) => runJob(run, jobInputOf(job), after(run, timeout)),
+    submit: (job) => submit(jobInputOf(job)),
+    link: (playground = "") => link(run, playground),
+    story: (title) => storyOfRun(run, title === undefined ? title : asText("a title", title)),
   };
-  return Object.assign(run, waits);
+  return Object.assign(run, calls);
+}
+
+async function runOfStory(story: string): Promise<Playground> {
+  const isName = !/\s/.test(story);
+  return openStory(isName ? await exampleStory(story) : story, story.startsWith("with/"));
+}
+
+/** Replaces the names of a preset and of a protocol by their settings. */
+function configOf(config: NamedConfig): WithNames<Partial<Config>> {
+  // The engine checks everything else, also whether untyped code has passed an object at all.
+  if (config?.preset === undefined && typeof config?.protocol !== "string") return config as Partial<Config>;
+
+  const { preset, protocol, ...settings } = config;
+  const ofPreset = preset === undefined ? {} : Playground.preset(preset);
+  const ofProtocol = typeof protocol === "string" ? exampleCluster(protocol) : { protocol };
+  return { ...ofPreset, ...ofProtocol, ...settings };
+}
+
+function jobInputOf(job: JobInput | ExampleJob): JobInput {
+  return typeof job?.app === "string" ? exampleJob(job.app, job) : (job as JobInput);
+}
+
+/** Checks an argument from untyped code, because the engine traps if it gets another type in place of a string. */
+function asText(what: string, value: unknown): string {
+  if (typeof value === "string") return value;
+  throw new SimulationError("invalid-argument", `${what} must be a string`);
+}
+
+function play(run: Playground, lines: string): void {
+  const failed = playLines(run, asText("a line such as `crash leader`", lines));
+  if (!failed) return;
+  const line = lines.split("\n")[failed.line - 1]?.trim();
+  throw new SimulationError(failed.code, `\`${line}\`: ${failed.reason}`);
+}
+
+async function link(run: Playground, playground: string): Promise<string> {
+  const [address] = asText("the address of a playground", playground).split("#");
+  try {
+    return `${address}${PREFIX}${await encode(run.script())}`;
+  } catch (error) {
+    if (!(error instanceof ShareError)) throw error;
+    throw new SimulationError(
+      "refused",
+      "this run is too long for a link: save `script()` as a file, which a figure also takes",
+    );
+  }
 }
 
 /**

@@ -145,5 +145,5 @@ fn a_story_carries_what_is_shown() {
     let picture = |head| Head::read(head).unwrap().shown.picture.unwrap();
     assert_eq!(["panel kv", "picture logs\npanel kv"].map(picture), ["service", "logs"]);
     let wrong = Scenario::parse("title A\npicture pie").unwrap_err().to_string();
-    assert_eq!(wrong, "line 2: `pie` is not a picture: use ring, logs, service, flow, diagram");
+    assert_eq!(wrong, "line 2: `pie` is not a picture: use `ring`, `logs`, `service`, `flow` or `diagram`");
 }

@@ -41,6 +41,7 @@ mod swarm;
 mod sweep;
 mod targets;
 mod timeline;
+mod typos;
 mod violations;
 
 #[global_allocator]

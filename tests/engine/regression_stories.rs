@@ -77,9 +77,9 @@ fn a_change_that_only_hides_the_bug_does_not_pass() {
     let test = test_of("duplicate", "at most once");
     let put_off = r#"got.count ? after(3000, "add") : got.count++); timer("add", () => got.count++"#;
     for (from, to, why) in [
-        ("at most once", "once", "`at most once` is not a property of this protocol"),
-        ("always(", "// always(", "`at most once` is not a property of this protocol"),
-        ("\"tell\"", "\"say\"", "this protocol has no ask(\"tell\""),
+        ("at most once", "once", "`\"at most once\"` is not a property of this protocol"),
+        ("always(", "// always(", "`\"at most once\"` is not a property of this protocol"),
+        ("\"tell\"", "\"say\"", "`tell` is not a request of this protocol"),
         ("got.count++", "got.count.a.b", "“no node fails” was violated"),
         ("got.count++", put_off, "“at most once” was violated"),
     ] {
@@ -110,8 +110,8 @@ fn counted_steps_let_no_time_pass() {
 #[test]
 fn a_misspelt_line_is_an_error_also_after_try() {
     for (line, why) in [
-        ("try dorp the news", "an action follows `try`"),
-        ("try expect N1 count is 7", "an action follows `try`"),
+        ("try dorp the news", "did you mean `try drop the news`?"),
+        ("try expect N1 count is 7", "`expect` is not an action"),
         ("try delay the gossip by ages", "`ages` is not a length of time"),
         ("check \"at most once\"", "`check` is written like this"),
         ("settle down", "`settle` stands alone"),

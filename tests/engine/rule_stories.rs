@@ -182,13 +182,13 @@ fn a_mistake_in_the_two_lines_is_named_with_what_would_be_right() {
         ("AGAIN\nheal", "line 3: write `checkpoint` on an earlier line"),
         ("checkpoint\nagain", "line 4: `again` is written with one rule"),
         ("checkpoint\nAGAIN one-vote-a-term", "line 4: `again` is written with one rule"),
-        ("checkpoint\nagain with manners", "line 4: there is no rule `manners`"),
+        ("checkpoint\nagain with manners", "line 4: `manners` is not a rule"),
         ("checkpoint\nagain with one-vote-a-term", "add `without one-vote-a-term` to the head"),
         ("checkpoint\nAGAIN", "line 4: the second run is empty"),
         ("checkpoint\nAGAIN\nAGAIN", "line 5: a story has only one `again with`"),
         ("checkpoint\nAGAIN\ngoal Win.", "line 5: `goal` belongs to the first run"),
         ("checkpoint\nAGAIN\nquestion Who?", "line 5: `question` belongs to the first run"),
-        ("checkpoint\nAGAIN\nservers 3", "line 5: `servers` is not something that can be done"),
+        ("checkpoint\nAGAIN\nservers 3", "line 5: `servers` is not a valid first word"),
     ] {
         let text =
             format!("title A\nwithout fast-backup\n{}", lines.replace("AGAIN", "again with fast-backup"));

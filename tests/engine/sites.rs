@@ -93,16 +93,16 @@ fn every_setting_survives_saving_writing_as_a_story_and_rewinding() {
 #[test]
 fn a_wrong_line_is_refused_with_its_remedy() {
     for (story, remedy) in [
-        ("preset moon", "use one-data-centre"),
+        ("preset moon", "use `one-data-centre`"),
         ("bandwidth 2.5 GB/s", "a whole number and a unit"),
         ("bandwidth 99999999999999 GB/s", "is not a bandwidth"),
         ("disk-bandwidth 0 B/s", "use 1000 to"),
         ("uplink 1 Gbit/s", "write `sites` or `preset` before"),
         ("sites A, A", "unique name"),
         ("sites A,", "unique name"),
-        ("sites A, B\nround-trip A, C: 1 ms", "use A, B"),
+        ("sites A, B\nround-trip A, C: 1 ms", "use `A` or `B`"),
         ("sites A, B\nround-trip A, A: 1 ms", "use 0 within a site"),
-        ("sites A, B\nplace S9 in A", "no node has that name"),
+        ("sites A, B\nplace S9 in A", "`S9` is not a node that can be placed"),
         ("sites A\nisolate-site A", "one in another site"),
         ("isolate-site A", "has no sites"),
         ("protocol paxos\nsites A", "a protocol runs without the cost model"),
@@ -120,7 +120,7 @@ fn a_wrong_topology_is_refused_with_its_remedy() {
         (r#"{"sites": ["A", "B"], "roundTrips": [[0, 1], [1]]}"#, "use 2 by 2"),
         (r#"{"sites": ["A", "B"], "roundTrips": [[0, 1], [2, 0]]}"#, "the same in both directions"),
         (r#"{"sites": ["A\ncrash S1"], "roundTrips": [[0]]}"#, "letters, digits"),
-        (r#"{"sites": ["A"], "roundTrips": [[0]], "placement": {"S1": "B"}}"#, "no site is called `B`"),
+        (r#"{"sites": ["A"], "roundTrips": [[0]], "placement": {"S1": "B"}}"#, "`B` is not a site"),
     ] {
         let config = Config { topology: serde_json::from_str(topology).unwrap(), ..Config::default() };
         let why = config.check().unwrap_err();

@@ -229,7 +229,7 @@ fn an_action_that_cannot_be_done_changes_nothing_and_says_why() {
         (Fault::Restart { node: NodeId(0) }.into(), "already running"),
         (Act::Get { client: NodeId(0), key: "x".into() }, "S1 is not a client"),
         (Fault::Fire { node: NodeId(0), timer: "lunch".into() }.into(), "no timer `lunch`"),
-        (Act::Rule { rule: "be-nice".into(), on: false }, "there is no rule `be-nice`"),
+        (Act::Rule { rule: "be-nice".into(), on: false }, "`be-nice` is not a rule"),
         (Act::Put { client: NodeId(5), key: "".into(), value: "1".into() }, "must not be empty"),
     ];
     for (act, why) in refused {
@@ -284,7 +284,7 @@ fn malformed_saved_runs_are_refused_with_the_place_and_the_reason() {
         (r#"{"splitbrain":3}"#.into(), "saved by a newer version of Splitbrain"),
         (r#"{"splitbrain":2}"#.into(), "missing field `config`"),
         (good[..good.len() / 2].into(), "at line 1 column"),
-        (good.replace(r#""do":"crash""#, r#""do":"tickle""#), "unknown variant `tickle`"),
+        (good.replace(r#""do":"crash""#, r#""do":"tickle""#), "`tickle` is not a value of `do`"),
         (good.replace(r#""servers":5"#, r#""servers":-5"#), "`config.servers`: invalid value: integer `-5`"),
         (good.replace(r#""servers":5"#, r#""servers":5,"servers":5"#), "duplicate field"),
         (good.replace(r#""at":5000000"#, r#""at":1"#), "actions must be in order of time"),

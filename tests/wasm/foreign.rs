@@ -100,7 +100,7 @@ fn absurd_sizes_of_a_cluster_are_refused_and_the_largest_ones_run() {
         (r#"{"latency":[0,100000000000]}"#, "60 s"),
         (r#"{"heartbeat":0}"#, "heartbeat"),
         (r#"{"electionTimeout":[0,0]}"#, "election timeout"),
-        (r#"{"__proto__":{}}"#, "unknown field `__proto__`"),
+        (r#"{"__proto__":{}}"#, "`__proto__` is not a known field"),
     ] {
         let error = refusal(Playground::open(&js(config)));
         assert!(error.contains(reason), "{config}: {error}");
@@ -239,10 +239,7 @@ fn a_rules_name_of_a_megabyte_is_refused_in_a_short_sentence() {
     unharmed(|playground| {
         let action = json!({ "do": "rule", "rule": "x".repeat(1 << 20), "on": false });
         let error = refusal(playground.act(&js(&action.to_string())));
-        assert!(
-            error.chars().count() <= 401 && error.ends_with("the rules are listed under Rules"),
-            "{error}"
-        );
+        assert!(error.chars().count() <= 401 && error.contains("x…` is not a rule, such as `"), "{error}");
     });
 }
 

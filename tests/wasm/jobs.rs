@@ -111,7 +111,7 @@ fn a_job_that_cannot_be_run_is_refused() {
         ),
         (
             json!({ "app": "poem", "reduceTasks": 1, "inputs": [{ "name": "a", "text": "" }] }),
-            "unknown variant `poem`",
+            "`poem` is not a known name",
         ),
         (json!([]), "this is not a job"),
         (json!(null), "this is not a job"),

@@ -142,14 +142,14 @@ mod tests {
     fn an_action_is_read_to_the_letter() {
         for (json, complaint) in [
             (r#"{"do":"crash"}"#, "missing field `node`"),
-            (r#"{"do":"crash","node":0,"nodes":1}"#, "unknown field `nodes`"),
-            (r#"{"do":"crash","node":0,"by":1}"#, "unknown field `by`"),
+            (r#"{"do":"crash","node":0,"nodes":1}"#, "`nodes` is not a known field"),
+            (r#"{"do":"crash","node":0,"by":1}"#, "`by` is not a known field"),
             (r#"{"do":"crash","node":70000}"#, "70000"),
             (r#"{"do":"crash","node":-1}"#, "-1"),
             (r#"{"do":"crash","node":0.5}"#, "`node`: invalid type: a floating-point number"),
             (r#"{"do":"crash","node":"NaN"}"#, "NaN"),
             (r#"{"do":"crash","node":0,"node":1}"#, "duplicate field `node`"),
-            (r#"{"do":"explode","node":0}"#, "unknown variant `explode`"),
+            (r#"{"do":"explode","node":0}"#, "`explode` is not a value of `do`"),
             (r#"{"node":0}"#, "missing field `do`"),
         ] {
             let error = splitbrain::base::json::read::<Act>(json).unwrap_err().to_string();
@@ -165,6 +165,6 @@ mod tests {
         .unwrap();
         assert_eq!((config.servers, config.clients), (3, Config::default().clients));
         let error = splitbrain::base::json::read::<Config>(r#"{"server":3}"#).unwrap_err().to_string();
-        assert!(error.contains("unknown field `server`"), "{error}");
+        assert!(error.contains("`server` is not a known field"), "{error}");
     }
 }

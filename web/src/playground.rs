@@ -5,20 +5,21 @@
 //! checked here. A wrong one causes an `Error`, and the playground stays as it was.
 
 use crate::frame;
+use crate::javascript::action;
 use crate::javascript::clock::Deadline;
 use crate::javascript::convert::{
     budget, from_js, optional_from_js, optional_whole_number, text, time, to_js, whole_number,
 };
 use crate::javascript::error::Code;
-use crate::javascript::names_and_times;
+use crate::javascript::names_and_times::Names;
 use crate::kv::{history, latency, operations, state_machines};
 use crate::raft::logs;
 use crate::run::Run;
 use crate::run::{achievements, checks, marks, moment, rules, steps};
 use serde::Deserialize;
 use splitbrain::base::time::Span;
+use splitbrain::cluster::Config;
 use splitbrain::cluster::topology::Topology;
-use splitbrain::cluster::{Config, Roster};
 use splitbrain::sim::timeline::Target;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -45,8 +46,9 @@ impl Playground {
         &self.run
     }
 
-    pub(crate) fn roster(&self) -> Roster {
-        self.run.bare_timeline().subject().roster()
+    pub(crate) fn names(&self) -> Names<'_> {
+        let timeline = self.run.bare_timeline();
+        Names { roster: timeline.subject().roster(), world: Some(timeline.world()), keeps_others: false }
     }
 }
 
@@ -74,7 +76,7 @@ impl Playground {
     ) -> Result<Playground, JsError> {
         // A config names only servers, and their numbers are the same in every cluster.
         let servers = Config { servers: 101, clients: 0, workers: 0, ..Config::default() }.roster();
-        let config = names_and_times::from_js("a config", config, servers)?;
+        let config = Names { roster: servers, world: None, keeps_others: false }.read("a config", config)?;
         Ok(Playground { run: Run::open(config)? })
     }
 
@@ -163,14 +165,21 @@ impl Playground {
     }
 
     /// Does an action, such as a crash or a client's put, at the present moment. In the past, this creates a
-    /// new branch and switches to it.
+    /// new branch and switches to it. `leader` and `others` name nodes as in a story. A partition that cuts
+    /// nothing is done, with a warning on the console.
     #[wasm_bindgen(unchecked_return_type = "Moment")]
     pub fn act(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "WithNames<Action>")] action: &JsValue,
     ) -> JsResult {
-        let act = names_and_times::from_js("an action", action, self.roster())?;
-        Ok(to_js(&self.run.act(act)?)?)
+        let (acts, warning) = action::from_js(action, self.names())?;
+        for act in acts {
+            self.run.act(act)?;
+        }
+        if let Some(warning) = warning {
+            action::warn(warning);
+        }
+        Ok(to_js(&self.run.now())?)
     }
 
     /// Has the next answer to a client dropped as soon as it is in flight, which is recorded as an ordinary
@@ -180,7 +189,7 @@ impl Playground {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "WithNames<ReplyDrop> | null")] how: &JsValue,
     ) -> Result<(), JsError> {
-        let how = names_and_times::from_js("a way to drop a reply", how, self.roster())?;
+        let how = self.names().read("a way to drop a reply", how)?;
         Ok(self.run.drop_next_reply(how)?)
     }
 
@@ -258,7 +267,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "WithNames<FurtherOperations>")] further: &JsValue,
     ) -> JsResult {
         let count = whole_number("a number of operations", count)?;
-        let further = names_and_times::from_js("a choice of operations", further, self.roster())?;
+        let further = self.names().read("a choice of operations", further)?;
         Ok(to_js(&operations::operations_with(&self.run, count, further))?)
     }
 

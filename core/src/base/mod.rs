@@ -13,6 +13,7 @@ pub mod rules;
 pub mod notes;
 mod prose;
 pub(crate) mod spelling;
+pub(crate) mod units;
 #[cfg_attr(not(splitbrain_unstable), path = "unstable_nop.rs")]
 pub(crate) mod unstable;
 

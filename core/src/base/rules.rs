@@ -165,8 +165,11 @@ impl<'de, R: Rule> Deserialize<'de> for Rules<R> {
             fn visit_seq<A: SeqAccess<'de>>(self, mut names: A) -> Result<Rules<R>, A::Error> {
                 let mut rules = Rules::ALL;
                 while let Some(name) = names.next_element::<alloc::string::String>()? {
-                    let rule = R::from_name(&name)
-                        .ok_or_else(|| A::Error::custom(format_args!("there is no rule called `{name}`")))?;
+                    let Some(rule) = R::from_name(&name) else {
+                        let valid: alloc::vec::Vec<&str> =
+                            R::ALL.iter().map(|rule| rule.about().name).collect();
+                        return Err(A::Error::custom(super::unknown_word("a rule", &name, &valid)));
+                    };
                     rules = rules.without(rule);
                 }
                 Ok(rules)
@@ -208,6 +211,6 @@ mod tests {
     #[test]
     fn an_unknown_rule_is_named_in_the_error() {
         let error = crate::base::json::read::<Rules>(r#"["the-third"]"#).unwrap_err();
-        assert!(error.to_string().contains("there is no rule called `the-third`"), "{error}");
+        assert!(error.to_string().contains("`the-third` is not a rule"), "{error}");
     }
 }

@@ -28,7 +28,7 @@ pub(crate) fn refusal(what: &str, word: &str, near: &[&str], valid: &[&str]) -> 
         None => format!("`{word}` is not {what}"),
     };
     if !near.is_empty() {
-        return format!("{problem}: did you mean {}?", alternatives(near, MAX_LISTED));
+        return offer(&problem, near);
     }
     match valid.len() {
         0 => format!("{problem}: there is none"),
@@ -37,22 +37,41 @@ pub(crate) fn refusal(what: &str, word: &str, near: &[&str], valid: &[&str]) -> 
     }
 }
 
+/// Appends the `near` words to the description of a problem.
+pub(crate) fn offer(problem: &str, near: &[&str]) -> String {
+    format!("{problem}: did you mean {}?", alternatives(near, MAX_LISTED))
+}
+
 /// Returns those of the `valid` words that are nearest to `word`; none if all are too far to be meant.
 pub(crate) fn nearest<'a>(word: &str, valid: &[&'a str]) -> Vec<&'a str> {
     let word = word.to_ascii_lowercase();
+    let begins_alike = |other: &&str| other.to_ascii_lowercase().bytes().next() == word.bytes().next();
     let mut best = Distance::Typos(usize::MAX);
     let mut found = Vec::new();
     for &candidate in valid {
-        let Some(distance) = distance(&word, &candidate.to_ascii_lowercase()) else { continue };
+        // A name may be given without its folder: `election` for `raft/election`.
+        let whole = candidate.to_ascii_lowercase();
+        let without_folder = whole.split_once('/').and_then(|(_, name)| distance(&word, name));
+        let Some(distance) = distance(&word, &whole).into_iter().chain(without_folder).min() else {
+            continue;
+        };
         if distance < best {
             best = distance;
             found.clear();
         }
         if distance == best && !found.contains(&candidate) {
-            found.push(candidate);
+            // The first letter is seldom wrong: `C2` is nearer to `C1` than to `S2`.
+            let position =
+                if begins_alike(&candidate) { found.partition_point(begins_alike) } else { found.len() };
+            found.insert(position, candidate);
         }
     }
     found
+}
+
+/// Returns true if at most one edit makes `valid`, which is in lower case, of `word`.
+pub(crate) fn is_one_typo(word: &str, valid: &str) -> bool {
+    word.len().abs_diff(valid.len()) <= 1 && matches!(edits(&word.to_ascii_lowercase(), valid), Some(0 | 1))
 }
 
 /// How a word differs from a valid one, from the likeliest mistake on.
@@ -74,8 +93,7 @@ fn distance(word: &str, valid: &str) -> Option<Distance> {
         _ if word.len() >= 3 && valid.starts_with(word) => Some(Distance::Part),
         _ if word.len() >= 5 && valid.contains(word) => Some(Distance::Part),
         Some(count) if count * 3 < longer => Some(Distance::Typos(count)),
-        // A name may be mistyped and lack its folder too: `electon` for `raft/election`.
-        _ => distance(word, valid.split_once('/')?.1),
+        _ => None,
     }
 }
 

@@ -83,7 +83,11 @@ macro_rules! tagged {
                     $(_ if <$inner as $crate::base::tagged::Tagged>::NAMES.contains(&name) => {
                         <$inner as $crate::base::tagged::Tagged>::read(name, fields).map($enum::$other)
                     })?
-                    _ => Err(serde::de::Error::unknown_variant(name, Self::NAMES)),
+                    _ => {
+                        let valid = [$(<$inner as $crate::base::tagged::Tagged>::NAMES,)? Self::NAMES].concat();
+                        let what = concat!("a value of `", $tag, "`");
+                        Err(serde::de::Error::custom($crate::base::unknown_word(what, name, &valid)))
+                    }
                 }
             }
         }
@@ -155,9 +159,9 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for Fields<A> {
     #[inline(never)]
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, A::Error> {
         match self.value.take() {
-            Some((field, value)) => seed
-                .deserialize(Data(value))
-                .map_err(|error| A::Error::custom(format_args!("field `{field}`: {error}"))),
+            Some((field, value)) => {
+                seed.deserialize(Data(value)).map_err(|error| A::Error::custom(error.within(&field)))
+            }
             None => self.later.next_value_seed(seed),
         }
     }

@@ -16,6 +16,8 @@ pub mod member;
 pub mod rules;
 pub mod quorum;
 pub mod roster;
+#[doc(hidden)]
+pub mod names;
 mod peers;
 pub mod act;
 pub mod shards;

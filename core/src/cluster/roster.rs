@@ -5,6 +5,7 @@ use super::member::part::{Called, Setup};
 use super::member::{Kind, Member, MemberConfig, View};
 use super::rules::AllRules;
 use crate::addons::workshop::scripted::is_used;
+use crate::base::unknown_word;
 use crate::node::NodeId;
 use crate::protocols::kv::{Command, Guests, ServerView};
 use crate::protocols::mapreduce::{CoordinatorRole, CoordinatorView};
@@ -152,7 +153,7 @@ impl Config {
         for (name, &count) in &self.others {
             if !Kind::others().any(|kind| kind.name() == name) {
                 let known: Vec<&str> = Kind::others().map(Kind::name).collect();
-                return Err(format!("`{name}` is not a kind of node: use {}", known.join(", ")));
+                return Err(unknown_word("a kind of node", name, &known));
             }
             if count > 32 {
                 return Err(format!("a cluster cannot have {count} nodes of the kind `{name}`: use 0 to 32"));

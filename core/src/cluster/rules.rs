@@ -3,12 +3,12 @@
 use super::config::Config;
 use super::member::Member;
 use crate::base::rules::{About, Rule as _};
+use crate::base::unknown_word;
 use crate::base::unstable::with_remedy;
 use crate::protocols::kv::server::Reads;
 use crate::protocols::two_phase_commit;
 use crate::protocols::{kv, mapreduce, raft, shards};
 use crate::sim::World;
-use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -56,10 +56,11 @@ any_rule! {
 }
 
 impl AnyRule {
-    /// Returns the rule with this name, or an error that says where the rules are listed.
+    /// Returns the rule with this name, or an error that offers the nearest names.
     pub fn named(name: &str) -> Result<AnyRule, String> {
         AnyRule::all().find(|rule| rule.name() == name).ok_or_else(|| {
-            with_remedy(format!("there is no rule `{name}`: the rules are listed under Rules"))
+            let valid: Vec<&str> = AnyRule::all().map(AnyRule::name).collect();
+            with_remedy(unknown_word("a rule", name, &valid))
         })
     }
 }

@@ -93,6 +93,7 @@ mod question;
 mod goal;
 mod directive;
 mod parse;
+mod warning;
 mod stage;
 mod run;
 mod second_run;
@@ -125,6 +126,7 @@ pub use run::{Failure, Played, Transcript};
 pub use second_run::SecondRun;
 pub use session::{PlayError, PlayErrorKind, Session};
 pub use statement::acts;
+pub use warning::Warning;
 pub use write::{Narration, write, write_named_test, write_showing, write_test};
 
 use crate::addons::workshop::scripted::{Protocol, Runtime};

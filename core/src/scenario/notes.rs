@@ -1,8 +1,10 @@
 //! The names of notes in scenarios. A note is a node's reason for refusing or ignoring an input.
 
+use crate::base::unknown_word;
 use crate::cluster::member::Note;
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 
 /// Returns a note's name: `vote-refused-log-behind`.
 pub fn name(note: Note) -> String {
@@ -13,8 +15,11 @@ pub fn name(note: Note) -> String {
 
 /// Returns the note with this name. If several protocols use the name, Raft's note comes first, then the
 /// key/value service's.
-pub(super) fn named(text: &str) -> Option<Note> {
-    Note::all().find(|&note| name(note) == text)
+pub(super) fn named(text: &str) -> Result<Note, String> {
+    Note::all().find(|&note| name(note) == text).ok_or_else(|| {
+        let valid: Vec<String> = Note::all().map(name).collect();
+        unknown_word("a note", text, &valid)
+    })
 }
 
 /// Converts `CamelCase` to `kebab-case`.

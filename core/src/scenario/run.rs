@@ -17,6 +17,7 @@ use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
 use crate::cluster::member::Note;
 use crate::cluster::member::phrases::upper;
+use crate::cluster::names::OTHERS;
 use crate::cluster::roster::{leader, members_of};
 use crate::cluster::rules::{AllRules, AnyRule};
 use crate::cluster::watch::Watch;
@@ -77,9 +78,6 @@ impl fmt::Display for Failure {
 }
 
 impl core::error::Error for Failure {}
-
-/// The word for all nodes that a partition or a link does not name.
-const OTHERS: &str = "others";
 
 /// How long `settle` waits after the last planned request.
 const MAX_SETTLING: Span = Span::secs(60);
@@ -545,7 +543,11 @@ impl Runner {
     /// Returns the nodes that these words name. The word `others` is left out: [`Runner::with_others`] fills
     /// it in.
     fn nodes(&self, words: &[NodeName]) -> Result<Vec<NodeId>, String> {
-        words.iter().filter(|word| word.0 != OTHERS).map(|word| self.stage.node(word)).collect()
+        words
+            .iter()
+            .filter(|word| word.0 != OTHERS)
+            .map(|word| self.stage.node_among(word, &[OTHERS]))
+            .collect()
     }
 
     /// Returns the links between these ends as pairs of sender and receiver.

@@ -2,7 +2,7 @@
 
 use super::run::Runner;
 use super::write::write_narrated;
-use super::{Beat, Failure, Line, Scenario, ScenarioError, Shown, parse};
+use super::{Beat, Failure, Line, Scenario, ScenarioError, Shown, Warning, parse};
 use crate::cluster::watch::Watch;
 use crate::sim::timeline::{RunPosition, SavedPosition, Timeline};
 use alloc::string::String;
@@ -18,6 +18,7 @@ pub struct Session {
     shown: Shown,
     /// Where the run stood after the last line.
     position: RunPosition,
+    warnings: Vec<Warning>,
 }
 
 /// A line that could not be played.
@@ -79,12 +80,25 @@ impl Session {
     /// Plays actions, narration, and lines such as `until` and `expect`. The lines before a failed one keep
     /// their effect. A violated property is not an error here: write `expect all properties hold`.
     pub fn play(&mut self, run: &mut Timeline<Watch>, text: &str) -> Result<(), PlayError> {
-        self.with_run(run, |runner| {
+        let roster = run.subject().roster();
+        let mut warnings = Vec::new();
+        let result = self.with_run(run, |runner| {
             let syntax_error =
                 |ScenarioError { line, why }| PlayError { kind: PlayErrorKind::Syntax, line, why };
             let lines = parse::continuation(text, runner.stage.program()).map_err(syntax_error)?;
-            lines.iter().try_for_each(|line| play_line(runner, line))
-        })
+            for line in &lines {
+                play_line(runner, line)?;
+                warnings.extend(line.warning(roster));
+            }
+            Ok(())
+        });
+        self.warnings = warnings;
+        result
+    }
+
+    /// Returns the warnings about the story or the lines that were played last.
+    pub fn warnings(&self) -> &[Warning] {
+        &self.warnings
     }
 
     /// Writes the run up to its present moment as a story, with the narration that belongs to its branch.
@@ -107,7 +121,7 @@ impl Session {
     fn open(story: &Scenario, shown: Shown) -> Result<Session, Failure> {
         let runner = Runner::open(story)?;
         let position = runner.stage.timeline.now();
-        Ok(Session { runner, title: story.title.clone(), shown, position })
+        Ok(Session { runner, title: story.title.clone(), shown, position, warnings: story.warnings() })
     }
 
     /// Lends the run to the runner while `work` is done.

@@ -5,17 +5,15 @@ use super::fact::{Fact, Scene};
 use crate::addons::workshop::scripted::Program;
 use crate::base::time::Time;
 use crate::cluster::member::{Member, Note};
-use crate::cluster::roster::{Roster, leader};
+use crate::cluster::names::{self, LEADER};
+use crate::cluster::roster::Roster;
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use crate::sim::Step;
 use crate::sim::timeline::Timeline;
 use alloc::collections::BTreeMap;
-use alloc::format;
 use alloc::string::String;
-
-/// The name of the server that leads the highest term at the moment.
-const LEADER: &str = "leader";
+use alloc::vec::Vec;
 
 /// A run, with the names and the counts of notes that the facts of a scenario refer to.
 #[derive(Clone)]
@@ -104,22 +102,17 @@ impl Stage {
     /// Returns the node that a word means: a name from a `name` line, `leader`, or a node's own name such as
     /// `S1`. Fails if the word is unknown, or is `leader` while no server leads.
     pub(super) fn node(&self, word: &NodeName) -> Result<NodeId, String> {
+        self.node_among(word, &[])
+    }
+
+    /// Like [`Stage::node`], at a place where `further_words` are valid too, so that the error can offer them.
+    pub(super) fn node_among(&self, word: &NodeName, further_words: &[&str]) -> Result<NodeId, String> {
         if let Some(&named) = self.names.get(&word.0) {
             return Ok(named);
         }
-        // A user's protocol has no Raft servers, so `leader` means nothing there.
-        if word.0 == LEADER && self.program().is_none() {
-            return leader(self.timeline.world()).ok_or_else(|| "no server leads at this moment".into());
-        }
-        let known = || match self.program() {
-            Some(program) if let Some(names) = program.interned_names() => {
-                format!("{}, or client", names.replace(' ', ", "))
-            }
-            Some(program) => format!("N1 to N{}, or client", program.nodes()),
-            None => format!("S1, C1, W1 and so on, {LEADER}, or give the name before"),
-        };
-        let node = self.timeline.subject().roster().named(&word.0);
-        node.ok_or_else(|| format!("no node is called {}: use {}", word.0, known()))
+        let mut words: Vec<&str> = self.names.keys().map(String::as_str).collect();
+        words.extend_from_slice(further_words);
+        names::node(&word.0, self.timeline.subject().roster(), Some(self.timeline.world()), &words)
     }
 }
 

@@ -2,10 +2,12 @@
 
 use super::network::{FlightId, Quality};
 use super::world::Fault;
+use crate::base::spelling::{nearest, offer};
 use crate::base::time::Time;
 use crate::node::{Node, NodeId};
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 use core::fmt;
 use serde::Serialize;
 
@@ -89,7 +91,12 @@ impl ActionError {
             Self::AlreadyPaused(node) => format!("{} is already paused", name(*node)),
             Self::NotArmed { node, timer, running } => {
                 let name = name(*node);
-                format!("{name} has no timer `{timer}` running at this moment; running are: {running}")
+                let problem = format!("{name} has no timer `{timer}` running at this moment");
+                let timers: Vec<&str> = running.split(", ").collect();
+                match &nearest(timer, &timers)[..] {
+                    [] => format!("{problem}; running are: {running}"),
+                    near => offer(&problem, near),
+                }
             }
             Self::NoSuchFlight(flight, at) => {
                 format!("no message {} is in flight at {at}: it has arrived, was lost, or was never sent", flight.0)

@@ -65,7 +65,7 @@ fn a_request_that_cannot_be_made_says_why_and_changes_nothing() {
     );
     assert!(refusal("put", "[1, 2").contains("at its end"));
     assert!(refusal("put", &"[".repeat(100_000)).contains("cannot be read"));
-    assert_eq!(refusal("get", "1"), "this protocol has no ask(\"get\", …): it knows put");
+    assert_eq!(refusal("get", "1"), "`get` is not a request of this protocol: use `put`");
     assert!(run.0.act(Fault::Crash { node: CLIENT }).unwrap_err().contains("the client cannot crash"));
     assert!(run.0.done().is_empty());
 }

@@ -80,7 +80,7 @@ mod tests {
             ("{:process 0 :type :invoke :f :read}", "looks like a history"),
             ("\u{feff}title A crash\ncrash S1", "looks like a story"),
             ("[1, 2]", "it is a JSON list, not an object"),
-            (r#"{"splitbrain":2,"process":"invoke"}"#, "unknown field `process`"),
+            (r#"{"splitbrain":2,"process":"invoke"}"#, "`process` is not a known field"),
         ] {
             let error = read_saved_run(text).err().map(|error| error.message).unwrap_or_default();
             assert!(error.contains(why), "{text}: {error}");

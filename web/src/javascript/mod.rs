@@ -3,6 +3,7 @@
 
 pub mod convert;
 pub(crate) mod names_and_times;
+pub(crate) mod action;
 pub mod error;
 pub mod files;
 pub mod clock;

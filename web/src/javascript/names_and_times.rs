@@ -5,14 +5,16 @@ use crate::javascript::convert::{parse_plain_data, rounded, to_plain_data};
 use crate::javascript::error::{CallError, Code};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use splitbrain::cluster::Roster;
+use splitbrain::cluster::names::{self, LEADER, OTHERS};
+use splitbrain::cluster::{Member, Roster};
 use splitbrain::node::NodeId;
+use splitbrain::sim::World;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
-/** A node's number, or its name: `S1`, `C1`, `coordinator`, `store`, `W1`. */
+/** A node's number, or its name: `S1`, `C1`, `coordinator`, `store`, `W1`, `leader`. A partition or a link also takes `others`. */
 export type NodeRef = NodeId | string;
 
 /** An argument in which each node may be given by its name. */
@@ -30,55 +32,60 @@ const NODE_FIELDS: &[&str] = &["node", "client", "from", "to", "vote", "voters",
 /// The fields that hold times, apart from the settings that their table declares as times.
 const TIME_FIELDS: &[&str] = &["by", "every", "delay", "hurry", "roundTrips"];
 
-/// Like [`crate::javascript::convert::from_js`], but accepts the names of the nodes of `roster`, and rounds
-/// times.
-pub(crate) fn from_js<T: DeserializeOwned>(
-    what: &str,
-    value: &JsValue,
-    roster: Roster,
-) -> Result<T, CallError> {
-    let mut value = to_plain_data(what, value)?;
-    normalize("", &mut value, roster)?;
-    parse_plain_data(what, value)
+/// What the names of nodes mean in one call.
+#[derive(Clone, Copy)]
+pub(crate) struct Names<'a> {
+    pub(crate) roster: Roster,
+    /// The world in which `leader` is looked up; none before a run exists.
+    pub(crate) world: Option<&'a World<Member>>,
+    /// True if `others` is valid, and is left for the caller to replace.
+    pub(crate) keeps_others: bool,
 }
 
-/// Returns the node with this name. The error lists the names.
-pub(crate) fn node(name: &str, roster: Roster) -> Result<NodeId, CallError> {
-    if let Some(node) = roster.named(name) {
-        return Ok(node);
+impl Names<'_> {
+    /// Like [`crate::javascript::convert::from_js`], but accepts the names of nodes, and rounds times.
+    pub(crate) fn read<T: DeserializeOwned>(self, what: &str, value: &JsValue) -> Result<T, CallError> {
+        let mut value = to_plain_data(what, value)?;
+        self.normalize("", &mut value)?;
+        parse_plain_data(what, value)
     }
-    let mut message = format!("no node is called `{name}`: use");
-    for node in 0..roster.len() {
-        message += if node == 0 { " " } else { ", " };
-        message += &roster.name(NodeId(node));
-    }
-    Err(Code::InvalidArgument.because(message))
-}
 
-/// Replaces the names of nodes by their numbers, and rounds times, in the value of `field` and all its parts.
-fn normalize(field: &str, value: &mut Value, roster: Roster) -> Result<(), CallError> {
-    match value {
-        // In a job, the user chooses the names of files and parameters.
-        Value::Object(fields) if field != "job" => {
-            for (inner_field, inner_value) in fields {
-                normalize(inner_field, inner_value, roster)?;
-            }
-        }
-        Value::Array(items) => {
-            for item in items {
-                normalize(field, item, roster)?;
-            }
-        }
-        Value::String(name) if NODE_FIELDS.contains(&field) => {
-            let NodeId(number) = node(name, roster)?;
-            *value = number.into();
-        }
-        Value::Number(time) if TIME_FIELDS.contains(&field) || crate::settings::is_time(field) => {
-            if let Some(time) = time.as_f64().and_then(rounded) {
-                *value = time.into();
-            }
-        }
-        _ => {}
+    /// Returns the node with this name. The error offers the nearest names.
+    pub(crate) fn node(self, name: &str) -> Result<NodeId, CallError> {
+        let further_words: &[&str] = if self.keeps_others { &[OTHERS] } else { &[] };
+        // As with any action that is not possible at this moment, a later attempt may find a leader.
+        let code = if name == LEADER && self.world.is_some() { Code::Refused } else { Code::InvalidArgument };
+        names::node(name, self.roster, self.world, further_words).map_err(|why| code.because(why))
     }
-    Ok(())
+
+    /// Replaces the names of nodes by their numbers, and rounds times, in the value of `field` and its parts.
+    pub(crate) fn normalize(self, field: &str, value: &mut Value) -> Result<(), CallError> {
+        match value {
+            // In a job, the user chooses the names of files and parameters.
+            Value::Object(fields) if field != "job" => {
+                for (inner_field, inner_value) in fields {
+                    self.normalize(inner_field, inner_value)?;
+                }
+            }
+            Value::Array(items) => {
+                for item in items {
+                    self.normalize(field, item)?;
+                }
+            }
+            // A protocol may have given this name to one of its nodes.
+            Value::String(name)
+                if self.keeps_others && name == OTHERS && self.roster.named(name).is_none() => {}
+            Value::String(name) if NODE_FIELDS.contains(&field) => {
+                let NodeId(number) = self.node(name)?;
+                *value = number.into();
+            }
+            Value::Number(time) if TIME_FIELDS.contains(&field) || crate::settings::is_time(field) => {
+                if let Some(time) = time.as_f64().and_then(rounded) {
+                    *value = time.into();
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
 }

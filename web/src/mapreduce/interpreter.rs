@@ -109,8 +109,9 @@ fn call_interpreter<D: DeserializeOwned + Default, P: DeserializeOwned + Default
 ) -> (Result<Answer, Failure>, D, P) {
     let read = send_request(request).and_then(|response| {
         let (pairs, rest) = take_pairs(&response).unzip();
+        // This text can enter a fingerprint, so it has the format that never changes.
         let response =
-            json::read(&rest.unwrap_or(response)).map_err(|error| unavailable(&error.to_string()))?;
+            json::read(&rest.unwrap_or(response)).map_err(|error| unavailable(&format!("{error:#}")))?;
         Ok((response, pairs))
     });
     match read {

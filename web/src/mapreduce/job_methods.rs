@@ -2,7 +2,6 @@
 
 use crate::javascript::convert::{from_js, text, to_js, whole_number};
 use crate::javascript::error::Code;
-use crate::javascript::names_and_times;
 use crate::mapreduce::interpreter::engine;
 use crate::mapreduce::job::{self, latest_job};
 use crate::playground::{JsResult, Playground};
@@ -120,7 +119,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue,
     ) -> Result<String, JsError> {
         let at = match at.as_string() {
-            Some(name) => names_and_times::node(&name, self.roster())?,
+            Some(name) => self.names().node(&name)?,
             // A number that is too large becomes that of a node that does not exist, so the result is an
             // empty text.
             None => NodeId(u16::try_from(whole_number("a node", at)?).unwrap_or(u16::MAX)),

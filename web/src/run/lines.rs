@@ -3,6 +3,7 @@
 
 use super::Run;
 use crate::Playground;
+use crate::javascript::action::warn;
 use crate::javascript::error::{CallError, Code};
 use splitbrain::scenario::{Failure, PlayError, Scenario, Session, Shown};
 
@@ -16,6 +17,7 @@ impl Playground {
         let mut run =
             Run::open(story.config.clone()).map_err(|error| Failure { line: 1, why: error.message })?;
         let session = Session::from_story(run.timeline.recorded_mut(), story, shown, first_narrated_line)?;
+        show_warnings(&session);
         run.session = Some(Box::new(session));
         Ok(Playground { run })
     }
@@ -32,7 +34,9 @@ impl Playground {
 
         run.unfinished_seek = None;
         let timeline = run.timeline.recorded_mut();
-        let result = run.session.get_or_insert_default().play(timeline, lines);
+        let session = run.session.get_or_insert_default();
+        let result = session.play(timeline, lines);
+        show_warnings(session);
         if timeline.now().branch as usize > run.labels.len() {
             run.labels.push(lines.trim().lines().next().unwrap_or_default().into());
         }
@@ -43,5 +47,11 @@ impl Playground {
     pub fn story(&mut self, title: Option<&str>) -> Result<String, CallError> {
         let session = self.run.session.get_or_insert_default();
         session.story(self.run.timeline.bare(), title).map_err(|why| Code::Refused.because(why))
+    }
+}
+
+fn show_warnings(session: &Session) {
+    for warning in session.warnings() {
+        warn(&format!("line {}: {}", warning.line, warning.text));
     }
 }

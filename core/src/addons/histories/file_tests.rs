@@ -127,7 +127,7 @@ fn what_cannot_be_judged_is_named() {
         ("{:process 1 :type :invoke :value [[:append 4 1]]}", "found :txn"),
         (&EDN.replace(":value", ":val"), "if `val` or another field has the values"),
         (&LINES.replace("returned", "return"), "if `return` or another field has the answers"),
-        (&ETCD.replace("\"Start\"", "\"Prefix\""), "unknown field `Prefix`"),
+        (&ETCD.replace("\"Start\"", "\"Prefix\""), "`Prefix` is not a known field"),
         (&ETCD.replace("\"Revision\":1", "\"Revision\":[]"), "a list in place of a whole number"),
     ] {
         let error = File::read(text.as_bytes(), &Options::default()).expect_err(text);

@@ -4,7 +4,9 @@
 //! Here each list and each object adds its own step to an error that comes out of it. Functions are cold and
 //! never inlined, because each type that is read gets its own copy of them.
 
+use crate::base::{units, unknown_word};
 use alloc::borrow::ToOwned;
+use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec;
@@ -18,17 +20,37 @@ use serde::forward_to_deserialize_any;
 use serde_json::{Value, map};
 
 /// Why a text could not be read, and where the error is.
+///
+/// The format `{:#}` names an expected type as Rust does, in place of its unit. That text can enter a
+/// fingerprint, so it must not change.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Error {
+pub struct Error(Box<Details>);
+
+/// The contents of an [`Error`]. They are boxed, because the reader of every type moves errors.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct Details {
     /// The place in the data; empty if it is the whole.
     path: String,
     why: String,
+    /// Serde's name for the type that a wrong value should have.
+    expected: Option<String>,
+    is_out_of_range: bool,
 }
 
 impl Error {
     /// Creates an error with the message `why` and an empty path. `within` adds the path later.
     pub(super) fn new(why: impl Display) -> Error {
-        Error { path: String::new(), why: why.to_string() }
+        Error::of_text(why.to_string())
+    }
+
+    #[inline(never)]
+    fn of_text(why: String) -> Error {
+        Error(Box::new(Details { why, ..Details::default() }))
+    }
+
+    fn expecting(mut self, expected: &dyn Expected) -> Error {
+        self.0.expected = Some(expected.to_string());
+        self
     }
 
     /// Creates the error for a text that could not be parsed as JSON.
@@ -40,18 +62,43 @@ impl Error {
     /// Puts `step`, a field's name or an index such as `[3]`, at the front of the error's path.
     #[cold]
     #[inline(never)]
-    fn within(self, step: &str) -> Error {
-        let joint = if self.path.is_empty() || self.path.starts_with('[') { "" } else { "." };
-        Error { path: [step, joint, &self.path].concat(), ..self }
+    pub(in crate::base) fn within(mut self, step: &str) -> Error {
+        let path = &mut self.0.path;
+        let joint = if path.is_empty() || path.starts_with('[') { "" } else { "." };
+        *path = [step, joint, path].concat();
+        self
     }
 }
 
 impl Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if !self.path.is_empty() {
-            write!(f, "`{}`: ", self.path)?;
+        let Details { path, why, expected, is_out_of_range } = &*self.0;
+        if !path.is_empty() {
+            write!(f, "`{path}`: ")?;
         }
-        f.write_str(&self.why)
+        f.write_str(why)?;
+
+        let Some(expected) = expected else { return Ok(()) };
+        if f.alternate() {
+            return write!(f, ", expected {expected}");
+        }
+        if *is_out_of_range {
+            f.write_str(" is out of range")?;
+        }
+        write!(f, ", expected {}", describe_type(expected, path))
+    }
+}
+
+/// Replaces serde's name of a type by words for the author of the text, with the unit of the field at `path`.
+fn describe_type<'a>(name: &'a str, path: &str) -> &'a str {
+    let unit = path.rsplit('.').next().and_then(units::of_field);
+    match name {
+        "u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64" => unit.unwrap_or(units::NONE),
+        "a nonzero u32" => "a whole number from 1",
+        "a tuple of size 2" => unit.unwrap_or("a list of two values"),
+        "a sequence" => "a list",
+        "a map" => "an object",
+        _ => name,
     }
 }
 
@@ -67,12 +114,26 @@ impl serde::de::Error for Error {
         match (found, expected.to_string().starts_with("struct ")) {
             (Unexpected::Seq, true) => Error::new("it is a JSON list, not an object"),
             (_, true) => Error::new(format_args!("it is {}, not an object", describe(found))),
-            _ => Error::new(format_args!("invalid type: {}, expected {expected}", describe(found))),
+            _ => Error::new(format_args!("invalid type: {}", describe(found))).expecting(expected),
         }
     }
 
     fn invalid_value(found: Unexpected<'_>, expected: &dyn Expected) -> Error {
-        Error::new(format_args!("invalid value: {}, expected {expected}", describe(found)))
+        let mut error = Error::new(format_args!("invalid value: {}", describe(found))).expecting(expected);
+        error.0.is_out_of_range = matches!(found, Unexpected::Signed(_) | Unexpected::Unsigned(_));
+        error
+    }
+
+    fn invalid_length(length: usize, expected: &dyn Expected) -> Error {
+        Error::new(format_args!("invalid length {length}")).expecting(expected)
+    }
+
+    fn unknown_variant(name: &str, valid: &'static [&'static str]) -> Error {
+        Error::of_text(unknown_word("a known name", name, valid))
+    }
+
+    fn unknown_field(name: &str, valid: &'static [&'static str]) -> Error {
+        Error::of_text(unknown_word("a known field", name, valid))
     }
 }
 

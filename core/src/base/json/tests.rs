@@ -53,11 +53,11 @@ fn an_error_says_where_it_is() {
         ["65536", "-1", "0.5", "1e3", "null", "\"old\"", "[]", "{}", "true", "99999999999999999999999"]
     {
         let told = complaint(&hand(wrong));
-        assert!(told.starts_with("`crew[0].age`: ") && told.contains("expected u16"), "{told}");
+        assert!(told.starts_with("`crew[0].age`: ") && told.contains("expected a whole number"), "{told}");
     }
     assert!(complaint(r#"{"name":"A","crew":[{"age":1}]}"#).starts_with("`crew[0]`: missing field `owes`"));
     assert!(complaint(r#"{"name":"A","name":"B"}"#).contains("duplicate field `name`"));
-    assert!(complaint(r#"{"name":"A","mast":3}"#).contains("unknown field `mast`"));
+    assert!(complaint(r#"{"name":"A","mast":3}"#).contains("`mast` is not a known field"));
 }
 
 #[test]
@@ -67,11 +67,11 @@ fn a_tagged_enum_is_read_to_the_letter() {
         (r#"{"do":"sail","to":"A","knots":-1}"#, "`orders[1].knots`: invalid value: integer `-1`"),
         (r#"{"knots":-1,"do":"sail","to":"A"}"#, "`orders[1].knots`: invalid value: integer `-1`"),
         (r#"{"do":"sail"}"#, "`orders[1]`: missing field `to`"),
-        (r#"{"do":"sail","to":"A","by":1}"#, "unknown field `by`"),
-        (r#"{"do":"stop","to":"A"}"#, "unknown field `to`"),
+        (r#"{"do":"sail","to":"A","by":1}"#, "`by` is not a known field"),
+        (r#"{"do":"stop","to":"A"}"#, "`to` is not a known field"),
         (r#"{"do":"sail","to":"A","to":"B"}"#, "duplicate field `to`"),
         (r#"{"to":"A","do":"sail","to":"B"}"#, "duplicate field `to`"),
-        (r#"{"do":"sink"}"#, "unknown variant `sink`, expected `stop` or `sail`"),
+        (r#"{"do":"sink"}"#, "`sink` is not a value of `do`: use `stop` or `sail`"),
         (r#"{"to":"A"}"#, "missing field `do`"),
         (r#""stop""#, "expected an object with the field `do`"),
     ] {

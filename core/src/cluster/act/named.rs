@@ -8,6 +8,7 @@ use super::translate::{Cluster, Translated, call_server};
 use super::{Act, validate};
 use crate::base::json;
 use crate::base::time::Span;
+use crate::base::unknown_word;
 use crate::cluster::config::Config;
 use crate::cluster::member::Kind;
 use crate::cluster::member::part::Ask;
@@ -94,13 +95,19 @@ pub(super) fn translate(cluster: &Cluster<'_>, node: NodeId, name: &str, value: 
         if let Some(named) = offered(kind, cluster.config).find(fits) {
             return (named.translate)(cluster, node, value);
         }
-        known.extend(cluster.config.asks(kind).iter().map(|ask| ask.name.into()));
-        let with_value = offered(kind, cluster.config).filter(|named| named.title.is_none());
-        known.extend(with_value.map(|named| format!("{} with a value", named.name)));
+        known.extend(kind.asks().iter().map(|ask| ask.name));
+        known.extend(offered(kind, cluster.config).map(|named| named.name));
     }
-    Err(match known.join(", ").as_str() {
-        "" => format!("{} cannot be asked for anything by name", cluster.roster.name(node)),
-        known => format!("{} cannot be asked for this: it knows {known}", cluster.roster.name(node)),
+
+    let node = cluster.roster.name(node);
+    Err(if known.is_empty() {
+        format!("{node} cannot be asked for anything by name")
+    } else if !known.contains(&name) {
+        unknown_word(&format!("a request to {node}"), name, &known)
+    } else if value.is_empty() {
+        format!("the request `{name}` needs a value")
+    } else {
+        format!("the request `{name}` takes no value")
     })
 }
 

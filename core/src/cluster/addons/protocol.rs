@@ -10,6 +10,7 @@ use crate::addons::workshop::scripted::{
 };
 use crate::base::rng::Ratio;
 use crate::base::time::{Span, Time};
+use crate::base::unknown_word;
 use crate::check::Verdicts;
 use crate::cluster::config::Config;
 use crate::cluster::member::{self, Content, File, Member, View};
@@ -86,11 +87,10 @@ pub(in crate::cluster) fn request(
     let program = &config.program;
     let requests = || program.handlers(Event::Request).map(|(_, name)| name);
     let (name, what) = (program.request_name(what), client::asked_once(what).unwrap_or(what));
-    let name =
-        name.ok_or_else(|| match requests().map(|name| name.0).collect::<Vec<_>>().join(", ").as_str() {
-            "" => "this protocol has no ask(…), so its nodes cannot be asked for anything".into(),
-            known => format!("this protocol has no ask(\"{what}\", …): it knows {known}"),
-        })?;
+    let name = name.ok_or_else(|| match &requests().map(|name| name.0).collect::<Vec<_>>()[..] {
+        [] => "this protocol has no ask(…), so its nodes cannot be asked for anything".into(),
+        known => unknown_word("a request of this protocol", what, known),
+    })?;
     if program.handler_at(node, Event::Request, what).is_none() {
         return Err(format!("{} has no ask(\"{what}\", …): ask another node", program.node_name(node)));
     }

@@ -1,6 +1,7 @@
 //! A run that starts from given logs.
 
 use super::{Config, is_default};
+use crate::base::spelling::{nearest, offer};
 use crate::cluster::member::{Content, File, Member, MemberConfig};
 use crate::node::{Files, NodeId};
 use crate::protocols::raft::{self, Entry, HardState, Log, Term};
@@ -104,6 +105,12 @@ fn entry_term(word: &str) -> Result<u64, String> {
     match word.strip_prefix(['t', 'T']).unwrap_or(word).parse() {
         Ok(0) => Err("terms start at 1. Leave out a dummy entry, and write _ for a gap".into()),
         Ok(term) => Ok(term),
+        Err(_)
+            if let near @ [_, ..] = &nearest(word, &["leader", "crashed", "term", "vote", "commit"])[..]
+                && near != [word] =>
+        {
+            Err(offer(&format!("“{word}” is not a term"), near))
+        }
         Err(_) => Err(format!(
             "“{word}” is not a term. Write one number for each entry, then any of: leader, crashed, term 3, vote S2, commit 2"
         )),

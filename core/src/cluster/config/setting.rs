@@ -139,8 +139,7 @@ impl About {
         About { section, ..self }
     }
 
-    /// Sets the line's position in its section of the language reference, and so in the error that lists all
-    /// lines.
+    /// Sets the line's position in its section of the language reference.
     pub(super) const fn listed_at(self, position: u8) -> About {
         About { listed_at: position, ..self }
     }

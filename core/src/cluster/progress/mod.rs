@@ -17,13 +17,13 @@ use super::roster::{leader, server};
 use super::watch::is_fault;
 use super::{Config, Member};
 use crate::base::time::{Span, Time};
+use crate::base::unknown_word;
 use crate::check::liveness::{Bounds, Liveness};
 use crate::check::stability::PreVoteStability;
 use crate::check::{Property, Verdicts};
 use crate::node::NodeId;
 use crate::protocols::raft::{Role, View};
 use crate::sim::World;
-use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -34,14 +34,11 @@ pub const JUDGED: [Property; 4] =
 /// The time limit of a property that is not checked. No run lasts so long.
 const NEVER: Span = Span(1 << 60);
 
-/// Returns the property of progress with this name. The error lists those that there are.
+/// Returns the property of progress with this name. The error offers the nearest names.
 pub fn named(name: &str) -> Result<Property, String> {
     let found = JUDGED.into_iter().find(|property| property.name() == name);
     found.ok_or_else(|| {
-        format!(
-            "`{name}` is not a liveness property that a run can check: use {}",
-            JUDGED.map(Property::name).join(", ")
-        )
+        unknown_word("a liveness property that a run can check", name, &JUDGED.map(Property::name))
     })
 }
 

@@ -5,6 +5,7 @@
 
 use crate::addons::workshop::breaches::Breaches;
 use crate::addons::workshop::scripted::{AssumptionId, Program};
+use crate::base::unknown_word;
 use crate::scenario::{Expected, Fact, NodeName, ProtocolFact};
 use alloc::boxed::Box;
 use alloc::format;
@@ -64,8 +65,7 @@ pub(in crate::scenario) fn parse(text: &str, program: &Program) -> Option<Result
     let stated = || program.assumptions().list().iter().map(|assumption| assumption.id);
     let Some(id) = stated().find(|id| id.to_string() == name) else {
         let known: Vec<String> = stated().map(|id| id.to_string()).collect();
-        let known = if known.is_empty() { "none".into() } else { known.join(", ") };
-        return Some(Err(format!("`{name}` is not an assumption of this protocol: it states {known}")));
+        return Some(Err(unknown_word("an assumption of this protocol", name, &known)));
     };
     Some(match predicate {
         "is broken" => Ok(Broken(Some(id)).fact()),

@@ -1,10 +1,11 @@
 //! Parses the lines of regression tests: `check only`, `try`, `wait up to 2 steps` and `settle`.
 
 use super::protocol::claims;
-use super::statement::statement;
+use super::statement::{statement, verbs};
 use super::tokens::{number, split};
 use super::{Loaded, Read};
 use crate::addons::workshop::scripted::{Program, is_used};
+use crate::base::unknown_word;
 use crate::scenario::directive::Directive;
 use crate::scenario::flights::ANY;
 use crate::scenario::{Beat, Statement};
@@ -33,8 +34,8 @@ pub(in crate::scenario) fn directive<'a>(line: &'a str, program: Loaded<'_>) -> 
 /// an error, because a misspelt action would be skipped in every run.
 fn attempt<'a>(line: &'a str, program: &Program) -> Read<Directive<'a>> {
     let (verb, rest) = split(line);
-    let parsed = statement(verb, rest, Some(program))
-        .ok_or("an action follows `try`, such as `try drop the promise to N1`")?;
+    let parsed =
+        statement(verb, rest, Some(program)).ok_or_else(|| unknown_word("an action", verb, &verbs()))?;
     let action = match parsed {
         Ok(statement) => Ok(Beat::Do(statement)),
         Err(why) => {

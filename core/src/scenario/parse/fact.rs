@@ -4,8 +4,10 @@
 //! a message for the author.
 
 use super::tokens::{addressed, nodes, number, word};
-use super::{Loaded, Read, protocol};
+use super::{Loaded, Read, protocol, typos};
 use crate::addons::workshop::scripted::is_used;
+use crate::base::spelling::refusal;
+use crate::base::unknown_word;
 use crate::base::unstable::with_remedy;
 use crate::check::Property;
 use crate::protocols::shards::store::State as ShardState;
@@ -196,6 +198,12 @@ pub(in crate::scenario) const FACTS: &[FactForm] = &[
     syntax("P1 is prepared", "what a node of another kind shows", shown),
 ];
 
+/// Like [`fact`], but the error offers the correction of a mistyped word.
+pub(super) fn fact_or_correction(text: &str, program: Loaded<'_>) -> Read<Fact> {
+    let is_valid = |other: &str| fact(other, program).is_ok();
+    fact(text, program).map_err(|why| typos::correction("a fact", text, program, &is_valid).unwrap_or(why))
+}
+
 /// Parses a fact, or several joined by `and`. Each may begin with `not`.
 pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
     if let parts @ [_, _, ..] = &split_at_and(text, program)[..] {
@@ -247,12 +255,10 @@ pub(super) fn shown(text: &str) -> Option<Read<Fact>> {
     Some(word(node).map(|node| Fact::Shows(node, label.into())))
 }
 
-/// Returns the error for a text that is not `what`, such as “a fact”. It lists the `examples` of facts.
+/// Returns the error for a text that is not `what`, such as “a fact”. It shows a few of the `examples`.
 pub(super) fn unknown<'a>(text: &str, what: &str, examples: impl Iterator<Item = &'a str>) -> String {
-    let known = examples.map(|example| format!("`{example}`")).collect::<Vec<_>>().join(", ");
-    with_remedy(format!(
-        "`{text}` is not {what}: use {known}, each also after `not`, and several with `and` between them"
-    ))
+    let examples: Vec<&str> = examples.collect();
+    with_remedy(refusal(what, text, &[], &examples))
 }
 
 /// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns
@@ -292,9 +298,7 @@ fn note_fact(node: &str, reason: &str) -> Read<Fact> {
             (name, Some(number(times)?))
         }
     };
-    let note = notes::named(name).ok_or_else(|| {
-        format!("`{name}` is not a note: the notes are those of raft::Note, kv::Note and mapreduce::Note")
-    })?;
+    let note = notes::named(name)?;
     Ok(Fact::Noted { node: word(node)?, note, times })
 }
 
@@ -305,7 +309,7 @@ pub(in crate::scenario) fn properties() -> impl Iterator<Item = Property> {
 }
 
 pub(super) fn property(name: &str) -> Read<Property> {
-    let known = || properties().map(|property| property.name()).collect::<Vec<_>>().join(", ");
+    let known = || properties().map(|property| property.name()).collect::<Vec<_>>();
     let found = properties().find(|property| property.name() == name.trim());
-    found.ok_or_else(|| format!("`{name}` is not a property: use {}", known()))
+    found.ok_or_else(|| unknown_word("a property", name, &known()))
 }

@@ -4,8 +4,8 @@ use super::fact;
 use super::tokens::{number, span, split};
 use super::{Loaded, Read};
 use crate::base::time::Span;
+use crate::base::unknown_word;
 use crate::scenario::goal::{Allowed, Goal, Wanted, words};
-use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -27,7 +27,8 @@ pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>)
             let lasting = rest.rsplit_once(" for ").and_then(|(facts, time)| Some((facts, span(time).ok()?)));
             let (facts, lasting) = lasting.unwrap_or((rest, Span(0)));
             // Parses one fact that the goal needs, and keeps its text.
-            let wanted = |text: &str| Ok(Wanted { text: text.into(), fact: fact::fact(text, program)? });
+            let wanted =
+                |text: &str| Ok(Wanted { text: text.into(), fact: fact::fact_or_correction(text, program)? });
             goal.reach = fact::split_at_and(facts, program).into_iter().map(wanted).collect::<Read<_>>()?;
             goal.lasting = lasting;
         }
@@ -35,9 +36,8 @@ pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>)
         "within" => goal.within = span(rest)?,
         "hint" => goal.hints.push(rest.into()),
         _ => {
-            return Err(format!(
-                "`{word}` says nothing about a goal: use reach, allow, within or hint, and then `solution` and what reaches the goal"
-            ));
+            let valid = ["reach", "allow", "within", "hint", "take", "solution"];
+            return Err(unknown_word("a line of a goal", word, &valid));
         }
     }
     Ok(())
@@ -48,10 +48,8 @@ pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>)
 fn allowed(text: &str) -> Read<Allowed> {
     let (what, most) = split(text.trim());
     if !words().any(|word| word == what) {
-        let known = words().collect::<Vec<_>>().join(", ");
-        return Err(format!(
-            "`{what}` cannot be allowed: use {known}, each with how often, such as `crash 2`"
-        ));
+        let valid: Vec<&str> = words().collect();
+        return Err(unknown_word("an action that can be allowed", what, &valid));
     }
     let most = if most.is_empty() { None } else { Some(number(most)?) };
     Ok(Allowed { what: String::from(what), most })

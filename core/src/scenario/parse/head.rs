@@ -4,11 +4,12 @@ use super::blanks::plain_line;
 use super::fact;
 use super::program::{self, PROGRAM};
 use super::protocol::claims;
-use super::statement;
 use super::syntax::{LineError, Syntax, parse_by_first_word};
 use super::tokens::split;
 use super::{Read, costs, default_config, setting};
+use crate::base::unknown_word;
 use crate::cluster::config::setting::Section;
+use crate::cluster::member::Kind;
 use crate::scenario::{Head, Scenario, ScenarioError, Shown};
 use alloc::format;
 use alloc::string::String;
@@ -37,7 +38,7 @@ const TITLE: &[Syntax<LineReader>] = &[
         "what the page shows with the story: `kv` and `history` open the picture of the service; also `mapreduce`, `checks`, `steps` and `rules`",
         |rest, scenario| {
             let panel = PANELS.into_iter().find(|&panel| panel == rest);
-            let why = || LineError::Why(format!("`{rest}` is not a panel: use {}", PANELS.join(", ")));
+            let why = || LineError::Why(unknown_word("a panel", rest, &PANELS));
             scenario.panel = Some(panel.ok_or_else(why)?);
             Ok(())
         },
@@ -148,24 +149,20 @@ pub(in crate::scenario) fn check_picture(name: &str) -> Read<()> {
     if PICTURES.contains(&name) {
         return Ok(());
     }
-    Err(format!("`{name}` is not a picture: use {}", PICTURES.join(", ")))
+    Err(unknown_word("a picture", name, &PICTURES))
 }
 
 fn needs_value(rest: &str, _: &mut Scenario) -> Result<(), LineError> {
     if rest.is_empty() { Err(LineError::Syntax) } else { Ok(()) }
 }
 
-pub(super) fn unknown(word: &str) -> String {
+/// Returns the first words of all lines of the head.
+pub(super) fn words() -> Vec<String> {
     let examples = head_examples().into_iter().chain(cost_examples());
-    let mut head: Vec<_> = examples.map(|(example, _)| split(example).0).collect();
-    head.extend(PROGRAM.iter().map(Syntax::word));
-    head.dedup();
-
-    let head = head.join(", ");
-    let verbs = statement::verbs();
-    format!(
-        "`{word}` is not known here. A cluster is described with {head}. After that something is done to it, with {verbs}"
-    )
+    let mut words: Vec<String> = examples.map(|(example, _)| split(example).0.into()).collect();
+    words.extend(PROGRAM.iter().map(|syntax| syntax.word().into()));
+    words.extend(Kind::others().map(|kind| format!("{}s", kind.name())));
+    words
 }
 
 /// Parses the address of a report. The page makes a link of it, so it must be a plain one: `https://`, the

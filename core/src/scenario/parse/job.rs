@@ -4,11 +4,11 @@ use super::program::{quoted, quoted_line};
 use super::syntax::LineError;
 use super::tokens::{number, split};
 use super::{Loaded, Read};
+use crate::base::unknown_word;
 use crate::base::unstable::with_remedy;
 use crate::protocols::mapreduce::{Input, Module, Program, Records, Spec, user_program};
 use crate::scenario::job::{EXAMPLES, LANGUAGES};
 use crate::scenario::{Beat, Statement};
-use alloc::format;
 use alloc::vec::Vec;
 use core::num::NonZeroU32;
 
@@ -73,7 +73,7 @@ pub(super) fn submit(text: &str, _: Loaded<'_>) -> Result<Statement, LineError> 
     Ok(Statement::Submit(spec))
 }
 
-/// Returns the built-in program or the example with this name. The error lists all names.
+/// Returns the built-in program or the example with this name. The error offers the nearest names.
 fn program_named(name: &str) -> Read<Program> {
     if let Some(built_in) = Program::PLAIN.into_iter().find(|program| program.name() == name) {
         return Ok(built_in);
@@ -87,7 +87,7 @@ fn program_named(name: &str) -> Read<Program> {
 
     let mut known: Vec<&str> = Program::PLAIN.iter().map(Program::name).collect();
     known.extend(modules.map(|&(name, _)| name));
-    Err(with_remedy(format!("there is no program `{name}`; there are: {}", known.join(", "))))
+    Err(with_remedy(unknown_word("an example job", name, &known)))
 }
 
 /// Gives a program the options in `rest`: its language, as `in python`, and then its parameters, each

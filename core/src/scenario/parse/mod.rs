@@ -16,6 +16,7 @@ mod second_run;
 mod continuation;
 mod tokens;
 mod blanks;
+mod typos;
 
 use super::directive::carry;
 use super::quotes::split_last;
@@ -24,6 +25,7 @@ use super::{
 };
 use crate::addons::workshop::scripted::{Program, Protocol, Runtime};
 use crate::base::time::Span;
+use crate::base::unknown_word;
 use crate::base::unstable::with_remedy;
 use crate::cluster::config::Config;
 use crate::describe::Topic;
@@ -180,7 +182,7 @@ fn parse_body_line(
     let text = block.as_ref().filter(|_| word == "text").map(|text| Ok(job::text_block(rest, text)));
     let mut beat = text.or_else(|| try_beat(line, program)).unwrap_or_else(|| {
         let at_the_beginning = part == Part::Story && lines.is_empty();
-        Err(with_remedy(if at_the_beginning { head::unknown(word) } else { unknown(word) }))
+        Err(with_remedy(typos::unknown_first_word(word, part, at_the_beginning, program)))
     })?;
     if let Beat::Do(Statement::Submit(spec)) = &mut beat {
         match (split(rest).0 == "program", block) {
@@ -217,7 +219,7 @@ fn attach_answer(lines: &mut [Line], rest: &str, program: Loaded<'_>) -> Read<()
     let (text, fact) = splits
         .max_by_key(|(text, _)| text.len())
         .ok_or("an answer is `answer its text: the fact that makes it right`")?;
-    let fact = fact::fact(&blanks::plain_facts(fact, program.is_some()), program)?;
+    let fact = fact::fact_or_correction(&blanks::plain_facts(fact, program.is_some()), program)?;
     question.choices.push(Choice { text: text.trim().into(), fact, why: None });
     Ok(())
 }
@@ -332,11 +334,20 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
 
 pub(super) fn beat(line: &str, program: Loaded<'_>) -> Read<Beat> {
     let line = &blanks::plain_line(line, program.is_some());
-    try_beat(line, program).unwrap_or_else(|| Err(unknown(split(line).0)))
+    try_beat(line, program)
+        .unwrap_or_else(|| Err(unknown_word("an action", split(line).0, &statement::verbs())))
 }
 
 /// Like [`beat`], but returns none if the first word is unknown.
 fn try_beat(line: &str, program: Loaded<'_>) -> Option<Read<Beat>> {
+    let is_valid =
+        |other: &str| split(other).0 == split(line).0 && matches!(parse_beat(other, program), Some(Ok(_)));
+    let parsed = parse_beat(line, program)?;
+    Some(parsed.map_err(|why| typos::correction("a valid line", line, program, &is_valid).unwrap_or(why)))
+}
+
+/// Like [`try_beat`], but does not look for a mistyped word.
+fn parse_beat(line: &str, program: Loaded<'_>) -> Option<Read<Beat>> {
     let (word, rest) = split(line);
     match word {
         "question" => Some(Ok(Beat::Question(Question { text: rest.into(), choices: Vec::new() }))),
@@ -345,14 +356,6 @@ fn try_beat(line: &str, program: Loaded<'_>) -> Option<Read<Beat>> {
         _ => syntax::parse_by_first_word(BEATS, word, |read| read(rest, program))
             .or_else(|| statement::statement(word, rest, program).map(|statement| statement.map(Beat::Do))),
     }
-}
-
-/// Returns the error for an unknown word after the head, with a list of the known words.
-fn unknown(word: &str) -> String {
-    let verbs = statement::verbs();
-    format!(
-        "`{word}` is not something that can be done: use {verbs}, wait, until, expect, name, text, tell or >"
-    )
 }
 
 /// Parses what follows `wait`: `500 ms`, `up to 500 ms` or `3 steps`.
@@ -385,15 +388,18 @@ fn node_to_name(text: &str) -> Read<NodeSelector> {
         "the leader" => Ok(NodeSelector::Leader),
         "a follower" => Ok(NodeSelector::Follower),
         "a busy worker" => Ok(NodeSelector::BusyWorker),
-        _ => {
-            Err(format!("a name is given to `the leader`, `a follower` or `a busy worker`, not to `{text}`"))
-        }
+        _ => Err(unknown_word(
+            "a node that can be named",
+            text,
+            &["the leader", "a follower", "a busy worker"],
+        )),
     }
 }
 
 fn topic(text: &str) -> Read<Topic> {
     Topic::ALL.into_iter().find(|topic| topic.name() == text).ok_or_else(|| {
-        let known = Topic::ALL.map(Topic::name).join(", ");
-        format!("`{text}` is not a topic: use {known}, or notes for what is refused and ignored")
+        let mut valid = Topic::ALL.map(Topic::name).to_vec();
+        valid.push("notes");
+        unknown_word("a topic", text, &valid)
     })
 }

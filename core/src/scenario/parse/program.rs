@@ -4,6 +4,7 @@
 use super::syntax::{LineError, Syntax, parse_by_first_word};
 use super::tokens::{number, split, switch};
 use crate::addons::workshop::scripted::Protocol;
+use crate::base::unknown_word;
 use crate::cluster::examples::{self, EXAMPLES, Example};
 use crate::scenario::addons::source::occurrences;
 use crate::scenario::{ScenarioError, Source};
@@ -216,16 +217,8 @@ fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), Lin
     let named = examples::named(name)
         .map(ProgramOrigin::Example)
         .or((name == "given").then_some(ProgramOrigin::Given));
-    let known = || EXAMPLES.iter().map(|shelved| shelved.name).collect::<Vec<_>>().join(", ");
-    head.set_program(
-        line,
-        named.ok_or_else(|| {
-            format!(
-                "`{name}` is not an example protocol: use {}, or `given` for a program from outside",
-                known()
-            )
-        })?,
-    )
+    let valid: Vec<&str> = EXAMPLES.iter().map(|example| example.name).chain(["given"]).collect();
+    head.set_program(line, named.ok_or_else(|| unknown_word("an example protocol", name, &valid))?)
 }
 
 /// Parses a quoted text that ends its line.

@@ -9,6 +9,7 @@ use super::fact::{FactForm, flight, node_with_suffix, shown, syntax, unknown};
 use super::tokens::{nodes, number};
 use crate::addons::workshop::checker::NO_NODE_FAILS;
 use crate::addons::workshop::scripted::Program;
+use crate::base::unknown_word;
 use crate::scenario::addons::assumptions;
 use crate::scenario::quotes::split_outside;
 use crate::scenario::{Expected, Fact, ProtocolFact};
@@ -103,11 +104,8 @@ fn claim<'a>(text: &'a str, program: &Program) -> Read<(&'static str, &'a str)> 
     let found = quoted.and_then(|(words, rest)| Some((all().find(|claim| *claim == words)?, rest.trim())));
     found.ok_or_else(|| {
         let known: Vec<_> = all().map(|claim| format!("\"{claim}\"")).collect();
-        format!(
-            "`{}` is not a property of this protocol: write one of {}",
-            quoted.map_or(text, |(words, _)| words),
-            known.join(", ")
-        )
+        let written = quoted.map_or(text, |(_, rest)| &text[..text.len() - rest.len()]);
+        unknown_word("a property of this protocol", written, &known)
     })
 }
 
@@ -179,10 +177,12 @@ fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
         [] if all().next().is_none() => {
             Err(format!("`{text}` is not a field: this protocol has neither disk(…) nor memory(…)"))
         }
-        [] => Err(format!(
-            "`{text}` is not a field of this protocol: it has {}",
-            all().collect::<Vec<_>>().join(", ")
-        )),
+        [] => {
+            // A field may be written without its object.
+            let without_object = all().filter_map(|name| Some(name.split_once('.')?.1));
+            let valid: Vec<&str> = if keys.len() == 1 { without_object.collect() } else { all().collect() };
+            Err(unknown_word("a field of this protocol", text, &valid))
+        }
         _ => {
             let names: Vec<&str> = found.iter().map(|(name, _)| *name).collect();
             Err(format!("`{text}` can be several fields: write {}", names.join(" or ")))

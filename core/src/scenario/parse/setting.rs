@@ -1,7 +1,8 @@
 //! Parses the lines that the table of settings declares. The kind of a setting's value decides the syntax.
 
 use super::Read;
-use super::tokens::{bandwidth, not_a_number, number, range, span, switch};
+use super::tokens::{amount, bandwidth, not_a_number, number, range, span, switch};
+use crate::base::{units, unknown_word};
 use crate::cluster::config::Config;
 use crate::cluster::config::setting::{SETTINGS, Section, Setting, ValueKind, sorted_by};
 use crate::cluster::member::Kind;
@@ -44,7 +45,7 @@ fn read(setting: &Setting, text: &str, config: &mut Config) -> Read<()> {
             store(setting, [from.0, to.0].into(), config)
         }
         ValueKind::Choice(words) => store(setting, text.into(), config)
-            .map_err(|_| format!("`{text}` does not fit here: use {}", words.join(", "))),
+            .map_err(|_| unknown_word("a value of this setting", text, words)),
         ValueKind::Names(check) => {
             text.split_whitespace().try_for_each(|name| append(setting, check(name)?, config))
         }
@@ -57,7 +58,8 @@ fn read(setting: &Setting, text: &str, config: &mut Config) -> Read<()> {
 
 /// Parses a number. Fails also if it is too large for the setting's type.
 fn read_number(setting: &Setting, text: &str, config: &mut Config) -> Read<()> {
-    store(setting, number::<u64>(text)?.into(), config).map_err(|_| not_a_number(text))
+    let unit = units::of_field(setting.name).unwrap_or(units::NONE);
+    store(setting, amount::<u64>(text, unit)?.into(), config).map_err(|_| not_a_number(text, unit))
 }
 
 /// Adds a name to a list. A story may have several lines for one list.

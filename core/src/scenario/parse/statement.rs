@@ -6,12 +6,13 @@
 
 use super::job::submit;
 use super::syntax::{LineError, Reader, Syntax, parse_by_first_word};
-use super::tokens::{ends, flights, nodes, number, range, span, split, switch, word};
+use super::tokens::{amount, ends, flights, nodes, number, range, span, split, switch, word};
 use super::{Loaded, Read};
 use crate::addons::workshop::scripted::client::name_once;
 use crate::base::json;
 use crate::base::tagged::Tagged as _;
 use crate::base::time::Span;
+use crate::base::units;
 use crate::base::unstable::with_remedy;
 use crate::cluster::act::{Act, clock_request};
 use crate::cluster::rules::AnyRule;
@@ -19,7 +20,6 @@ use crate::node::NodeId;
 use crate::protocols::kv::Op;
 use crate::scenario::{Change, NodeStatement, Statement};
 use crate::sim::{Fault, FlightAction, Gate};
-use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec;
 use alloc::vec::Vec;
@@ -39,7 +39,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         |rest, _| {
             fault(rest, |more| {
                 let ppm = more.strip_prefix("by ").and_then(|text| text.strip_suffix(" ppm"));
-                let ppm = ppm.and_then(|ppm| ppm.trim().parse().ok()).ok_or(LineError::Syntax)?;
+                let ppm = amount(ppm.ok_or(LineError::Syntax)?, units::PPM)?;
                 Ok(Fault::Drift { node: PLACEHOLDER, ppm })
             })
         },
@@ -132,8 +132,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         "network unreliable",
         "the network of the course's labs; also `reliable` and `reordering`",
         |rest, _| {
-            let why = |_| format!("the course's network is reliable, unreliable or reordering, not `{rest}`");
-            let mode = json::understand(rest.into()).map_err(why)?;
+            let mode = json::understand(rest.into()).map_err(|error| error.to_string())?;
             Ok(Statement::Plain(Act::Network { mode }))
         },
     ),
@@ -271,7 +270,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         submit,
     ),
     Syntax::new("speed W1 25", "a worker works this quickly, in per cent", |rest, _| {
-        node_statement(rest, |more| Ok(NodeStatement::Speed(number(more)?)))
+        node_statement(rest, |more| Ok(NodeStatement::Speed(amount(more, units::PER_CENT)?)))
     }),
     // With a user's protocol this is a request that may have a value. Otherwise `Please` names a built-in
     // node's request.
@@ -297,7 +296,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     Syntax::new("maxraftstate 800 bytes", "changes `snapshot-near` from now on; also `off`", |rest, _| {
         let bytes = match rest {
             "off" => None,
-            _ => Some(number(rest.strip_suffix(" bytes").ok_or(LineError::Syntax)?)?),
+            _ => Some(amount(rest.strip_suffix(" bytes").ok_or(LineError::Syntax)?, units::BYTES)?),
         };
         Ok(Statement::Plain(Act::MaxRaftState { bytes }))
     }),
@@ -308,7 +307,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
             let (name, state) = split(rest);
             // This only checks that the rule exists.
             AnyRule::named(name)?;
-            let on = switch(state).map_err(|_| format!("a rule is switched `on` or `off`, not `{state}`"))?;
+            let on = switch(state)?;
             Ok(Statement::Plain(Act::Rule { rule: name.into(), on }))
         },
     ),
@@ -336,12 +335,9 @@ pub(super) fn statement(verb: &str, rest: &str, program: Loaded<'_>) -> Option<R
     })
 }
 
-/// Lists the first words of all statements, for error messages.
-pub(super) fn verbs() -> String {
-    let mut known: Vec<_> = faults().map(|(name, _)| name).collect();
-    known.extend(STATEMENTS.iter().map(Syntax::word));
-    known.dedup();
-    known.join(", ")
+/// Returns the first words of all statements.
+pub(super) fn verbs() -> Vec<&'static str> {
+    faults().map(|(name, _)| name).chain(STATEMENTS.iter().map(Syntax::word)).collect()
 }
 
 /// Returns the faults that take no argument or only a node, with their names.
@@ -386,13 +382,14 @@ fn concurrent(text: &str) -> Result<NodeStatement, LineError> {
     let percent: u16 = match mix {
         "gets" | "get" => 0,
         "puts" | "put" => 100,
-        _ => number(
+        _ => amount(
             mix.strip_prefix("requests with ")
                 .and_then(|mix| mix.strip_suffix("% puts"))
                 .ok_or(LineError::Syntax)?,
+            units::PER_CENT,
         )?,
     };
-    let value_bytes = number(size.strip_suffix(" bytes").ok_or(LineError::Syntax)?)?;
+    let value_bytes = amount(size.strip_suffix(" bytes").ok_or(LineError::Syntax)?, units::BYTES)?;
     Ok(NodeStatement::Concurrent {
         requests: number(requests)?,
         writes: u32::from(percent) * 10,
@@ -492,9 +489,9 @@ fn quality_change(text: &str) -> Result<Change, LineError> {
     let (verb, how) = split(text);
     Ok(match verb {
         "take" | "takes" => Change::Latency(range(how)?),
-        "lose" | "loses" => Change::Loss(number(how)?),
-        "double" | "doubles" => Change::Duplication(number(how)?),
-        "reorder" | "reorders" => Change::Reordering(number(how)?),
+        "lose" | "loses" => Change::Loss(amount(how, units::PER_THOUSAND)?),
+        "double" | "doubles" => Change::Duplication(amount(how, units::PER_THOUSAND)?),
+        "reorder" | "reorders" => Change::Reordering(amount(how, units::PER_THOUSAND)?),
         _ => return Err(LineError::Syntax),
     })
 }

@@ -1,7 +1,9 @@
 //! Parses the smallest parts of a line: names, numbers, lengths of time and selections of messages.
 
 use super::{Loaded, Read};
+use crate::base::spelling::{is_one_typo, refusal};
 use crate::base::time::Span;
+use crate::base::{units, unknown_word};
 use crate::scenario::flights::{Flights, Which, kinds_of};
 use crate::scenario::values::BANDWIDTH_UNITS;
 use crate::scenario::{Ends, NodeName};
@@ -58,8 +60,9 @@ pub(super) fn addressed(text: &str, which: Which, program: Loaded<'_>) -> Read<F
     // The “to” in `answer to a ping` names no receiver.
     let is_in_kind =
         |before: &str| kinds.iter().any(|kind| kind.len() > before.len() && text.starts_with(kind));
+    let is_mistyped_kind = |to: &str| to.contains(' ') && kinds.iter().any(|kind| is_one_typo(text, kind));
     let (rest, to) = match text.rsplit_once(" to ") {
-        Some((rest, to)) if !is_in_kind(rest) => (rest, Some(word(to)?)),
+        Some((rest, to)) if !is_in_kind(rest) && !is_mistyped_kind(to) => (rest, Some(word(to)?)),
         _ => (text, None),
     };
     let (kind, from) = match rest.rsplit_once(" from ") {
@@ -67,18 +70,23 @@ pub(super) fn addressed(text: &str, which: Which, program: Loaded<'_>) -> Read<F
         None => (rest, None),
     };
     let known = kinds.iter().copied().find(|known| *known == kind.trim());
-    let kind = known.ok_or_else(|| format!("`{kind}` is not a kind of message: use {}", kinds.join(", ")))?;
+    let kind = known.ok_or_else(|| unknown_word("a kind of message", kind, &kinds))?;
     Ok(Flights { which, kind, from, to })
 }
 
 /// Parses a number. Fails if the text is no number or does not fit the type `T`.
 pub(super) fn number<T: core::str::FromStr>(text: &str) -> Read<T> {
-    text.trim().parse().map_err(|_| not_a_number(text))
+    amount(text, units::NONE)
+}
+
+/// Like [`number`], with one of [`units`] for the error.
+pub(super) fn amount<T: core::str::FromStr>(text: &str, unit: &str) -> Read<T> {
+    text.trim().parse().map_err(|_| not_a_number(text, unit))
 }
 
 /// Returns the error for a text that is no number, or too large a number.
-pub(super) fn not_a_number(text: &str) -> String {
-    format!("`{}` is not a number that fits here", text.trim())
+pub(super) fn not_a_number(text: &str, unit: &str) -> String {
+    format!("`{}` is not a number that fits here: write {unit}", text.trim())
 }
 
 /// Parses `on` or `off`.
@@ -86,7 +94,8 @@ pub(super) fn switch(text: &str) -> Read<bool> {
     match text {
         "on" => Ok(true),
         "off" => Ok(false),
-        _ => Err(format!("`{text}` is not the state of a switch: use on or off")),
+        // Both are offered, because the nearest word to `no` means the opposite.
+        _ => Err(refusal("the state of a switch", text, &[], &["on", "off"])),
     }
 }
 
@@ -125,11 +134,15 @@ pub(super) fn bandwidth(text: &str) -> Read<Option<u64>> {
     if text == "unlimited" {
         return Ok(None);
     }
-    let (count, unit) = split(text);
-    let unit = BANDWIDTH_UNITS.iter().find(|&&(name, _)| name == unit);
+    let (count, word) = split(text);
+    let unit = BANDWIDTH_UNITS.iter().find(|&&(name, _)| name == word);
+    if unit.is_none() && !word.is_empty() {
+        // All are offered, because `Mb/s` is nearest to `MB/s`, and means `Mbit/s`.
+        return Err(refusal("a unit of bandwidth", word, &[], &BANDWIDTH_UNITS.map(|(name, _)| name)));
+    }
     let bytes = unit.and_then(|&(_, bytes)| bytes.checked_mul(count.parse().ok()?));
     bytes.map(Some).ok_or_else(|| {
-        format!("`{text}` is not a bandwidth: write a whole number and a unit, such as 1 Gbit/s or 500 kB/s")
+        format!("`{text}` is not a bandwidth: write a whole number and a unit, such as 1 Gbit/s or 500 kB/s, or `unlimited`")
     })
 }
 

@@ -7,7 +7,7 @@ use splitbrain::addons::workshop::scripted::Protocol;
 use splitbrain::cluster::Watch;
 use splitbrain::scenario::{
     self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Head, Played, Scenario, ScenarioError,
-    SecondRun, Shown, Source, Standing, Transcript,
+    SecondRun, Shown, Source, Standing, Transcript, Warning,
 };
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{RunPosition, SavedPosition, SavedRun};
@@ -137,6 +137,10 @@ struct Story {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     again: Option<StorySecondRun>,
+    /// For the author: the lines of both runs that are valid but probably wrong. Left out if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[tsify(optional, type = "{ line: number; text: string }[]")]
+    warnings: Vec<Warning>,
 }
 
 /// The second run of a story. Its beats begin at the story's checkpoint.
@@ -310,16 +314,18 @@ pub fn story(
     let is_stable = config.stable_fingerprint;
     let shown = Head::read(text).map_err(syntax_error)?.shown;
     let telling = scenario.run().map_err(run_error)?;
+    let mut warnings = scenario.warnings();
     let mut first = story_for_page(scenario, telling, shown.clone())?;
 
     if let Some(mut second) = SecondRun::parse(text).map_err(syntax_error)? {
         attach_job_interpreter(&mut second.scenario, programs)?;
         second.scenario.config.stable_fingerprint = is_stable;
         let telling = second.run().map_err(run_error)?;
+        warnings.extend(second.scenario.warnings().into_iter().filter(|warning| warning.line > second.line));
         let story = Box::new(story_for_page(second.scenario, telling, shown)?);
         first.again = Some(StorySecondRun { rule: second.rule.name(), story });
     }
-    to_js(&first)
+    to_js(&Story { warnings, ..first })
 }
 
 /// Converts one run of a story for the page.
@@ -354,6 +360,7 @@ fn story_for_page(scenario: Scenario, telling: Transcript, shown: Shown) -> Resu
             .map(|(asked, played)| goal_for_page(StoryEnd { at: at.0, step }, asked, &played))
             .transpose()?,
         again: None,
+        warnings: Vec::new(),
     })
 }
 

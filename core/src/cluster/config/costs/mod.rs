@@ -5,6 +5,7 @@ mod jobs;
 
 use super::Config;
 use crate::base::time::Span;
+use crate::base::unknown_word;
 use crate::sim::Costs;
 use alloc::string::String;
 use alloc::{format, vec};
@@ -44,17 +45,15 @@ impl Config {
         let short = Config::default().election_timeout;
         // Across regions an election needs more time. This is etcd's default.
         let long = (Span::secs(1), Span::secs(2));
-        let (topology, election_timeout) = match name {
-            "one-data-centre" => (Topology::new(vec!["Data centre".into()]), short),
-            "three-regions" => (regions(3), long),
-            "five-regions" => (regions(5), long),
-            "racks" => (Topology { bandwidth: Some(GIGABIT), ..Topology::racks(2) }, short),
-            _ => {
-                return Err(format!(
-                    "`{name}` is not a preset: use one-data-centre, three-regions, five-regions or racks"
-                ));
-            }
-        };
+        let presets = [
+            ("one-data-centre", Topology::new(vec!["Data centre".into()]), short),
+            ("three-regions", regions(3), long),
+            ("five-regions", regions(5), long),
+            ("racks", Topology { bandwidth: Some(GIGABIT), ..Topology::racks(2) }, short),
+        ];
+        let names = presets.each_ref().map(|(name, ..)| *name);
+        let found = presets.into_iter().find(|(known, ..)| *known == name);
+        let (_, topology, election_timeout) = found.ok_or_else(|| unknown_word("a preset", name, &names))?;
 
         self.topology = Some(topology);
         self.election_timeout = election_timeout;

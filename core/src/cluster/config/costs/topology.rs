@@ -1,6 +1,7 @@
 //! The sites in which the nodes of a cluster stand. A site is a rack or a region.
 
 use crate::base::time::Span;
+use crate::base::unknown_word;
 use crate::cluster::{Config, Kind, Roster};
 use crate::node::NodeId;
 use alloc::collections::BTreeMap;
@@ -46,10 +47,10 @@ impl Topology {
         Topology::new((1..=count).map(|number| format!("Rack {number}")).collect())
     }
 
-    /// Returns the index of the site with this name. The error lists the names.
+    /// Returns the index of the site with this name. The error offers the nearest names.
     pub fn site(&self, name: &str) -> Result<usize, String> {
         let index = self.sites.iter().position(|site| site == name);
-        index.ok_or_else(|| format!("no site is called `{name}`: use {}", self.sites.join(", ")))
+        index.ok_or_else(|| unknown_word("a site", name, &self.sites))
     }
 
     /// Sets the round trip between the sites with these indexes, in both directions.
@@ -83,11 +84,10 @@ impl Topology {
                 }
             }
         }
+        let nodes: Vec<String> = (0..roster.len()).map(|node| roster.name(NodeId(node))).collect();
         for (node, site) in &self.placement {
-            if roster.named(node).is_none_or(|id| roster.name(id) != *node) {
-                return Err(format!(
-                    "`{node}` is placed in a site, but no node has that name: correct it or leave it out"
-                ));
+            if !nodes.contains(node) {
+                return Err(unknown_word("a node that can be placed in a site", node, &nodes));
             }
             self.site(site)?;
         }

@@ -176,7 +176,7 @@ fn jobs_travel_as_json_with_texts_or_with_hashes_in_their_place() {
             r#"{"app":"word-count","reduce_tasks":1,"inputs":[{"name":"a","hash":"0123456789abcdef","text":"b"}]}"#,
             "does not have the hash",
         ),
-        (r#"{"app":"poem","reduce_tasks":1,"inputs":[]}"#, "unknown variant `poem`"),
+        (r#"{"app":"poem","reduce_tasks":1,"inputs":[]}"#, "`poem` is not a known name"),
         (
             r#"{"app":"word-count","reduce_tasks":-1,"inputs":[]}"#,
             "`reduce_tasks`: invalid value: integer `-1`",

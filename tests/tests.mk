@@ -131,7 +131,8 @@ $(OUT)/journeys.ok: $(PAGE) $(SIMULATION) tests/page/journeys.test.ts $(call fil
 $(OUT)/subcommands.ok: $(PACKAGE) $(call files,tests/cli) $(call vitest_files,tests/released)
 	@$(tests) "each subcommand of splitbrain" $(node_test) tests/cli/subcommands.test.mjs
 
-PROMISES := $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) core/README.md CHANGELOG.md
+PROMISES := $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) core/README.md CHANGELOG.md \
+	tests/engine/simulation.rs
 # The files of tests/released that `make test` runs. `promises-more` runs every other one.
 MISSION_PROMISES := stored declarations programs
 $(OUT)/promises.ok: $(PROMISES) | $(NATIVE)

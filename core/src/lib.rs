@@ -1,39 +1,20 @@
-//! A simulated cluster that runs deterministically and without IO: Raft servers with a key/value service, its
-//! clients, and a MapReduce system.
+// The front page begins with the README. These definitions come first, so they replace its links to files.
+//! [Raft]: protocols::raft
+//! [key/value service]: protocols::kv
+//! [MapReduce]: protocols::mapreduce
+//! [`Simulation`]: simulation::Simulation
+//! [`RustJob`]: simulation::RustJob
+//! [`Error`]: simulation::Error
+//! [`Command`]: protocols::raft::Command
+//! [scenario language]: scenario
+//! [a node of your own]: #a-node-of-your-own
 //!
-//! The cluster lives in a simulated world, which goes from step to step. A step is one cause and everything
-//! that it caused. After each step, checkers that were written from the papers judge it. A run consists of
-//! its configuration, its seed and the list of what was done to the cluster. So it can be repeated exactly,
-//! rewound, branched and saved.
+#![cfg_attr(any(doc, doctest), doc = include_str!("../README.md"))]
 //!
-//! ```
-//! use splitbrain::cluster::{Act, Config, Watch};
-//! use splitbrain::sim::Fault;
-//! use splitbrain::node::NodeId;
-//! use splitbrain::base::time::Time;
-//! use splitbrain::sim::timeline::{Target, Timeline};
-//!
-//! let mut run: Timeline<Watch> = Timeline::open(Config::default())?;
-//! run.seek(Target { at: Time(2_000_000), step: None }, &mut || true);
-//! let client = run.config().roster().named("C1").ok_or("no such node")?;
-//! run.act(Act::Put { client, key: "x".into(), value: "1".into() })?;
-//! run.act(Fault::Crash { node: NodeId(0) })?;
-//! run.seek(Target { at: Time(9_000_000), step: None }, &mut || true);
-//! assert!(run.subject().verdicts().all_hold());
-//!
-//! let fingerprint = run.world().fingerprint();
-//! run.step_back();
-//! run.seek(Target { at: Time(9_000_000), step: None }, &mut || true);
-//! assert_eq!(run.world().fingerprint(), fingerprint);
-//! # Ok::<(), String>(())
-//! ```
-//!
-//! The crate's README also reads a client's reply, and runs a MapReduce job.
-//!
-//! # A node of your own
+//! ## A node of your own
 //!
 //! The world runs any protocol. This node greets others, and counts on its disk how often it was greeted, so
-//! that a crash loses nothing:
+//! that a crash loses nothing. It needs `cargo add serde --features derive`.
 //!
 //! ```
 //! use serde::Serialize;
@@ -109,12 +90,14 @@
 //! [`search::own::find`] then looks for a run that breaks one of your properties and makes it small, and a
 //! [`Timeline`](sim::timeline::Timeline) rewinds it.
 //!
+//! ## Reading the source
+//!
 //! The modules are in reading order. [`base`] has the foundations, and [`node`] the interface between a
 //! protocol and the world that runs it. [`protocols`] has the protocols, [`sim`] the simulated world and its
 //! timeline, and [`check`] the checkers. [`cluster`] combines them into the playground's cluster,
-//! [`describe`] presents its runs, and [`scenario`] scripts them. [`swarm`] tests the cluster under random
-//! faults, and [`search`] looks for counterexamples and shrinks them. [`addons`] has further tools, which the
-//! three systems do not need.
+//! [`describe`] presents its runs, [`scenario`] scripts them, and [`simulation`] drives them from Rust.
+//! [`swarm`] tests the cluster under random faults, and [`search`] looks for counterexamples and shrinks
+//! them. [`addons`] has further tools, which the three systems do not need.
 #![no_std]
 extern crate alloc;
 
@@ -126,6 +109,7 @@ pub mod check;
 pub mod cluster;
 pub mod describe;
 pub mod scenario;
+pub mod simulation;
 pub mod swarm;
 pub mod search;
 pub mod addons;
@@ -133,6 +117,19 @@ mod compat;
 
 pub use crate::compat::root::*;
 
+/// The README says that messages and nodes are not `Send`. The first example shows that only this bound fails.
+///
+/// ```
+/// use splitbrain::protocols::raft::{Message, Raft};
+/// fn share() where Message<u64>: Clone, Raft<u64>: Clone {}
+/// ```
+///
+/// ```compile_fail,E0277
+/// fn share() where splitbrain::protocols::raft::Message<u64>: Send {}
+/// ```
+///
+/// ```compile_fail,E0277
+/// fn share() where splitbrain::protocols::raft::Raft<u64>: Send {}
+/// ```
 #[cfg(doctest)]
-#[doc = include_str!("../README.md")]
-struct Readme;
+struct NotSend;

@@ -34,6 +34,7 @@ mod rule_stories;
 mod sentences;
 mod service;
 mod shards;
+mod simulation;
 mod sites;
 mod snapshots;
 mod stories;

@@ -1,7 +1,7 @@
 // The last commit of the repository as a dependency: of a crate, and of an npm project on a machine without Rust.
 
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
@@ -18,6 +18,17 @@ test("the crate is a git dependency, as its README says", () => {
   cargo("add", "splitbrain", "--git", ADDRESS);
   cpSync(join(ROOT, "tests/released/37cb9c0/programs/cluster.rs"), join(cwd, "src/main.rs"));
   cargo("run");
+
+  const readme = readFileSync(join(ROOT, "core/README.md"), "utf8");
+  const examples = Array.from(readme.matchAll(/^```rust\n(.*?)^```/gms), ([, code = ""]) => code);
+  expect(examples).toHaveLength(2);
+  const main = join(cwd, "src/main.rs");
+  for (const example of examples) {
+    writeFileSync(main, example);
+    cargo("run");
+    cargo("fmt");
+    expect(readFileSync(main, "utf8").trimEnd().split("\n").length).toBeLessThanOrEqual(25);
+  }
 });
 
 test("without Rust, installing from git fails and says what to do", () => {

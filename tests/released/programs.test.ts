@@ -111,6 +111,11 @@ test("without the switch, the Rust programs of all releases compile and run, and
   expect(run(["tests/released/outside/cargo.sh", "test", "--test", "promises"])).toMatch(/ok\. [1-9]\d* passed/);
 });
 
+test("without the switch, the examples on the crate's front page run", () => {
+  const command = ["tests/released/outside/cargo.sh", "test", "--package", "splitbrain", "--doc", "src/lib.rs"];
+  expect(run(command)).toMatch(/ok\. [1-9]\d* passed/);
+});
+
 /** Returns a folder whose `splitbrain` runs the installed command, and counts its starts as `count` does. */
 function commandFolder(): string {
   const bin = scratch();

@@ -21,12 +21,12 @@ diff -rq unpacked splitbrain >/dev/null 2>&1 || { rm -rf splitbrain && mv unpack
 
 cp "$released/outside/Cargo.toml" "$root/Cargo.lock" .
 ln -sfn "$root/core/mit" course
-ln -sf "$released/outside/promises.rs" .
+ln -sf "$released/outside/promises.rs" "$root/tests/engine/simulation.rs" .
 ln -s ../../splitbrain/examples/check-history.rs src/bin/
 for program in "$released"/*/programs/*.rs; do
     ln -s "$program" "src/bin/$(basename "${program%/programs/*}")-$(basename "$program")"
 done
 
 # An empty CARGO_ENCODED_RUSTFLAGS overrides RUSTFLAGS and the repository's .cargo/config.toml, which turns on splitbrain_unstable.
-CARGO_ENCODED_RUSTFLAGS='' CARGO_TARGET_DIR=$outside RELEASED=$released cargo "$@" ||
+CARGO_ENCODED_RUSTFLAGS='' CARGO_ENCODED_RUSTDOCFLAGS='' CARGO_TARGET_DIR=$outside RELEASED=$released cargo "$@" ||
     { echo 'If the error is in a program or a run of a release, a promise is broken: see tests/released/README.md.' >&2; exit 1; }

@@ -1,6 +1,9 @@
 //! The two promises for a user of the crate, who builds without `--cfg splitbrain_unstable`. `cargo.sh` runs
 //! these tests.
 
+// `cargo.sh` links this module from tests/engine.
+mod simulation;
+
 use serde_json::Value;
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::scenario::Scenario;
@@ -98,5 +101,13 @@ fn a_newer_line_of_a_story_is_refused_with_the_remedy() {
     for (line, name) in lines {
         let error = Scenario::parse(&format!("title Newer\n{line}\nwait 1 s\n")).err().unwrap().to_string();
         assert!(error.contains(name) && begins_with_the_remedy(&error), "{error}");
+    }
+}
+
+#[test]
+fn the_front_page_states_the_limits_of_a_loop_of_ones_own() {
+    let limits = ["`no_op` needs [the switch]", "nothing is applied again", "not `Send`", "cargo add serde"];
+    for limit in limits {
+        assert!(include_str!("splitbrain/README.md").contains(limit), "{limit}");
     }
 }

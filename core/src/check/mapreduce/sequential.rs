@@ -215,9 +215,9 @@ pub(super) fn run_script<'a>(
     call: impl Fn(bool) -> Call<'a>,
 ) -> Result<Rc<Packed>, Failure> {
     let program = job.program_for(task);
-    match engine.ask_packed(&program, &call(false)) {
+    match engine.ask_job(job.recipe(), &program, &call(false)) {
         Err(failure) if job.spec().skip_bad_records && failure.kind.is_of_a_record() => {
-            engine.ask_packed(&program, &call(true))
+            engine.ask_job(job.recipe(), &program, &call(true))
         }
         answer => answer,
     }

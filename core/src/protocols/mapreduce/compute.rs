@@ -296,7 +296,7 @@ impl Compute<'_> {
     /// Calls the user's program. The call has only the records that are not skipped, and `record_indexes` has
     /// each one's index in the task, so that a failure names its record by that index.
     fn call_user_code(&self, call: &Call<'_>, record_indexes: &[u32]) -> Result<Rc<Packed>, Failure> {
-        self.engine.ask_packed(&self.recipe.program, call).map_err(|mut failure| {
+        self.engine.ask_job(self.recipe, &self.recipe.program, call).map_err(|mut failure| {
             failure.record = failure.record.and_then(|index| record_indexes.get(index as usize).copied());
             failure
         })

@@ -179,6 +179,11 @@ impl Job {
         self.hash
     }
 
+    /// Returns the job with `number` in its hash, for a job whose contents do not identify it.
+    pub(super) fn numbered(self, number: u32) -> Job {
+        Job { hash: Hash(fingerprint(&(self.hash, number))), ..self }
+    }
+
     /// Returns M, the number of map tasks.
     pub fn map_tasks(&self) -> u32 {
         u32::try_from(self.spec.inputs.len()).unwrap_or(u32::MAX)
@@ -257,7 +262,7 @@ impl Job {
             return Err(JobError::Program(Failure::new(FailureKind::Program, why)));
         }
         // Only a user's program has code. `Check` fails if that code is invalid, or lacks `map` or `reduce`.
-        let asked = self.spec.app.code().map(|_| engine.ask_packed(&self.spec.app, &Call::Check));
+        let asked = self.spec.app.code().map(|_| engine.ask_job(&self.recipe, &self.spec.app, &Call::Check));
         match asked {
             // Without an interpreter the program cannot be checked. A recorded run must go on, so the job is
             // accepted, and its first map fails with the reason.

@@ -49,7 +49,7 @@
 //!
 //! The folder `programs` has the built-in programs and those of users. A [`script`] is a program that the
 //! user writes; an [`Engine`] runs it. A [`Module`] adds side files, [`keys`] that are arrays, and several
-//! steps, which run as a [`chain`] of jobs.
+//! steps, which run as a [`chain`] of jobs. A [`RustJob`] has two Rust functions in place of a program.
 //!
 //! A single coordinator loses its job when it crashes. The folder `coordinator/standby` is an extension in
 //! which another coordinator takes over, from the [`replicated_state`] of the job.
@@ -94,6 +94,7 @@ pub use message::{
 };
 pub use note::Note;
 pub use program::Program;
+pub use programs::rust_job::RustJob;
 pub use replicated_state::{KvReply, KvRequest};
 pub use rules::{Rule, Rules};
 pub use store::{Chunk, Store};

@@ -7,6 +7,7 @@ use super::user_program::{Details, Language};
 use crate::base::bytes::{Bytes, Hash};
 use crate::base::fingerprint::fingerprint;
 use crate::base::tree::Tree;
+use crate::protocols::mapreduce::job::Recipe;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -20,8 +21,19 @@ use serde::{Serialize, Serializer};
 #[derive(Clone, Default)]
 pub struct Engine {
     interpreter: Option<Rc<dyn Interpreter>>,
-    cache: Rc<RefCell<Cache>>,
+    shared: Rc<Shared>,
 }
+
+/// What the clones of an engine have in common.
+#[derive(Default)]
+struct Shared {
+    cache: RefCell<Cache>,
+    /// The functions of each job in Rust, with the recipe that its coordinator and workers share.
+    functions: RefCell<Vec<(Rc<Recipe>, Functions)>>,
+}
+
+/// Answers a call with a map and a reduce function in Rust.
+pub(super) type Functions = Rc<dyn Fn(&Call<'_>) -> Rc<Packed>>;
 
 /// The cached answers, by the hashes of code and call. With them, moving back and forth on a timeline does
 /// not run user code again.
@@ -53,7 +65,7 @@ pub(crate) struct Packed {
 }
 
 impl Packed {
-    fn new(mut answer: Answer, details: Option<Rc<Details>>) -> Packed {
+    pub(super) fn new(mut answer: Answer, details: Option<Rc<Details>>) -> Packed {
         let mut texts = String::new();
         let mut lengths = Vec::new();
         for (key, value) in &core::mem::take(&mut answer.pairs) {
@@ -111,7 +123,34 @@ const MAX_CACHE_BYTES: u64 = 64 << 20;
 impl Engine {
     /// Returns an engine that runs user code through this interpreter.
     pub fn new(interpreter: Rc<dyn Interpreter>) -> Engine {
-        Engine { interpreter: Some(interpreter), cache: Rc::default() }
+        Engine { interpreter: Some(interpreter), shared: Rc::default() }
+    }
+
+    /// Returns an engine that shares only the interpreter with this one.
+    pub(crate) fn detached(&self) -> Engine {
+        Engine { interpreter: self.interpreter.clone(), shared: Rc::default() }
+    }
+
+    /// Has `functions` answer the calls of the job that owns `recipe`.
+    pub(super) fn attach(&self, recipe: &Rc<Recipe>, functions: &Functions) {
+        self.shared.functions.borrow_mut().push((Rc::clone(recipe), Rc::clone(functions)));
+    }
+
+    /// Makes a call for the job that owns `recipe`: to its functions in Rust if it has any, and otherwise to
+    /// `program`. The answers of functions are not cached. No sandbox keeps them deterministic, so the
+    /// sequential run must call them again.
+    pub(crate) fn ask_job(
+        &self,
+        recipe: &Recipe,
+        program: &Program,
+        call: &Call<'_>,
+    ) -> Result<Rc<Packed>, Failure> {
+        let attached = self.shared.functions.borrow();
+        // Closures cannot be compared, so two jobs with different functions have equal recipes.
+        match attached.iter().rfind(|(owner, _)| core::ptr::eq(&**owner, recipe)) {
+            Some((_, functions)) => Ok(functions(call)),
+            None => self.ask_packed(program, call),
+        }
     }
 
     /// Makes one call to the user's code and caches the result, or returns the cached result. Fails if the
@@ -156,7 +195,7 @@ impl Engine {
         let key = (program_hash, Hash(fingerprint(call)));
         // True if the cached answer is for this very code, and not for other code with the same hash.
         let same = |entry: &&CacheEntry| entry.code.as_slice() == code.as_slice();
-        if let Some(entry) = self.cache.borrow().answers.get(&key).filter(same) {
+        if let Some(entry) = self.shared.cache.borrow().answers.get(&key).filter(same) {
             return entry.answer.clone();
         }
 
@@ -180,7 +219,7 @@ impl Engine {
             Err(failure) => failure.message.len() as u64,
         };
         let bytes = answer_bytes + ENTRY_OVERHEAD;
-        let mut cache = self.cache.borrow_mut();
+        let mut cache = self.shared.cache.borrow_mut();
         if cache.bytes.saturating_add(bytes) > MAX_CACHE_BYTES {
             *cache = Cache::default();
         }

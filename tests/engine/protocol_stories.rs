@@ -139,7 +139,9 @@ fn a_story_takes_the_names_and_the_number_of_its_nodes_from_the_program() {
     assert!(telling.text.contains("Bob crashed"), "{}", telling.text);
     let written = write(&telling.timeline.saved_run(), "A").unwrap();
     assert!(written.contains("link stakes -> Bob loses 5\n") && written.contains("crash Bob\n"), "{written}");
-    assert!(verdict(&format!("{CLOCKS}crash N1")).ends_with("use Lock, stakes, leader, Bob, or client"));
+    assert!(
+        verdict(&format!("{CLOCKS}crash N1")).ends_with("use `Lock`, `stakes`, `leader`, `Bob` or `client`")
+    );
     assert!(verdict(&format!("{CLOCKS}nodes 3")).contains("cluster"));
 }
 

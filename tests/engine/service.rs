@@ -365,7 +365,7 @@ fn a_readable_load_writes_short_values_that_all_differ_and_keeps_the_users_own_o
     let (mut run, _) = open(Config::default());
     assert!(run.act(load(C1, "{}")).unwrap_err().contains("this is not a load"));
     assert!(run.act(load(C1, r#"{"every":1,"keys":0,"writes":1}"#)).unwrap_err().contains("out of range"));
-    assert!(run.act(load(NodeId(0), "{}")).unwrap_err().ends_with("it knows snapshot"));
+    assert!(run.act(load(NodeId(0), "{}")).unwrap_err().ends_with("use `snapshot`"));
     run.act(append("mine")).unwrap();
     for client in 3..5 {
         run.act(load(NodeId(client), r#"{"every":1000,"keys":3,"writes":1000}"#)).unwrap();

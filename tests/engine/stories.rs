@@ -247,7 +247,7 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ("title A\nexpect S1 noted no-quorum often\n", "line 2: `often` is not how often: write `once`"),
         ("title A\nexpect hearts is broken\n", "line 2: `hearts` is not a property"),
         ("title A\nrule be-nice off\n", "`be-nice` is not a rule"),
-        ("title A\nrule fast-backup maybe\n", "switched `on` or `off`"),
+        ("title A\nrule fast-backup maybe\n", "use `on` or `off`"),
         (
             "title A\nsubmit crossword into 3\n",
             "line 2: `crossword` is not an example job, such as `word-count`",

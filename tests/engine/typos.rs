@@ -43,7 +43,12 @@ fn typos(word: &str) -> Vec<String> {
         }
         String::from_iter(letters)
     };
-    (0..4).map(mistype).filter(|typo| typo.len() > 1 && typo != word).collect()
+    // With a word less, `answer to a ping` is an `answer` to a node.
+    let count_words = |text: &str| text.split_whitespace().count();
+    (0..4)
+        .map(mistype)
+        .filter(|typo| typo.len() > 1 && typo != word && count_words(typo) == count_words(word))
+        .collect()
 }
 
 fn offers(error: &str, word: &str) -> bool {
@@ -95,7 +100,7 @@ fn each_first_word_of_a_line_is_offered() {
 fn each_name_in_a_story_is_offered() {
     for (lines, table) in [
         ("without ?", chapter("Rules")),
-        ("rule ? off", chapter("Rules")),
+        ("rule ? off", words("current-term-commit one-vote-a-term")),
         ("breaks ?", chapter("Properties")),
         ("expect ? is broken", chapter("Properties")),
         ("protocol ?", chapter("Example protocols")),

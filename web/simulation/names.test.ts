@@ -63,3 +63,14 @@ test("a story warns once about each line of its two runs", async () => {
   expect(story(text).warnings?.map(({ line }) => line)).toEqual([3, 6]);
   expect(story("title A\nheal")).not.toHaveProperty("warnings");
 });
+
+test("the lines of a simulation warn too", async () => {
+  const warn = watchWarnings();
+  const run = await simulate("title A\npartition S1");
+  run.do("partition S2");
+  run.do("partition S1 | others");
+  expect(warn.mock.calls.flat()).toEqual([
+    expect.stringMatching(/line 2: .*cuts nothing/),
+    expect.stringMatching(/line 1: .*cuts nothing/),
+  ]);
+});

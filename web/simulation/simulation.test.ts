@@ -124,7 +124,9 @@ test("each first mistake is told with its remedy", async () => {
 
   const run = await simulate({ servers: 2, clients: 1, workers: 0 });
   expect(() => run.call({ do: "get", ...X, client: 0 })).toThrow(error("refused", /C1 \(node 2\)/));
-  expect(() => run.call({ do: "get", ...X, client: "C2" })).toThrow(error("invalid-argument", /use S1, S2, C1$/));
+  expect(() => run.call({ do: "get", ...X, client: "C2" })).toThrow(
+    error("invalid-argument", /did you mean `C1` or `S2`\?$/),
+  );
   // @ts-expect-error
   expect(() => run.call({ do: "heal" })).toThrow(error("invalid-argument", /pass it to `act`/));
   expect(() => run.untilLeader(NaN)).toThrow(error("invalid-argument", /microseconds/));

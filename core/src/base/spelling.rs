@@ -13,6 +13,9 @@ const EXAMPLES: usize = 4;
 /// The most characters of the wrong word that a message repeats.
 const MAX_QUOTED: usize = 80;
 
+const MAX_TYPOS: usize = 4;
+const MAX_COMPARED_BYTES: usize = 256;
+
 /// Returns the error for a `word` that is not `what`, such as “a rule”. It offers the nearest of the `valid`
 /// words. If none is near, it lists them, or the first few of many.
 pub fn unknown_word(what: &str, word: &str, valid: &[impl AsRef<str>]) -> String {
@@ -71,7 +74,7 @@ pub(crate) fn nearest<'a>(word: &str, valid: &[&'a str]) -> Vec<&'a str> {
 
 /// Returns true if at most one edit makes `valid`, which is in lower case, of `word`.
 pub(crate) fn is_one_typo(word: &str, valid: &str) -> bool {
-    word.len().abs_diff(valid.len()) <= 1 && matches!(edits(&word.to_ascii_lowercase(), valid), Some(0 | 1))
+    edits(&word.to_ascii_lowercase(), valid, 1).is_some()
 }
 
 /// How a word differs from a valid one, from the likeliest mistake on.
@@ -87,20 +90,22 @@ enum Distance {
 /// Compares two words in lower case; none if they have too little in common.
 fn distance(word: &str, valid: &str) -> Option<Distance> {
     let longer = word.len().max(valid.len());
-    match edits(word, valid) {
+    // Fewer than a third of the letters may be wrong, so that `serve` is not taken for `merge`.
+    let most = (longer.saturating_sub(1) / 3).clamp(1, MAX_TYPOS);
+    match edits(word, valid, most) {
         Some(0) => Some(Distance::Case),
         Some(1) if longer > 1 => Some(Distance::OneTypo),
         _ if word.len() >= 3 && valid.starts_with(word) => Some(Distance::Part),
         _ if word.len() >= 5 && valid.contains(word) => Some(Distance::Part),
-        Some(count) if count * 3 < longer => Some(Distance::Typos(count)),
+        Some(count) if count > 1 => Some(Distance::Typos(count)),
         _ => None,
     }
 }
 
 /// Counts the characters to insert, delete, replace or swap with a neighbour (optimal string alignment).
-/// Returns none for a word that is too long to be a typo, because the work grows with both lengths.
-fn edits(word: &str, valid: &str) -> Option<usize> {
-    if word.len().max(valid.len()) > 256 {
+/// Returns none if they are more than `most`, or if the word is too long to compare quickly.
+fn edits(word: &str, valid: &str, most: usize) -> Option<usize> {
+    if word.len() > MAX_COMPARED_BYTES || word.chars().count().abs_diff(valid.chars().count()) > most {
         return None;
     }
     let word: Vec<char> = word.chars().collect();
@@ -121,8 +126,11 @@ fn edits(word: &str, valid: &str) -> Option<usize> {
             }
             table.push(count);
         }
+        if table[cell(i, 0)..].iter().all(|&count| count > most) {
+            return None;
+        }
     }
-    table.pop()
+    table.pop().filter(|&count| count <= most)
 }
 
 /// Joins the first `most` words: `` `a`, `b` or `c` ``.

@@ -50,7 +50,9 @@ pub(super) fn correction(
     let mut corrected = Vec::new();
     for (position, word) in words.iter().enumerate() {
         // Short words are too much alike: `log of S1 is many` does not mean `log on S1 is many`.
-        if word.len() < 2 || (word.len() == 2 && vocabulary.contains(word)) {
+        let is_short = word.len() < 2 || (word.len() == 2 && vocabulary.contains(word));
+        // Quotes and brackets belong to a value.
+        if is_short || word.contains(['"', '\'', '[', ']', '{', '}']) {
             continue;
         }
         for replacement in vocabulary.iter().filter(|known| is_one_typo(word, known)) {

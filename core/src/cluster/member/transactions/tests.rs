@@ -84,7 +84,7 @@ fn a_no_aborts_the_transaction_everywhere() {
     run_for(&mut run, Span::secs(5));
     assert!(records(&run, roster).iter().all(|record| record[&1] == State::Aborted));
     let refused = run.act(Act::Ask { node: second, what: "begin".into() }).unwrap_err();
-    assert!(refused.contains("it knows refuse"), "{refused}");
+    assert!(refused.contains("use `refuse`"), "{refused}");
 }
 
 fn until(run: &mut Timeline<Watch>, is_so: impl Fn(&World<Member>) -> bool) {

@@ -238,7 +238,7 @@ $(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/example-protocols/index.jso
 	@$(tests) "the example protocols take the same steps natively and in Chrome" \
 		$(in_chrome) RUNNER=$(RUNNER) SEEDS=3 $(node_test) tests/protocols/*.test.mjs
 
-$(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) tests/page/support/frames.mjs docs/embedding.md docs/figures.md
+$(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) tests/page/support/frames.mjs $(filter docs/%.md %README.md,$(EVERYTHING))
 	@$(tests) "the element in the pages of others" $(in_chrome) $(node_test) tests/embedding/*.test.mjs
 
 $(OUT)/page.ok: $(GO) $(PAGE) $(CLI) $(SIMULATION) $(call vitest_files,tests/page) $(call files,tests/jobs) web/modules/script/hostile.json www/test/scanner.ts
@@ -248,10 +248,12 @@ $(OUT)/first-load.ok: $(DIST) tools/first-load.mjs tools/serve.mjs
 	@$(tool) "the first load is small enough" env CHROME="$$(tools/browser.sh)" node tools/first-load.mjs
 
 # ---- make test-hosts -----------------------------------------------------------------------------------------------------------
-# Not a stage of `make test-all`: it installs JupyterLab, mdBook, MkDocs and Astro, about 600 MB.
+# Not a stage of `make test-all`: it installs JupyterLab, mdBook, MkDocs, Astro, Docusaurus and Quarto, about 1.5 GB.
 
 HOSTS := target/hosts/installed
 NPM_HOSTS := target/npm-hosts/installed
+DOCUSAURUS := target/docusaurus/installed
+QUARTO := target/quarto/installed
 
 $(HOSTS): tests/embedding-hosts/requirements.txt
 	@echo "▸ JupyterLab, mdBook and MkDocs"
@@ -265,7 +267,19 @@ $(NPM_HOSTS): tests/embedding-hosts/package.json tests/embedding-hosts/package-l
 	@npm ci --prefix $(@D) --ignore-scripts
 	@touch $@
 
-test-hosts: build $(HOSTS) $(NPM_HOSTS) ## the element in JupyterLab, mdBook, MkDocs, Astro and Vite 6
+$(DOCUSAURUS): $(wildcard tests/embedding-hosts/docusaurus/package*.json) .npmrc
+	@echo "▸ Docusaurus"
+	@mkdir -p $(@D) && cp $^ $(@D)
+	@npm ci --prefix $(@D) --ignore-scripts
+	@touch $@
+
+$(QUARTO): tests/embedding-hosts/quarto.yml
+	@echo "▸ Quarto"
+	@tools/setup.sh micromamba
+	@rm -rf $(@D) && micromamba create --quiet --yes --prefix $(abspath $(@D)) --file $<
+	@touch $@
+
+test-hosts: build $(HOSTS) $(NPM_HOSTS) $(DOCUSAURUS) $(QUARTO) ## the element in Docusaurus, Quarto, JupyterLab, mdBook, MkDocs, Astro and Vite 6
 	@tools/setup.sh browser
 	@env CHROME="$$(tools/browser.sh)" $(node_test) tests/embedding-hosts/*.test.mjs
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs missing programs for parts of the build. It takes almost no time if nothing is missing.
 #
-#   tools/setup.sh rust wasm-target clang c++ wasm-bindgen wasm-pack semver-checks node go go-1.22.10 browser firefox webkit
+#   tools/setup.sh rust wasm-target clang c++ wasm-bindgen wasm-pack semver-checks node go go-1.22.10 browser firefox webkit micromamba
 #
 # Tools that are built here go to a folder with their version in the user's cache. So a second clone finds them, and
 # programs of the user are not changed. Programs from a package manager, such as a browser, are installed with apt if it
@@ -189,6 +189,7 @@ for part in "$@"; do
         browser) browser; headless_shell ;;
         firefox) firefox ;;
         webkit) webkit ;;
+        micromamba) has micromamba || missing "micromamba is missing, which installs Quarto from conda-forge (https://mamba.readthedocs.io)." ;;
         *) give_up "setup.sh does not know '$part'. The top of the file lists what it knows." ;;
     esac
 done

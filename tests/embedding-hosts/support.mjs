@@ -1,8 +1,9 @@
-// What the tests of the hosts share: their example sites and their servers.
+// What the tests of the hosts share: their example sites, their servers, and waiting.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
+import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { whenOver } from "../embedding/support/reader.mjs";
 
@@ -27,4 +28,16 @@ export function startServer(program, words, folder, variables = {}) {
       });
     ended.then(() => failed(new Error(`${program} has ended:\n${said}`)), failed);
   });
+}
+
+/** Repeats `check` until it does not throw, for about a minute at most, and returns its result. */
+export async function eventually(check) {
+  for (let attempt = 0; attempt < 300; attempt++) {
+    try {
+      return await check();
+    } catch {
+      await setTimeout(200);
+    }
+  }
+  return check();
 }

@@ -49,7 +49,7 @@ pub fn node(
 #[derive(Clone, Copy)]
 pub struct WrittenGroup {
     /// The number of nodes that it names.
-    pub named: usize,
+    pub named: u64,
     /// True if it has the word `others`.
     pub has_others: bool,
 }
@@ -63,8 +63,8 @@ impl WrittenGroup {
 
 /// Returns a warning if a valid partition is unlikely to do what its author wants.
 pub fn partition_warning(groups: &[WrittenGroup], roster: Roster) -> Option<&'static str> {
-    let named: usize = groups.iter().map(|group| group.named).sum();
-    let has_rest = named < usize::from(roster.len()) && groups.iter().any(|group| group.is_the_rest());
+    let named: u64 = groups.iter().map(|group| group.named).sum();
+    let has_rest = named < u64::from(roster.len()) && groups.iter().any(|group| group.is_the_rest());
     let sides = groups.iter().filter(|group| group.named > 0).count() + usize::from(has_rest);
 
     if sides < 2 {

@@ -39,5 +39,5 @@ impl Line {
 
 fn written_group(words: &[NodeName]) -> WrittenGroup {
     let named = words.iter().filter(|word| word.0 != OTHERS).count();
-    WrittenGroup { named, has_others: named < words.len() }
+    WrittenGroup { named: named as u64, has_others: named < words.len() }
 }

@@ -76,7 +76,7 @@ fn fill_in_others(groups: &mut [Value], roster: Roster) -> Vec<WrittenGroup> {
     for nodes in groups.iter_mut().filter_map(Value::as_array_mut) {
         let words = nodes.len();
         nodes.retain(|node| node != OTHERS);
-        let group = WrittenGroup { named: nodes.len(), has_others: nodes.len() < words };
+        let group = WrittenGroup { named: nodes.len() as u64, has_others: nodes.len() < words };
         if group.is_the_rest() {
             *nodes = std::mem::take(&mut rest);
         }

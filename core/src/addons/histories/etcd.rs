@@ -11,7 +11,6 @@ use crate::check::linearizable::etcd::{Request, Response};
 use crate::check::linearizable::{Call, Model, Operation, Reply};
 use alloc::format;
 use alloc::rc::Rc;
-use alloc::string::ToString;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
@@ -88,7 +87,7 @@ pub(super) fn reply(output: &Datum<'_>) -> Result<Option<Reply>, ParseError> {
 /// Deserializes a datum. `expected` is what an error calls a `T`.
 fn deserialize<T: DeserializeOwned>(datum: &Datum<'_>, expected: &str) -> Result<T, ParseError> {
     json::understand(to_json(datum))
-        .map_err(|error| (expected.into(), without_type_names(&error.to_string())))
+        .map_err(|error| (expected.into(), without_type_names(&format!("{error:#}"))))
 }
 
 /// Converts a datum to a JSON value. Fields that are null are left out, since Go writes that for what is

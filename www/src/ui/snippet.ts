@@ -11,6 +11,7 @@ import { store, stored } from "./dom/storage.js";
 import { Styled } from "./panel.js";
 
 const FOLDER_KEY = "splitbrain.snippet-folder";
+const COPYING = "Copying…";
 
 @customElement("sb-snippet")
 export class Snippet extends Styled {
@@ -39,24 +40,33 @@ export class Snippet extends Styled {
 
   /** Returns what the snippet shows. It is called at each copy. */
   @property({ attribute: false }) source!: () => Embedding | Promise<Embedding>;
+  /** Measures the height that the frame needs. Without it, or for null, the usual height counts. */
+  @property({ attribute: false }) measure?: () => Promise<number | null>;
   @state() private status: string | TemplateResult = "";
   @state() private hasCopied = false;
   #folder = stored(FOLDER_KEY) ?? "";
 
   copyElement(): Promise<void> {
-    return this.#copy(elementSnippet, DEFAULT_FOLDER);
+    return this.#copy("Copied.", async () =>
+      elementSnippet(await this.source(), this.#folder.trim() || DEFAULT_FOLDER),
+    );
   }
 
   #copyFrame(): Promise<void> {
     // Any site can frame a hosted playground, whereas its script loads elsewhere only if its server allows that.
-    return this.#copy(frameSnippet, isReachable(location) ? new URL(".", location.href).href : DEFAULT_FOLDER);
+    const defaultFolder = isReachable(location) ? new URL(".", location.href).href : DEFAULT_FOLDER;
+    return this.#copy("Frame copied.", async () => {
+      const embedding = await this.source();
+      const frameHeight = (await this.measure?.()) ?? embedding.frameHeight;
+      return frameSnippet({ ...embedding, frameHeight }, this.#folder.trim() || defaultFolder);
+    });
   }
 
-  async #copy(write: typeof elementSnippet, defaultFolder: string): Promise<void> {
-    this.status = "Copying…";
+  async #copy(success: string, write: () => Promise<string>): Promise<void> {
+    if (this.status === COPYING) return;
+    this.status = COPYING;
     try {
-      const text = write(await this.source(), this.#folder.trim() || defaultFolder);
-      this.status = await copyOrShow(text, "Snippet", write === frameSnippet ? "Frame copied." : "Copied.");
+      this.status = await copyOrShow(await write(), "Snippet", success);
       this.hasCopied = true;
     } catch (error) {
       this.status = html`<span class="hold">${errorText(error)}</span>`;

@@ -15,6 +15,7 @@ import type { Snippet } from "../../ui/snippet.js";
 import "../../ui/snippet.js";
 import { picturesOf } from "../embed/picture.js";
 import type { SplitBrain } from "../embed/split-brain.js";
+import type { FigureView } from "../figure/view.js";
 import type { Workspace } from "../workspace.js";
 import { singleFile } from "./single-file.js";
 
@@ -35,8 +36,8 @@ const FORMATS = {
 type Format = keyof typeof FORMATS;
 
 const SECOND = 1_000_000;
-/** The pixels by which a figure may be higher on a phone than in the preview, because its texts wrap. */
-const WRAPPING_ROOM = 64;
+/** The width of a text's column on a phone. */
+const PHONE_COLUMN = "336px";
 
 @customElement("sb-figure-maker")
 export class FigureMaker extends Styled {
@@ -146,7 +147,7 @@ export class FigureMaker extends Styled {
         <fieldset ?disabled=${saving !== null}>${this.#drawSettings()}</fieldset>
         <button class="primary" title="Shows this figure in your own page, in HTML, Markdown or MDX"
           @click=${() => this.snippet.copyElement()}>Copy snippet</button>
-        <sb-snippet .source=${() => this.#embedding()}></sb-snippet>
+        <sb-snippet .source=${() => this.#embedding()} .measure=${() => this.#measure()}></sb-snippet>
         <div class="field" role="group" aria-label="Save as">Save as<div class="row">${saveButtons}</div></div>
         ${saving ? this.#drawProgress(saving) : nothing}
         <p class="soft" role="status">${this.status}</p>
@@ -206,9 +207,24 @@ export class FigureMaker extends Styled {
 
   #embedding(): Embedding {
     const attributes = this.#settings;
-    const minHeight = attributes.picture === "flow" ? PHONE_HEIGHTS.job : 0;
-    const frameHeight = Math.max(minHeight, this.preview.offsetHeight + WRAPPING_ROOM);
+    const frameHeight = PHONE_HEIGHTS[attributes.picture === "flow" ? "job" : "figure"];
     return { link: this.run.link, attributes, title: this.#title, frameHeight };
+  }
+
+  /** Returns a height that is enough for the preview both here and on a phone; null if the preview cannot be shown. */
+  async #measure(): Promise<number | null> {
+    const { preview } = this;
+    const clip = await preview.source().catch(() => null);
+    // A file that is being saved is drawn from the preview, so its width must stay.
+    if (!clip || this.saving) return null;
+
+    const view = (await preview.start()) as FigureView;
+    const heightAt = async (width: string): Promise<number> => {
+      preview.style.width = width;
+      await view.fit();
+      return preview.offsetHeight;
+    };
+    return Math.max(await heightAt(PHONE_COLUMN), await heightAt(""));
   }
 
   async #save(format: Format) {

@@ -180,7 +180,10 @@ test("a story of an author's own is a file, stands between the tags, or comes as
 
   // What is wrong is said with the file, the line and the reason.
   write("wrong.txt", OWN.replace("crash leader", "crush leader"));
-  assert.match(await tell("open wrong.txt"), /^wrong\.txt, line 6: `crush` is not something that can be done/);
+  assert.match(
+    await tell("open wrong.txt"),
+    /^wrong\.txt, line 6: `crush` is not a valid first word: did you mean `crash`/,
+  );
   assert.match(await tell("open none.txt"), /There is no file “none\.txt” here: the site answered 404/);
   assert.match(await tell("open own.html"), /There is a web page and no story at \/own\.html/);
   assert.match(await tell("open https://example.org/a.txt"), /is not on the site of this page/);

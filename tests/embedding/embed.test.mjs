@@ -100,7 +100,7 @@ test("an element and a frame take the same commands from JavaScript and tell the
     assert.equal(last("leader").term, 2);
     assert.ok(last("commit").index > 1);
     assert.match(last("violation").property, /^[a-z-]+$/);
-    assert.match(refusal, /no node is called everybody: use S1/);
+    assert.match(refusal, /`everybody` is not a node.* `S1`/);
   }
   await tab.locator("split-brain").evaluate((one) => one.setAttribute("controls", "stpe"));
   await tab.getByText("There is no control “stpe”. Choose from: step,").waitFor();
@@ -172,7 +172,7 @@ test("a cluster costs next to nothing before it is near the window, and pauses w
   await cluster.scrollIntoViewIfNeeded();
   await cluster.getByRole("button", { name: "Pause" }).waitFor();
   await cluster.evaluate((one) => one.do("crash everybody").catch(() => {}));
-  await cluster.getByText("No node is called everybody").waitFor();
+  await cluster.getByText("`everybody` is not a node").waitFor();
   await cluster.getByRole("button", { name: "Pause" }).waitFor();
   assert.deepEqual(wrong, []);
   await tab.close();

@@ -103,7 +103,11 @@ test("a figure keeps its height through beats and actions, explains mistakes, an
     for (const attributes of ["figure", 'controls="step"', 'controls="editor"']) {
       await show(`<split-brain ${attributes} story="saved-run.json"></split-brain>`);
       await command(figure, "pause");
-      await figure.getByText("1.715 s").first().waitFor();
+      // A cluster has no clock, but it names the rule that the run switches off near its end.
+      await figure
+        .getByText(attributes === "figure" ? "1.715 s" : "“Current term commit” is off")
+        .first()
+        .waitFor();
       assert.equal(await figure.getByRole("alert").count(), 0);
     }
   });

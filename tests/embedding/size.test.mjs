@@ -57,7 +57,7 @@ for (const [folder, script] of [
     }
     const command = (text) => figures[0].evaluate((one, text) => one.do(text), text);
     await assert.rejects(command("explode"), /is not a command/);
-    await assert.rejects(command("crash everybody"), /no node is called everybody/);
+    await assert.rejects(command("crash everybody"), /`everybody` is not a node/);
     await command("crash leader");
 
     const total = sent.reduce((sum, { bytes }) => sum + bytes, 0);

@@ -34,7 +34,7 @@ for (const size of PHONE_IN_PROOFS) {
     await own.getByRole("button", { name: "Run the story" }).click();
     const problem = own.getByRole("alert");
     await problem.waitFor();
-    expect(await problem.textContent()).toMatch(/^Line \d+: a king is not a fact: use a leader/);
+    expect(await problem.textContent()).toMatch(/^Line \d+: a king is not a fact, such as a leader/);
 
     await editor.press("Control+End");
     for (const _ of "king") await page.keyboard.press("Backspace");

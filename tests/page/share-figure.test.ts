@@ -159,6 +159,10 @@ test("a link's selection waits for consent, and its HTML file asks again and kee
   await openFigureTab(page);
   await page.locator("sb-figure[ready]").waitFor();
   await page.getByLabel("Caption").fill(MARKUP);
+  // On a phone this job is far higher than the usual one, and so is its frame.
+  await copySnippet(page);
+  const height = / height="(\d+)"/.exec(await copySnippet(page, "Copy as a frame"))?.[1];
+  expect(Number(height)).toBeGreaterThan(1_000);
   const file = await save(page, "HTML");
 
   await page.route("**/figure.html", (route) => route.fulfill({ contentType: "text/html", body: file }));

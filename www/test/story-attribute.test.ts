@@ -40,3 +40,10 @@ test("a run's programs wait for consent", async () => {
   expect(connection.awaitingConsent?.programs).toHaveLength(1);
   expect(connection.view).toBeNull();
 });
+
+test("a story's warning goes to its author's console, and not to the reader", async () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  const connection = await opened(linkOf("title T\nservers 3\npartition S1\n> Cut."));
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("Line 3: this partition cuts nothing"));
+  expect(connection.notice).toBeNull();
+});

@@ -178,6 +178,13 @@ export async function openStory(
   // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story
   // shows it.
   if (story.corrected && list && !isInCatalogue && !listed.shownRule) connection.say(story.corrected);
+  for (const { line, text } of bothRuns.warnings ?? []) warnAuthor(connection, `Line ${line}: ${text}.`);
+}
+
+/** In an author's page a notice would reach every reader, so there the warning goes to the console. */
+function warnAuthor(connection: Connection, warning: string): void {
+  if (isLaboratory()) connection.remark(warning);
+  else console.warn(`splitbrain: ${warning}`);
 }
 
 /** Opens the other run of the open story, which must have two. A notice shows any error. */

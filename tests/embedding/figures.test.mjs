@@ -112,6 +112,13 @@ test("a figure keeps its height through beats and actions, explains mistakes, an
     }
   });
 
+  await t.test("a mistyped control or panel gets the nearest word, also before the engine has loaded", async () => {
+    await show('<split-brain controls="crash stpe"></split-brain>');
+    await figure.getByText("`stpe` is not a control: did you mean `step`?").waitFor();
+    await show('<split-brain story="raft/election" panel="histroy"></split-brain>');
+    await figure.getByText("`histroy` is not a panel: did you mean `history`?").waitFor();
+  });
+
   await t.test("a text that Markdown has changed gets the cause, and the remedy works", async () => {
     const inline = readFileSync(new URL("inputs/inline.md", import.meta.url), "utf8");
     await show(marked.parse(inline));

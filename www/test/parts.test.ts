@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import reference from "../../docs/embedding.md?raw";
-import { ALL, CONTROLS, PANELS, partsOf } from "../src/model/parts.js";
+import { ALL, CONTROLS, PANELS, partsOf, UnknownPart } from "../src/model/parts.js";
 
 test("an author chooses controls and panels, and is told of a name that there is not", () => {
   const chosen = partsOf("step, crash", " logs  kv ");
@@ -8,8 +8,8 @@ test("an author chooses controls and panels, and is told of a name that there is
   expect(chosen.panels).toEqual(["logs", "kv"]);
   expect(partsOf(null, null)).toEqual({ all: false, controls: new Set(), panels: [] });
   expect(partsOf("all", null)).toBe(ALL);
-  expect(() => partsOf("stpe", null)).toThrow(/no control “stpe”. Choose from: step,/);
-  expect(() => partsOf(null, "log")).toThrow(/no panel “log”/);
+  expect(() => partsOf("stpe", null)).toThrow(new UnknownPart("a control", "stpe", Object.keys(CONTROLS)));
+  expect(() => partsOf(null, "log")).toThrow(new UnknownPart("a panel", "log", PANELS));
 });
 
 test("the reference has every control with its meaning, and every panel", () => {

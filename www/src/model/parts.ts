@@ -51,6 +51,17 @@ export const PANELS = ALL.panels.filter((panel) => panel !== "stories" && panel 
 
 export const NONE: Parts = { all: false, controls: new Set(), panels: [] };
 
+/** The error for a `word` that is not `what`, such as "a panel". The engine can find the nearest of the `valid` ones. */
+export class UnknownPart extends Error {
+  constructor(
+    readonly what: string,
+    readonly word: string,
+    readonly valid: readonly string[],
+  ) {
+    super(`${word} is not ${what}`);
+  }
+}
+
 /**
  * Parses an embedding author's lists of controls and panels, such as `step, crash`. The controls `all` give the whole
  * laboratory. Throws for an unknown name.
@@ -60,8 +71,8 @@ export function partsOf(controls: string | null, panels: string | null): Parts {
   if (panels?.includes("diagram")) throw new Error('The diagram is not a panel. Write picture="diagram".');
   return {
     all: false,
-    controls: new Set(parseNames(controls, names, "control")),
-    panels: parseNames(panels, PANELS, "panel"),
+    controls: new Set(parseNames(controls, names, "a control")),
+    panels: parseNames(panels, PANELS, "a panel"),
   };
 }
 
@@ -72,7 +83,7 @@ function parseNames<T extends string>(text: string | null, known: readonly T[], 
     .filter(Boolean)
     .map((word) => {
       const name = known.find((one) => one === word);
-      if (!name) throw new Error(`There is no ${what} “${word.slice(0, 40)}”. Choose from: ${known.join(", ")}.`);
+      if (!name) throw new UnknownPart(what, word, known);
       return name;
     });
 }

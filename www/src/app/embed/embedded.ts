@@ -5,6 +5,8 @@ import { customElement } from "lit/decorators.js";
 import type { ClusterEvents } from "splitbrain/element";
 import { tracked } from "../../engine/clock.js";
 import type { Connection } from "../../engine/connection.js";
+import { unknownWord } from "../../engine/unknown-word.js";
+import { UnknownPart } from "../../model/parts.js";
 import { routeOf } from "../../model/places.js";
 import { nameIn } from "../../model/view.js";
 import { embeddedStyle } from "../style/embedded.js";
@@ -62,9 +64,20 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
     this.connection = workspace.connection;
     this.#states = states;
     this.#report = reporter(this.connection, emit);
-    workspace.read(element);
+    this.readAttributes();
     workspace.observer = this;
     this.schedule(() => this.start());
+  }
+
+  /** Passes the element's attributes to the workspace. A notice shows an invalid one. */
+  protected readAttributes(): void {
+    const { showError } = this.connection;
+    try {
+      this.workspace.read(this.element);
+    } catch (error) {
+      if (error instanceof UnknownPart) void unknownWord(error.what, error.word, error.valid).then(showError);
+      else showError(error);
+    }
   }
 
   /** Opens the element's story or protocol. If that fails, a notice says why and the usual cluster runs. */
@@ -99,7 +112,7 @@ export class Embedded<W extends Workspace = Workspace> implements Host {
   /** Follows the change of an attribute. Another story, protocol or number of nodes is opened. */
   attributeChanged(name: string): void {
     const { workspace, element } = this;
-    workspace.read(element);
+    this.readAttributes();
     chooseControls(workspace, element);
     if (name === "picture" || (name === "story" && routeOf(workspace.link)?.scene)) choosePicture(this);
     if (RUN_ATTRIBUTES.includes(name)) this.schedule(() => open(this, workspace.link).then(() => this.#applyChoices()));

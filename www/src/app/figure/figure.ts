@@ -237,7 +237,7 @@ export class Figure extends Embedded<FigureView> {
   }
 
   override attributeChanged(name: string): void {
-    this.workspace.read(this.element);
+    this.readAttributes();
     this.workspace.requestUpdate();
     if (DRAWN_ATTRIBUTES.includes(name)) return;
 

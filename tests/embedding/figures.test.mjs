@@ -123,6 +123,7 @@ test("a figure keeps its height through beats and actions, explains mistakes, an
     const inline = readFileSync(new URL("inputs/inline.md", import.meta.url), "utf8");
     await show(marked.parse(inline));
     await figure.getByText("Markdown has changed the story between the tags. Remove all blank lines").waitFor();
+    await assert.rejects(command(figure, "open raft/electon"), /did you mean `raft\/election`/);
     await show(marked.parse(inline.replaceAll("\n\n", "\n")));
     await figure.getByText("One server has the votes of a majority.").waitFor();
 

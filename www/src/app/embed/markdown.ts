@@ -1,18 +1,20 @@
 // Recognises a story or a protocol between the element's tags that a site generator has formatted as Markdown.
 
+import { errorText, sentence } from "@splitbrain/shared/format.js";
+
 /** The beginning of a block that Markdown has made: a paragraph, indented code, a quotation, a heading or a list. */
 const BLOCK_TAG = /^\s*<(p|pre|div|blockquote|h[1-6]|ul|ol)[\s>]/m;
 
 /**
  * Returns an error that names the cause and the remedy; null if Markdown has left the text alone. Some formatted texts
- * still run, so this only explains a failure.
+ * still run, so `failure` may have another cause, and its message is kept.
  */
-export function markdownError(element: Element): Error | null {
+export function markdownError(element: Element, failure: unknown): Error | null {
   const kind = ["story", "protocol"].find((one) => isFormatted(element, one));
   if (!kind) return null;
   return new Error(
     `Markdown has changed the ${kind} between the tags. Remove all blank lines there, or put it into a file and name ` +
-      `that in “${kind}”. In MDX, write ${kind}={\`…\`}.`,
+      `that in “${kind}”. In MDX, write ${kind}={\`…\`}. ${sentence(errorText(failure))}`,
   );
 }
 

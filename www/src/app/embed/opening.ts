@@ -53,7 +53,7 @@ export async function open(host: Host, address: string): Promise<void> {
   try {
     await openAddress(host, address);
   } catch (error) {
-    throw markdownError(host.element) ?? error;
+    throw markdownError(host.element, error) ?? error;
   }
 }
 

@@ -91,7 +91,7 @@ for (const [place, { link, choose, chosen }] of Object.entries<Moment>(MOMENTS))
     const now = await lab.now();
 
     await openFigureTab(page);
-    await page.getByText("npx splitbrain copy splitbrain").waitFor();
+    await page.getByText("Install it first, then run npx splitbrain copy splitbrain").waitFor();
     expect(await copySnippet(page)).toContain(' src="/splitbrain/splitbrain.js"');
     const snippet = await copyForOurSite(page);
     const frame = await publish(page, await copySnippet(page, "Copy as a frame"));

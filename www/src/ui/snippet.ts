@@ -1,4 +1,4 @@
-// What stands below a button Copy snippet: the author's set-up and, after the first copy, the rarer choices.
+// The area below the button Copy snippet: how to set up a site and, after the first copy, the folder and the frame.
 
 import { errorText } from "@splitbrain/shared/format.js";
 import { isReachable } from "@splitbrain/shared/link.js";
@@ -40,7 +40,7 @@ export class Snippet extends Styled {
 
   /** Returns what the snippet shows. It is called at each copy. */
   @property({ attribute: false }) source!: () => Embedding | Promise<Embedding>;
-  /** Measures the height that the frame needs. Without it, or for null, the usual height counts. */
+  /** Measures the height that the frame needs. If it is missing or returns null, `frameHeight` is used. */
   @property({ attribute: false }) measure?: () => Promise<number | null>;
   @state() private status: string | TemplateResult = "";
   @state() private hasCopied = false;
@@ -75,13 +75,14 @@ export class Snippet extends Styled {
 
   override render() {
     return html`<p role="status">${this.status}</p>
-      <p class="soft">A snippet needs our package. Run <code>npx splitbrain copy splitbrain</code> once, in your site's folder of static files.</p>
+      <p class="soft">A snippet needs our package, which is not on npm. Install it first, then run
+        <code>npx splitbrain copy splitbrain</code> in your site's folder of static files.</p>
       ${this.hasCopied ? this.#drawChoices() : nothing}`;
   }
 
   #drawChoices() {
     return html`<div class="row">
-      <label class="field" title="The address of the copied files. Under a base path it is like /blog/splitbrain/">Folder on your site
+      <label class="field" title="The address of the copied files, such as /blog/splitbrain/ under a base path">Folder on your site
         <input placeholder=${DEFAULT_FOLDER} spellcheck="false" autocapitalize="off" .value=${this.#folder}
           @input=${this.#setFolder} /></label>
       <button title="An iframe, for a site that allows no scripts" @click=${this.#copyFrame}>Copy as a frame</button>

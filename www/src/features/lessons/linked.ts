@@ -73,7 +73,9 @@ async function customStory(reference: string): Promise<FileText | null> {
   try {
     return { text: await decode(reference), note: "" };
   } catch (error) {
-    if (/^[A-Z]?[a-z\d -]+$/.test(reference)) return null;
+    // An encoded text has capitals throughout.
+    const looksLikeName = /^[A-Z]?[a-z\d -]+$/.test(reference);
+    if (looksLikeName) return null;
     throw error;
   }
 }

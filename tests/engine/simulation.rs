@@ -5,7 +5,8 @@ use splitbrain::cluster::attempts::End;
 use splitbrain::cluster::config::Coordination;
 use splitbrain::protocols::kv::Service;
 use splitbrain::protocols::mapreduce::Disks;
-use splitbrain::scenario::{PlayErrorKind, Scenario};
+use splitbrain::scenario::{PlayErrorKind, Scenario, Session, Shown};
+use splitbrain::sim::timeline::Timeline;
 use splitbrain::simulation::{
     Config, Error, Input, Job, JobId, Op, Program, Reply, RustJob, Simulation, Span,
 };
@@ -124,6 +125,14 @@ fn invalid_calls_have_typed_errors_and_change_nothing() -> Outcome {
     assert_refused(run.submit(RustJob::new(by_city, warmest, 1, [])), "no inputs");
     assert_eq!(run.timeline()?.now(), start);
     Ok(())
+}
+
+#[test]
+fn a_session_fails_like_its_story_if_an_announced_violation_does_not_happen() {
+    let story = Scenario::parse("title A\nbreaks election-safety\nwait 1 s").unwrap();
+    let mut run = Timeline::open(story.config.clone()).unwrap();
+    let failure = Session::from_story(&mut run, &story, Shown::default(), 1).err().expect("the story fails");
+    assert_eq!(Some(failure), story.run().err());
 }
 
 #[test]

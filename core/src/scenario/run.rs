@@ -189,15 +189,21 @@ impl Runner {
             Some(goal) => Some(self.play_solution(goal, scenario)?),
             None => None,
         };
+        self.check_breaks(scenario)?;
+        let Runner { text, said, notes, rules_off, corrected, answered: questions, .. } = self;
+        let Stage { timeline, names, .. } = begin;
+        Ok(Transcript { text, said, questions, timeline, solution, notes, rules_off, corrected, names })
+    }
+
+    /// Fails unless every property in `breaks` has been violated.
+    pub(super) fn check_breaks(&self, scenario: &Scenario) -> Result<(), Failure> {
         let verdicts = self.stage.timeline.subject().verdicts();
         if let Some(unbroken) = scenario.will_break().find(|name| verdicts.named(name).is_none()) {
             let why = format!("`{unbroken}` should be violated by the end, but it holds");
             let last = scenario.goal.as_ref().map_or(&scenario.lines, |goal| &goal.solution).last();
             return Err(Failure { line: last.map_or(1, |line| line.number), why });
         }
-        let Runner { text, said, notes, rules_off, corrected, answered: questions, .. } = self;
-        let Stage { timeline, names, .. } = begin;
-        Ok(Transcript { text, said, questions, timeline, solution, notes, rules_off, corrected, names })
+        Ok(())
     }
 
     /// Runs lines in order. Fails if a property breaks that the scenario does not list in `breaks`, unless a
@@ -490,7 +496,8 @@ impl Runner {
                 return acts.collect();
             }
             Statement::Partition(groups) => {
-                let named = groups.iter().map(|group| self.nodes(group)).collect::<Result<_, _>>()?;
+                let named =
+                    groups.iter().map(|group| self.nodes(group, &[OTHERS])).collect::<Result<_, _>>()?;
                 alloc::vec![Fault::Partition { groups: self.with_others(named) }.into()]
             }
             #[cfg(splitbrain_unstable)]
@@ -517,7 +524,7 @@ impl Runner {
                 // `single: false` makes the change by joint consensus.
                 alloc::vec![Act::Members {
                     node: self.stage.node(by)?,
-                    voters: self.nodes(voters)?,
+                    voters: self.nodes(voters, &[])?,
                     single: false
                 }]
             }
@@ -541,18 +548,19 @@ impl Runner {
     }
 
     /// Returns the nodes that these words name. The word `others` is left out: [`Runner::with_others`] fills
-    /// it in.
-    fn nodes(&self, words: &[NodeName]) -> Result<Vec<NodeId>, String> {
+    /// it in. An error may also offer one of `further_words`.
+    fn nodes(&self, words: &[NodeName], further_words: &[&str]) -> Result<Vec<NodeId>, String> {
         words
             .iter()
             .filter(|word| word.0 != OTHERS)
-            .map(|word| self.stage.node_among(word, &[OTHERS]))
+            .map(|word| self.stage.node_among(word, further_words))
             .collect()
     }
 
     /// Returns the links between these ends as pairs of sender and receiver.
     fn links(&self, ends: &Ends) -> Result<Vec<(NodeId, NodeId)>, String> {
-        let groups = self.with_others(alloc::vec![self.nodes(&ends.from)?, self.nodes(&ends.to)?]);
+        let groups = self
+            .with_others(alloc::vec![self.nodes(&ends.from, &[OTHERS])?, self.nodes(&ends.to, &[OTHERS])?]);
         let mut links = Vec::new();
         let [from, to] = &groups[..] else { return Ok(links) };
         for &from in from {

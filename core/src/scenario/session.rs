@@ -73,7 +73,11 @@ impl Session {
     ) -> Result<Session, Failure> {
         let mut session = Session::open(story, shown)?;
         session.runner.first_narrated_line = first_narrated_line;
-        session.with_run(run, |runner| runner.run_lines(&story.lines, story))?;
+        session.with_run(run, |runner| {
+            runner.run_lines(&story.lines, story)?;
+            // With a goal, the violation may come in the solution, which is not played.
+            if story.goal.is_none() { runner.check_breaks(story) } else { Ok(()) }
+        })?;
         Ok(session)
     }
 

@@ -230,7 +230,7 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ("title A\ntransfer S1\n", "line 2: `transfer` is written like this: `transfer S1 to S2`"),
         (
             "title A\nnetwork perfect\n",
-            "line 2: `perfect` is not a known name: use `reliable`, `unreliable` or `reordering`",
+            "line 2: `perfect` is not a kind of network: use `reliable`, `unreliable` or `reordering`",
         ),
         ("title A\npre-vote maybe\n", "line 2: `maybe` is not the state of a switch: use `on` or `off`"),
         (

@@ -185,6 +185,9 @@ fn only_the_nearest_word_is_offered() {
         ("servers 3\nuntill a leader", "until"),
         ("servers 3\nexpcet a leader", "expect"),
         ("Crash S1", "crash"),
+        ("set C1 x 1", "put"),
+        ("Recover S1", "restart"),
+        ("unpause S1", "resume"),
         ("without current-term", "current-term-commit"),
         ("until a leader withn 5 s", "until a leader within 5 s"),
         ("expect a leader adn S2 follows", "expect a leader and S2 follows"),
@@ -209,6 +212,7 @@ fn a_far_word_gets_a_short_message_without_a_guess() {
         "without gravity",
         "expect log of S1 is many",
         "pre-vote no",
+        "members S1 other by S1",
         &long,
     ] {
         let error = story_error(lines);
@@ -218,6 +222,22 @@ fn a_far_word_gets_a_short_message_without_a_guess() {
         unknown_word("a command", "serve", &["merge", "job"]),
         "`serve` is not a command: use `merge` or `job`"
     );
+}
+
+#[test]
+fn a_description_in_place_of_a_node_leads_to_the_valid_words() {
+    for line in ["crash the leader", "isolate a follower"] {
+        let error = story_error(line);
+        assert!(error.contains("`leader`") && error.contains("`name F a follower`"), "{error}");
+    }
+}
+
+#[test]
+fn a_label_that_no_server_shows_leads_to_the_facts_about_servers() {
+    for lines in ["expect S1 is up", "until S1 is leader within 1 s"] {
+        let error = story_error(lines);
+        assert!(error.contains("is not a fact about a server"), "{error}");
+    }
 }
 
 #[test]

@@ -384,6 +384,15 @@ impl Scene<'_> {
             return self.describe_protocol(claims, instead_of);
         }
         let roster: Roster = self.watch.roster();
+        // `S1 is leader` parses like `P1 is prepared`, and is false even while S1 leads.
+        if let Fact::Shows(node, label) = instead_of
+            && (self.resolve)(node).is_ok_and(|id| roster.servers().any(|server| server == id))
+        {
+            return format!(
+                "`is {label}` is not a fact about a server: use one such as `S1 leads`, `S1 follows` or `S1 crashed`"
+            );
+        }
+
         let (first, with_members) = (roster.first_members(), instead_of.is_about_members());
         let names =
             |nodes: &[NodeId]| nodes.iter().map(|&node| roster.name(node)).collect::<Vec<_>>().join(" ");

@@ -12,6 +12,7 @@ use crate::node::NodeId;
 use crate::sim::Step;
 use crate::sim::timeline::Timeline;
 use alloc::collections::BTreeMap;
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -112,7 +113,18 @@ impl Stage {
         }
         let mut words: Vec<&str> = self.names.keys().map(String::as_str).collect();
         words.extend_from_slice(further_words);
-        names::node(&word.0, self.timeline.subject().roster(), Some(self.timeline.world()), &words)
+        let node =
+            names::node(&word.0, self.timeline.subject().roster(), Some(self.timeline.world()), &words);
+
+        // Facts and `name` lines say `the leader` and `a follower`, so authors try these in actions too.
+        let is_description = matches!(word.0.as_str(), "the" | "a" | "follower") && self.program().is_none();
+        if node.is_err() && is_description {
+            return Err(format!(
+                "`{}` is not a node: write one word, such as `S1`, `leader`, or `F` after `name F a follower`",
+                word.0
+            ));
+        }
+        node
     }
 }
 

@@ -8,7 +8,7 @@ use alloc::format;
 use alloc::vec::Vec;
 
 /// The first words of the lines that only a whole story can have.
-const ONLY_IN_STORIES: [&str; 8] =
+pub(super) const ONLY_IN_STORIES: [&str; 8] =
     ["question", "answer", "because", "answered", "take", "goal", "checkpoint", "again"];
 
 pub(in crate::scenario) fn continuation(text: &str, program: Loaded<'_>) -> Result<Vec<Line>, ScenarioError> {

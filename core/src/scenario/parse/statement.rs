@@ -12,8 +12,8 @@ use crate::addons::workshop::scripted::client::name_once;
 use crate::base::json;
 use crate::base::tagged::Tagged as _;
 use crate::base::time::Span;
-use crate::base::units;
 use crate::base::unstable::with_remedy;
+use crate::base::{units, unknown_word};
 use crate::cluster::act::{Act, clock_request};
 use crate::cluster::rules::AnyRule;
 use crate::node::NodeId;
@@ -132,7 +132,8 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         "network unreliable",
         "the network of the course's labs; also `reliable` and `reordering`",
         |rest, _| {
-            let mode = json::understand(rest.into()).map_err(|error| error.to_string())?;
+            let why = |_| unknown_word("a kind of network", rest, &["reliable", "unreliable", "reordering"]);
+            let mode = json::understand(rest.into()).map_err(why)?;
             Ok(Statement::Plain(Act::Network { mode }))
         },
     ),

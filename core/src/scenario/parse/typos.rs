@@ -1,5 +1,6 @@
 //! Finds what the author of a mistyped line has meant. The words come from the parser's tables.
 
+use super::continuation::ONLY_IN_STORIES;
 use super::syntax::Syntax;
 use super::{BEATS, FACTS, FIXED, Loaded, PROTOCOL_FACTS, Part, STATEMENTS, head, statement};
 use crate::base::spelling::{is_one_typo, refusal};
@@ -12,14 +13,30 @@ use alloc::vec::Vec;
 /// A longer text is not corrected, because each attempt parses all of it.
 const MAX_CORRECTED_BYTES: usize = 200;
 
+/// Common words for what the language calls otherwise. By their spelling, `set` would lead to `get`, `recover`
+/// to `remove`, and `unpause` to `pause`.
+const SYNONYMS: [(&str, &str); 6] = [
+    ("set", "put"),
+    ("recover", "restart"),
+    ("unpause", "resume"),
+    ("kill", "crash"),
+    ("sleep", "wait"),
+    ("assert", "expect"),
+];
+
 /// Returns the error for a word with which no line begins in this part of a story.
 pub(super) fn unknown_first_word(word: &str, part: Part, is_in_head: bool, program: Loaded<'_>) -> String {
+    let what = "a valid first word";
+    if let Some(&(_, meant)) = SYNONYMS.iter().find(|(synonym, _)| synonym.eq_ignore_ascii_case(word)) {
+        return refusal(what, word, &[meant], &[]);
+    }
+
     // The first words serve as examples if none is near.
     let mut valid = alloc::vec!["crash", "until", "expect", ">"];
     valid.extend(BEATS.iter().map(Syntax::word));
     valid.extend(statement::verbs());
     valid.extend_from_slice(match part {
-        Part::Story => &["question", "answer", "because", "answered", "take", "goal", "checkpoint", "again"],
+        Part::Story => &ONLY_IN_STORIES,
         Part::Solution => &["take", "again"],
         Part::SecondRun => &["take"],
         Part::Goal | Part::Continuation => &[],
@@ -29,7 +46,7 @@ pub(super) fn unknown_first_word(word: &str, part: Part, is_in_head: bool, progr
     }
     let of_head = if is_in_head { head::words() } else { Vec::new() };
     let of_head: Vec<&str> = of_head.iter().map(String::as_str).collect();
-    unknown_word("a valid first word", word, &[valid, of_head].concat())
+    unknown_word(what, word, &[valid, of_head].concat())
 }
 
 /// Returns an error that offers the corrected text, if one mistyped word keeps `text` from being `what`.

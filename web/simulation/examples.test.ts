@@ -47,6 +47,11 @@ test.each(JOBS)("the job $name gives the output that it gives in a story", async
   expect(output).toEqual(told.jobOutput()?.files);
 });
 
+test.each([undefined, "oslo,3", { a: "oslo,3" }])("an example refuses the inputs %j", async (inputs) => {
+  const run = await simulate(WORKERS);
+  expect(() => run.submit({ app: "mean", inputs: inputs as never, reduceTasks: 1 })).toThrow(offers("inputs"));
+});
+
 test("`mean` is a known name", async () => {
   const run = await simulate();
   const { files } = run.runJob({ app: "mean", inputs: [{ name: "a", text: "oslo,3\noslo,5" }], reduceTasks: 1 });

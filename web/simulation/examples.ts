@@ -46,7 +46,8 @@ export function exampleJob(name: string, job: Omit<JobInput, "app">): JobInput {
   const { code, language, records } = example;
   if (code === null || isBuiltIn(example)) return { ...job, app: name as JobInput["app"] };
 
-  const { inputs, side } = separate({ code, language }, job.inputs ?? []);
+  if (!Array.isArray(job.inputs)) throw invalidArgument("`inputs` must be a list of `{ name, text }`");
+  const { inputs, side } = separate({ code, language }, job.inputs);
   const files = Object.fromEntries([...side].map(([file, { text }]) => [file, text]));
   return { ...job, app: { module: { code, language, files } }, inputs: [...inputs], records: job.records ?? records };
 }

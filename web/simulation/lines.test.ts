@@ -48,6 +48,12 @@ test.each([
   expect(run.untilLeader()).toMatch(/^S/);
 });
 
+test("the calls that take no lines say what they take", async () => {
+  const run = await simulate(CLUSTER);
+  expect(() => run.until("a leader" as never)).toThrow(error("invalid-argument", /takes a function/));
+  expect(() => run.call("put C1 x 1" as never)).toThrow(error("invalid-argument", /takes an object/));
+});
+
 test("a syntax error plays no line, and a refused line leaves those before it", async () => {
   const run = await simulate(CLUSTER);
   expect(() => run.do("crash S1\nnonsense")).toThrow();

@@ -26,6 +26,14 @@ test.each<[object, string]>([
   expect(actionsOf(run.script())).toEqual([]);
 });
 
+test.each([
+  [CONFIG, "refused"],
+  [{ protocol: "paxos" }, "invalid-argument"],
+])("a missing leader in %j has the code %s", async (config, code) => {
+  const run = await simulate(config);
+  expect(() => run.act({ do: "crash", node: "leader" })).toThrow(expect.objectContaining({ code }));
+});
+
 test.each<[string, object]>([
   ["crash leader", { do: "crash", node: "leader" }],
   ["partition S1 | others", { do: "partition", groups: [["S1"], ["others"]] }],

@@ -224,6 +224,9 @@ function timedOut(run: Playground, what: string): SimulationError {
 }
 
 function until(run: Playground, condition: (frame: Frame) => boolean, deadline: Micros): Frame {
+  if (typeof condition !== "function")
+    throw new SimulationError("invalid-argument", '`until` takes a function: for a fact, use `do("until a leader")`');
+
   return wait(run, deadline, "the condition", () => {
     const frame = run.frame();
     return condition(frame) && frame;
@@ -257,6 +260,11 @@ function hasMajority({ nodes, links, members }: Frame, { id, server }: Node): bo
 }
 
 function call(run: Playground, operation: Operation, deadline: Micros): Returned {
+  if (operation?.do === undefined)
+    throw new SimulationError(
+      "invalid-argument",
+      '`call` takes an object like `{ do: "get", client: "C1", key: "x" }`',
+    );
   if (!OPERATIONS.includes(operation.do))
     throw new SimulationError(
       "invalid-argument",

@@ -54,7 +54,8 @@ impl Names<'_> {
     pub(crate) fn node(self, name: &str) -> Result<NodeId, CallError> {
         let further_words: &[&str] = if self.keeps_others { &[OTHERS] } else { &[] };
         // As with any action that is not possible at this moment, a later attempt may find a leader.
-        let code = if name == LEADER && self.world.is_some() { Code::Refused } else { Code::InvalidArgument };
+        let can_have_leader = self.world.is_some() && self.roster.servers().next().is_some();
+        let code = if name == LEADER && can_have_leader { Code::Refused } else { Code::InvalidArgument };
         names::node(name, self.roster, self.world, further_words).map_err(|why| code.because(why))
     }
 

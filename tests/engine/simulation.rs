@@ -128,6 +128,16 @@ fn invalid_calls_have_typed_errors_and_change_nothing() -> Outcome {
 }
 
 #[test]
+fn a_typo_is_not_blamed_on_the_switch() -> Outcome {
+    let mut run = Simulation::open(servers())?;
+    for line in ["crsh leader", "rule fast-bakup off", "submit wordcount into 1"] {
+        let error = run.play(line).unwrap_err().to_string();
+        assert!(error.contains("did you mean") && !error.contains("RUSTFLAGS"), "{error}");
+    }
+    Ok(())
+}
+
+#[test]
 fn a_session_fails_like_its_story_if_an_announced_violation_does_not_happen() {
     let story = Scenario::parse("title A\nbreaks election-safety\nwait 1 s").unwrap();
     let mut run = Timeline::open(story.config.clone()).unwrap();

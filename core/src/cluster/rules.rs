@@ -3,8 +3,7 @@
 use super::config::Config;
 use super::member::Member;
 use crate::base::rules::{About, Rule as _};
-use crate::base::unknown_word;
-use crate::base::unstable::with_remedy;
+use crate::base::spelling::unknown_or_newer_word;
 use crate::protocols::kv::server::Reads;
 use crate::protocols::two_phase_commit;
 use crate::protocols::{kv, mapreduce, raft, shards};
@@ -60,7 +59,7 @@ impl AnyRule {
     pub fn named(name: &str) -> Result<AnyRule, String> {
         AnyRule::all().find(|rule| rule.name() == name).ok_or_else(|| {
             let valid: Vec<&str> = AnyRule::all().map(AnyRule::name).collect();
-            with_remedy(unknown_word("a rule", name, &valid))
+            unknown_or_newer_word("a rule", name, &valid)
         })
     }
 }

@@ -4,8 +4,7 @@ use super::program::{quoted, quoted_line};
 use super::syntax::LineError;
 use super::tokens::{number, split};
 use super::{Loaded, Read};
-use crate::base::unknown_word;
-use crate::base::unstable::with_remedy;
+use crate::base::spelling::unknown_or_newer_word;
 use crate::protocols::mapreduce::{Input, Module, Program, Records, Spec, user_program};
 use crate::scenario::job::{EXAMPLES, LANGUAGES};
 use crate::scenario::{Beat, Statement};
@@ -87,7 +86,7 @@ fn program_named(name: &str) -> Read<Program> {
 
     let mut known: Vec<&str> = Program::PLAIN.iter().map(Program::name).collect();
     known.extend(modules.map(|&(name, _)| name));
-    Err(with_remedy(unknown_word("an example job", name, &known)))
+    Err(unknown_or_newer_word("an example job", name, &known))
 }
 
 /// Gives a program the options in `rest`: its language, as `in python`, and then its parameters, each

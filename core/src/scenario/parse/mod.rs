@@ -26,7 +26,6 @@ use super::{
 use crate::addons::workshop::scripted::{Program, Protocol, Runtime};
 use crate::base::time::Span;
 use crate::base::unknown_word;
-use crate::base::unstable::with_remedy;
 use crate::cluster::config::Config;
 use crate::describe::Topic;
 use alloc::collections::BTreeSet;
@@ -182,7 +181,7 @@ fn parse_body_line(
     let text = block.as_ref().filter(|_| word == "text").map(|text| Ok(job::text_block(rest, text)));
     let mut beat = text.or_else(|| try_beat(line, program)).unwrap_or_else(|| {
         let at_the_beginning = part == Part::Story && lines.is_empty();
-        Err(with_remedy(typos::unknown_first_word(word, part, at_the_beginning, program)))
+        Err(typos::unknown_first_word(word, part, at_the_beginning, program))
     })?;
     if let Beat::Do(Statement::Submit(spec)) = &mut beat {
         match (split(rest).0 == "program", block) {

@@ -139,7 +139,7 @@ for (const [name, base] of Object.entries({ docusaurus: "/", "docusaurus-base": 
 
     await tab.goto(`${address}docs/week-1/inline/`);
     await readFigures(site, "inline", ["One server has the votes of a majority.", "Three greetings", JOB_CAPTION]);
-    await tab.locator(".picture text").getByText("heard 2").first().waitFor();
+    await tab.locator(".picture text", { hasText: "heard 2" }).first().waitFor();
     assert.deepEqual(wrong, []);
     await tab.close();
   });

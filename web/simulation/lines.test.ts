@@ -76,6 +76,19 @@ test("texts wait for their job, also after it was refused", async () => {
   expect(run.jobOutput()?.files[0]?.text).toMatch(/^oslo 4/);
 });
 
+test("a line that waits in vain names a job that has failed meanwhile, but not an earlier one", async () => {
+  const run = await simulate({ servers: 0, clients: 0, workers: 2 });
+  run.do("wait 1 s\ntext a: not a row\nsubmit sales-by-product into 1");
+  expect(() => run.do("until the job is done")).toThrow(error("job-failed", /a cell is missing/));
+  expect(() => run.do("until W1 crashed")).toThrow(error("timeout", /W1/));
+});
+
+test("a story waits for the end of a job, also after a fault", async () => {
+  const run = await simulate({ servers: 0, clients: 0, workers: 2 });
+  run.do("text a: rain\nsubmit word-count into 1\nuntil a worker is busy\ncrash W1\nuntil the job is done within 60 s");
+  expect(run.story()).toMatch(/^crash W1\nuntil the job is done.*\n$/m);
+});
+
 test("notes are counted again after going back in time", async () => {
   const run = await simulate(CLUSTER);
   const retry =

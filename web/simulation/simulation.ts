@@ -159,8 +159,15 @@ function asText(what: string, value: unknown): string {
 }
 
 function play(run: Playground, lines: string): void {
+  const began = run.frame().moment.at;
   const failed = playLines(run, asText("a line such as `crash leader`", lines));
   if (!failed) return;
+
+  // A job that has failed is the likely reason why a fact never came true.
+  const { job } = run.frame();
+  const hasJustFailed = job?.phase === "failed" && (job.doneAt ?? 0) >= began;
+  if (failed.code === "timeout" && hasJustFailed && job.failure) throw jobFailed(job.failure);
+
   const line = lines.split("\n")[failed.line - 1]?.trim();
   throw new SimulationError(failed.code, `\`${line}\`: ${failed.reason}`);
 }

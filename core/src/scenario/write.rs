@@ -28,6 +28,8 @@ use serde::Serialize;
 /// The longest time that a single line waits, in microseconds.
 const MAX_WAIT_MICROS: u64 = 3_600_000_000;
 
+const JOB_IS_DONE: &str = "the job is done";
+
 /// A line of narration to insert after a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Narration {
@@ -287,7 +289,9 @@ impl<'a> Writer<'a> {
 
     /// Writes and runs an action.
     fn write_act(&mut self, act: &Act) -> Result<(), String> {
-        self.awaited = self.likely_awaited(act);
+        // A job outlasts the faults that follow its submission.
+        self.awaited.retain(|fact| fact == JOB_IS_DONE && !matches!(act, Act::Submit { .. }));
+        self.awaited.extend(self.likely_awaited(act));
         if let Act::Submit { job } = act {
             let lines = job_lines(job, &self.runner.stage.timeline.config().engine)?;
             return self.write_beat(&Beat::Do(Statement::Plain(act.clone())), &lines);
@@ -324,7 +328,7 @@ impl<'a> Writer<'a> {
             Act::Request { .. } if !act.is_load() && act.clock_offset().is_none() => {
                 alloc::vec!["not client waits".into()]
             }
-            Act::Submit { .. } => alloc::vec!["a reduce has begun".into(), "the job is done".into()],
+            Act::Submit { .. } => alloc::vec!["a reduce has begun".into(), JOB_IS_DONE.into()],
             _ => Vec::new(),
         }
     }

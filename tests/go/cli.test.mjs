@@ -27,7 +27,7 @@ test("a correct Raft passes", () => {
 });
 
 test("a broken Raft fails, and its run opens at the failure", () => {
-  const words = ["--run", "more persistence|faults", "--seeds", "3-5", "--json", "--out", "found"];
+  const words = ["--suite", "2C", "--run", "more persistence|faults", "--seeds", "3-5", "--json", "--out", "found"];
   const { status, stdout } = splitbrain("test", program("any-leader"), ...words);
   assert.equal(status, 1);
   const { hash, tests, classes } = JSON.parse(stdout);
@@ -51,10 +51,10 @@ test("a broken Raft fails, and its run opens at the failure", () => {
 });
 
 test("the trace of a panic stands beside the failure, and a Raft without snapshots is told so", () => {
-  assert.equal(
-    splitbrain("test", program("panic"), "--run", "basic agreement", "--seeds", "1", "--out", "traced").status,
-    1,
-  );
+  const traced = splitbrain("test", program("panic"), "--run", "BasicAgree2B", "--seeds", "1", "--out", "traced");
+  assert.equal(traced.status, 1);
+  // The output has the old name that the flag used, and the file has the latest name.
+  assert.match(traced.stdout, /^NEXT +Fix “Test \(2B\): basic agreement”/m);
   assert.match(
     readFileSync(join(folder, "traced/3B-basic-agreement-1.log"), "utf8"),
     /^S\d, step \d+, .* s: panic: .*raft\.go:\d+/s,

@@ -101,13 +101,16 @@ test("an error in the file that we add is not the student's", () => {
   assertNoVerdict(folder, /compiles, but not together with the file that Splitbrain adds/);
 });
 
-test("neither a test file nor a module that our tests do not need blocks them", () => {
+test("a service takes its part 3B, and neither a test file nor a module that our tests do not need blocks it", () => {
   const folder = scratch();
   repository(folder);
-  withFiles({ "src/go.mod": REQUIRES_ABSENT, "src/raft/mine_test.go": importing("raft", ABSENT) }, folder);
-  const { status, stdout, stderr } = commandIn(folder)("test src/raft --run initial.election --seeds 1");
+  withFiles({ "src/go.mod": REQUIRES_ABSENT, "src/kvraft/mine_test.go": importing("kvraft", ABSENT) }, folder);
+  const { status, stdout, stderr } = commandIn(folder)("test src/kvraft --suite 3B --run SnapshotRPC --seeds 1");
   assert.equal(status, 0, stderr);
-  assert.match(stdout, /^NOTE +The lab is built without example\.com\/absent, .*\nok /);
+  assert.match(
+    stdout,
+    /^NOTE +The lab is built without example\.com\/absent, .*\nNOTE .*--json.*\nNOTE +--suite .* 2023 .*\nok .*\(3B\)/,
+  );
 });
 
 const LOCK = {

@@ -48,8 +48,6 @@ test.each([
   [["a.wasm", "--seeds", "9-1"], /a range/],
   [["a.wasm", "--seeds", "0"], /a range/],
   [["a.wasm", "--jobs", "none"], /--jobs is a whole number/],
-  [["a.wasm", "--suite", "5A"], /Choose from 1, 2, 3A, 3B, 3C, 3D, 4A, 4B, 4C/],
-  [["a.wasm", "--suite", "3C", "--year", "2022"], /Choose from 1, 2, 2A, 2B, 2C, 2D, 3A, 3B/],
   [["a.wasm", "--run", "("], /not a regular expression/],
 ])("%j is refused with the reason", (words, reason) => {
   expect(() => optionsOf(parseArguments("test", words))).toThrow(reason);

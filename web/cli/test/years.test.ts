@@ -3,10 +3,13 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { inYears } from "@splitbrain/shared/course-years.js";
 import type { LabTest } from "splitbrain/extras";
 import { expect, onTestFinished, test } from "vitest";
+import { parseArguments } from "../src/arguments.js";
 import { defaultRubric } from "../src/commands/grade/rubric.js";
-import { selectionOf } from "../src/commands/test/options.js";
+import { optionsOf, selectionOf } from "../src/commands/test/options.js";
+import { readNames } from "../src/commands/test/part-names.js";
 import { yearOfFolder } from "../src/labs/course-year.js";
 import { chosenTests, notesOn } from "../src/labs/tests.js";
 
@@ -20,7 +23,8 @@ const FUNCTIONS = [
   "TestBasic3A",
   "TestSpeed3A",
 ];
-const ours = FUNCTIONS.map((name): LabTest => ({ suite: name.slice(-2), name, function: name, handout: null }));
+const labTest = (name: string): LabTest => ({ suite: name.slice(-2), name, function: name, handout: null });
+const ours = FUNCTIONS.map(labTest);
 const available = { ours, lacks: null, own: [] };
 const selection = (year: number, suite?: string, run = "") =>
   selectionOf({ own: false, adversary: false, year, suite, run });
@@ -52,10 +56,67 @@ test("a later part or test runs if it is asked for, with the conditions of its f
   expect(notesOn(available, selection(2020, "2D"))).toContainEqual(expect.stringMatching(/as you asked.*part 2D/));
 });
 
-test("a year that the files show chooses the tests, and leaves their names and parts as they were", () => {
-  const found = { ...selection(2026, "3A"), foundYear: 2020 };
-  expect(chosenTests(available, found)).toMatchObject([{ title: "TestReElection3A", year: 2020 }]);
-  expect(notesOn(available, found)[0]).toMatch(/files of 2020/);
+const RAFT = ["TestReElection2A", "TestBasicAgree2B", "TestPersist22C"];
+const SERVICE = ["TestBasic3A", "TestSnapshotRPC3B"];
+
+/** Chooses among the tests of one lab as `splitbrain test` does with these flags. */
+function choose(lab: string[], foundYear: number | undefined, flags: string) {
+  const options = optionsOf(parseArguments("test", ["lab.wasm", "--no-adversary", ...flags.split(" ")]));
+  const ofLab = { ours: lab.map(labTest), lacks: null, own: lab };
+  const { selection, notes } = readNames(ofLab, { ...options, foundYear }, options.isYearGiven);
+  return { tests: chosenTests(ofLab, selection), notes };
+}
+
+test.each<[string, number | undefined, string, string[], RegExp]>([
+  ["--suite 3B", 2020, "TestSnapshotRPC3B", SERVICE, /^$/],
+  ["--suite 3a", 2022, "TestBasic3A", SERVICE, /^$/],
+  ["--suite 3B", undefined, "TestSnapshotRPC3B", SERVICE, /names of 2023 and earlier/],
+  ["--suite 4B", undefined, "TestSnapshotRPC4B", SERVICE, /^$/],
+  ["--suite 4B", 2020, "TestSnapshotRPC3B", SERVICE, /In 2020 that is 3B/],
+  ["--suite 3B,4A", 2020, "TestBasic3A", SERVICE, /Not run, .* 2026: 3B/],
+  ["--suite 2A", 2020, "TestReElection2A", RAFT, /^$/],
+  ["--suite 2A", undefined, "TestReElection2A", RAFT, /names of 2023 and earlier/],
+  ["--suite 2A", 2025, "TestReElection3A", RAFT, /2A .* names of 2023. In 2025 that is 3A/],
+  ["--suite 3B", 2020, "TestBasicAgree2B", RAFT, /3B .* names of 2026. In 2020 that is 2B/],
+  ["--run Agree2B", 2020, "TestBasicAgree2B", RAFT, /^$/],
+  ["--run Agree3B", 2020, "TestBasicAgree2B", RAFT, /names of 2026/],
+  ["--run 2", 2020, "TestPersist22C", RAFT, /names of 2026.*--year 2020/],
+  ["--run Basic3A", undefined, "TestBasic3A", SERVICE, /names of 2023 and earlier/],
+])("%s in a lab of the year %s selects %s", (flags, year, title, lab, note) => {
+  const { tests, notes } = choose(lab, year, flags);
+  expect(tests).toMatchObject([{ title, year: year ?? 2026 }]);
+  expect(notes.join("\n")).toMatch(note);
+});
+
+test("a year that the files show is told, and only --year renames a test in the records", () => {
+  expect(notesOn(available, { ...selection(2026), foundYear: 2020 })[0]).toMatch(/files of 2020/);
+  expect(choose(RAFT, 2020, "--suite 2A").tests).toMatchObject([{ recordedTitle: "TestReElection3A" }]);
+  expect(choose(RAFT, undefined, "--suite 2A --year 2020").tests).toMatchObject([
+    { recordedTitle: "TestReElection2A" },
+  ]);
+});
+
+test.each<[string, number | undefined, string[], string]>([
+  ["--suite 2A", 2020, SERVICE, "Choose from 3A, 3B."],
+  ["--suite 3B", 2024, SERVICE, "Choose from 4A, 4B."],
+  ["--suite 3B --year 2024", undefined, SERVICE, "Choose from 4A, 4B."],
+  ["--suite 5A", undefined, SERVICE, "Choose from 4A, 4B (until 2023: 3A, 3B)."],
+  ["--suite 2A,2E", 2020, RAFT, "“2E” of this lab. Choose from 2A, 2B, 2C."],
+  ["--suite 3C --year 2022", undefined, RAFT, "Choose from 2A, 2B, 2C."],
+  ["--own --suite 4A", undefined, SERVICE, "Choose from 3A, 3B."],
+  ["--own --suite 4A", undefined, ["TestMulti"], "Leave out --suite."],
+])("%s in a lab of the year %s is refused with the parts of that lab", (flags, year, lab, advice) => {
+  expect(() => choose(lab, year, flags)).toThrow(advice);
+});
+
+test("an unknown part in a rubric is refused with the parts of the course", () => {
+  expect(() => selection(2026, "5A")).toThrow("Choose from 1, 2, 3A, 3B, 3C, 3D, 4A, 4B, 4C");
+  expect(() => selection(2022, "3C")).toThrow("Choose from 1, 2, 2A, 2B, 2C, 2D, 3A, 3B");
+});
+
+test("the page names the tests of 2024 as the command does", () => {
+  const titles = chosenTests(available, selection(2024)).map(({ title }) => title);
+  expect(FUNCTIONS.map((name) => inYears(name, "in-2024"))).toEqual(titles);
 });
 
 test("the default rubric of 2020 gives no points for snapshots in Raft", () => {

@@ -78,6 +78,9 @@ export const labsOf = (years: Years): readonly { readonly suite: string; readonl
 export const yearsWith = (suite: string, years: Years): Years =>
   [years, ...SPANS].find((years) => LABS[suite]?.[years] !== undefined) ?? years;
 
-/** Renumbers the Raft lab in a name for the given years: `TestReElection2A` becomes `TestReElection3A` from 2024 on. */
+/**
+ * Renumbers the part in a name for the given years: `TestReElection2A` becomes `TestReElection3A` from 2024 on. A part
+ * that these years did not have keeps its name.
+ */
 export const inYears = (name: string, years: Years): string =>
-  years === "until-2023" ? name : name.replace(/2([A-D])\b/, "3$1");
+  name.replace(/\d[A-D]\b/, (suite) => LABS[suite]?.[years] ?? suite);

@@ -153,7 +153,7 @@ The labs until 2020 have no go.mod: set GO111MODULE=off GOFLAGS=-vet=off GOPATH=
         value: "parts",
         group: WHAT,
         about:
-          "such as 3A,3B: 3A election, 3B log, 3C persistence, 3D snapshots; 1, 2, 4B and 4C likewise (default: all)",
+          "as your year names them, such as 3A,3B: Raft has 3A to 3D since 2024, and 2A to 2D before (default: all)",
       },
       run: { value: "regex", group: WHAT, about: "only the tests whose name matches, ignoring case" },
       seeds: { value: "n", default: "10", group: WHAT, about: "seeds 1 to n, or a range: 501-1000; 7-7 is seed 7" },

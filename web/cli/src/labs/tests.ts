@@ -13,6 +13,8 @@ export interface Test {
   readonly name: string;
   /** The name for people, as it is in their year. */
   readonly title: string;
+  /** The title in `--json` and in the names of files, which does not depend on the year that was found. */
+  readonly recordedTitle?: string;
   /** The year whose conditions hold, in a test that is modelled on the course's. */
   readonly year?: number;
   /** The name of the course's Go function for one of our tests, in that year. */
@@ -20,6 +22,8 @@ export interface Test {
   /** True for a test of ours that the course does not have. */
   readonly isExtra?: boolean;
 }
+
+export const recordedTitleOf = ({ recordedTitle, title }: Test): string => recordedTitle ?? title;
 
 /** A test with a seed, which together decide everything. */
 export interface Run {
@@ -50,6 +54,7 @@ export function courseTests(known: readonly LabTest[], selection: TestSelection)
       kind: suite === "1" ? "job" : "course",
       name,
       title,
+      recordedTitle: inYear(name, suite, selection.year),
       goName,
       isExtra: code === "worst-moments",
       year: Math.max(year, firstYearOf(code)),
@@ -61,16 +66,22 @@ export function courseTests(known: readonly LabTest[], selection: TestSelection)
 
 type NamedTest = LabTest & { readonly title: string; readonly goName: string };
 
-/** Returns the tests of all years that the selection names, with their names in its year. */
-function matching(known: readonly LabTest[], { labs, run, year, adversary }: TestSelection): NamedTest[] {
-  // `suite` is the engine's name for a test's lab, and `function` the test's name in Go. Both names of a test contain
-  // the suite.
-  const inYear = (name: string, suite: string) => name.replace(new RegExp(`${suite}\\b`), partOf(suite, year));
+/** Replaces the engine's `suite` in a test's title or Go name with the name of that part in `year`. */
+const inYear = (name: string, suite: string, year: number): string =>
+  name.replace(new RegExp(`${suite}\\b`), partOf(suite, year));
+
+/** Returns the tests of all years that the selection names, with the names that are shown. */
+function matching(known: readonly LabTest[], selection: TestSelection): NamedTest[] {
+  const { labs, run, year, adversary, runYear = year, shownYear = year } = selection;
   return (
     known
       .filter(({ suite }) => labs.includes(suite))
-      .map((test) => ({ ...test, title: inYear(test.name, test.suite), goName: inYear(test.function, test.suite) }))
-      .filter(({ title, goName }) => run.test(title) || run.test(goName))
+      .filter((test) => [test.name, test.function].some((name) => run.test(inYear(name, test.suite, runYear))))
+      .map((test) => ({
+        ...test,
+        title: inYear(test.name, test.suite, shownYear),
+        goName: inYear(test.function, test.suite, shownYear),
+      }))
       // Lab 1, MapReduce, has its faults at the worst moments among its tests.
       .filter(({ goName }) => adversary || goName !== "worst-moments")
   );
@@ -97,14 +108,16 @@ export function notesOn({ ours, lacks }: AvailableTests, selection: TestSelectio
   const later = (tests: readonly NamedTest[], than: number) => tests.filter((test) => !existsIn(test.function, than));
   const names = (tests: readonly NamedTest[]) => {
     const name = ({ suite, goName }: NamedTest) =>
-      existsIn(suite, year) ? goName : `part ${partOf(suite, selection.year)}`;
+      existsIn(suite, year) ? goName : `part ${partOf(suite, selection.shownYear ?? year)}`;
     return [...new Set(tests.map(name))].join(", ");
   };
   const left = all.filter((test) => !chosen.includes(test));
   const asked = later(chosen, year);
+  const isRenamed = chosen.some(({ name, suite, title }) => title !== inYear(name, suite, selection.year));
   return [
     year < selection.year &&
-      `This lab has the course's files of ${year}, so it gets the tests of that year. With --year ${year} they have the names of that year too.`,
+      `This lab has the course's files of ${year}, so it gets the tests and the names of that year.`,
+    isRenamed && `The files of failures and --json have the names of ${selection.year}, unless you give --year.`,
     isGuess &&
       later(chosen, FIRST_YEAR).length > 0 &&
       `These are the tests of ${LATEST_YEAR}. Give --year if your lab is older: earlier years had fewer tests.`,
@@ -113,6 +126,8 @@ export function notesOn({ ours, lacks }: AvailableTests, selection: TestSelectio
     lacks !== null && chosen.some(({ suite }) => suite === lacks.suite) && lacks.why,
   ].filter((note) => note !== false);
 }
+
+export const partOfGoTest = (name: string): string | undefined => /\d[A-D]$/.exec(name)?.[0];
 
 /**
  * Returns the chosen ones among the program's own Go tests. The name of a test ends in its part, such as `3A`. A test
@@ -124,7 +139,7 @@ export function ownTests(names: readonly string[], { parts, run, adversary }: Te
   const wanted = parts?.map(earlier);
   const isInParts = (name: string) => {
     if (wanted === undefined) return true;
-    const [part] = /\d[A-D]$/.exec(name) ?? [];
+    const part = partOfGoTest(name);
     // A lab's number chooses all its parts, and tests such as `TestBasic2`.
     if (wanted.some((number) => (part ?? name.slice(-1)).startsWith(number))) return true;
     return part === undefined ? RAFT.suites.every((suite) => wanted.includes(suite)) : wanted.includes(earlier(part));

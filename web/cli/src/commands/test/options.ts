@@ -15,13 +15,17 @@ export type Seeds = Range;
 export interface TestSelection {
   /** Whether to run the tests in the program instead of ours. */
   readonly own: boolean;
-  /** The year that names the parts and the tests. */
+  /** The value of `--year`, or its default. It names the tests in `--json` and in the files of failures. */
   readonly year: number;
   /**
    * The year that the lab's own files show, if `--year` is not given. It chooses the tests and their conditions in the
    * place of `year`.
    */
   readonly foundYear?: number | undefined;
+  /** The year that names the parts in the printed output, in the place of `year`. */
+  readonly shownYear?: number | undefined;
+  /** The year whose names `run` is matched against, in the place of `year`. */
+  readonly runYear?: number;
   /** The parts that `--suite` names, in capitals; null for all. */
   readonly parts: readonly string[] | null;
   /** The suites of these parts. */
@@ -72,7 +76,8 @@ export function optionsOf({ values, operands, given }: Arguments<"test">): Optio
   const own = values.own || (isBuilt && !lab?.suites.length);
   const year = positiveInteger("year", values.year);
   return {
-    ...selectionOf({ own, year, suite: values.suite, run: values.run ?? "", adversary: !values["no-adversary"] }),
+    // `readNames` refuses an unknown part after the build, when it can list the parts of this lab.
+    ...parseSelection({ own, year, suite: values.suite, run: values.run ?? "", adversary: !values["no-adversary"] }),
     file,
     isFolder: isBuilt,
     lab,
@@ -107,7 +112,16 @@ type RawSelection = Pick<TestSelection, "own" | "year" | "adversary"> & {
 };
 
 /** Checks a choice of tests. Throws `UsageError` for an unknown part or a wrong regular expression. */
-export function selectionOf({ own, year, adversary, suite, run }: RawSelection): TestSelection {
+export function selectionOf(raw: RawSelection): TestSelection {
+  const selection = parseSelection(raw);
+  const { own, parts, year } = selection;
+  const unknown = own ? undefined : parts?.find((part) => suitesOf(part, year).length === 0);
+  if (unknown === undefined) return selection;
+  const known = [...new Set(SUITES.map((suite) => partOf(suite, year)))].sort().join(", ");
+  throw new UsageError(`We have no tests for a lab “${unknown}” in the course of ${year}. Choose from ${known}.`);
+}
+
+function parseSelection({ own, year, adversary, suite, run }: RawSelection): TestSelection {
   const parts = suite?.split(",").map((name) => name.trim().toUpperCase()) ?? null;
   // The tests in a program can be of any lab, also of one for which we have no suite.
   const wrong = own ? parts?.find((part) => !/^[1-5][A-D]?$/.test(part)) : undefined;
@@ -119,11 +133,7 @@ export function selectionOf({ own, year, adversary, suite, run }: RawSelection):
 
 /**
  * Returns the suites of the part that had the name `part` in `year`. There are several if the course has changed the
- * lab but not its name. Raft's names 2A to 2D are accepted in every year. Throws `UsageError` for an unknown part.
+ * lab but not its name. Raft's names 2A to 2D are accepted in every year.
  */
-function suitesOf(part: string, year: number): string[] {
-  const suites = RAFT.suites.includes(part) ? [part] : SUITES.filter((suite) => partOf(suite, year) === part);
-  if (suites.length > 0) return suites;
-  const known = [...new Set(SUITES.map((suite) => partOf(suite, year)))].sort().join(", ");
-  throw new UsageError(`We have no tests for a lab “${part}” in the course of ${year}. Choose from ${known}.`);
-}
+export const suitesOf = (part: string, year: number): string[] =>
+  RAFT.suites.includes(part) ? [part] : SUITES.filter((suite) => partOf(suite, year) === part);

@@ -17,10 +17,11 @@ import { type LoadedProgram, withLoadedProgram } from "../../labs/loaded-program
 import { runAll } from "../../labs/run-all.js";
 import type { Result } from "../../labs/run-test.js";
 import { Tally } from "../../labs/tally.js";
-import { chosenTests, notesOn, type Run, type Test } from "../../labs/tests.js";
+import { chosenTests, notesOn, type Run, recordedTitleOf, type Test } from "../../labs/tests.js";
 import { LastFailures } from "./last-failures.js";
 import { entry, News } from "./news.js";
 import type { Options } from "./options.js";
+import { readNames } from "./part-names.js";
 import { failureNamed, fileNameOf, filesBeside, saveFailure } from "./save-failures.js";
 import { progressText, Schedule } from "./schedule.js";
 
@@ -61,9 +62,10 @@ export async function runRound(options: Options, signal: AbortSignal, link?: Lin
     const { program, notes: ofBuild } = await programOf(options, signal);
     return await withLoadedProgram(program, { own, timeout, signal }, async ({ available, pool }) => {
       const foundYear = options.isYearGiven || own ? undefined : isFolder ? yearOfFolder(file) : available.year;
-      const selection = { ...options, foundYear };
-      const tests = testsOf(available, selection, folder);
-      const notes = [...ofBuild, ...notesOn(available, selection, !options.isYearGiven && foundYear === undefined)];
+      const { selection, notes: ofNames } = readNames(available, { ...options, foundYear }, options.isYearGiven);
+      const tests = testsOf(available, { ...options, ...selection }, folder);
+      const ofYear = notesOn(available, selection, !options.isYearGiven && foundYear === undefined);
+      const notes = [...ofBuild, ...ofYear, ...ofNames];
       display.print(notes.flatMap((note) => entry("NOTE", note)));
       const tallies = await runTests(tests, { program, pool, folder, display, link }, options);
       return { program, path: isFolder ? join(out, program.name) : program.name, tallies, notes };
@@ -118,7 +120,7 @@ async function programOf(options: Options, signal: AbortSignal): Promise<Pick<Ro
 function testsOf(available: AvailableTests, options: Options, folder: OutputFolder): Test[] {
   const tests = chosenTests(available, options);
   if (tests.length === 0) throw new UsageError(available.lacks?.why ?? NO_TEST, available.lacks ? [NO_TEST] : []);
-  const titles = tests.map(({ title }) => fileNameOf(title));
+  const titles = tests.map((test) => fileNameOf(recordedTitleOf(test)));
   folder.check(folder.names().filter((name) => titles.includes(failureNamed(name, options.seeds) ?? "")));
   return tests;
 }
@@ -141,7 +143,8 @@ async function runTests(
     // If the program cannot run here at all, every other run would fail in the same way.
     if (result.refusal) throw new UsageError(result.refusal);
     const hasFailed = result.verdict === "failed";
-    const file = hasFailed ? saveFailure(run, result.failure, folder) : null;
+    const recorded = { ...run, test: { ...run.test, title: recordedTitleOf(run.test) } };
+    const file = hasFailed ? saveFailure(recorded, result.failure, folder) : null;
     const opensInPage = file?.endsWith(".json") === true;
     if (opensInPage && !isProgramKept) folder.write(program.name, program.bytes);
     isProgramKept ||= opensInPage;

@@ -6,6 +6,7 @@ import { errorLines, interruptible, type Outcome } from "../../command.js";
 import { loadEngine } from "../../engine.js";
 import { BuildError } from "../../labs/build.js";
 import { goVersion } from "../../labs/go.js";
+import { recordedTitleOf } from "../../labs/tests.js";
 import { EXIT_USAGE } from "../table.js";
 import { type Options, optionsOf } from "./options.js";
 import { type Round, runRound } from "./round.js";
@@ -47,7 +48,7 @@ function outcomeOf(
     const averages = { seconds, servers, requests, bytes, commands };
     // Scripts that were written for an earlier release read `unlucky`.
     return {
-      name: test.title,
+      name: recordedTitleOf(test),
       runs,
       passed,
       skipped,

@@ -8,6 +8,7 @@ import { foldersOf } from "../../labs/build.js";
 import { goFilesIn } from "../../labs/repository.js";
 import { FailureServer } from "./failure-server.js";
 import type { Options } from "./options.js";
+import { UnknownPart } from "./part-names.js";
 import { outputOf, recipeOf, runRound } from "./round.js";
 import { BEFORE_FIRST_TEST, linesOfError, summary } from "./summary.js";
 
@@ -21,6 +22,9 @@ export async function watch(options: Options, interrupted: AbortSignal): Promise
   const recipe = recipeOf(options);
   let folders = [options.file];
   let lines: readonly string[] = [BEFORE_FIRST_TEST];
+  // After an error, the wait for the next save must not keep the process alive.
+  const ended = new AbortController();
+  const stopped = AbortSignal.any([interrupted, ended.signal]);
   try {
     while (!interrupted.aborted) {
       // An edit can add an import, so the folders are listed anew.
@@ -29,10 +33,11 @@ export async function watch(options: Options, interrupted: AbortSignal): Promise
         return folders;
       });
       const outdated = new AbortController();
-      const saved = nextSave(() => sourcesIn(folders), interrupted).finally(() => outdated.abort());
+      const saved = nextSave(() => sourcesIn(folders), stopped).finally(() => outdated.abort());
       [lines] = await Promise.all([testOnce(options, server, outdated.signal), saved]);
     }
   } finally {
+    ended.abort();
     await server.close();
   }
   return { lines, exitCode: 0 };
@@ -48,6 +53,7 @@ async function testOnce(options: Options, server: FailureServer, outdated: Abort
     ({ tallies, path }) => summary(tallies, path, outdated.aborted),
     (error: unknown) => {
       if (outdated.aborted) return [BEFORE_FIRST_TEST];
+      if (error instanceof UnknownPart) throw error;
       if (error instanceof UsageError) return linesOfError(error);
       if (isFileGone(error)) return ["A file is gone."];
       throw error;

@@ -71,7 +71,7 @@ export function optionsOf({ values, operands, given }: Arguments<"test">): Optio
     throw new UsageError("--watch needs the folder of a lab, as in “splitbrain test --watch src/raft”.");
   if (values["save-program"] !== undefined && !isBuilt)
     throw new UsageError("--save-program needs the folder of a lab. This program is built already.");
-  if (values.watch) refuseUnwatchable([], values.json);
+  if (values.watch) refuseUnwatchable([file], values.json);
   const lab = isBuilt ? labIn(file) : undefined;
   const own = values.own || (isBuilt && !lab?.suites.length);
   const year = positiveInteger("year", values.year);

@@ -23,7 +23,7 @@ use crate::reading::text::Text;
 use crate::reading::tokens::Tokens;
 use crate::reporting::alerts::alerts;
 use crate::reporting::check::check_parts;
-use crate::reporting::errors::ErrorList;
+use crate::reporting::errors::{ErrorList, failed_starts};
 use crate::reporting::incident::incident;
 use std::cell::OnceCell;
 use std::cmp::Reverse;
@@ -120,7 +120,7 @@ impl Logs {
                 let raw = file.layout.raw(&file.text, record);
                 left = left.saturating_sub(raw.len() + 1);
                 self.programs.name_writer(&mut line);
-                file.reading.read(place, &line, &tokens, &self.patterns, &mut self.names);
+                file.reading.read(place, raw, &line, &tokens, &self.patterns, &mut self.names);
                 self.tally.add(place, &line.text[..line.intact.unwrap_or(line.text.len())]);
                 let found = file.reading.raw_facts.last.as_ref().filter(|found| found.fact.place == place);
                 if line.intact.is_some() {
@@ -217,6 +217,11 @@ impl Logs {
     /// A pattern for `leads` with a typo makes a healthy cluster look leaderless, so that is said first.
     fn incident(&self, findings: &Findings) -> Incident {
         let mut incident = incident(self.part(), &findings.parts, &findings.errors);
+        if self.part().facts.is_empty() && !findings.alerts.is_empty() {
+            let sentence = "No Raft activity was found in these logs.".into();
+            incident.summary.push(Statement { sentence, basis: Basis::Inferred, places: Vec::new() });
+            return incident;
+        }
         if let Some((pattern, problem)) =
             self.unused_patterns().find(|(pattern, _)| pattern.meaning == Meaning::Leads)
         {
@@ -326,7 +331,7 @@ impl Logs {
             format!("Line {line} of the log patterns {problem}, so its `{}` is never used.", meaning.name())
         }));
         let sorted = parts(&self.files, &mut self.names, &mut remarks);
-        let alerts = alerts(&sorted, &self.files, &self.names);
+        let mut alerts = alerts(&sorted, &self.files, &self.names);
         let errors = ErrorList::of(&self.files, &sorted.servers, &mut self.names);
         let Sorted { parts, identities, guessed, .. } = sorted;
         // The checks reuse this memory. If a file is added later, all are read again.
@@ -369,6 +374,8 @@ impl Logs {
             .filter(|_| !alerts.is_empty())
             .min_by_key(|&part| Reverse(parts[part].servers.len()));
         self.chosen = broken.iter().position(|&broken| broken).or(largest).unwrap_or(0);
+        // A failed start casts no doubt on the verdicts, so it is added after the checks.
+        alerts.extend(failed_starts(&self.files));
         self.findings = Some(Findings { parts, identities, alerts, errors, broken, verdicts, remarks });
     }
 
@@ -408,7 +415,11 @@ impl Logs {
             )
         });
         let is_silent = file.raw_facts().next().is_none()
-            && self.files.iter().any(|file| file.format.is_some() || file.raw_facts().next().is_some());
+            && file.failed_program().is_none()
+            && self
+                .files
+                .iter()
+                .any(|file| file.format_name().is_some() || file.raw_facts().next().is_some());
         let denied = file.denied().next().map(|first| {
             format!(
                 "Left out of {}: {} of a vote, a candidacy or a win with a denial such as `not`, `false` or `pre`, first line {first}. \

@@ -103,7 +103,7 @@ impl ErrorKind {
 }
 
 /// Returns a line's message. If it is long or damaged, it is cut after a word.
-fn quotation(line: &Line) -> String {
+pub(super) fn quotation(line: &Line) -> String {
     let limit = MAX_QUOTED_BYTES.min(line.intact.unwrap_or(usize::MAX));
     let beginning = &line.text[..line.text.floor_char_boundary(limit)];
     if beginning.len() == line.text.len() {

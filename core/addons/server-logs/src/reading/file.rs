@@ -176,6 +176,11 @@ impl File {
         own.map(|(_, line)| *line)
     }
 
+    /// Returns the name of a program that failed to start in this file.
+    pub(crate) fn failed_program(&self) -> Option<&'static str> {
+        self.reading.startups.failures().next().map(|(_, failure)| failure.program)
+    }
+
     pub(crate) fn format_name(&self) -> Option<String> {
         // This text is a value in the output of `--json`, so it keeps the earlier name of log patterns.
         let has_user_patterns = self.has_user_facts;
@@ -185,7 +190,8 @@ impl File {
                 FORMATS[format].name,
                 if has_user_patterns { " and your patterns" } else { "" }
             )),
-            None => has_user_patterns.then(|| "your patterns".into()),
+            None if has_user_patterns => Some("your patterns".into()),
+            None => self.failed_program().map(String::from),
         }
     }
 }

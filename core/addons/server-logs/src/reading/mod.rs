@@ -19,6 +19,7 @@ mod context;
 pub(crate) mod guess;
 pub(crate) mod sentences;
 pub(crate) mod errors;
+pub(crate) mod startup;
 pub(crate) mod raw_fact;
 mod packed;
 mod matched_line;

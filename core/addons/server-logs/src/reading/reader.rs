@@ -13,6 +13,7 @@ use super::packed::PackedFacts;
 use super::patterns::{Dialect, FORMATS, Pattern, Patterns};
 use super::raw_fact::{Naming, RawFact, Source};
 use super::stamp::{Calendar, DAY, SECOND, Stamp};
+use super::startup::Startups;
 use super::text::checksum;
 use super::tokens::Tokens;
 use crate::model::fact::{Fact, Kind, Location};
@@ -59,6 +60,7 @@ pub(crate) struct Reading {
     /// The lines of the user's pattern file that fit some line of the file, by their numbers.
     pub(crate) matches: BTreeMap<u32, Match>,
     pub(crate) errors: Errors,
+    pub(crate) startups: Startups,
     /// The time of each host's latest line.
     pub(crate) ends: BTreeMap<String, i64>,
     /// The runs before `run`.
@@ -124,6 +126,7 @@ impl Reading {
     pub(crate) fn read(
         &mut self,
         place: Location,
+        raw: &str,
         line: &Line,
         tokens: &Tokens,
         patterns: &AllPatterns,
@@ -143,6 +146,9 @@ impl Reading {
         let chosen =
             found.as_ref().filter(|(source, ..)| source.is_none()).map(|(_, pattern, _)| pattern.line);
         self.record_matches(&line.text, tokens, &patterns.user, chosen);
+        if chosen.is_none() {
+            self.startups.read(place, raw, line, tokens, self.time());
+        }
         if let Some(fit) = denied.filter(|_| !found.as_ref().is_some_and(explains_a_denial)) {
             self.read_denied(place, line, fit, names);
         }
@@ -208,6 +214,7 @@ impl Reading {
         }
         self.run.has_facts = true;
         self.errors.follow(&line.host, fact.kind);
+        self.startups.follow(line, &fact, self.time());
         self.awaits_stamp = fact.kind == Kind::Stops && line.stamp.is_none();
         self.has_fine_roles = self.has_fine_roles.max(fact.role.and(line.stamp).map(|stamp| stamp.is_fine));
         self.host_source = self.host_source.or((!line.host.is_empty()).then_some(line.host_source));

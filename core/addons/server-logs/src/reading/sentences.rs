@@ -129,7 +129,7 @@ fn places<'a>(text: &'a str, names: &'a BTreeSet<String>) -> impl Iterator<Item 
 
 /// Returns a fingerprint of a message's words. Punctuation does not count, nor does the length of a list of
 /// numbers.
-pub(super) fn skeleton(text: &str, names: &BTreeSet<String>) -> u64 {
+pub(crate) fn skeleton(text: &str, names: &BTreeSet<String>) -> u64 {
     let (mut print, mut done, mut in_a_row) = (0_u64, 0, 0);
     for slot in places(text, names).chain(std::iter::once(text.len()..text.len())) {
         let mut letters = text[done..slot.start].bytes().filter(|&byte| !is_filling(byte)).peekable();

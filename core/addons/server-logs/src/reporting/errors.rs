@@ -1,12 +1,15 @@
 //! Lists the errors that no pattern matches, which often hold the real cause: a full disk, a port in use.
+//! An error that kept a server from starting is an alert.
 
 use super::moments::period_of;
 use crate::identity::servers::Servers;
 use crate::model::prose::{list, times};
-use crate::model::report::{Basis, Statement, UnmatchedError};
+use crate::model::report::{Alert, Basis, Statement, UnmatchedError};
 use crate::reading::errors::ErrorKind;
 use crate::reading::file::File;
 use crate::reading::names::Names;
+use crate::reading::sentences::skeleton;
+use crate::reading::startup::Failure;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -48,6 +51,35 @@ impl ErrorList {
         let listed_lines: u32 = listed.iter().map(|error| error.count).sum();
         ErrorList { listed, omitted_lines: all_lines - listed_lines, chief }
     }
+}
+
+/// Returns an alert for each kind of error that kept servers from starting.
+pub(crate) fn failed_starts(files: &[File]) -> Vec<Alert> {
+    let mut kinds: BTreeMap<_, BTreeMap<String, &Failure>> = BTreeMap::new();
+    for file in files {
+        for (host, failure) in file.reading.startups.failures() {
+            let site = if host.is_empty() { format!("in {}", file.name) } else { format!("on {host}") };
+            let kind = (failure.program, failure.is_fatal, skeleton(&failure.text, &BTreeSet::new()));
+            kinds.entry(kind).or_default().insert(site, failure);
+        }
+    }
+    kinds.values().filter_map(failed_start).collect()
+}
+
+/// Describes failures of one kind. Their keys say where each happened.
+fn failed_start(failures: &BTreeMap<String, &Failure>) -> Option<Alert> {
+    let (first_site, Failure { program, text, is_fatal, .. }) = failures.first_key_value()?;
+    let text = text.replace('\t', " ");
+    let sites = list(failures.keys());
+    let event = if *is_fatal { "failed to start" } else { "exited with an error" };
+    let line = if *is_fatal { "fatal line" } else { "last line" };
+    let quoted_site = if failures.len() > 1 { format!(" {first_site}") } else { String::new() };
+    Some(Alert {
+        id: "failed-start".into(),
+        advice: "Look for the cause in this line and those before it. No later line of the file shows the server running.".into(),
+        sentence: format!("{program} {event} {sites}. Its {line}{quoted_site} is “{text}”."),
+        places: failures.values().map(|failure| failure.place).collect(),
+    })
 }
 
 /// Merges the errors of all files and hosts that have the same fingerprint.

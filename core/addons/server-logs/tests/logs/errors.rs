@@ -1,7 +1,7 @@
-//! Errors that no pattern matches.
+//! Errors that no pattern matches, and those that keep a server from starting.
 
 use crate::incidents::paragraph;
-use crate::{case, etcd, read, read_with};
+use crate::{case, etcd, outcomes, read, read_with};
 
 fn listed(lines: &str) -> Vec<String> {
     let log = etcd(&["1 aaa1 became leader at term 2"]) + lines;
@@ -54,4 +54,92 @@ fn an_error_that_may_have_stopped_a_server_is_listed_however_rare() {
     assert_eq!(errors.len(), 7);
     assert!(errors[0].contains("this fatal error once") && errors[0].contains("port in use"));
     assert!(errors[6].ends_with("as the last one before a start: “[ERROR] out of memory”."));
+}
+
+fn alerts(log: &str) -> Vec<String> {
+    read(log).report().alerts.into_iter().map(|alert| alert.sentence).collect()
+}
+
+fn journal(lines: &[&str]) -> String {
+    lines.iter().map(|line| format!("Mar 05 10:00:00 box1 {line}\n")).collect()
+}
+
+const ETCD_EXITS: &str = "systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE";
+
+#[test]
+fn a_known_server_that_fails_to_start_gets_its_fatal_line() {
+    let zap = r#"{"level":"fatal","ts":1700000002.5,"caller":"etcdmain/etcd.go:9","msg":"discovery failed","error":"in use","stacktrace":"main"}"#;
+    let nomad = journal(&[
+        "nomad[7]: ==> Starting Nomad agent...",
+        "nomad[7]: ==> Error starting agent: in use",
+        "nomad[7]: 2024-03-05T10:00:00.100Z [INFO]  nomad.raft: initial configuration: index=0 servers=[]",
+        &ETCD_EXITS.replace("etcd", "nomad"),
+    ]);
+    for (beginning, line, log) in [
+        ("etcd failed to start in server.log.", 4, case("cannot-start.log").as_str()),
+        ("etcd failed", 1, zap),
+        ("etcd failed", 1, "2024-03-05T10:00:00.100Z\tfatal\tetcdmain/etcd.go:9\tin use"),
+        (
+            "etcd failed",
+            2,
+            "etcd Version: 3.3.25\npanic: in use\n\t/src/etcdmain/etcd.go:9 +0x40\npanic: again",
+        ),
+        (
+            "etcd exited with an error on box1.",
+            1,
+            &journal(&["etcd[7]: in use", "cron[8]: done", ETCD_EXITS]),
+        ),
+        ("Nomad failed to start on box1.", 2, &nomad),
+        ("Consul failed", 2, "==> Starting Consul agent...\n==> Error starting agent: in use"),
+        (
+            "Consul failed",
+            1,
+            r#"{"@level":"error","@message":"Error starting agent","@module":"agent","error":"in use"}"#,
+        ),
+        ("Vault failed", 1, "Error initializing listener of type tcp: in use"),
+        (
+            "nats-server failed",
+            3,
+            "[INF] Starting nats-server\n[INF] Starting JetStream cluster\n[FTL] in use",
+        ),
+        ("TiKV failed", 2, "[INFO] [\"Welcome to TiKV\"]\n[FATAL] in use"),
+        ("Kafka failed", 1, "ERROR Exiting Kafka due to fatal exception\njava.net.BindException: in use"),
+    ] {
+        let report = read(log).report();
+        let [alert] = &report.alerts[..] else { panic!("{log}: {:?}", report.alerts) };
+        assert!(alert.sentence.starts_with(beginning) && alert.sentence.contains("in use"), "{alert:?}");
+        assert_eq!((alert.id.as_str(), alert.places[0].line), ("failed-start", line), "{log}");
+    }
+}
+
+#[test]
+fn other_errors_are_not_failed_starts() {
+    let failed = case("cannot-start.log");
+    let leads = "2024-03-05 11:00:00.000000 I | raft: aaa1 became leader at term 2\n";
+    for log in [
+        "[FATAL] in use\n==> Error starting agent: in use".into(),
+        "==> Starting Consul agent...\n==> Consul agent running!\npanic: later".into(),
+        format!("etcd Version: 3.3.25\n{leads}panic: later"),
+        format!("{failed}{leads}"),
+        format!("{leads}{failed}"),
+        journal(&["etcd[7]: etcd Version: 3.3.25", "other[8]: [FATAL] in use"]),
+        journal(&["etcd[7]: done", &ETCD_EXITS.replace("1/FAILURE", "0/SUCCESS")]),
+        journal(&["consul[7]: [INFO] agent: shutdown complete", &ETCD_EXITS.replace("etcd", "consul")]),
+        journal(&["etcd-backup[7]: in use", &ETCD_EXITS.replace("etcd", "etcd-backup")]),
+    ] {
+        assert_eq!(alerts(&log), [""; 0], "{log}");
+    }
+    assert!(read_with("ignore: already in use", &[("a.log", &failed)]).report().alerts.is_empty());
+}
+
+#[test]
+fn failed_starts_beside_a_healthy_server_are_one_alert_and_change_no_verdict() {
+    let healthy = etcd(&["1 aaa1 became leader at term 2"]);
+    let failed = case("cannot-start.log");
+    let other = failed.replace("10.0.0.1", "10.0.0.2");
+    let logs = read_with("", &[("a.log", &healthy), ("c.log", &other), ("b.log", &failed)]);
+    let report = logs.report();
+    assert!(report.alerts[0].sentence.starts_with("etcd failed to start in b.log and in c.log."));
+    assert_eq!(report.remarks, [""; 0]);
+    assert_eq!(outcomes(&logs), outcomes(&read(&healthy)));
 }

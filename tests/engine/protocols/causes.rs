@@ -141,11 +141,11 @@ fn each_fault_has_its_size_and_neither_a_repair_nor_a_seed_has_a_line() {
 fn a_crash_is_told_with_what_it_has_cost() {
     let code = "const s = memory({ money: 0, calls: 0 });
         start(() => me === 'N1' && after(100, 'pay'));
-        timer('pay', () => { send('N2', 'money', { amount: 10 }); if (now() < 300) after(100, 'pay'); });
+        timer('pay', () => { send('N2', 'money', { amount: 10 }); if (now() < 400) after(100, 'pay'); });
         on('money', ({ amount }) => { s.money += amount; s.calls++; });
         eventually('paid', () => everywhere(() => s.money).includes(30));";
     let mut run = steady(code);
-    run.wait(150).act(Fault::Crash { node: N2 }).wait(200).act(Fault::Restart { node: N2 });
+    run.wait(150).act(Fault::Crash { node: N2 }).wait(300).act(Fault::Restart { node: N2 });
     let lines = told(run.wait(12_000), "paid");
     let cost = "It forgot that s.money was 10. Meanwhile “money” {amount: 10} from N1 to N2 was lost, and one more message.";
     assert!(lines.iter().any(|line| line.ends_with(cost)), "{lines:#?}");
@@ -196,4 +196,69 @@ fn names_from_the_program_keep_their_case_at_the_start_of_a_sentence() {
         headline(run.0.world(), run.0.subject()).text,
         "s.rang is true at alice, false at bob and eve"
     );
+}
+
+#[test]
+fn a_bully_election_that_hangs_shows_the_answers_after_which_its_nodes_wait() {
+    const PROPERTY: &str = "the highest live node leads";
+    let config = Config { seed: 7, ..cluster(include_str!("textbook/bully-waits.js"), 4) };
+    let mut run = Run(Timeline::open(config).unwrap());
+    run.go_to(Time(18_750)).act(Fault::Crash { node: NodeId(3) });
+    run.go_to(Time(340_824)).act(Fault::Crash { node: N3 });
+    // A crash after the check changes nothing.
+    run.wait(12_000).act(Fault::Crash { node: N1 });
+
+    let lines = told(&run, PROPERTY);
+    for node in ["N1", "N2"] {
+        let is_answer = |line: &String| line.starts_with(&format!("{node} got “ok”")) && line.contains("N3");
+        assert!(lines.iter().any(is_answer), "{lines:#?}");
+    }
+    assert_eq!(lines[lines.len() - 2], "N1 and N2 took no further step before the check.");
+    let story = Shrink::named(&run.0.saved_run(), PROPERTY).unwrap().story().unwrap();
+    assert_eq!(story.into_iter().map(|said| said.text).collect::<Vec<_>>(), lines);
+}
+
+#[test]
+fn timers_that_tick_for_ever_do_not_hide_the_last_step() {
+    let code = "const s = memory({ done: false, waits: false, ticks: 0 });
+        start(() => { after(500, 'tick'); if (me === 'N2') send('N1', 'lock'); });
+        timer('tick', () => { s.ticks++; after(500, 'tick'); });
+        on('lock', () => reply('busy')); on('busy', () => { s.waits = true; });
+        eventually('done', () => everywhere(() => s.done).includes(true));";
+    let mut run = steady(code);
+    assert_eq!(
+        told(run.wait(12_000), "done")[..4],
+        [
+            "N2 started. It sent “lock” to N1.",
+            "N1 got “lock” from N2. It sent “busy” to N2.",
+            "N2 got “busy” from N1. It set s.waits to true.",
+            "N1, N2 and N3 went on handling “tick”.",
+        ]
+    );
+    assert_eq!(chain(&run, "done").to, Time(20_000));
+}
+
+#[test]
+fn the_last_tick_of_a_timer_is_not_counted_together_with_a_much_earlier_one() {
+    let code = "const s = memory({ heard: false });
+        start(() => me === 'N1' && after(100, 'call'));
+        timer('call', () => { send('N2', 'hello'); if (now() < 500) after(100, 'call'); });
+        on('hello', () => { s.heard = true; });
+        eventually('heard', () => everywhere(() => s.heard).every(Boolean));";
+    let lines = told(steady(code).wait(12_000), "heard");
+    let ticks = lines.iter().filter(|line| line.starts_with("N1's timer “call” ran out."));
+    assert_eq!(ticks.count(), 2, "{lines:#?}");
+}
+
+#[test]
+fn among_many_nodes_the_one_that_differs_has_its_last_step_told_and_the_omitted_ones_are_counted() {
+    let code = "const s = memory({ done: false });
+        start(() => after(100, me === 'N20' ? 'give-up' : 'finish'));
+        timer('finish', () => { s.done = true; }); timer('give-up', () => {});
+        eventually('done', () => everywhere(() => s.done).every(Boolean));";
+    let mut run = Run(Timeline::open(cluster(code, 25)).unwrap());
+    let lines = told(run.wait(12_000), "done");
+    assert_eq!(lines.len(), 15);
+    assert!(lines.contains(&"N20's timer “give-up” ran out. It did nothing.".into()), "{lines:#?}");
+    assert!(lines[13].ends_with("The last steps of 12 nodes are left out here."), "{lines:#?}");
 }

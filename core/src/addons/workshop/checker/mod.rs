@@ -117,6 +117,11 @@ impl ProtocolChecker {
         node::View { program: self.program.clone(), id, state: self.states[id.index()].clone() }
     }
 
+    /// Returns false for a node that has crashed and not restarted.
+    pub(crate) fn is_up(&self, node: NodeId) -> bool {
+        self.surroundings.down >> node.0 & 1 == 0
+    }
+
     /// Returns the first error with which a node has crashed.
     pub fn failure(&self) -> Option<&ProtocolError> {
         self.failure.as_deref()

@@ -79,7 +79,7 @@ impl ProtocolChecker {
     }
 
     fn nodes_down(&self) -> String {
-        let down = (0..self.program.nodes()).filter(|node| self.surroundings.down >> node & 1 == 1);
+        let down = (0..self.program.nodes()).filter(|&node| !self.is_up(NodeId(node)));
         match &down.map(|node| self.program.node_name(NodeId(node))).collect::<Vec<_>>()[..] {
             [] => "all nodes are up".into(),
             [one] => format!("{one} is down"),

@@ -65,6 +65,7 @@ pub(super) fn is_implied(case: Case<'_>, turn: &Turn, part: Part) -> bool {
     reply.to == *from
         && matches!(reply.outcome, Outcome::Received(_))
         && turn.changed == 0
+        && !part.is_ending
         && case.last != Some(turn.step.number)
         && !is_remarkable(case, turn, part)
 }
@@ -74,6 +75,8 @@ fn continues(case: Case<'_>, slice: &Slice, group: &Group<'_>, turn: &Turn) -> b
     let previous = group.turns[group.turns.len() - 1];
     let is_plain = |turn: &Turn| !is_remarkable(case, turn, slice[&turn.step.number]);
     let keeps_order = match turn.trigger {
+        // A shared line counts the ticks, so it must not skip one.
+        Trigger::Timer { .. } if has_tick_between(case, previous, turn) => false,
         Trigger::Timer { .. } => {
             (turn.changed | previous.changed) & case.read == 0 && case.last != Some(turn.step.number)
         }
@@ -85,6 +88,12 @@ fn continues(case: Case<'_>, slice: &Slice, group: &Group<'_>, turn: &Turn) -> b
         && is_plain(previous)
         && is_plain(turn)
         && !is_parted_by_fault(case, previous, turn)
+}
+
+/// Returns true if the timer of `second` also ran out between two turns of its node.
+fn has_tick_between(case: Case<'_>, first: &Turn, second: &Turn) -> bool {
+    let mut between = case.trace.turns.range(first.step.number + 1..second.step.number);
+    between.any(|(_, turn)| turn.node == second.node && turn.has_handler_of(second))
 }
 
 fn is_remarkable(case: Case<'_>, turn: &Turn, part: Part) -> bool {

@@ -4,10 +4,11 @@
 //! Almost every step happened before the violation in Lamport's sense, so that order selects too little. The
 //! chain is a dynamic slice instead: from the values that the property read, it goes back along messages,
 //! timers and the fields on which a handler depended. The nearest causes are told first, until the lines are
-//! used up.
+//! used up. The chain of a liveness property also has the last steps of the nodes.
 
 mod trace;
 mod what_if;
+mod last_steps;
 mod slice;
 mod groups;
 mod sentences;
@@ -87,13 +88,21 @@ impl Trace {
         let case = Case { trace: self, roster: watch.roster(), read, last };
         let verdicts = self.verdict_lines(watch, violation);
         let faults = faults::told(case);
+        let endings = match (last, watch.claims()) {
+            (None, Some(checker)) => last_steps::of(case, checker, violation.moment.at),
+            _ => Vec::new(),
+        };
+        let closing_lines = verdicts.len() + usize::from(!endings.is_empty());
         let room = MAX_LINES
-            .saturating_sub(faults.len().min(faults::MAX_LINES) + verdicts.len())
+            .saturating_sub(faults.len().min(faults::MAX_LINES) + closing_lines)
             .max(MIN_HANDLER_LINES);
-        let slice = slice::of(case, |slice| groups::of(case, slice).len() <= room);
+        let slice = slice::of(case, &endings, room);
         let mut lines = faults::lines(case, &slice, &faults);
         lines.extend(groups::of(case, &slice).iter().map(|group| sentences::line(case, &slice, group)));
         let last_event = lines.iter().map(|line| line.at).max().filter(|_| last.is_none());
+        if let Some(text) = last_steps::summary(case, &slice, &endings) {
+            lines.push(Line { step: violation.moment.step, at: violation.moment.at, node: None, text });
+        }
         lines.extend(verdicts);
         lines.sort_by_key(|line| line.step);
         for line in &mut lines {

@@ -193,7 +193,7 @@ fn sends(case: Case<'_>, slice: &Slice, turns: &[&Turn]) -> Option<String> {
 }
 
 /// Lists nodes in the order of the cluster: `N1, N2 (twice) and N3`.
-fn names(case: Case<'_>, nodes: &[NodeId]) -> String {
+pub(super) fn names(case: Case<'_>, nodes: &[NodeId]) -> String {
     let mut nodes = nodes.to_vec();
     nodes.sort_unstable();
     let names = nodes.chunk_by(|one, other| one == other).map(|same| match same.len() {

@@ -1,6 +1,7 @@
 //! Chooses the turns of a causal chain: a shortest-path search backwards from the violation, in which a weak
 //! cause is a long edge.
 
+use super::last_steps::Ending;
 use super::trace::{MessageId, Outcome, Trigger, Turn};
 use super::what_if::{Dependency, dependencies, effect_of_order};
 use super::{Case, groups};
@@ -31,6 +32,8 @@ pub(super) struct Part {
     pub(super) fields: u64,
     /// A message that its own has overtaken, if the order matters.
     pub(super) overtook: Option<MessageId>,
+    /// True if it is the last step or the last change of its node.
+    pub(super) is_ending: bool,
 }
 
 /// The turns to look at, each with its distance and its fields. The nearest comes first, and of those the
@@ -46,11 +49,17 @@ impl Queue {
     }
 }
 
-/// Returns the nearest causes of the violation, as many as `fits` accepts.
-pub(super) fn of(case: Case<'_>, fits: impl Fn(&Slice) -> bool) -> Slice {
-    let (mut slice, mut queue) = (Slice::new(), Queue::default());
+/// Returns the nearest causes of the violation, as many as fit into `room` lines. The `endings` get up
+/// to half of the lines first.
+pub(super) fn of(case: Case<'_>, endings: &[Ending<'_>], room: usize) -> Slice {
+    let mut slice = of_endings(case, endings, room.div_ceil(2));
+    let mut queue = Queue::default();
+    for &step in slice.keys() {
+        queue.add(WEAK, step, 0);
+    }
     add_what_was_read(case, &mut queue);
     add_disturbed_turns(case, &mut queue);
+    let mut followed = BTreeSet::new();
     let mut tried = 0;
     while tried < MAX_TRIED
         && let Some((distance, Reverse(step), fields)) = queue.0.pop_first()
@@ -58,16 +67,33 @@ pub(super) fn of(case: Case<'_>, fits: impl Fn(&Slice) -> bool) -> Slice {
         let Some(turn) = case.trace.turns.get(&step) else { continue };
         let known = slice.get(&step).map(|part| part.fields);
         let fields = (fields | case.read | known.unwrap_or(0)) & turn.changed;
-        if known == Some(fields) {
+        if known == Some(fields) && followed.contains(&step) {
             continue;
         }
         tried += 1;
-        let part = Part { fields, overtook: overtaking(case, turn).map(|(id, _)| id) };
+        let is_ending = endings.iter().flat_map(Ending::turns).any(|turn| turn.step.number == step);
+        let part = Part { fields, overtook: overtaking(case, turn).map(|(id, _)| id), is_ending };
         let mut larger = slice.clone();
         larger.insert(step, part);
-        if fits(&larger) {
+        if groups::of(case, &larger).len() <= room {
+            followed.insert(step);
             slice = larger;
             add_causes(case, turn, part, distance, &mut queue);
+        }
+    }
+    slice
+}
+
+/// Returns the turns of as many endings as fit into `room` lines.
+fn of_endings(case: Case<'_>, endings: &[Ending<'_>], room: usize) -> Slice {
+    let mut slice = Slice::new();
+    for ending in endings {
+        let mut larger = slice.clone();
+        for turn in ending.turns() {
+            larger.insert(turn.step.number, Part { fields: turn.changed, overtook: None, is_ending: true });
+        }
+        if groups::of(case, &larger).len() <= room {
+            slice = larger;
         }
     }
     slice

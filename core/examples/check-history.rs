@@ -129,18 +129,20 @@ fn check(args: &Args) -> Result<(String, u8), String> {
     let bytes = read_history(&args.file).map_err(|why| format!("{shown}: {why}"))?;
     let file = File::read(&bytes, &args.options).map_err(|why| format!("{shown}: {why}"))?;
     drop(bytes);
-    // The checker searches for a linearization. `within` limits its memory in bytes, and `advance` runs at
+    // The checker searches for a linearization. Its memory is limited in bytes, and `advance` runs at
     // most so many steps.
-    let mut checker = file.checker().within(args.memory.saturating_mul(1 << 20));
-    checker.advance(args.steps);
+    let checked = file.check::<String>(args.memory.saturating_mul(1 << 20), |checker| {
+        checker.advance(args.steps);
+        Ok(())
+    })?;
     if let Some(out) = &args.porcupine {
-        let drawing = porcupine::write(&file.history.operations, &checker);
+        let drawing = porcupine::write(&file.history.operations, &checked.checker);
         std::fs::write(out, drawing).map_err(|why| format!("{}: {why}", out.display()))?;
     }
-    let code = match checker.is_linearizable() {
+    let code = match checked.is_linearizable() {
         Some(true) => 0,
         Some(false) => 1,
         None => 2,
     };
-    Ok((file.report(&checker), code))
+    Ok((checked.report(), code))
 }

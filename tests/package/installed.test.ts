@@ -171,7 +171,7 @@ test("check has an exit code for each verdict", () => {
   write("endless.js", "const initial = 0;\nfunction step() { for (;;); }");
   for (const [words, code, said] of [
     ["empty.edn", 3, /history is empty/],
-    ["zero.edn", 1, /add --initial='0'/],
+    ["zero.edn", 2, /^undecided.*linearizable if the register began with 0.*\n.*add --initial='0'/],
     ["zero.edn --initial 0", 0, /^linearizable/],
     ["good.edn --model sum.js", 0, /^linearizable/],
     ["stale.edn --model sum.js", 1, /nothing explains line 6/],

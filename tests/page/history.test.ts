@@ -160,13 +160,19 @@ test("a verdict names its assumptions, and a user's own model can check it", asy
     ["invoke", "ok"].map((type) => `{:process 0 :type :${type} :f :${f} :value ${value} :tag 1}\n`).join("");
   await drop(page, "zero.edn", done("read", "0") + done("write", "1") + done("read", "nil"));
   await verdict(page).getByText("Ignored: tag.").waitFor();
-  await verdict(page).getByRole("button", { name: "Begin with 0" }).click();
+  await verdict(page).getByText("The initial value is taken as 0").waitFor();
   await verdict(page).getByRole("button", { name: "Take nil as unknown" }).click();
+  await verdict(page).getByText("Linearizable if the register began with 0.").waitFor();
+  expect(await verdict(page).getByRole("button", { name: "Search ten times longer" }).count()).toBe(0);
+  await verdict(page).getByRole("button", { name: "Begin with 0" }).click();
   await verdict(page).getByText("✓ Linearizable.").waitFor();
   await page.getByText("Options: initial value 0, nil is unknown").click();
-  await page.getByLabel("Initial value").fill("");
+  await page.getByLabel("Initial value").fill("nil");
   await page.keyboard.press("Enter");
   await verdict(page).getByText("Not linearizable.").waitFor();
+  await page.getByLabel("Initial value").fill("");
+  await page.keyboard.press("Enter");
+  await verdict(page).getByText("Linearizable if").waitFor();
 
   await page.getByRole("combobox", { name: "Model" }).selectOption("own");
   await drop(page, "counter.edn", done("add", "2") + done("add", "3") + done("read", "4"));

@@ -28,6 +28,17 @@ impl<'a> Event<'a> {
     fn value_or_nil(&self) -> &'a Datum<'a> {
         self.value.unwrap_or(&Datum::Nil)
     }
+
+    /// Returns true if the call is `:txn`, or its value has steps such as `[:r 9 nil]`.
+    fn is_transaction(&self) -> bool {
+        let is_step = |step: &Datum<'_>| match step {
+            Datum::List(parts) if parts.len() == 3 => {
+                matches!(parts[0].name(), Some("r" | "w" | "append" | "read" | "write"))
+            }
+            _ => false,
+        };
+        self.f == "txn" || matches!(self.value, Some(Datum::List(steps)) if steps.iter().any(is_step))
+    }
 }
 
 /// An operation that was invoked and has not come to an end, with the place of its call.
@@ -79,11 +90,15 @@ impl Events {
         // written.
         let f = if reading.model == Model::Own { event.f.into() } else { models::lower(event.f) };
         let event = &Event { kind: &models::lower(event.kind), f: &f, ..*event };
-        match event.kind {
+        let result = match event.kind {
             "invoke" => self.handle_invoke(reading, event, offset),
             "ok" | "fail" | "info" => self.handle_completion(reading, event, offset),
             other => Err((":invoke, :ok, :fail or :info as :type".into(), format!(":{other}"))),
+        };
+        if result.is_err() && reading.model != Model::Own && event.is_transaction() {
+            return Err(models::transaction_error());
         }
+        result
     }
 
     /// Handles an `:invoke`: stores the call as the open operation of its process.

@@ -263,8 +263,8 @@ fn no_part_of_a_file_hides_another() {
     check("{:process :reader :type :invoke :f :read}", "line 1", "a client's number");
     let (call, answer) =
         (r#"{"process":0,"type":"Invoke","f":"read"}"#, r#"{"process":0,"type":"ok","f":"read","value":1}"#);
-    check(&format!("{call}; {answer}"), NO, "");
-    check(&format!("```json {call} {answer} ```"), NO, "");
+    check(&format!("{call}; {answer}"), "undecided", "began with 1");
+    check(&format!("```json {call} {answer} ```"), "undecided", "began with 1");
     check(&table("value,table", "0,INVOKE,write,1,a / 1,INVOKE,write,1,b"), YES, "name it as the key");
     let data = |what: &str| {
         format!(r#"[{{"History":[{{"ClientId":0,"Start":1,"End":2,"Description":"{what}"}}]}}]"#)
@@ -277,6 +277,10 @@ fn no_part_of_a_file_hides_another() {
 
 #[test]
 fn a_value_cannot_add_a_line_to_the_report() {
-    let said = said("0 :invoke :read nil\n0 :ok :read \"\\u001b[2J\\nlinearizable\"", &Options::default());
+    let text = "0 :invoke :read nil\n0 :ok :read \"\\u001b[2J\\nlinearizable\"";
+    let undecided = said(text, &Options::default());
+    assert!(undecided.lines().count() == 2 && !undecided.contains('\u{1b}'), "{undecided}");
+
+    let said = said(text, &Options { initial: Some("nil".into()), ..Options::default() });
     assert!(said.contains("read → \\u{1b}[2J\\nlinearizable") && !said.contains('\u{1b}'), "{said}");
 }

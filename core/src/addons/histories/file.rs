@@ -46,6 +46,8 @@ pub struct File {
     has_events: bool,
     /// True if the empty string and nil are the same value in this history.
     pub(super) empty_is_nil: bool,
+    /// True if the user gave the initial value, which may be nil.
+    pub(super) is_initial_stated: bool,
 }
 
 impl File {
@@ -60,6 +62,7 @@ impl File {
             record: None,
             drawn: None,
             empty_is_nil: false,
+            is_initial_stated: false,
         }
     }
 
@@ -111,6 +114,7 @@ impl File {
             if !file.is_of_values() {
                 return Err("only a register or a key/value store has an initial value".into());
             }
+            file.is_initial_stated = true;
             // Read the option as one EDN value. If it is not a simple value, take it as a plain string.
             file.initial = Reader::only(initial)
                 .and_then(|datum| datum.scalar().ok())

@@ -26,9 +26,11 @@ pub(super) fn said(text: impl AsRef<[u8]>, options: &Options) -> String {
     File::read(text.as_ref(), options).map_or_else(
         |why| why,
         |file| {
-            let mut checker = file.checker();
-            checker.advance(1_000);
-            file.report(&checker)
+            let checked = file.check::<()>(u64::MAX, |checker| {
+                checker.advance(1_000);
+                Ok(())
+            });
+            checked.unwrap().report()
         },
     )
 }
@@ -102,17 +104,54 @@ fn what_a_verdict_rests_on_is_said_and_can_be_changed() {
             "Ignored: `table`. If such a field says which object",
             Options { key: Some("table".into()), ..usual() },
         ),
-        (
-            "0 :invoke :read nil\n0 :ok :read 0",
-            "add --initial='0'",
-            Options { initial: Some("0.0".into()), ..usual() },
-        ),
     ] {
         let before = said(text, &usual());
         assert!(before.starts_with("not linearizable") && before.contains(note), "{before}");
         assert!(said(text, &options).starts_with("linearizable"));
     }
     assert!(said("0 :invoke :read nil\n0 :fail :read nil", &usual()).contains("No operation succeeded"));
+}
+
+/// Writes the log of one client whose calls all succeed.
+fn in_turn(calls: &[&str]) -> String {
+    calls.iter().map(|call| format!("0 :invoke :{call}\n0 :ok :{call}\n")).collect()
+}
+
+#[test]
+fn a_history_that_fails_only_by_the_assumed_initial_value_is_undecided() {
+    for text in [
+        in_turn(&["read 0", "write 3", "read 3"]),
+        in_turn(&["cas [0 1]", "read 1"]),
+        in_turn(&["read [a 0]", "read [b 0]"]),
+        format!("1 :invoke :cas [0 1]\n{}1 :ok :cas [0 1]", in_turn(&["read 1"])),
+        // With nil, the open write explains the first read, and the second read is blamed.
+        format!("1 :invoke :write 0\n{}", in_turn(&["read 0", "write 1", "read 0"])),
+    ] {
+        let report = said(&text, &Options::default());
+        assert!(report.starts_with("undecided") && report.contains("began with 0,"), "{report}");
+        assert!(report.contains("add --initial='0'"), "{report}");
+
+        for (initial, verdict) in
+            [("0.0", "linearizable"), ("nil", "not linearizable"), ("7", "not linearizable")]
+        {
+            let report = said(&text, &Options { initial: Some(initial.into()), ..Options::default() });
+            assert!(report.starts_with(verdict) && !report.contains("--initial"), "{report}");
+        }
+    }
+}
+
+#[test]
+fn a_wrong_answer_is_blamed_whatever_the_initial_value_was() {
+    for (calls, line, is_inferred) in [
+        (["read 0", "write 3", "read 0"], 6, true),
+        (["write [b 1]", "read [b 2]", "read [a 0]"], 4, true),
+        (["read nil", "read 0", "write 3"], 4, false),
+        (["read [a 7]", "read [b nil]", "read [c nil]"], 2, false),
+    ] {
+        let report = said(in_turn(&calls), &Options::default());
+        assert!(report.contains(&format!("nothing explains line {line}:")), "{report}");
+        assert_eq!(report.contains("The initial value is taken as 0"), is_inferred, "{report}");
+    }
 }
 
 #[test]
@@ -124,7 +163,13 @@ fn what_cannot_be_judged_is_named() {
         ("{:valid? true}", "Jepsen's results.edn"),
         ("JEPSEN\0\0", "Jepsen's test.jepsen"),
         (r#"{"caller":"raft.go:1"}"#, "a trace of etcd's Raft"),
-        ("{:process 1 :type :invoke :value [[:append 4 1]]}", "found :txn"),
+        ("{:process 1 :type :invoke :value [[:append 4 1]]}", "found a transaction"),
+        ("{:process 1 :type :invoke :f :txn :value [[:r 9 nil] [:append 9 1]]}", "found a transaction"),
+        ("0 :invoke :write [[:w 9 1] [:w 8 1]]", "found a transaction"),
+        (
+            r#"{"process":0,"type":"invoke","f":"txn","value":[["r",9,null],["w",9,1]]}"#,
+            "found a transaction",
+        ),
         (&EDN.replace(":value", ":val"), "if `val` or another field has the values"),
         (&LINES.replace("returned", "return"), "if `return` or another field has the answers"),
         (&ETCD.replace("\"Start\"", "\"Prefix\""), "`Prefix` is not a known field"),

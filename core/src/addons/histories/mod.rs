@@ -12,6 +12,7 @@ pub mod porcupine;
 pub mod record;
 pub mod drawn;
 mod file;
+mod initial;
 mod report;
 mod reading;
 mod syntax;
@@ -46,6 +47,7 @@ mod tie_tests;
 
 pub use crate::compat::histories::*;
 pub use file::{File, Options};
+pub use initial::Checked;
 pub use malformed::Malformed;
 pub use models::{model_named, model_names, name_of};
 pub use report::Doubt;

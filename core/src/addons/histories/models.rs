@@ -49,11 +49,17 @@ pub(super) fn foreign(model: Model, name: &str) -> ParseError {
         .iter()
         .find(|&&(known, ..)| known == model)
         .map_or(("your model", "a name"), |&(_, _, what, calls)| (what, calls));
-    let advice = match name {
-        "txn" => "transactions need a model of your own, or Elle",
-        _ => "choose another model, or write your own",
-    };
-    (format!("a call of {what}: {calls}"), format!(":{name} ({advice})"))
+    if name == "txn" {
+        return transaction_error();
+    }
+    (format!("a call of {what}: {calls}"), format!(":{name} (choose another model, or write your own)"))
+}
+
+/// Returns the error for a transaction, which no model of a single object can check.
+pub(super) fn transaction_error() -> ParseError {
+    let found = "a transaction, as in Elle's list-append and rw-register or Maelstrom's txn. \
+        Check transactions with Elle, or with a model of your own";
+    ("an operation on one object".into(), found.into())
 }
 
 /// Builds the call with this name, in upper or lower case, and this argument. A priority queue also accepts

@@ -15,10 +15,13 @@ use super::datum::Datum;
 use super::malformed::line_and_column;
 use super::reading::Reading;
 use super::timestamp::{self, Timestamp};
-use crate::check::linearizable::Operation;
+use crate::check::linearizable::{Model, Operation};
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::vec::Vec;
+
+/// So many ties between clients are in the order of the clients by chance in one of a million files.
+const MIN_SORTED_TIES: usize = 20;
 
 #[derive(Default)]
 pub(super) struct Times {
@@ -73,6 +76,7 @@ impl Times {
     /// can be trusted.
     pub(super) fn reconcile(&self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
         if !self.go_back {
+            self.overlap_sorted_ties(reading);
             return Ok(());
         }
         let (keys, are_all_stamped) = self.events_by_key(&reading.operations);
@@ -117,6 +121,25 @@ impl Times {
         let (line, _) = line_and_column(reading.text, first as usize);
         reading.note(&format!("The time goes back at line {line}, {consequence}"));
         Ok(())
+    }
+
+    /// Lets the events of a queue or a stack overlap at equal times, if the file is sorted by time and then
+    /// by client. Such an order comes from sorting, and says nothing about what happened first.
+    fn overlap_sorted_ties(&self, reading: &mut Reading<'_>) {
+        if self.are_indexed || !matches!(reading.model, Model::Queue | Model::Stack) {
+            return;
+        }
+        let (keys, are_all_stamped) = self.events_by_key(&reading.operations);
+        let neighbours = keys.iter().flat_map(|events| events.iter().zip(&events[1..]));
+        let ties = neighbours.filter(|(a, b)| a.time == b.time && a.process != b.process);
+        let is_sorted = ties.clone().all(|(a, b)| a.process < b.process);
+        if are_all_stamped && is_sorted && ties.count() >= MIN_SORTED_TIES {
+            order_by_time(keys, &mut reading.operations);
+            reading.note(
+                "The events are sorted by time and then by client, so those of several clients at one time \
+                 overlap. If the file's order is right, remove the times.",
+            );
+        }
     }
 
     /// Returns the events of each key that have a time, in the file's order, and true if all events have one.

@@ -1,13 +1,14 @@
 //! The verdict on a file, as a text for a terminal.
 
-use super::File;
 use super::drawn::Answers;
 use super::malformed::short;
 use super::reading::reads_nil;
-use crate::check::linearizable::{Call, Checker, Failure, Operation, Part, Reply, Shortage};
+use super::{Checked, File, jepsen};
+use crate::check::linearizable::{Call, Checker, Failure, Operation, Part, Reply, Shortage, Value};
 use crate::protocols::kv::text::Text;
 use alloc::format;
 use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 use core::fmt::{self, Display};
 
 /// The number of operations that are listed beside the blamed one.
@@ -18,7 +19,7 @@ const MAX_LISTED: usize = 20;
 pub enum Doubt {
     /// The blamed operation read nil, which Jepsen takes as unknown.
     Nil,
-    /// The blamed operation saw this value before any write was answered.
+    /// An operation saw this value before any write was answered.
     Initial(Text),
 }
 
@@ -27,7 +28,7 @@ impl Doubt {
     /// if the doubt is about nil.
     pub fn initial(&self) -> Option<String> {
         let Doubt::Initial(value) = self else { return None };
-        Some(super::jepsen::written(&Some(value.clone())))
+        Some(jepsen::written(&Some(value.clone())))
     }
 }
 
@@ -35,7 +36,7 @@ impl Display for Doubt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Doubt::Nil => "A read of nil is taken as “there was no value”. Jepsen's checker takes it as “unknown”, which fits any value.",
-            Doubt::Initial(_) => "The object is taken as empty at first, but this operation saw a value before any write was answered.",
+            Doubt::Initial(_) => "The file does not say what the object held at first. An operation saw a value before any write was answered.",
         })
     }
 }
@@ -51,9 +52,26 @@ impl Display for Shortage {
     }
 }
 
+impl Checked<'_> {
+    /// Returns the verdict as lines of text.
+    pub fn report(&self) -> String {
+        self.file.report_with(&self.checker, &self.inferred_initial)
+    }
+
+    /// Returns what was assumed or passed over, as sentences. Show them with the verdict.
+    pub fn notes(&self) -> Vec<String> {
+        self.file.notes_with(&self.checker, &self.inferred_initial)
+    }
+}
+
 impl File {
     /// Returns the verdict of a checker of this history, as lines of text.
     pub fn report(&self, checker: &Checker<'_>) -> String {
+        self.report_with(checker, &None)
+    }
+
+    /// Returns the verdict of a checker that began with the value `inferred`, if there is one.
+    fn report_with(&self, checker: &Checker<'_>, inferred: &Value) -> String {
         let (operations, keys, steps) =
             (self.history.operations.len(), checker.parts().len(), checker.steps());
         let size = format!("operations: {operations}, keys: {keys}, steps: {steps}");
@@ -61,6 +79,13 @@ impl File {
             (Some(_), _) if self.drawn.is_some() => format!("not linearizable ({size})\n"),
             (Some((part, failure)), _) => {
                 format!("not linearizable ({size})\n{}", self.explain(part, failure))
+            }
+            _ if checker.is_linearizable().is_some() && inferred.is_some() => {
+                let value = on_one_line(&short(jepsen::written(inferred)));
+                let object = if keys > 1 { "each key" } else { "the register" };
+                format!(
+                    "undecided ({size}): linearizable if {object} began with {value}, but not if it began empty\n"
+                )
             }
             _ if checker.is_linearizable().is_some() => format!("linearizable ({size})\n"),
             // A shortage means that the search reached its memory limit. If it is stuck, more steps cannot
@@ -76,22 +101,54 @@ impl File {
         for line in self.drawn.iter().flat_map(Answers::explanation) {
             text += &format!("{line}\n");
         }
-        if let Some(doubt) = self.doubt(checker) {
+        if let Some(doubt) = self.doubt_with(checker, inferred) {
             let option = doubt.initial().map_or("--nil unknown".into(), |value| {
                 format!("--initial='{}'", on_one_line(&short(value)))
             });
-            text += &format!("note: {doubt} To read it the other way, add {option}\n");
+            let purpose =
+                if doubt == Doubt::Nil { "To read it the other way" } else { "To begin with that value" };
+            text += &format!("note: {doubt} {purpose}, add {option}\n");
         }
-        self.notes.iter().fold(text, |text, note| text + "note: " + &on_one_line(note) + "\n")
+        self.notes_with(checker, inferred)
+            .iter()
+            .fold(text, |text, note| text + "note: " + &on_one_line(note) + "\n")
+    }
+
+    /// Returns the file's notes, after one about the `inferred` initial value unless the headline names it.
+    fn notes_with(&self, checker: &Checker<'_>, inferred: &Value) -> Vec<String> {
+        let mut notes = self.notes.clone();
+        if inferred.is_some() && checker.is_linearizable() != Some(true) {
+            let value = short(jepsen::written(inferred));
+            notes.insert(
+                0,
+                format!(
+                    "The initial value is taken as {value}, which an early operation saw. \
+                With nil, the history is not linearizable."
+                ),
+            );
+        }
+        notes
     }
 
     /// Returns the assumption that the user should check before believing the verdict “not linearizable”.
     /// Returns none for any other verdict, and if the failure is not of a kind that `Doubt` lists.
     pub fn doubt(&self, checker: &Checker<'_>) -> Option<Doubt> {
+        self.doubt_with(checker, &None)
+    }
+
+    /// Returns true if a verdict on this file can rest on a [`Doubt`].
+    pub(super) fn can_doubt(&self) -> bool {
         // Only registers and key/value stores have these doubts. A history without line numbers, such as a
         // page of Porcupine, has none, and a drawing has its assumptions in its notes.
-        let can_doubt = self.is_of_values() && !self.history.lines.is_empty() && self.drawn.is_none();
-        let (part, failure) = checker.failed().filter(|_| can_doubt)?;
+        self.is_of_values() && !self.history.lines.is_empty() && self.drawn.is_none()
+    }
+
+    /// Returns the doubt about a checker that began with the value `inferred`, if there is one.
+    pub(super) fn doubt_with(&self, checker: &Checker<'_>, inferred: &Value) -> Option<Doubt> {
+        if checker.is_linearizable()? {
+            return inferred.clone().map(Doubt::Initial);
+        }
+        let (part, failure) = checker.failed().filter(|_| self.can_doubt())?;
         let operation_at = |&index: &u32| &self.history.operations[index as usize];
         let blamed = operation_at(&failure.blamed);
         // True if `other` may have changed the value, and was answered before the blamed operation was
@@ -101,7 +158,8 @@ impl File {
             // With `empty_is_nil`, nil stands for the empty string that was really read, so it cannot mean
             // “unknown”.
             _ if reads_nil(blamed) => (!self.empty_is_nil).then_some(Doubt::Nil),
-            _ if self.initial.is_some() || part.operations.iter().map(operation_at).any(wrote_before) => None,
+            _ if inferred.is_some() || !self.assumes_initial() => None,
+            _ if part.operations.iter().map(operation_at).any(wrote_before) => None,
             (Call::CompareAndSet(seen, _), Reply::Done) | (_, Reply::Value(seen)) => {
                 seen.clone().map(Doubt::Initial)
             }

@@ -216,7 +216,7 @@ fn what_is_no_history_is_refused_with_its_place_and_what_was_expected() {
         ("{:process 0 :type :invoke}".into(), (1, 1), "an event with an :f"),
         ("{:process 0 :type :began :f :read}".into(), (1, 1), ":invoke, :ok, :fail or :info as :type"),
         ("{:process 0 :type :invoke :f :append :value 1}".into(), (1, 1), "a call of a register"),
-        ("{:process 0 :type :invoke :f :txn}".into(), (1, 1), "a call of a register"),
+        ("{:process 0 :type :invoke :f :swap}".into(), (1, 1), "a call of a register"),
         ("{:process 0 :type :invoke :f :cas :value 1}".into(), (1, 1), "[old new]"),
         ("{:process 0 :type :invoke :f :write :value #{1}}".into(), (1, 1), "a number, a string"),
         (format!("{ok}{ok}"), (2, 1), "the end of what process 0 has under way"),

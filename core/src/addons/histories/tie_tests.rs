@@ -9,7 +9,7 @@ use alloc::string::{String, ToString};
 #[derive(Clone, Copy)]
 struct Drawn {
     process: u32,
-    /// A write or an enqueue; otherwise a read or a dequeue.
+    /// A write, an enqueue or a push; otherwise a read, a dequeue or a pop.
     adds: bool,
     /// 0 stands for nil.
     value: u32,
@@ -48,9 +48,9 @@ fn drawn(seed: u64) -> Vec<Drawn> {
     all
 }
 
-/// Returns true if some order of the operations that are `left` is possible, in a register or a queue that
+/// Returns true if some order of the operations that are `left` is possible, in an object that
 /// has the values `held`.
-fn has_order(left: &[Drawn], held: &[u32], is_queue: bool, keeps_own_order: bool) -> bool {
+fn has_order(left: &[Drawn], held: &[u32], model: Model, keeps_own_order: bool) -> bool {
     if left.iter().all(|one| one.returned.is_none()) {
         return true;
     }
@@ -63,13 +63,14 @@ fn has_order(left: &[Drawn], held: &[u32], is_queue: bool, keeps_own_order: bool
             continue;
         }
 
-        let after = match (one.adds, is_queue) {
-            (true, true) => [held, &[one.value]].concat(),
-            (true, false) => [one.value].into(),
-            (false, _) => held.iter().copied().skip(is_queue.into()).collect(),
+        let after = match (one.adds, model) {
+            (true, Model::Stack) => [&[one.value], held].concat(),
+            (true, Model::Queue) => [held, &[one.value]].concat(),
+            (true, _) => [one.value].into(),
+            (false, _) => held.iter().copied().skip(usize::from(model != Model::Register)).collect(),
         };
         let rest = [&left[..index], &left[index + 1..]].concat();
-        if has_order(&rest, &after, is_queue, keeps_own_order) {
+        if has_order(&rest, &after, model, keeps_own_order) {
             return true;
         }
     }
@@ -77,10 +78,15 @@ fn has_order(left: &[Drawn], held: &[u32], is_queue: bool, keeps_own_order: bool
 }
 
 /// Writes the events as EDN, JSON, CSV and Jepsen's log, and the operations as JSON.
-fn files(all: &[Drawn], is_queue: bool) -> [String; 5] {
+fn files(all: &[Drawn], model: Model) -> [String; 5] {
     let mut files = ["", "", "process,type,f,value,time\n", "", ""].map(String::from);
     for &Drawn { process, adds, value, called, returned } in all {
-        let f = [["read", "write"], ["dequeue", "enqueue"]][usize::from(is_queue)][usize::from(adds)];
+        let names = match model {
+            Model::Queue => ["dequeue", "enqueue"],
+            Model::Stack => ["pop", "push"],
+            _ => ["read", "write"],
+        };
+        let f = names[usize::from(adds)];
         let text = |value: u32, nil: &str| if value == 0 { nil.into() } else { value.to_string() };
         let call = ("invoke", called, if adds { value } else { 0 });
         for (kind, time, value) in [call].into_iter().chain(returned.map(|at| ("ok", at, value))) {
@@ -108,21 +114,93 @@ fn files(all: &[Drawn], is_queue: bool) -> [String; 5] {
 #[test]
 fn each_format_with_tied_times_is_judged_as_by_trying_every_order() {
     let (mut linearizable, mut decided_by_own_order) = (0, 0);
-    for seed in 0..4_000 {
+    for seed in 0..6_000 {
         let all = drawn(seed);
-        let is_queue = seed % 2 == 1;
-        let expected = has_order(&all, &[], is_queue, true);
-        for file in files(&all, is_queue) {
+        let model = [Model::Register, Model::Queue, Model::Stack][seed as usize % 3];
+        let expected = has_order(&all, &[], model, true);
+        let fits_initial = |value| model == Model::Register && has_order(&all, &[value], model, true);
+        let verdict = match expected {
+            true => "linearizable",
+            false if (1..=2).any(fits_initial) => "undecided",
+            false => "not linearizable",
+        };
+        for file in files(&all, model) {
             let said = said(&file, &Options::default());
-            assert!(
-                said.starts_with(if expected { "linearizable" } else { "not linearizable" }),
-                "{file}\n{said}"
-            );
+            assert!(said.starts_with(verdict), "{file}\n{said}");
         }
         linearizable += u32::from(expected);
-        decided_by_own_order += u32::from(expected != has_order(&all, &[], is_queue, false));
+        decided_by_own_order += u32::from(expected != has_order(&all, &[], model, false));
     }
     assert!(linearizable > 800 && decided_by_own_order > 200, "{linearizable}, {decided_by_own_order}");
+}
+
+/// Draws a correct history of five clients, one client after the other. An operation takes up to 100 units of
+/// time, and the clock shows only whole ticks of `tick` units.
+fn correct(model: Model, operations: u32, tick: u32, seed: u64) -> Vec<Drawn> {
+    let mut draws = 0..;
+    let mut below = |n| KeyedRng::new(seed).key(draws.next().unwrap()).below(n);
+    let mut clocks = [0; 5];
+    let mut all = Vec::new();
+    for value in 1..=operations {
+        let process = value % 5;
+        let called = clocks[process as usize];
+        let effect = called + 1 + below(50);
+        let returned = effect + below(50);
+        clocks[process as usize] = returned;
+        // With an odd seed the collection grows long.
+        let adds = below(10) < 5 + seed as u32 % 2;
+        all.push((
+            effect,
+            Drawn { process, adds, value, called: called / tick, returned: Some(returned / tick) },
+        ));
+    }
+
+    all.sort_by_key(|&(effect, _)| effect);
+    let mut held = alloc::collections::VecDeque::new();
+    for (_, one) in &mut all {
+        match (one.adds, model) {
+            (true, Model::Queue) => held.push_back(one.value),
+            (true, _) => held.push_front(one.value),
+            (false, _) => one.value = held.pop_front().unwrap_or(0),
+        }
+    }
+    all.sort_by_key(|(_, one)| one.process);
+    all.into_iter().map(|(_, one)| one).collect()
+}
+
+#[test]
+fn a_long_queue_or_stack_with_tied_times_gets_its_verdict_in_each_order_of_lines() {
+    for model in [Model::Queue, Model::Stack] {
+        for (seed, tick) in (0..).zip([30, 30, 100, 100]) {
+            let mut all = correct(model, 2_000, tick, seed);
+            let [_, by_client, table, ..] = files(&all, model);
+            let mut by_time: Vec<&str> = table.lines().collect();
+            by_time.sort_by_key(|line| line.rsplit(',').next().unwrap().parse::<u32>().ok());
+            all.sort_by_key(|one| core::cmp::Reverse(one.called));
+            let [.., backwards] = files(&all, model);
+
+            for file in [by_client, by_time.join("\n"), backwards] {
+                let said = said(file, &Options::default());
+                assert!(said.starts_with("linearizable"), "{model:?} {seed}: {said}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_queue_or_stack_with_two_answers_swapped_is_judged_as_by_trying_every_order() {
+    for seed in 0..1_000 {
+        let model = if seed % 4 < 2 { Model::Queue } else { Model::Stack };
+        let mut all = correct(model, 9, 60, seed);
+        let mut takes = all.iter_mut().filter(|one| !one.adds);
+        if let (Some(one), Some(other)) = (takes.next(), takes.next()) {
+            core::mem::swap(&mut one.value, &mut other.value);
+        }
+        let [.., file] = files(&all, model);
+        let operations = read(&file, model).unwrap().operations;
+        let verdict = crate::check::linearizable::check(&operations, model, u64::MAX).is_linearizable();
+        assert_eq!(verdict, Some(has_order(&all, &[], model, true)), "{file}");
+    }
 }
 
 #[test]

@@ -178,6 +178,8 @@ impl<'a> Checker<'a> {
                 Found::None(failure) => {
                     self.parts[part].verdict = Verdict::No(failure);
                     self.failed = Some(part);
+                    // The other searches never continue, and a second checker may need their memory.
+                    self.checks.clear();
                 }
                 Found::NotYet => {
                     self.used_bytes += check.bytes();

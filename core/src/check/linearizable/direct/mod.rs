@@ -17,12 +17,14 @@ mod stack;
 mod lost;
 mod set;
 mod lock;
+mod ties;
+mod precedence;
 
-use super::blame;
 use super::collection::Collection;
 use super::model::Model;
 use super::operation::{Call, Operation};
 use super::search::{Advance, Found, Search};
+use super::{blame, program_order};
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
@@ -67,7 +69,12 @@ pub(super) fn check<'a>(
         // when a value is added twice.
         _ => {
             let values = values::Values::new(history, indexes, model)?;
-            check_with(&|until| values.order(until))?
+            match check_with(&|until| values.order(until))? {
+                Found::Order(order) if !program_order::is_kept(history, indexes, &order) => {
+                    Found::Order(ties::reorder(history, indexes, model, &order)?)
+                }
+                found => found,
+            }
         }
     }))
 }

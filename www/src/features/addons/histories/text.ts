@@ -1,6 +1,6 @@
 // The text about a history: the verdict, the details of an operation, and the table of all operations.
 
-import { count } from "@splitbrain/shared/format.js";
+import { count, cut } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";
 import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 import { isBad, type Standings } from "../../../model/history.js";
@@ -17,6 +17,11 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
         <p class="said">If the operations take effect one after the other in the order drawn, each between its call and its answer,
           they give exactly these answers.</p>`;
     case "undecided":
+      if (judged.doubt?.initial) {
+        const object = judged.keys.length > 1 ? "each key" : "the register";
+        return html`<p class="verdict">Linearizable if ${object} began with ${cut(judged.doubt.initial, 20)}.</p>
+          <p class="said">If it began empty, no order explains these answers. So the history is not decided.</p>`;
+      }
       return html`<p class="verdict">Not decided.</p>
         <p class="said">${count(judged.steps, "step")} of the search were not enough${
           judged.keys.length > 1 ? `: ${decided} of ${judged.keys.length} keys are decided` : ""

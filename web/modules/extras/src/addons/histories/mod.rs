@@ -14,7 +14,7 @@ use counter::is_counter;
 use drawn::DrawnHistoryAnswers;
 use js_sys::Function;
 use serde::{Deserialize, Serialize};
-use splitbrain::addons::histories::{self, File, Options, jepsen, lines, porcupine};
+use splitbrain::addons::histories::{self, Checked, File, Options, jepsen, lines, porcupine};
 use splitbrain::check::linearizable::{Checker, Failure, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
 use splitbrain_mit::Diagnosis;
@@ -145,7 +145,7 @@ struct JudgedHistory {
     /// What was assumed or passed over when the file was read. Show it with the verdict.
     notes: Vec<String>,
     /// An assumption on which a “no” may rest. It is removed by this `initial`, or by `nilIsUnknown` if that
-    /// is null.
+    /// is null. With “undecided”, the history is linearizable if it began with `initial`, as `keys` show.
     doubt: Option<HistoryDoubt>,
     /// Set if the search reached its limit of memory. If it is stuck, more steps do not help.
     shortage: Option<MemoryShortage>,
@@ -291,15 +291,16 @@ impl History {
         steps: f64,
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<JsValue, JsValue> {
-        let judge = self.run_checker(steps, progress)?;
+        let checked = self.run_checker(steps, progress)?;
+        let judge = &checked.checker;
         let answer = JudgedHistory {
-            verdict: verdict_word(&judge),
+            verdict: verdict_word(&checked),
             steps: judge.steps(),
-            keys: judge.parts().iter().map(|part| judged_key(&judge, part)).collect(),
+            keys: judge.parts().iter().map(|part| judged_key(judge, part)).collect(),
             model: histories::name_of(self.file.model),
-            notes: self.file.notes.clone(),
-            doubt: self.doubt(&judge),
-            shortage: shortage(&judge),
+            notes: checked.notes(),
+            doubt: doubt(&checked),
+            shortage: shortage(judge),
         };
         Ok(to_js(&answer)?)
     }
@@ -328,19 +329,21 @@ impl History {
         draws: bool,
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<JsValue, JsValue> {
-        let (file, judge) = (&self.file, self.run_checker(steps, progress)?);
-        let drawing = draws.then(|| porcupine::write(&file.history.operations, &judge));
+        let file = &self.file;
+        let checked = self.run_checker(steps, progress)?;
+        let judge = &checked.checker;
+        let drawing = draws.then(|| porcupine::write(&file.history.operations, judge));
         Ok(to_js(&HistoryReport {
-            verdict: verdict_word(&judge),
-            text: file.report(&judge),
+            verdict: verdict_word(&checked),
+            text: checked.report(),
             drawing,
             model: histories::name_of(file.model),
             operations: file.history.operations.len() as u32,
             keys: judge.parts().len() as u32,
             steps: judge.steps(),
-            notes: file.notes.clone(),
-            doubt: self.doubt(&judge),
-            shortage: shortage(&judge),
+            notes: checked.notes(),
+            doubt: doubt(&checked),
+            shortage: shortage(judge),
             failure: judge.failed().map(|(_, failure)| self.failure(failure)),
             drawn: file.drawn.clone().map(Into::into),
         })?)
@@ -360,9 +363,10 @@ impl History {
         match form {
             "edn" => Ok(jepsen::write(&self.file.history.operations)),
             "lines" => Ok(lines::write(&self.file.history.operations)),
-            "porcupine" => {
-                Ok(porcupine::write(&self.file.history.operations, &self.run_checker(steps, progress)?))
-            }
+            "porcupine" => Ok(porcupine::write(
+                &self.file.history.operations,
+                &self.run_checker(steps, progress)?.checker,
+            )),
             _ => Err(Code::InvalidArgument.error("a history is written as edn, lines or porcupine").into()),
         }
     }
@@ -398,18 +402,23 @@ impl History {
     /// the verdict. Calls `progress` after each slice of steps. Fails if the file cannot be checked, or if
     /// `progress` or the user's model throws. To stop the check early, the page terminates the worker that
     /// runs it.
-    fn run_checker(&self, steps: f64, progress: &Function) -> Result<Checker<'_>, JsValue> {
+    fn run_checker(&self, steps: f64, progress: &Function) -> Result<Checked<'_>, JsValue> {
         // An obstacle is that a file is empty or has operations that are not understood. The history of a run
         // comes from no file.
         if let Some(why) = self.file.obstacle().filter(|_| self.origins.is_none()) {
             return Err(Code::InvalidFile.error(why).into());
         }
-        let judge = self
-            .own
-            .as_ref()
-            .map_or_else(|| self.file.checker(), |own| Checker::with(&self.file.history.operations, own));
-        // Limits the memory of the search, converted from MiB to bytes.
-        let mut judge = judge.within(self.memory << 20);
+        let bytes = self.memory << 20;
+        let Some(own) = &self.own else {
+            return self.file.check(bytes, |judge| self.advance(judge, steps, progress));
+        };
+        let mut judge = Checker::with(&self.file.history.operations, own).within(bytes);
+        self.advance(&mut judge, steps, progress)?;
+        Ok(Checked::new(&self.file, judge))
+    }
+
+    /// Runs one checker for at most `steps` steps.
+    fn advance(&self, judge: &mut Checker<'_>, steps: f64, progress: &Function) -> Result<(), JsValue> {
         // A value that is not a number becomes zero, and a value that is too large becomes the largest
         // possible number.
         let most_steps = steps as u64;
@@ -419,7 +428,7 @@ impl History {
             // here.
             self.own.iter().try_for_each(Scripted::check)?;
             if is_over || judge.steps() >= most_steps {
-                return Ok(judge);
+                return Ok(());
             }
             let keys = judge.parts().len();
             let decided = judge.parts().iter().filter(|part| part.verdict != Verdict::Undecided).count();
@@ -427,10 +436,6 @@ impl History {
                 [judge.steps() as f64, decided as f64, keys as f64].map(JsValue::from);
             progress.call3(&JsValue::NULL, &steps, &decided, &keys)?;
         }
-    }
-
-    fn doubt(&self, judge: &Checker<'_>) -> Option<HistoryDoubt> {
-        self.file.doubt(judge).map(|doubt| HistoryDoubt { text: doubt.to_string(), initial: doubt.initial() })
     }
 
     fn failure(&self, Failure { blamed, unplaced, .. }: &Failure) -> HistoryFailure {
@@ -470,6 +475,10 @@ impl History {
     }
 }
 
+fn doubt(checked: &Checked<'_>) -> Option<HistoryDoubt> {
+    checked.doubt().map(|doubt| HistoryDoubt { text: doubt.to_string(), initial: doubt.initial() })
+}
+
 fn shortage(judge: &Checker<'_>) -> Option<MemoryShortage> {
     judge.shortage().map(|shortage| MemoryShortage { text: shortage.to_string(), stuck: shortage.is_stuck })
 }
@@ -485,8 +494,8 @@ fn model_named(name: &str) -> Result<Model, JsError> {
 
 /// Returns the checker's verdict as the word that the page expects: `yes` (linearizable), `no` or
 /// `undecided`.
-fn verdict_word(judge: &Checker<'_>) -> &'static str {
-    match judge.is_linearizable() {
+fn verdict_word(checked: &Checked<'_>) -> &'static str {
+    match checked.is_linearizable() {
         Some(true) => "yes",
         Some(false) => "no",
         None => "undecided",

@@ -127,11 +127,19 @@ exec "${process.execPath}" ${SHORT_RUN} "${join(folder, "node_modules/.bin/split
   return bin;
 }
 
+/** Changes the one exit code that was corrected: a history that fails only by the assumed nil is undecided. */
+function correctExitCode(script: string): void {
+  const released = ":f :read :value 1}' | ends_with 1 splitbrain check";
+  const corrected = ":f :read :value 1}' | ends_with 2 splitbrain check";
+  writeFileSync(script, readFileSync(script, "utf8").replace(released, corrected));
+}
+
 keepsWorking("a shell script finds every command, flag and exit code", (release) => {
   const { has, unpack } = release;
   const examples = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "outside/debug");
   const cwd = scratch();
   unpack("programs", cwd);
+  correctExitCode(join(cwd, "commands.sh"));
   if (has("logs")) unpack("logs", join(cwd, "logs"));
   const places = [commandFolder(), examples, addLabs(cwd, release)].join(":");
   run(["env", `PATH=${places}`, "bash", "commands.sh"], cwd);

@@ -106,7 +106,10 @@ impl Logs {
     /// Returns true if there is more to do.
     pub fn advance(&mut self, bytes: usize) -> bool {
         let (mut line, mut tokens, mut left) = (Line::default(), Tokens::default(), bytes.max(1));
-        for (file, index) in self.files.iter_mut().zip(0..) {
+        // Servers and groups are numbered as they are met, which must not depend on the order of the files.
+        let mut by_name: Vec<(&mut File, u32)> = self.files.iter_mut().zip(0..).collect();
+        by_name.sort_by(|(one, _), (other, _)| one.name.cmp(&other.name));
+        for (file, index) in by_name {
             while !file.is_read() {
                 if left == 0 {
                     return true;

@@ -3,6 +3,7 @@
 use super::compact::{Compact32, Compact64};
 use super::disorder::Disorders;
 pub use super::location::Location;
+use std::collections::BTreeMap;
 
 /// What happened, as far as one line tells it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -249,9 +250,9 @@ pub struct Part {
     pub strangers: Vec<String>,
     /// The facts in corrected order. Those of one server are in the order in which it wrote them.
     pub facts: Vec<Fact>,
-    /// The time of the first fact in microseconds since 1970, in the time zone of the first file. Lines
-    /// without a date are on the first day of 1970, and lines without a year in 2000. `None` if the lines
-    /// tell no time of day.
+    /// The time of the first fact in microseconds since 1970, in the time zone of the first file by name.
+    /// Lines without a date are on the first day of 1970, and lines without a year in 2000. `None` if the
+    /// lines tell no time of day.
     pub origin: Option<i64>,
     /// True if the lines tell the time.
     pub has_clock: bool,
@@ -266,6 +267,10 @@ pub struct Part {
     pub(crate) false_leaders: usize,
     /// For each server, the microseconds for which its log goes on after its last fact.
     pub(crate) tails: Vec<u64>,
+    /// The largest number of voters that a line lists.
+    pub(crate) listed_voters: Option<usize>,
+    /// The servers that a line lists as non-voters, each with the time of its promotion, if any.
+    pub(crate) non_voters: BTreeMap<u32, Option<u64>>,
     /// True if the same file has an earlier test, whose servers may still write.
     pub follows_a_test: bool,
     /// True if several tests may have run at once.

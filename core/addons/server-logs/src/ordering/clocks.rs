@@ -100,9 +100,12 @@ pub(crate) fn correct(
     let mut told = if shifts.is_empty() {
         format!("The clocks agree with the {votes}, and were left as they are.")
     } else {
-        format!("The clocks differ: {}, which is the least that the {votes} demand.", list(moves))
+        format!(
+            "The clocks differ: {}, which is the least that the {votes} demand.",
+            list(moves.collect::<BTreeSet<String>>())
+        )
     };
-    let loose = loose(&clocks, &limits);
+    let loose = loose(&clocks, &limits, files);
     if !loose.is_empty() {
         told += &format!(
             " Too few messages tie {} to the others in both directions, so its order against them may be wrong.",
@@ -135,13 +138,16 @@ fn shifts(limits: &Limits, clocks: usize, way: i64) -> Option<BTreeMap<u32, i64>
 }
 
 /// Returns the clocks outside the largest set in which messages go both ways between neighbours.
-fn loose(clocks: &BTreeSet<u32>, limits: &Limits) -> Vec<u32> {
+fn loose(clocks: &BTreeSet<u32>, limits: &Limits, files: &[File]) -> Vec<u32> {
     let pairs =
         limits.keys().filter(|(a, b)| limits.contains_key(&(*b, *a))).map(|&(a, b)| BTreeSet::from([a, b]));
     let roots = joined(&clocks.iter().map(|&clock| BTreeSet::from([clock])).chain(pairs).collect::<Vec<_>>());
     let roots = &roots[..clocks.len()];
-    let largest = roots.iter().rev().max_by_key(|root| roots.iter().filter(|other| other == root).count());
-    clocks.iter().zip(roots).filter(|(_, root)| Some(*root) != largest).map(|(clock, _)| *clock).collect()
+    let mut by_name: Vec<(&u32, &u32)> = clocks.iter().zip(roots).collect();
+    by_name.sort_by_key(|(clock, _)| &files[**clock as usize].name);
+    let size = |root: &&u32| roots.iter().filter(|other| other == root).count();
+    let largest = by_name.iter().rev().map(|(_, root)| *root).max_by_key(size);
+    by_name.into_iter().filter(|(_, root)| Some(*root) != largest).map(|(clock, _)| *clock).collect()
 }
 
 /// Says how lines without a common clock were put in order.

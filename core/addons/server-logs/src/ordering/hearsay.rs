@@ -5,6 +5,9 @@
 use crate::model::fact::{Fact, Kind, Message, Part, Role};
 use std::collections::BTreeMap;
 
+/// A candidate times out within so many microseconds. After a longer silence, its win may have been cut out.
+const MAX_CANDIDACY: u64 = 30_000_000;
+
 /// A server and a term.
 type ServerTerm = (u32, u64);
 
@@ -57,7 +60,12 @@ fn own_accounts(part: &Part) -> BTreeMap<ServerTerm, bool> {
     let mut has_led = BTreeMap::new();
     let mut latest_facts = vec![None::<&Fact>; part.servers.len()];
 
-    for fact in part.facts.iter().filter(|fact| fact.role.is_some() || fact.kind == Kind::Votes) {
+    for fact in part
+        .facts
+        .iter()
+        .filter(|fact| fact.role.is_some() || matches!(fact.kind, Kind::Votes | Kind::LosesQuorum))
+    {
+        // A lost quorum shows a reign whose win may have been cut out, so it hides the role before it.
         let previous = latest_facts[fact.server as usize].replace(fact);
         let Some(term) = fact.term else { continue };
         if fact.role == Some(Role::Leader) {
@@ -78,7 +86,8 @@ fn own_accounts(part: &Part) -> BTreeMap<ServerTerm, bool> {
         }
 
         // A candidate that moves on without logging a win has lost its election.
-        let was_candidate = previous.is_some_and(|previous| previous.kind == Kind::Stands);
+        let was_candidate = previous
+            .is_some_and(|previous| previous.kind == Kind::Stands && fact.at - previous.at <= MAX_CANDIDACY);
         if shows_wins
             && was_candidate
             && let Some(old_term) = old_term

@@ -7,7 +7,7 @@ use super::hearsay;
 use super::messages::{self, FactIndex};
 use super::stream::{self, Stream};
 use super::timed::Timed;
-use crate::model::fact::{Location, Part};
+use crate::model::fact::{Fact, Kind, Location, Message, Part};
 use crate::reading::file::File;
 use crate::reading::stamp::{Calendar, DAY};
 use std::cmp::Reverse;
@@ -15,6 +15,9 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 
 /// The distance between facts without a clock, in microseconds.
 const STEP: u64 = 1000;
+
+/// So many warnings are searched for the step that follows them.
+const MAX_WARNINGS: usize = 32;
 
 /// The facts of a part, server after server. They stay in this one list until they are the part's, since a
 /// copy would double the memory.
@@ -63,13 +66,17 @@ impl<'a> Streams<'a> {
         stream::complete(stream);
     }
 
-    /// Gives the part its facts.
-    pub(crate) fn arrange(mut self) {
+    /// Gives the part its facts, and returns the time of the first.
+    pub(crate) fn arrange(mut self) -> i64 {
         let order = self.order();
         let Streams { part, files, shifts, mut facts, .. } = self;
         permute(&mut facts, order);
         let first = facts.first().map_or(0, |timed| timed.time);
-        let reading = shifts.keys().next().map(|&file| &files[file as usize].reading);
+        let reading = shifts
+            .keys()
+            .map(|&file| &files[file as usize])
+            .min_by_key(|file| &file.name)
+            .map(|file| &file.reading);
         let dated = reading.filter(|reading| part.has_clock && reading.calendar != Some(Calendar::Elapsed));
         part.origin = dated.map(|reading| first + reading.ahead);
         let mut latest = first;
@@ -82,6 +89,7 @@ impl<'a> Streams<'a> {
         part.facts.shrink_to_fit();
         hearsay::drop_false_leaders(part);
         messages::link(&mut part.facts);
+        first
     }
 
     /// Corrects the clocks, and returns the indexes of the facts in the order of their times.
@@ -101,7 +109,8 @@ impl<'a> Streams<'a> {
             part.clocks = clocks::without(used, ties.len());
             streams.iter_mut().for_each(|stream| time_by_terms(stream, used > 1));
         }
-        merge(&streams, &self.starts, &ties, files)
+        let by_terms = used > 1 || (part.has_clock && has_misplaced_win(&streams, files));
+        merge(&streams, &self.starts, &ties, files, by_terms)
     }
 }
 
@@ -128,22 +137,70 @@ fn time_by_terms(stream: &mut [Timed], has_several_files: bool) {
     }
 }
 
-/// Merges the streams by time. The effect of a tie waits for its cause, unless all streams wait.
+/// Returns true if the lines of one file are not in the order of the events, as after `cat *.log`: of two
+/// wins with one time stamp, the later term comes first.
+fn has_misplaced_win(streams: &[&mut [Timed]], files: &[File]) -> bool {
+    let facts = streams.iter().flat_map(|stream| stream.iter());
+    let mut wins: Vec<&Timed> =
+        facts.filter(|timed| timed.fact.kind == Kind::Leads && timed.fact.term.is_some()).collect();
+    wins.sort_by_key(|win| (win.time, position(win.fact.place, files)));
+    wins.windows(2).any(|pair| pair[0].time == pair[1].time && pair[0].fact.term > pair[1].fact.term)
+}
+
+/// Returns a key that sorts lines as they were written, and files by their names.
+fn position(Location { file, line }: Location, files: &[File]) -> (&str, u32) {
+    let file = &files[file as usize];
+    (&file.name, if file.layout.direction.is_reversed() { !line } else { line })
+}
+
+/// The stages of a term, in their order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Stage {
+    Candidacy,
+    Voting,
+    Win,
+    Reign,
+    Timeout,
+}
+
+/// Returns a fact's logical time, which orders facts with equal time stamps. A fact without a term has none,
+/// and so stays right after its server's previous fact.
+fn logical_time(fact: &Fact) -> Option<(u64, Stage)> {
+    let stage = match fact.kind {
+        Kind::Stands => Stage::Candidacy,
+        Kind::Leads => Stage::Win,
+        Kind::Follows if fact.other.is_some() => Stage::Reign,
+        Kind::Receives if fact.message == Some(Message::Append) => Stage::Reign,
+        Kind::TimesOut | Kind::LosesQuorum => Stage::Timeout,
+        _ => Stage::Voting,
+    };
+    // A pre-vote carries a term that has not begun.
+    let is_pre_vote = matches!(fact.message, Some(Message::PreVote | Message::PreVoteReply));
+    let term = fact.term.max(fact.message_term.get().filter(|_| !is_pre_vote))?;
+    Some((term, stage))
+}
+
+/// Merges the streams by time, then by logical time if `by_terms` is true, and then by position.
+/// The effect of a tie waits for its cause, unless all streams wait.
 fn merge(
     streams: &[&mut [Timed]],
     starts: &[usize],
     ties: &[(FactIndex, FactIndex)],
     files: &[File],
+    by_terms: bool,
 ) -> Vec<u32> {
-    let position = |Location { file, line }| {
-        (file, if files[file as usize].layout.direction.is_reversed() { !line } else { line })
-    };
     let mut causes: BTreeMap<FactIndex, FactIndex> =
         ties.iter().map(|&(cause, effect)| (effect, cause)).collect();
     let head = |spot: FactIndex| {
-        streams[spot.stream]
-            .get(spot.index)
-            .map(|timed| Reverse((timed.time, position(timed.fact.place), spot)))
+        let Timed { fact, time, .. } = streams[spot.stream].get(spot.index)?;
+        // A warning stays with the step that follows it, as when a paused leader wakes up after an election.
+        let mut simultaneous = streams[spot.stream][spot.index..]
+            .iter()
+            .take(MAX_WARNINGS)
+            .take_while(|next| next.time == *time);
+        let step = simultaneous.find(|next| next.fact.term.is_some() || !next.fact.kind.is_warning());
+        let logical = step.filter(|_| by_terms).and_then(|step| logical_time(&step.fact));
+        Some(Reverse((*time, logical, position(fact.place, files), spot)))
     };
     let mut ready: BinaryHeap<_> =
         (0..streams.len()).filter_map(|stream| head(FactIndex { stream, index: 0 })).collect();
@@ -151,7 +208,7 @@ fn merge(
     let (mut done, mut order) =
         (vec![0; streams.len()], Vec::with_capacity(streams.iter().map(|stream| stream.len()).sum()));
     loop {
-        let Some(Reverse((_, _, spot))) = ready.pop() else {
+        let Some(Reverse((.., spot))) = ready.pop() else {
             let Some((_, stuck)) = waiting.pop_first() else { return order };
             ready.extend(stuck.into_iter().filter_map(head));
             continue;

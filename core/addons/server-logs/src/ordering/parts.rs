@@ -12,6 +12,7 @@ use crate::reading::names::{Name, Names, is_number};
 use crate::reading::patterns::{Dialect, FORMATS};
 use crate::reading::raw_fact::RawFact;
 use crate::reading::reader::Run;
+use crate::reading::voters::Configuration;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What sets a part apart.
@@ -165,6 +166,7 @@ impl PartBuilder<'_> {
             servers: shown.into_iter().map(|(text, _)| text).collect(),
             ..Part::default()
         };
+        let configurations = self.configurations(key, &used, &written);
         let mut strangers = Vec::new();
         let total = written.values().flat_map(BTreeMap::values).map(Vec::len).sum();
         let mut streams = Streams::new(&mut part, self.files, &firsts, total);
@@ -173,9 +175,49 @@ impl PartBuilder<'_> {
             streams
                 .add(self.raw_facts(&own).map(|raw| self.timed(&raw, who, &indexes, &mut strangers)), format);
         }
-        streams.arrange();
+        let start = streams.arrange();
+        part.listed_voters = configurations.iter().map(|configuration| configuration.voters).max();
+        part.non_voters = self.non_voters(&configurations, &indexes, start);
         part.strangers = strangers.into_iter().map(|name| self.servers.shown(name, self.names)).collect();
         part
+    }
+
+    /// Returns the lists of members that the part's servers logged, oldest first. Lists are read without
+    /// their group, so a group has none.
+    fn configurations(&self, key: Key, files: &BTreeSet<usize>, written: &Written) -> Vec<&Configuration> {
+        let mut all = Vec::new();
+        for &file in files.iter().filter(|_| key.group.is_none()) {
+            let is_own = |list: &&Configuration| match self.servers.writer((file, list.host), None, list.time)
+            {
+                Some(who) => {
+                    written.contains_key(&who) && self.servers.cluster(who, list.time) == key.cluster
+                }
+                None => key.cluster.is_none(),
+            };
+            all.extend(self.run(file, key.run).configurations.iter().filter(is_own));
+        }
+        all.sort_by_key(|list| (list.time, list.voters, list.non_voters.len()));
+        all
+    }
+
+    /// Returns the value of [`Part::non_voters`]. `start` is the time of the part's first fact.
+    fn non_voters(
+        &self,
+        configurations: &[&Configuration],
+        indexes: &BTreeMap<Name, u32>,
+        start: i64,
+    ) -> BTreeMap<u32, Option<u64>> {
+        let mut promotions: BTreeMap<u32, Option<u64>> = BTreeMap::new();
+        for list in configurations {
+            // Each is promoted now, unless this list has it as a non-voter again.
+            for promotion in promotions.values_mut() {
+                promotion.get_or_insert((list.time - start).max(0) as u64);
+            }
+            let servers =
+                list.non_voters.iter().filter_map(|&name| indexes.get(&self.servers.named(name, list.time)));
+            promotions.extend(servers.map(|&server| (server, None)));
+        }
+        promotions
     }
 
     fn raw_facts(&self, indexes: &BTreeMap<usize, Vec<u32>>) -> impl Iterator<Item = RawFact> {

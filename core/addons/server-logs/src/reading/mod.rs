@@ -22,6 +22,7 @@ pub(crate) mod errors;
 pub(crate) mod startup;
 pub(crate) mod raw_fact;
 mod packed;
+pub(crate) mod voters;
 mod matched_line;
 pub(crate) mod reader;
 mod damage;

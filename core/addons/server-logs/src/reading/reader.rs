@@ -16,6 +16,7 @@ use super::stamp::{Calendar, DAY, SECOND, Stamp};
 use super::startup::Startups;
 use super::text::checksum;
 use super::tokens::Tokens;
+use super::voters::Configuration;
 use crate::model::fact::{Fact, Kind, Location};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -35,6 +36,7 @@ pub(crate) struct Run {
     pub(crate) follows_a_test: bool,
     /// True if `go test` has said that a test goes on beside others.
     pub(crate) is_parallel: bool,
+    pub(crate) configurations: Vec<Configuration>,
     has_facts: bool,
 }
 
@@ -137,6 +139,7 @@ impl Reading {
         let joined = self.context.joined(line, &patterns.user);
         let (line, tokens) = joined.as_ref().map_or((line, tokens), |(line, tokens)| (line, tokens));
         self.read_names(line, tokens, patterns, names);
+        self.run.configurations.extend(Configuration::of(line, self.time(), names));
         let mut denied = None;
         let mut found = patterns.find(&line.text, tokens, &mut denied);
         if let Some(intact) = line.intact {

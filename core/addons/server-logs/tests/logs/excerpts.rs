@@ -8,7 +8,8 @@ fn a_server_whose_log_has_ended_may_have_led_a_skipped_term() {
     let script = format!("{LED}; 10 n1 yields; 90 n2 stands 7; 91 n2 wins 7");
     assert_eq!(outages(&run(&script)), ["n1, an unknown time, unknown, open", "n2, at least 1 s, unknown"]);
     let whole = format!("{script}; 92 n1 follows n2 in 7; 92 n3 follows n2 in 7");
-    assert_eq!(outages(&run(&whole)), ["cluster, 81 s, unknown"]);
+    assert_eq!(outages(&run(&whole)), outages(&run(&script)), "the lines of term 6 may have been cut out");
+    assert_eq!(outages(&run(&whole.replace("yields", "yields; 11 n2 stands 6"))), ["cluster, 81 s, unknown"]);
 }
 
 #[test]

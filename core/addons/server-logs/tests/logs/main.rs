@@ -13,6 +13,8 @@ mod traps;
 mod doubts;
 mod incidents;
 mod ongoing;
+mod assumptions;
+mod simulated;
 mod hearsay;
 mod errors;
 mod hashicorp;

@@ -56,7 +56,7 @@ crossing! {
     "LogAlert"
     /// A fault that no property covers, such as separate clusters that lead at once.
     pub struct Alert {
-        /// The kind of fault: `separate-clusters`, `shared-id` or `wrong-cluster`.
+        /// The kind of fault: `separate-clusters`, `shared-id`, `wrong-cluster` or `failed-start`.
         pub id: String,
         /// What to do about it.
         pub advice: String,

@@ -2,8 +2,8 @@
 
 use super::gaps::{Gap, MAX_DETECTION};
 use super::reasons::Reason;
-use super::stretch::names_a_loss;
-use super::timeline::{Timeline, leader_in};
+use super::signs::{leader_in, names_a_loss};
+use super::timeline::Timeline;
 use super::{SECOND, places};
 use crate::model::fact::{Detail, Fact, Kind, Message, Part};
 use crate::model::prose::{list, times};
@@ -159,6 +159,7 @@ impl<'a> Evidence<'a> {
             || self.part.between(later[0], start) > SECOND
             || self.gap.exit.is_some_and(|exit| exit < start)
             || self.leader_returns()
+            || (self.gap.until < start && leader_in(self.part.fact(self.gap.until)) == self.gap.leader)
         {
             return None;
         }
@@ -266,10 +267,13 @@ impl<'a> Evidence<'a> {
         facts.retain(|&index| {
             self.part.fact(index).kind == Kind::TimesOut && (!has_resigned || index < self.gap.from)
         });
+        let lost = self.part.servers.iter().position(|name| Some(name.as_str()) == self.lost_leader());
+        let may_miss = |&index: &u32| self.timeline.may_miss(index, lost.map(|lost| lost as u32));
         if !facts.is_empty() {
+            facts.retain(may_miss);
             let leader = leader.as_deref().unwrap_or("a leader");
             let sentence = format!("{} heard no heartbeat from {leader} in time.", self.writers(&facts));
-            return Some(Explanation { reason, basis: Logged, sentence, facts });
+            return (!facts.is_empty()).then_some(Explanation { reason, basis: Logged, sentence, facts });
         }
         let campaign =
             self.at_onset(0).find(|&index| matches!(self.part.fact(index).kind, Kind::Stands | Kind::Probes));
@@ -277,8 +281,9 @@ impl<'a> Evidence<'a> {
         let is_prompt = self.leaders_next_facts().first().is_some_and(|&next| {
             self.part.fact(next).kind == Kind::Follows && self.part.between(self.gap.from, next) < SECOND / 20
         });
-        let campaign =
-            campaign.filter(|&line| !has_resigned && !is_prompt && !self.timeline.is_sudden(line))?;
+        let campaign = campaign
+            .filter(may_miss)
+            .filter(|&line| !has_resigned && !is_prompt && !self.timeline.is_sudden(line))?;
         let sentence = format!(
             "{} began to campaign, so it probably heard no heartbeat from {}.",
             self.writer(campaign),
@@ -309,6 +314,10 @@ impl<'a> Evidence<'a> {
         }
         let ((server, reason), mut facts) = failed.into_iter().rev().max_by_key(|(_, facts)| facts.len())?;
 
+        if let Some(explanation) = self.rising_terms(server) {
+            return Some(explanation);
+        }
+
         // The last round counts too, unless the server wins, but its result may come after the last line.
         let kind = if reason == Reason::FailedPreVotes { Kind::Probes } else { Kind::Stands };
         let has_won = self.gap.is_closed && leader_in(self.part.fact(self.gap.until)) == Some(server);
@@ -333,6 +342,28 @@ impl<'a> Evidence<'a> {
         let sentence = format!("{} {what} {}{result}{asked}.", self.part.server(server), times(facts.len()));
         let is_logged = facts.iter().all(|&index| self.part.fact(index).kind == Kind::ProbeFails);
         Some(Explanation { reason, basis: if is_logged { Logged } else { Inferred }, sentence, facts })
+    }
+
+    /// Tells of elections that cannot be counted, because their lines are missing.
+    fn rising_terms(&self, server: u32) -> Option<Explanation> {
+        let own = self.timeline.own(server, self.gap.from..self.gap.until + 1).iter().copied();
+        let mut candidacies = own.filter(|&index| self.part.fact(index).kind == Kind::Stands);
+        let first = candidacies.next()?;
+        let last = candidacies
+            .next_back()
+            .filter(|&last| self.timeline.silences.has_campaign(self.part, server, first, last))?;
+        let sentence = format!(
+            "{} went from term {} to term {}, so it probably kept standing for election where lines are missing.",
+            self.part.server(server),
+            self.part.fact(first).term?,
+            self.part.fact(last).term?
+        );
+        Some(Explanation {
+            reason: Reason::FailedElections,
+            basis: Inferred,
+            sentence,
+            facts: vec![first, last],
+        })
     }
 
     fn unreachable_peers(&self) -> Option<Explanation> {

@@ -21,7 +21,7 @@ impl Down {
         if !timeline.part.has_clock {
             return down;
         }
-        for &server in timeline.writers.iter().filter(|server| !running.contains(server)) {
+        for &server in timeline.voters.named.iter().filter(|server| !running.contains(server)) {
             let evidence = match final_shutdown(timeline, server) {
                 Some(shutdown) => vec![shutdown],
                 None => failures_to_reach(timeline, server, noticed, running),
@@ -42,11 +42,12 @@ impl Down {
 
     pub(super) fn describe(&self, timeline: &Timeline) -> String {
         let part = timeline.part;
+        let (were, have) = if self.servers.len() == 1 { ("was", "has") } else { ("were", "have") };
         let state = if self.facts.iter().all(|&index| part.fact(index).kind == Kind::Stops) {
-            "were shut down".into()
+            format!("{were} shut down")
         } else {
             let error = part.connection_error(&self.facts).map(|error| format!(" ({error})"));
-            format!("have stopped logging and cannot be reached{}", error.unwrap_or_default())
+            format!("{have} stopped logging and cannot be reached{}", error.unwrap_or_default())
         };
         let names = list(self.servers.iter().map(|&server| part.server(server)));
         format!("{names}, {} of {} servers, {state}", self.servers.len(), timeline.size())

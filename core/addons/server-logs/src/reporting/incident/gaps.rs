@@ -3,7 +3,8 @@
 
 use super::SECOND;
 use super::down::Down;
-use super::stretch::{End, MAX_SILENCE, Search, Stretch};
+use super::signs::MAX_SILENCE;
+use super::stretch::{End, Search, Stretch};
 use super::timeline::Timeline;
 use crate::model::fact::{Kind, Message, Part};
 use std::collections::{BTreeMap, BTreeSet};
@@ -78,8 +79,7 @@ impl Gap {
 /// Returns the periods in the order of their beginnings.
 pub(super) fn find(timeline: &Timeline) -> Vec<Gap> {
     let mut gaps = Vec::new();
-    for reign in 0..=timeline.reigns.len() {
-        let stretch = Stretch::before(timeline, reign);
+    for stretch in Stretch::all(timeline) {
         let whole = of_cluster(timeline, &stretch);
         let mut ends = BTreeMap::new();
         for search in &stretch.searches {
@@ -155,7 +155,9 @@ fn of_server(timeline: &Timeline, stretch: &Stretch, search: &Search) -> Gap {
         leader: stretch.leader.filter(|_| stretch.exit.is_none_or(is_recent)),
         exit: stretch.exit.filter(|&exit| exit <= from && is_recent(exit)),
         start: search.start.filter(is_fresh),
-        is_inferred: part.guessed.is_some() || part.has_cut_lines,
+        is_inferred: part.guessed.is_some()
+            || part.has_cut_lines
+            || timeline.silences.has_campaign(part, search.server, from, search.last),
     }
 }
 
@@ -180,7 +182,9 @@ fn of_cluster(timeline: &Timeline, stretch: &Stretch) -> Option<Gap> {
         End::Interrupted => stretch.last_sign < Some(search.last),
         End::Lapsed | End::Found(_) => false,
     };
-    let searches: Vec<&Search> = stretch.searches.iter().filter(is_lasting).collect();
+    let is_voter = |server: u32| timeline.voters.includes(server, part.fact(until).at);
+    let searches: Vec<&Search> =
+        stretch.searches.iter().filter(is_lasting).filter(|search| is_voter(search.server)).collect();
     let (from, onset) = beginning(timeline, stretch, &searches).filter(|(from, _)| *from <= until)?;
     let absent = stretch.views.iter().filter(|(_, view)| {
         view.absence.is_some_and(|absence| match part.fact(absence).kind {
@@ -188,7 +192,8 @@ fn of_cluster(timeline: &Timeline, stretch: &Stretch) -> Option<Gap> {
             _ => absence >= from && stretch.next.is_some(),
         })
     });
-    let mut witnesses: BTreeSet<u32> = absent.map(|(&server, _)| server).collect();
+    let mut witnesses: BTreeSet<u32> =
+        absent.map(|(&server, _)| server).filter(|&server| is_voter(server)).collect();
     witnesses.extend(searches.iter().map(|search| search.server));
     let ongoing = || searches.iter().filter(|search| goes_on(timeline, stretch, search));
     let running: Vec<u32> = ongoing().map(|search| search.server).collect();
@@ -201,6 +206,7 @@ fn of_cluster(timeline: &Timeline, stretch: &Stretch) -> Option<Gap> {
     let terms = stretch.term.zip(win.and_then(|win| win.term));
     let is_next_term = terms.is_some_and(|(old, new)| old.checked_add(1) == Some(new));
     let has_all_logs = win.is_some()
+        && !timeline.silences.cuts.contains(&stretch.facts.start)
         && timeline.complete_from.is_some_and(|complete| complete <= from)
         && !may_lack_a_reign(timeline, stretch, from, until);
     let is_watched = searches.first().is_some_and(|first| part.between(from, first.first) <= MAX_DETECTION);
@@ -249,6 +255,15 @@ fn may_lack_a_reign(timeline: &Timeline, stretch: &Stretch, from: u32, until: u3
     has_room && timeline.writers.iter().any(|&server| timeline.own(server, until..u32::MAX).is_empty())
 }
 
+/// Returns true if other servers miss the leader before the writer of `first` times out again. All followers
+/// of a failed leader do, so otherwise that writer was cut off.
+fn is_confirmed_soon(timeline: &Timeline, first: u32, confirmed: u32) -> bool {
+    let part = timeline.part;
+    let own = timeline.own(part.fact(first).server, first..confirmed);
+    let rounds = |kind| own.iter().filter(|&&index| part.fact(index).kind == kind).count();
+    part.between(first, confirmed) <= MAX_DETECTION && rounds(Kind::Stands) < 2 && rounds(Kind::Probes) < 2
+}
+
 /// Returns the first fact that shows the cluster without a working leader.
 fn beginning(timeline: &Timeline, stretch: &Stretch, searches: &[&Search]) -> Option<(u32, Onset)> {
     let part = timeline.part;
@@ -259,13 +274,14 @@ fn beginning(timeline: &Timeline, stretch: &Stretch, searches: &[&Search]) -> Op
     let Some(leader) = stretch.leader else {
         let first = searches.first().map(|search| search.first).or(stretch.next.map(|next| next.first))?;
         let starts = stretch.views.values().filter_map(|view| view.start);
+        let starts = starts.filter(|&start| timeline.voters.named.contains(&part.fact(start).server));
         let starts: Vec<u32> = starts.filter(|&start| part.between(start, first) <= MAX_SILENCE).collect();
         if starts.len() >= timeline.majority() {
             return Some((starts.into_iter().fold(first, u32::min), Onset::Unknown));
         }
         // One server may have been cut off for long, while the others had a leader.
         let confirmed = deserted.or(stretch.next.map(|next| next.first))?;
-        let near = searches.iter().find(|search| part.between(search.first, confirmed) <= MAX_DETECTION);
+        let near = searches.iter().find(|search| is_confirmed_soon(timeline, search.first, confirmed));
         return near.map(|search| (search.first, Onset::Unknown));
     };
     let resigned =
@@ -286,8 +302,11 @@ fn beginning(timeline: &Timeline, stretch: &Stretch, searches: &[&Search]) -> Op
     // A follower that misses the leader long before the others do was cut off.
     let running = searches.iter().filter(|search| search.start.is_none() && search.server != leader);
     let confirmed = running.take(timeline.majority()).last().map_or(0, |search| search.first);
-    let noticed = searches.iter().map(|search| search.first).find(|&first| {
-        part.between(first, confirmed) <= MAX_DETECTION
+    let missing = searches
+        .iter()
+        .filter(|search| search.start.is_some() || timeline.may_miss(search.first, Some(leader)));
+    let noticed = missing.map(|search| search.first).find(|&first| {
+        is_confirmed_soon(timeline, first, confirmed)
             && stretch.last_sign.is_none_or(|sign| part.between(first, sign) < SECOND)
     });
     let noticed =

@@ -3,8 +3,7 @@
 
 use super::gaps::{Gap, MAX_DETECTION, Onset};
 use super::reasons::Reason;
-use super::stretch::{MAX_SILENCE, names_a_loss};
-use super::timeline::leader_in;
+use super::signs::{MAX_SILENCE, leader_in, names_a_loss};
 use super::{Analysis, SECOND};
 use crate::model::fact::{Kind, Part};
 use crate::model::report::Length;
@@ -33,7 +32,7 @@ impl Analysis<'_> {
         let (least, most, likely) = (gap.length(self.part), self.most(gap), self.likely(gap, reason));
         let shortest = self.clock.length(least);
         let text = match (likely, most) {
-            (Some(likely), _) => format!("about {}", self.clock.length(likely)),
+            (Some(likely @ 1000..), _) => format!("about {}", self.clock.length(likely)),
             (_, Some(most)) if most - least < SECOND / 10 => shortest,
             _ if self.is_noticed_late(gap, reason) && least < 1000 => "about one election timeout".into(),
             _ if self.is_noticed_late(gap, reason) => format!("{shortest} plus about one election timeout"),
@@ -54,6 +53,12 @@ impl Analysis<'_> {
             .server
             .map_or("The cluster had".into(), |server| format!("{} knew", self.part.server(server)));
         let end = if gap.is_closed { "" } else { "; no understood line shows the end" };
+        let is_cut = gap
+            .witnesses
+            .iter()
+            .any(|&server| self.timeline.silences.has_campaign(self.part, server, gap.from, gap.until));
+        let end =
+            if is_cut { format!("; missing lines may hide a brief leadership{end}") } else { end.into() };
         let span = self.clock.span(gap.from, gap.until);
         let Some(length) =
             length.filter(|length| length.least >= 1000 || length.most.or(length.likely).is_some())
@@ -67,7 +72,7 @@ impl Analysis<'_> {
                 self.clock.text(sign)
             ),
             _ if length.likely.is_some() => format!(
-                "{who} no leader for {}. The lines show it {span}, but not its beginning.",
+                "{who} no leader for {}. The lines show it {span}, but not its beginning{end}.",
                 length.text
             ),
             _ => format!("{who} no leader for {}, {span}{end}.", length.text),

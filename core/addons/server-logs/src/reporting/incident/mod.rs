@@ -5,6 +5,9 @@
 //! (`gaps`). The lines around it give its cause (`causes`). Each fact is visited a fixed number of times, and
 //! the size of the report is bounded.
 
+mod signs;
+mod voters;
+mod silences;
 mod timeline;
 mod stretch;
 mod down;

@@ -1,16 +1,13 @@
 //! What each server saw from one leader's first line to the next leader's.
 
 use super::SECOND;
-use super::timeline::{Reign, Timeline, leader_in};
+use super::signs::{MAX_SILENCE, leader_in, names_a_loss};
+use super::timeline::{Reign, Timeline};
 use crate::model::fact::{Fact, Kind, Message, Part, Role};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A server without a leader campaigns once in each election timeout, which is at most 20 s by default
-/// (TiKV). After a longer silence it may have had a leader: many programs do not log that they found one.
-pub(super) const MAX_SILENCE: u64 = 30 * SECOND;
-
-/// The same limit for a server that logs no campaigns, as in NATS.
+/// Replaces [`MAX_SILENCE`] for a server that logs no campaigns, as in NATS.
 const MAX_SILENCE_WITHOUT_CAMPAIGNS: u64 = 600 * SECOND;
 
 /// A time in which one server knew no leader.
@@ -43,6 +40,7 @@ pub(super) enum End {
 
 pub(super) struct Stretch<'a> {
     part: &'a Part,
+    timeline: &'a Timeline<'a>,
     pub(super) facts: Range<u32>,
     pub(super) leader: Option<u32>,
     pub(super) term: Option<u64>,
@@ -56,7 +54,6 @@ pub(super) struct Stretch<'a> {
     pub(super) views: BTreeMap<u32, View>,
     /// True if a server loses a leader that no line has shown to win.
     pub(super) has_hidden_leader: bool,
-    names_leaders: bool,
     /// True if it begins with the leader's own line about its win.
     is_won: bool,
 }
@@ -74,12 +71,22 @@ pub(super) struct View {
 }
 
 impl<'a> Stretch<'a> {
-    /// Reads the facts that lead up to the reign with this index, or to the end of the logs.
-    pub(super) fn before(timeline: &Timeline<'a>, reign: usize) -> Stretch<'a> {
+    /// Divides the facts at each new leader and at each cut.
+    pub(super) fn all(timeline: &'a Timeline) -> impl Iterator<Item = Stretch<'a>> {
+        let mut borders = vec![(0, None)];
+        borders.extend(timeline.silences.cuts.iter().map(|&cut| (cut, None)));
+        borders.extend(timeline.reigns.iter().map(|&reign| (reign.first, Some(reign))));
+        borders.push((timeline.part.facts.len() as u32, None));
+        borders.sort_by_key(|&(fact, _)| fact);
+        (1..borders.len()).map(move |border| {
+            let (start, old) = borders[border - 1];
+            let (end, next) = borders[border];
+            Stretch::of(timeline, start..end, old, next)
+        })
+    }
+
+    fn of(timeline: &'a Timeline, facts: Range<u32>, old: Option<Reign>, next: Option<Reign>) -> Stretch<'a> {
         let part = timeline.part;
-        let old = reign.checked_sub(1).map(|old| timeline.reigns[old]);
-        let next = timeline.reigns.get(reign).copied();
-        let facts = old.map_or(0, |old| old.first)..next.map_or(part.facts.len() as u32, |next| next.first);
         let lost = || facts.clone().find_map(|index| lost_leader(part.fact(index)));
         let mut stretch = Stretch {
             part,
@@ -92,7 +99,7 @@ impl<'a> Stretch<'a> {
             searches: Vec::new(),
             views: BTreeMap::new(),
             has_hidden_leader: false,
-            names_leaders: timeline.names_leaders,
+            timeline,
             is_won: old.is_some_and(|old| old.win.is_some()),
         };
         let won = old.and_then(|old| old.win).unwrap_or(0);
@@ -103,7 +110,7 @@ impl<'a> Stretch<'a> {
             }
         }
         if let Some(next) = next {
-            stretch.searches.iter_mut().for_each(|search| search.lapse(part, next.first));
+            stretch.searches.iter_mut().for_each(|search| search.lapse(timeline, next.first));
         }
         stretch
     }
@@ -134,7 +141,7 @@ impl<'a> Stretch<'a> {
         let view = self.views.entry(fact.server).or_default();
         let has_leader = heard_leader(fact).is_some();
         if let Some(search) = view.search.map(|search| &mut self.searches[search]) {
-            search.lapse(part, index);
+            search.lapse(self.timeline, index);
             search.end = match fact.kind {
                 _ if search.end != End::Open => search.end,
                 _ if has_leader => End::Found(index),
@@ -176,7 +183,8 @@ impl<'a> Stretch<'a> {
             (self.searches[open].last, self.searches[open].settled) = (index, None);
             self.searches[open].rounds += u32::from(matches!(fact.kind, Kind::Stands | Kind::Probes));
         }
-        if let Some(open) = view.search.filter(|_| fact.kind == Kind::Follows && !self.names_leaders) {
+        if let Some(open) = view.search.filter(|_| fact.kind == Kind::Follows && !self.timeline.names_leaders)
+        {
             self.searches[open].settled = Some(index);
         }
     }
@@ -217,8 +225,13 @@ impl Search {
         !is_retry && self.settled.is_some_and(|settled| part.between(settled, campaign) > SECOND)
     }
 
-    fn lapse(&mut self, part: &Part, now: u32) {
+    fn lapse(&mut self, timeline: &Timeline, now: u32) {
+        if timeline.silences.is_in_campaign(self.server, now) {
+            return;
+        }
+        let part = timeline.part;
         let is_quiet = self.rounds == 0
+            && !timeline.shows_timers
             && self.settled.is_none()
             && matches!(part.fact(self.last).kind, Kind::NoLeader | Kind::Follows)
             && !matches!(part.fact(now).kind, Kind::Stands | Kind::Probes | Kind::TimesOut | Kind::NoLeader);
@@ -227,11 +240,6 @@ impl Search {
             self.end = End::Lapsed;
         }
     }
-}
-
-/// Returns true if the writer names the leader that it has lost.
-pub(super) fn names_a_loss(part: &Part, fact: &Fact) -> bool {
-    matches!(fact.kind, Kind::NoLeader | Kind::TimesOut) && part.peer(fact).is_some()
 }
 
 fn lost_leader(fact: &Fact) -> Option<u32> {

@@ -38,7 +38,7 @@ impl Analysis<'_> {
         summary.extend(self.last_leaders_end());
         summary.extend(self.other_parts(parts));
         summary.push(self.coverage(incident, parts.len() > 1));
-        summary.extend(self.doubt());
+        summary.extend(self.doubt().or_else(|| self.cut()));
         summary.extend(self.chief_lack().map(|sentence| self.statement(Inferred, &[], sentence)));
         summary
     }
@@ -338,12 +338,20 @@ impl Analysis<'_> {
         Some(self.statement(Inferred, step.as_slice(), sentence.into()))
     }
 
+    fn cut(&self) -> Option<Statement> {
+        let &cut = self.timeline.silences.cuts.first()?;
+        let span = self.clock.span(cut - 1, cut);
+        let sentence =
+            format!("The terms rose with no understood line {span}, so leaders and outages may be missing.");
+        Some(self.statement(Inferred, &[cut - 1, cut], sentence))
+    }
+
     fn chief_lack(&self) -> Option<String> {
         let absent = (0..self.part.servers.len() as u32).filter(|&server| !self.timeline.has_log(server));
         let absent = absent.filter(|server| !self.part.elsewhere.contains(server));
         let logs = match absent.map(|server| self.part.server(server)).collect::<Vec<_>>()[..] {
             _ if self.timeline.complete_from.is_some() => None,
-            _ if self.part.servers.len() < self.timeline.size() => {
+            _ if self.timeline.voters.named.len() < self.timeline.size() => {
                 Some("the logs of any other servers".into())
             }
             [] => None,
@@ -359,7 +367,7 @@ impl Analysis<'_> {
                 "The rest of the cluster may have had a leader: to tell, add {logs}{}.",
                 if self.part.has_clock { format!(" from a minute before {}", self.clock.text(gap.from)) } else { String::new() }
             ),
-            (Some(gap), None) if gap.server.is_some() => {
+            (Some(gap), None) if gap.server.is_some() && self.timeline.writers.len() > 1 => {
                 "The other servers' understood lines do not show that they lacked a leader for that time.".into()
             }
             (_, logs) => format!("To see more, add {}.", logs?), };

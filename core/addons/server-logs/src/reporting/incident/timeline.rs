@@ -1,15 +1,18 @@
 //! Who wrote which facts, and who led when.
 
 use super::SECOND;
-use crate::model::fact::{Fact, Kind, Part, Role};
+use super::signs::{leader_in, names_a_loss};
+use super::silences::{Silences, term_before};
+use super::voters::Voters;
+use crate::model::fact::{Kind, Part, Role};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// A follower's line about a new leader can precede the leader's own line by so much, since clocks differ.
 const MAX_SKEW: u64 = 2 * SECOND;
 
-/// An excerpt may name no peer, but a cluster that is meant to survive a failure has so many servers.
-const MIN_CLUSTER_SIZE: usize = 3;
+/// etcd names the leader that it has lost within so many lines of its timeout.
+const MAX_LINES_OF_ROUND: usize = 16;
 
 /// One leader in one term.
 #[derive(Clone, Copy)]
@@ -25,16 +28,18 @@ pub(super) struct Reign {
 pub(super) struct Timeline<'a> {
     pub(super) part: &'a Part,
     pub(super) reigns: Vec<Reign>,
+    pub(super) voters: Voters,
+    pub(super) silences: Silences,
     /// The servers that have lines of their own.
     pub(super) writers: Vec<u32>,
     /// For each server, the indexes of its facts.
     written: Vec<Vec<u32>>,
-    /// The fact from which on every server's log is there.
+    /// The fact from which on every voter's log is there.
     pub(super) complete_from: Option<u32>,
     /// True if a follower logs each leader that it finds, as in etcd and NATS.
     pub(super) names_leaders: bool,
     /// True if the lines have the timeouts or pre-votes that come before an election.
-    shows_timers: bool,
+    pub(super) shows_timers: bool,
 }
 
 impl<'a> Timeline<'a> {
@@ -57,22 +62,26 @@ impl<'a> Timeline<'a> {
         let mut timeline = Timeline {
             part,
             reigns: Vec::new(),
+            voters: Voters::of(part),
+            silences: Silences::of(part, &written),
             writers,
             written,
             complete_from: None,
             names_leaders,
             shows_timers,
         };
-        if timeline.writers.len() == timeline.size() {
-            timeline.complete_from = timeline.written.iter().map(|own| own[0]).max();
+        let first_facts =
+            timeline.voters.named.iter().filter_map(|&voter| timeline.written[voter as usize].first());
+        if first_facts.clone().count() == timeline.size() {
+            timeline.complete_from = first_facts.max().copied();
         }
         timeline.reigns = timeline.find_reigns();
         timeline
     }
 
-    /// Returns the number of servers that the cluster is taken to have.
+    /// Returns the number of voters that the cluster is taken to have.
     pub(super) fn size(&self) -> usize {
-        self.part.servers.len().max(MIN_CLUSTER_SIZE)
+        self.voters.count
     }
 
     pub(super) fn majority(&self) -> usize {
@@ -116,6 +125,41 @@ impl<'a> Timeline<'a> {
             && self.previous(fact).is_some_and(|before| !is_timer(before))
     }
 
+    /// Returns false if the writer of a timeout or a campaign was not following `leader` just before, or any
+    /// leader if that is `None`. A server that was already cut off tells nothing about the present leader.
+    pub(super) fn may_miss(&self, index: u32, leader: Option<u32>) -> bool {
+        let fact = self.part.fact(index);
+        let may_be_leader = |server: u32| leader.is_none_or(|leader| leader == server);
+        if fact.kind == Kind::LosesQuorum {
+            return may_be_leader(fact.server);
+        }
+        let later = self
+            .own(fact.server, index..u32::MAX)
+            .iter()
+            .take(MAX_LINES_OF_ROUND)
+            .map(|&next| self.part.fact(next));
+        let mut round = later.take_while(|next| next.at <= fact.at + SECOND && leader_in(next).is_none());
+        if let Some(loss) = round.find(|next| names_a_loss(self.part, next)) {
+            return loss.other.is_none_or(may_be_leader);
+        }
+        // etcd logs a timeout with its term, and always names the leader if it had one.
+        if self.part.is_exact && self.names_leaders && fact.kind == Kind::TimesOut && fact.term.is_some() {
+            return false;
+        }
+
+        let earlier = self.own(fact.server, 0..index).iter().map(|&before| self.part.fact(before));
+        let Some(last) = earlier.rev().find(|before| before.role.is_some() && before.kind != Kind::State)
+        else {
+            return true;
+        };
+        let has_left_term = last.term.zip(fact.term).is_some_and(|(old, new)| old < term_before(fact, new));
+        match last.kind {
+            Kind::Stands | Kind::Probes if self.shows_timers => false,
+            _ if self.names_leaders => !has_left_term && leader_in(last).is_some_and(may_be_leader),
+            _ => true,
+        }
+    }
+
     fn find_reigns(&self) -> Vec<Reign> {
         let (mut reigns, mut seen) = (Vec::<Reign>::new(), BTreeSet::new());
         let mut roles = vec![None; self.written.len()];
@@ -157,13 +201,5 @@ impl<'a> Timeline<'a> {
             }
         }
         reigns
-    }
-}
-
-/// Returns the server that leads according to a fact.
-pub(super) fn leader_in(fact: &Fact) -> Option<u32> {
-    match fact.role {
-        Some(Role::Leader) if !fact.kind.is_circumstance() && fact.kind != Kind::Stops => Some(fact.server),
-        _ => fact.other.filter(|_| fact.kind == Kind::Follows),
     }
 }

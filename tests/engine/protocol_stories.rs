@@ -165,7 +165,7 @@ fn facts_tell_which_assumptions_the_run_has_broken() {
             "the assumption `crashes` was broken at 0.000 s: Bob crashed",
         ),
         ("expect the assumption offset is broken", "the assumption `offset` holds"),
-        ("expect the assumption links holds", "it states crashes, offset"),
+        ("expect the assumption links holds", "use `crashes` or `offset`"),
         ("expect the assumption offset", "write `the assumption offset is broken`"),
         ("clock Bob behind by 1 s", "no clock shows a time before zero"),
         ("clock client ahead by 1 s", "choose a node that runs the protocol"),

@@ -85,6 +85,12 @@ for (const row of text("EXPECTED.tsv").trimEnd().split("\n").slice(1)) {
   });
 }
 
+test("a server that dies at its start gets its fatal line", () => {
+  const said = splitbrain("check cannot-start.log", 2);
+  assert.match(said, /^ALERT: etcd failed to start.*address already in use.*cannot-start\.log:4.*No Raft activity/s);
+  assert.doesNotMatch(said, /holds|unknown format/);
+});
+
 test("a counter without crashes or keys is refused by its name too, and the manual's model checks both", () => {
   const manual = readFileSync(new URL("../../docs/histories.md", import.meta.url), "utf8");
   write("counter.js", /### Counters.*?```js\n(.*?)```/s.exec(manual)[1]);

@@ -176,7 +176,7 @@ test("an unknown log format gets patterns by pointing, and they are kept, sent a
   await friend.page.getByText(/Violated at\s+pasted:6/).waitFor();
 });
 
-test("files that are no logs are refused by name, and the others are read", async ({ arrive }) => {
+test("files that are no logs are refused by name, and the others are read, even a failed start", async ({ arrive }) => {
   const page = await arrive({ hash: "#logs=damaged!" });
   const logs = new LogsView(page);
   await logs.says(page.getByRole("alert"), "This link is damaged");
@@ -192,4 +192,11 @@ test("files that are no logs are refused by name, and the others are read", asyn
   for (const name of Object.keys(bad)) await logs.says(page.getByRole("alert"), name);
   await logs.show("Files");
   expect(await page.getByRole("list", { name: "Files" }).getByRole("listitem").count()).toBe(1);
+
+  await logs.button("Forget all files").click();
+  await logs.drop(join(import.meta.dirname, "../logs/cases/cannot-start.log"));
+  await logs.says(logs.headline, "etcd failed to start");
+  await logs.says(page.getByRole("region", { name: "Alert 1" }), "address already in use");
+  await logs.says(logs.chosenLine, "address already in use");
+  expect(await barriers(page)).toEqual([]);
 });

@@ -2,7 +2,7 @@
 
 import { resolve } from "node:path";
 import { setImmediate as yieldToSignals } from "node:timers/promises";
-import { overall } from "@splitbrain/shared/addons/server-logs/answer.js";
+import { isUnderstood, overall } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { type LogsReport, ServerLogs } from "splitbrain/extras";
@@ -59,7 +59,7 @@ export async function checkLogs(files: readonly LogFile[], options: Options, oth
   return interruptible(async (signal) => {
     await readAll(logs, signal);
     const first = logs.report();
-    return first.files.some(({ facts }) => facts > 0)
+    return isUnderstood(first)
       ? checked(logs, reportOnPart(logs, first, part), options, leftOut, { writeStory, writeReport })
       : unread(logs, options, leftOut, otherwise);
   });
@@ -102,7 +102,7 @@ async function readAll(logs: ServerLogs, signal: AbortSignal): Promise<void> {
   }
 }
 
-/** The outcome for logs in which facts were found. */
+/** The outcome for logs in which facts or a failed start were found. */
 async function checked(
   logs: ServerLogs,
   report: LogsReport,

@@ -20,6 +20,10 @@ export const whereAll = (report: LogsReport, places: readonly LogPlace[]): strin
     .map((file) => `${report.files[file]?.name}:${places.flatMap((place) => (place.file === file ? place.line : []))}`)
     .join(" ");
 
+/** Returns true if there is something to report. A server that fails to start has an alert, and may have no facts. */
+export const isUnderstood = ({ files, alerts }: LogsReport): boolean =>
+  alerts.length > 0 || files.some(({ facts }) => facts > 0);
+
 export const hasFindings = ({ verdicts }: LogsReport): boolean => verdicts.some(({ findings }) => findings.length > 0);
 
 /**

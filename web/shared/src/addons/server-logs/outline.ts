@@ -208,6 +208,7 @@ function outageItems({ sentence, from, until, cause, factors, warnings }: LogOut
 
 function safetyItems(report: LogsReport, options: OutlineOptions): Item[] {
   const { verdicts } = report;
+  if (report.parts.length === 0) return [];
   if (overall(report) !== "holds")
     return [plain(safetySentence(report)), ...verdicts.map((verdict) => verdictItem(verdict, options))];
   const named = (wanted: string) =>

@@ -39,13 +39,15 @@ export function svgOf({ incident, servers, parts, part }: LogsReport): string {
   if (others > 0) rows.push(`… and ${count(others, "shorter outage")}`);
   const height = layout.bottom + 76 + rows.length * SIZE.row;
   const title = `Leaders and outages${parts.length > 1 ? ` of ${cut(parts[part]?.name ?? "", 60)}, one of ${parts.length} parts` : ""}`;
+  const whyNoPeriod =
+    parts.length > 0 ? "The lines have no time stamps, so only their order is shown." : "No Raft activity was found.";
   return `${[
     `<svg xmlns="http://www.w3.org/2000/svg" width="${SIZE.width}" height="${height}" viewBox="0 0 ${SIZE.width} ${height}" role="img"`,
     ` font-family="system-ui, sans-serif" font-size="12">`,
     `<title>${escaped(title)}</title><desc>${escaped(summary.map(({ sentence }) => sentence).join(" "))}</desc>`,
     box(0, 0, SIZE.width, height, "#ffffff"),
     text(SIZE.margin, 32, title, COLOURS.ink, 'font-size="17" font-weight="600"'),
-    text(SIZE.margin, 52, period?.text ?? "The lines have no time stamps, so only their order is shown.", COLOURS.soft),
+    text(SIZE.margin, 52, period?.text ?? whyNoPeriod, COLOURS.soft),
     ...outages.flatMap((outage) => drawOutage(outage, layout)),
     ...drawNumbers(outages, listed, layout),
     ...lanes.flatMap((name) => [

@@ -4,6 +4,7 @@ import {
   chiefOutage,
   firstViolation,
   hasFindings,
+  isUnderstood,
   lengthOf,
   safetySentence,
 } from "@splitbrain/shared/addons/server-logs/answer.js";
@@ -33,24 +34,25 @@ export interface FindingLinks {
   openStory(name: string): void;
 }
 
-export const isUnderstood = ({ files }: LogsReport): boolean => files.some(({ facts }) => facts > 0);
-
 export function drawHeadline({ report }: Drawn) {
   if (reading.rowsOfTerms !== null && !isUnderstood(report))
     return html`<div class="say"><h1>This looks like a drawing of Raft logs.</h1>
       <p><a href=${addressOfRows(reading.rowsOfTerms)}>Open it in Ask about logs</a>. If a server printed it, add patterns for its lines here.</p></div>`;
 
-  const sum = (field: "lines" | "facts") => report.files.reduce((all, file) => all + file[field], 0);
-  const servers = new Set([...report.servers, ...report.parts.flatMap((part) => part.servers)]);
   const { headline, detail } = answerOf(report);
   return html`<div class="say">
     <h1>${headline}</h1>
-    <p>${detail} ${
-      isUnderstood(report)
-        ? html`<span>${count(servers.size, "server")}. ${sum("facts").toLocaleString("en")} of ${count(sum("lines"), "line")} are understood.</span>`
-        : "Add patterns for two or three kinds of line to draw and check these logs."
-    } ${report.parts.length > 1 ? partChoice(report) : nothing}</p>
+    <p>${detail} <span>${coverageOf(report)}</span> ${report.parts.length > 1 ? partChoice(report) : nothing}</p>
   </div>`;
+}
+
+/** Says how much of the logs is understood. */
+function coverageOf(report: LogsReport): string {
+  if (!isUnderstood(report)) return "Add patterns for two or three kinds of line to draw and check these logs.";
+  if (report.parts.length === 0) return "There are no elections to draw or check.";
+  const sum = (field: "lines" | "facts") => report.files.reduce((all, file) => all + file[field], 0);
+  const servers = new Set([...report.servers, ...report.parts.flatMap((part) => part.servers)]);
+  return `${count(servers.size, "server")}. ${sum("facts").toLocaleString("en")} of ${count(sum("lines"), "line")} are understood.`;
 }
 
 /** The report has the rest of a long text. */
@@ -93,6 +95,7 @@ const partChoice = ({ parts, part }: LogsReport) =>
 
 /** Draws the verdicts, the violations first. Without a finding they are folded into one line. */
 export function drawVerdicts({ report }: Drawn, links: FindingLinks) {
+  if (report.parts.length === 0 && isUnderstood(report)) return nothing;
   const sorted = Object.keys(OUTCOMES).flatMap((wanted) => report.verdicts.filter(({ outcome }) => outcome === wanted));
   const earliest = ({ outcome, findings }: LogVerdict) =>
     outcome === "broken" ? (findings[0]?.fact ?? 0) : Number.MAX_SAFE_INTEGER;

@@ -1,6 +1,7 @@
 // The editor of log patterns. It lists the kinds of line in the logs, and turns those that the user explains into
 // patterns.
 
+import { isUnderstood } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, cut, errorText } from "@splitbrain/shared/format.js";
 import { encode, ShareError } from "@splitbrain/shared/link.js";
 import { css, html, nothing, type TemplateResult } from "lit";
@@ -11,7 +12,7 @@ import type { LogSentence } from "splitbrain/extras";
 import { LOGS } from "../../../model/fragments.js";
 import { copyOrShow } from "../../../ui/dom/copy.js";
 import { download, textOf } from "../../../ui/dom/dom.js";
-import { drawRemarks, isUnderstood, OUTCOMES } from "./answer.js";
+import { drawRemarks, OUTCOMES } from "./answer.js";
 import { drawDraftStatus, ReadingElement } from "./element.js";
 import { reading } from "./reading.js";
 import type { PatternChoice, Sentence } from "./sentence.js";

@@ -201,7 +201,7 @@ export class LogsPicture extends ReadingElement {
     const { drawn, told } = this;
     const { chosen } = reading;
     const isSilent = this.pointed === null && chosen !== null && drawn.factAt(chosen.place) === null;
-    const silence = isSilent ? `Nothing is read from ${reading.nameOf(chosen.place)} here.` : "";
+    const silence = isSilent ? `The diagram has no event for ${reading.nameOf(chosen.place)}.` : "";
     if (this.#describedFact === null || !told)
       return html`<span class="soft">${silence || "Click an event to see its line, or a line to see its event. Drag to move, scroll to zoom."}</span>`;
     return html`${isSilent ? html`<span class="soft">${silence} Nearest to it: </span>` : nothing}${told.text}

@@ -293,12 +293,11 @@ class Reading extends Search {
     return this.#show(drawn);
   }
 
-  /** Shows what was read, at its first finding or else at its gravest outage. */
+  /** Shows what was read. */
   #show(drawn: Drawn | null): true {
     this.drawn = drawn;
     if (!drawn) this.lineKinds = null;
-    const fact = drawn && (firstFinding(drawn.report) ?? chiefOutage(drawn.report.incident)?.from)?.fact;
-    this.chosen = drawn && typeof fact === "number" ? { place: drawn.placeOf(fact), fact } : null;
+    this.chosen = drawn && firstChoice(drawn);
     this.redraw();
     return true;
   }
@@ -377,6 +376,16 @@ class Reading extends Search {
 }
 
 const sizeOf = (files: readonly LogFile[]) => files.reduce((sum, { content }) => sum + content.size, 0);
+
+/** Returns the line that the logs open on: that of the first finding, of a failed start, or of the gravest outage. */
+function firstChoice(drawn: Drawn): Chosen | null {
+  const { report } = drawn;
+  const finding = firstFinding(report);
+  const fatalLine = report.alerts.find(({ id }) => id === "failed-start")?.places[0];
+  if (fatalLine && !finding) return { place: fatalLine, fact: drawn.factNear(fatalLine) };
+  const fact = (finding ?? chiefOutage(report.incident)?.from)?.fact;
+  return fact === undefined ? null : { place: drawn.placeOf(fact), fact };
+}
 
 /** Returns the finding that the chosen part opens on: its first violation, or else what looks like one. */
 export const firstFinding = (report: Drawn["report"]): LogFinding | undefined =>

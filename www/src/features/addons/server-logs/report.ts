@@ -88,7 +88,8 @@ const drawAlert = ({ sentence, places, advice }: LogAlert, index: number) =>
 const drawSummary = (summary: readonly LogStatement[]) =>
   html`<section aria-label="Summary">
     <p class="summary">${summary.map(drawStatement)}</p>
-    <details><summary>The lines behind this${summary.some(isInferred) ? " (* is inferred from them)" : ""}</summary>
+    <details ?hidden=${summary.every(({ places }) => places.length === 0)}>
+      <summary>The lines behind this${summary.some(isInferred) ? " (* is inferred from them)" : ""}</summary>
       ${summary.map(drawEvidence)}
     </details></section>`;
 

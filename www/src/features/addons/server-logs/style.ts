@@ -70,6 +70,9 @@ export const viewStyle = css`
   .main > .empty + sb-log-lines {
     height: 50dvh;
   }
+  .top + sb-log-lines {
+    flex: auto;
+  }
   .side {
     order: -1;
     display: flex;

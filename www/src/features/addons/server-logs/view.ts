@@ -1,6 +1,7 @@
 // The place Server logs, for a user's own servers: the answer, the picture and the lines, with a column of panels
 // beside them.
 
+import { isUnderstood } from "@splitbrain/shared/addons/server-logs/answer.js";
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -16,7 +17,7 @@ import { isForLaboratory } from "../../../ui/dom/laboratory-event.js";
 import type { Theme } from "../../../ui/style/palette.js";
 import { openStory } from "../../lessons/contents.js";
 import { listedAs } from "../../lessons/linked.js";
-import { drawHeadline, drawStory, isUnderstood } from "./answer.js";
+import { drawHeadline, drawStory } from "./answer.js";
 import type { Drawn } from "./drawn.js";
 import { lineLink, ReadingElement } from "./element.js";
 import { reading } from "./reading.js";
@@ -62,7 +63,7 @@ export class ServerLogsView extends ReadingElement {
     super();
     this.addEventListener(
       "sb-picture",
-      () => isNarrow() && this.renderRoot.querySelector("sb-logs-picture")?.scrollIntoView(),
+      () => isNarrow() && this.renderRoot.querySelector("sb-logs-picture, sb-log-lines")?.scrollIntoView(),
     );
   }
 
@@ -120,11 +121,8 @@ export class ServerLogsView extends ReadingElement {
 
   #drawLogs(drawn: Drawn) {
     return html`<div class="top">${drawHeadline(drawn)} ${this.#drawActions(drawn)} ${drawStorageFailure()}</div>
-      ${
-        drawn.length > 0
-          ? html`<sb-logs-picture .drawn=${drawn} .theme=${this.theme}></sb-logs-picture>`
-          : html`<p class="empty">The diagram appears here as you add patterns.</p>`
-      }
+      ${drawn.length > 0 ? html`<sb-logs-picture .drawn=${drawn} .theme=${this.theme}></sb-logs-picture>` : nothing}
+      ${isUnderstood(drawn.report) ? nothing : html`<p class="empty">The diagram appears here as you add patterns.</p>`}
       <sb-log-lines .drawn=${drawn}></sb-log-lines>`;
   }
 

@@ -74,6 +74,9 @@ Lines are read in order. A line that begins with `#` is a comment. Times are wri
 workers are called `S1`, `C1` and `W1`. `leader` is the server that leads at that moment.
 Tabs and no-break spaces count as spaces between words. They are kept in narration and in values.
 
+The error for a mistyped word offers the nearest valid one. A partition needs two groups with nodes, and `others` must be a group of its own. `partition S1`
+cuts nothing, and runs with a warning. In the library, `story(text)` returns these in `warnings`, each with its `line` and `text`.
+
 The nodes can also run [a protocol](#a-protocol) in JavaScript. A story then uses that program's own names:
 
 ```text

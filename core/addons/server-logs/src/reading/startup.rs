@@ -4,6 +4,7 @@
 use super::errors::quotation;
 use super::level::Level;
 use super::line::Line;
+use super::stamp::DAY;
 use super::tokens::{Tokens, WordFilter};
 use crate::model::fact::{Fact, Kind, Location};
 use std::collections::BTreeMap;
@@ -57,9 +58,15 @@ const SIGNS: &[(&str, Sign, &[&str])] = &[
 static FILTERS: LazyLock<Vec<WordFilter>> =
     LazyLock::new(|| SIGNS.iter().map(|(.., phrases)| words_of(phrases)).collect());
 
-/// The last start of each writer of a file, by its host and its program.
+/// Stamps without a date count from 1970, and stay below this time.
+const EARLIEST_DATE: i64 = 365 * DAY;
+
+/// A host and a program. Each is empty if the lines do not name it.
+type Writer = (String, String);
+
+/// The last start of each writer of a file.
 #[derive(Default)]
-pub(crate) struct Startups(BTreeMap<(String, String), Startup>);
+pub(crate) struct Startups(BTreeMap<Writer, Startup>);
 
 pub(crate) struct Failure {
     pub(crate) program: &'static str,
@@ -113,12 +120,18 @@ impl Startups {
         }
     }
 
-    /// Returns the failures after which the server was not seen to run, each with its host.
-    pub(crate) fn failures(&self) -> impl Iterator<Item = (&str, &Failure)> {
-        self.0.iter().filter_map(|((host, _), startup)| {
+    /// Returns the failures after which the server was not seen to run, each with its writer.
+    pub(crate) fn failures(&self) -> impl Iterator<Item = (&Writer, &Failure)> {
+        self.0.iter().filter_map(|(writer, startup)| {
             let failure = startup.failure.as_ref()?;
-            (startup.ran_at <= Some(failure.time)).then_some((host.as_str(), failure))
+            (startup.ran_at <= Some(failure.time)).then_some((writer, failure))
         })
+    }
+
+    /// Returns true if a writer ran after its failure in another file. Only dates can order two files.
+    pub(crate) fn ran_after(&self, writer: &Writer, failure: &Failure) -> bool {
+        let ran_at = self.0.get(writer).and_then(|startup| startup.ran_at);
+        failure.time >= EARLIEST_DATE && ran_at > Some(failure.time)
     }
 
     fn of_writer(&mut self, line: &Line) -> &mut Startup {
@@ -160,7 +173,8 @@ impl Startup {
         // has, then names the package that starts etcd.
         let starting = match self.phase {
             Phase::Starting(program) => Some(program),
-            _ => raw.contains("etcdmain").then_some("etcd"),
+            // That package also reports a listener that fails long after the start.
+            _ => (raw.contains("etcdmain") && !raw.contains("listener failed")).then_some("etcd"),
         };
         if let Some(program) = starting
             && line.level.or_else(|| Level::in_text(&line.text)) == Some(Level::Fatal)

@@ -2,7 +2,7 @@
 //! An error that kept a server from starting is an alert.
 
 use super::moments::period_of;
-use crate::identity::servers::Servers;
+use crate::identity::servers::{Servers, labels};
 use crate::model::prose::{list, times};
 use crate::model::report::{Alert, Basis, Statement, UnmatchedError};
 use crate::reading::errors::ErrorKind;
@@ -56,8 +56,13 @@ impl ErrorList {
 /// Returns an alert for each kind of error that kept servers from starting.
 pub(crate) fn failed_starts(files: &[File]) -> Vec<Alert> {
     let mut kinds: BTreeMap<_, BTreeMap<String, &Failure>> = BTreeMap::new();
-    for file in files {
-        for (host, failure) in file.reading.startups.failures() {
+    let labels = labels(files);
+    for (file, label) in files.iter().zip(&labels) {
+        for (writer @ (host, _), failure) in file.reading.startups.failures() {
+            let mut rotated = files.iter().zip(&labels).filter(|(_, other)| *other == label);
+            if rotated.any(|(other, _)| other.reading.startups.ran_after(writer, failure)) {
+                continue;
+            }
             let site = if host.is_empty() { format!("in {}", file.name) } else { format!("on {host}") };
             let kind = (failure.program, failure.is_fatal, skeleton(&failure.text, &BTreeSet::new()));
             kinds.entry(kind).or_default().insert(site, failure);

@@ -120,6 +120,7 @@ fn other_errors_are_not_failed_starts() {
         "[FATAL] in use\n==> Error starting agent: in use".into(),
         "==> Starting Consul agent...\n==> Consul agent running!\npanic: later".into(),
         format!("etcd Version: 3.3.25\n{leads}panic: later"),
+        format!("{leads}2024-03-05T12:00:00.100Z\tfatal\tetcdmain/etcd.go:9\tlistener failed"),
         format!("{failed}{leads}"),
         format!("{leads}{failed}"),
         journal(&["etcd[7]: etcd Version: 3.3.25", "other[8]: [FATAL] in use"]),
@@ -142,4 +143,20 @@ fn failed_starts_beside_a_healthy_server_are_one_alert_and_change_no_verdict() {
     assert!(report.alerts[0].sentence.starts_with("etcd failed to start in b.log and in c.log."));
     assert_eq!(report.remarks, [""; 0]);
     assert_eq!(outcomes(&logs), outcomes(&read(&healthy)));
+}
+
+#[test]
+fn a_failed_start_is_over_if_a_rotated_file_shows_the_server_running_later() {
+    let failed = case("cannot-start.log");
+    let undated = "etcd Version: 3.3.25\npanic: in use";
+    for (failure, other_file, hour, expected) in [
+        (failed.as_str(), "a/etcd.log", 11, 0),
+        (&failed, "a/etcd.log.2", 9, 1),
+        (&failed, "b/etcd.log", 11, 1),
+        (undated, "a/etcd.log.2", 11, 1),
+    ] {
+        let leads = format!("2024-03-05 {hour:02}:00:00.000000 I | raft: aaa1 became leader at term 2");
+        let report = read_with("", &[("a/etcd.log.1", failure), (other_file, &leads)]).report();
+        assert_eq!(report.alerts.len(), expected, "{other_file} at {hour}");
+    }
 }

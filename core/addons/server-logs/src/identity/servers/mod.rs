@@ -19,6 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use survey::{Surveys, Turn};
 
 pub(crate) use clusters::Cluster;
+pub(crate) use survey::labels;
 
 /// A file's index, and the container or machine that a line of it names.
 pub(crate) type Outlet = (usize, Option<Name>);

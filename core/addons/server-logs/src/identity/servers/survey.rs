@@ -226,7 +226,7 @@ pub(super) fn only(names: &BTreeSet<Name>) -> Option<Name> {
 
 /// Returns for each file the name of a server that only the file names. Rotated files get the same, and files
 /// of the same name do not.
-fn labels(files: &[File]) -> Vec<String> {
+pub(crate) fn labels(files: &[File]) -> Vec<String> {
     let paths: Vec<&str> = files.iter().map(|file| stem(&file.name)).collect();
     let base = |path: &'_ str| path.rsplit(['/', '\\']).next().unwrap_or_default().to_owned();
     let label = |(index, path): (usize, &&str)| {

@@ -302,9 +302,10 @@ fn beginning(timeline: &Timeline, stretch: &Stretch, searches: &[&Search]) -> Op
     // A follower that misses the leader long before the others do was cut off.
     let running = searches.iter().filter(|search| search.start.is_none() && search.server != leader);
     let confirmed = running.take(timeline.majority()).last().map_or(0, |search| search.first);
-    let missing = searches
-        .iter()
-        .filter(|search| search.start.is_some() || timeline.may_miss(search.first, Some(leader)));
+    // A server that has started and needs more than one pre-vote and one election may be cut off.
+    let is_fresh = |search: &Search| search.start.is_some() && search.rounds <= 2;
+    let missing =
+        searches.iter().filter(|search| is_fresh(search) || timeline.may_miss(search.first, Some(leader)));
     let noticed = missing.map(|search| search.first).find(|&first| {
         is_confirmed_soon(timeline, first, confirmed)
             && stretch.last_sign.is_none_or(|sign| part.between(first, sign) < SECOND)

@@ -66,7 +66,7 @@ fn what_is_no_script_is_refused_with_a_reason() {
         (changed("/saved/at", json!(u64::MAX)), "at most"),
         (changed("/fingerprint", json!("xyz")), "16 hexadecimal digits"),
         (changed("/config/seed", json!(u64::MAX)), "seed"),
-        (changed("/config/without", json!(["gravity"])), "no rule `gravity`"),
+        (changed("/config/without", json!(["gravity"])), "`gravity` is not a rule"),
     ] {
         let error = refusal(open(&json));
         assert!(error.contains(reason), "{}: {error}", &json[..json.len().min(80)]);

@@ -20,7 +20,8 @@ use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// So many ties between clients are in the order of the clients by chance in one of a million files.
+/// The minimum sample size for concluding that a file is sorted by client. If each tie has a random order,
+/// the probability of a false positive is at most 2^-20, about one in a million.
 const MIN_SORTED_TIES: usize = 20;
 
 #[derive(Default)]

@@ -5,7 +5,7 @@
 use crate::model::fact::{Fact, Kind, Message, Part, Role};
 use std::collections::BTreeMap;
 
-/// A candidate times out within so many microseconds. After a longer silence, its win may have been cut out.
+/// The longest election timeout, in microseconds. After a longer silence, a win may have been cut out.
 const MAX_CANDIDACY: u64 = 30_000_000;
 
 /// A server and a term.

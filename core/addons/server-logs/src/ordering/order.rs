@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 /// The distance between facts without a clock, in microseconds.
 const STEP: u64 = 1000;
 
-/// So many warnings are searched for the step that follows them.
+/// The lookahead limit for the step after a run of warnings. Without it, merging would take quadratic time.
 const MAX_WARNINGS: usize = 32;
 
 /// The facts of a part, server after server. They stay in this one list until they are the part's, since a

@@ -11,7 +11,7 @@ use std::ops::Range;
 /// A follower's line about a new leader can precede the leader's own line by so much, since clocks differ.
 const MAX_SKEW: u64 = 2 * SECOND;
 
-/// etcd names the leader that it has lost within so many lines of its timeout.
+/// The maximum distance in lines between a timeout of etcd and the line that names the lost leader.
 const MAX_LINES_OF_ROUND: usize = 16;
 
 /// One leader in one term.

@@ -3,7 +3,7 @@
 use super::signs::leader_in;
 use crate::model::fact::{Detail, Kind, Part};
 
-/// An excerpt may name no peer, but a cluster that is meant to survive a failure has so many servers.
+/// The minimum size of a fault-tolerant cluster. It is assumed because an excerpt may name no peer.
 const DEFAULT_CLUSTER_SIZE: usize = 3;
 
 pub(super) struct Voters {

@@ -3,6 +3,7 @@
 
 use super::harness::Try;
 use super::primitives::RETRY;
+use super::snapshot_faults::{delay_snapshots, overtake_the_service, repeat_a_snapshot};
 use super::tester::Tester;
 use super::{Program, Test};
 use splitbrain::base::time::Span;
@@ -148,10 +149,30 @@ fn conflict(t: &mut Tester) -> Try<()> {
     t.one_random(3, RETRY).map(drop)
 }
 
+/// `InstallSnapshot` comes late, comes again, and overtakes the service's call of `Snapshot` (§7). Only a
+/// user's program gets these faults.
+pub const UNTIMELY_SNAPSHOTS: Test =
+    Test::new("2D", "Late and repeated snapshots", "UntimelySnapshots", Program::Raft(untimely_snapshots));
+
+/// Acts out `UNTIMELY_SNAPSHOTS`. All servers must agree after each fault.
+fn untimely_snapshots(t: &mut Tester) -> Try<()> {
+    overtake_the_service(t)?;
+    t.one_random(3, RETRY)?;
+
+    repeat_a_snapshot(t, Tester::start_many)?;
+    t.one_random(3, RETRY)?;
+
+    delay_snapshots(t, Tester::start_many)?;
+    t.one_random(2, RETRY)?;
+    // A server that has saved the wrong snapshot shows that only after a restart.
+    t.restart_and_connect(&[0, 1, 2])?;
+    t.one_random(3, RETRY).map(drop)
+}
+
 #[cfg(test)]
 #[test]
 fn our_raft_passes_every_drill() {
-    for (drill, seed) in [FIGURE_8, SAME_COMMAND, LONG_LOG, CONFLICT]
+    for (drill, seed) in [FIGURE_8, SAME_COMMAND, LONG_LOG, CONFLICT, UNTIMELY_SNAPSHOTS]
         .iter()
         .flat_map(|drill| (1..=100).map(move |seed| (drill, seed)))
     {

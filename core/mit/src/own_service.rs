@@ -2,7 +2,7 @@
 //!
 //! Besides MIT's tests there is one that MIT's labs do not have. In it three users work on the same key, and
 //! faults are injected at the moments at which a service most often goes wrong. Only what can happen in MIT's
-//! tests happens: messages are lost, links are cut and servers restart, but no request arrives twice or after
+//! tests happens: messages are lost or late, links are cut and servers restart, but no request arrives twice or after
 //! its caller has given up.
 
 use super::cause::Cause;
@@ -10,6 +10,7 @@ pub use super::compat::Form;
 use super::harness::{Try, id};
 
 use super::service::ServiceTester;
+use super::snapshot_faults::{delay_snapshots, repeat_a_snapshot};
 use super::user::Work;
 use super::{Program, ServiceLab, Test};
 use alloc::format;
@@ -67,7 +68,7 @@ const USERS: u32 = 3;
 /// The key on which all users work.
 const KEY: &str = "k";
 
-/// The number of injected faults in one run.
+/// The number of faults that a run draws. The faults around snapshots follow them.
 const FAULTS: u32 = 6;
 
 /// Long enough for an election, and for the others to write enough for a snapshot.
@@ -96,6 +97,14 @@ fn worst_moments(t: &mut ServiceTester) -> Try<()> {
         heal(t)?;
         expect_progress(t)?;
         t.check_so_far()?;
+    }
+    if t.config().max_raft_state.is_some() {
+        for fault in [repeat_a_snapshot, delay_snapshots] {
+            fault(t, |_, _, _| Ok(()))?;
+            expect_progress(t)?;
+            heal(t)?;
+            t.check_so_far()?;
+        }
     }
     t.clients_stop = true;
     let are_done = t.wait_until(t.now() + PROGRESS_TIMEOUT, ServiceTester::is_idle)?;

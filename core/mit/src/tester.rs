@@ -39,6 +39,8 @@ pub(super) struct Lab2 {
     snapshots: bool,
     /// The snapshots to take after this step: of which server, and up to which index.
     due: Vec<(NodeId, Index)>,
+    /// The server whose snapshots stay due, because its service is slow.
+    held_service: Option<NodeId>,
     /// What `Start` has returned since the tester called it: the index and the term, or none from a server
     /// that does not lead.
     #[allow(clippy::option_option, reason = "the outer option is empty while `Start` has not returned")]
@@ -80,6 +82,10 @@ impl Lab for Lab2 {
             if !self.deliveries.handed(node.index(), output, may_repeat)? {
                 continue;
             }
+            // A program that was built with an earlier Go file of ours reads on while its snapshot is due.
+            if self.held_service == Some(*node) && matches!(output, raft::Output::Snapshot { .. }) {
+                self.due.clear();
+            }
             // The tester takes its snapshots at the indexes 9, 19, 29 and so on.
             if let raft::Output::Apply { index, .. } = output
                 && self.snapshots
@@ -93,7 +99,8 @@ impl Lab for Lab2 {
 
     /// Returns the snapshots to take as actions.
     fn due(&mut self) -> Vec<Act> {
-        self.due.drain(..).map(|(node, index)| Act::Snapshot { node, index }).collect()
+        let ready = self.due.extract_if(.., |(node, _)| Some(*node) != self.held_service);
+        ready.map(|(node, index)| Act::Snapshot { node, index }).collect()
     }
 
     /// Returns the earliest time at which one of the test's parallel clients acts.
@@ -166,6 +173,7 @@ impl Tester {
             seen_by_clients: Vec::new(),
             snapshots,
             due: Vec::new(),
+            held_service: None,
             started: None,
         };
         Harness::open(config, place, seed, setup, lab)
@@ -247,6 +255,23 @@ impl Tester {
         self.act(Fault::Restart { node: id(server) })?;
         // `Start` must not reach the server before it has booted.
         if self.is_as_course() { self.settle() } else { Ok(()) }
+    }
+
+    /// Keeps a server's service from calling `Snapshot`. No time may pass while such a call is due, because
+    /// the service in a user's program waits for it for only a millisecond.
+    pub(super) fn hold_service(&mut self, server: usize) {
+        self.lab.held_service = Some(id(server));
+    }
+
+    /// Returns true if the held service is about to call `Snapshot`.
+    pub(super) fn is_snapshot_due(&self) -> bool {
+        !self.lab.due.is_empty()
+    }
+
+    /// Lets the held service call `Snapshot`.
+    pub(super) fn release_service(&mut self) -> Try<()> {
+        self.lab.held_service = None;
+        self.run_follow_up_actions()
     }
 
     /// Gives a command to a server. Returns the command's index and the term if the server is a leader. A

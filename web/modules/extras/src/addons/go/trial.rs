@@ -30,6 +30,8 @@ const CALMS: Profile = Profile { name: "calms", calm: 1_000, ..RAFT };
 enum Source {
     Faults(&'static Profile),
     Drill(&'static Test),
+    /// The second drill runs if the first has passed.
+    Drills(&'static Test, &'static Test),
 }
 
 /// The seed modulo the length of this list chooses what a run tests. Elections need little time, so more
@@ -40,10 +42,10 @@ const SOURCES: [Source; 12] = [
     Source::Faults(&LATE_VOTES),
     Source::Drill(&drills::LONG_LOG),
     Source::Faults(&VOTES),
-    Source::Drill(&drills::CONFLICT),
+    Source::Drills(&drills::CONFLICT, &drills::UNTIMELY_SNAPSHOTS),
     Source::Faults(&LATE_SNAPSHOTS),
     Source::Faults(&LATE_VOTES),
-    Source::Drill(&drills::SAME_COMMAND),
+    Source::Drills(&drills::SAME_COMMAND, &drills::UNTIMELY_SNAPSHOTS),
     Source::Faults(&CALMS),
     Source::Faults(&LATE_VOTES),
     Source::Faults(&RAFT),
@@ -141,6 +143,12 @@ pub(crate) enum Ran {
     Drill(Judgement),
 }
 
+impl Ran {
+    fn is_failed_drill(&self) -> bool {
+        matches!(self, Ran::Drill(judgement) if judgement.finding.is_some())
+    }
+}
+
 /// Runs the registered program under the faults of this seed, or in the drill that the seed chooses.
 pub(crate) fn run_under_faults(seed: u64, program: String, seconds: u32) -> Result<Ran, JsError> {
     let program = named_guest(program)?;
@@ -154,6 +162,10 @@ pub(crate) fn run_under_faults(seed: u64, program: String, seconds: u32) -> Resu
     let profile = match SOURCES[(seed % SOURCES.len() as u64) as usize] {
         Source::Faults(profile) => profile,
         Source::Drill(test) => return run_drill(test),
+        Source::Drills(first, second) => {
+            let ran = run_drill(first)?;
+            return if ran.is_failed_drill() { Ok(ran) } else { run_drill(second) };
+        }
     };
     let plan =
         Plan::draw(seed, profile, seconds.clamp(1, 3_600)).with_program(program.0.clone(), program.1.clone());
@@ -163,7 +175,7 @@ pub(crate) fn run_under_faults(seed: u64, program: String, seconds: u32) -> Resu
     // A Raft that does nothing violates nothing.
     if violation.is_none() && outcome.tally.commits == 0 {
         let drill = run_drill(&drills::CONFLICT)?;
-        if matches!(&drill, Ran::Drill(judgement) if judgement.finding.is_some()) {
+        if drill.is_failed_drill() {
             return Ok(drill);
         }
     }

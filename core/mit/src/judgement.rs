@@ -6,9 +6,9 @@
 //!
 //! | the first run | the second run fails | passes | reaches a limit of the simulator |
 //! | --- | --- | --- | --- |
-//! | passes | [`Class::Course`] | passed | passed |
+//! | passes | [`Class::Course`] | passed | [`Class::Limit`]; passed if it is only too long |
 //! | is unlucky, or exceeds a limit on time, messages or bytes | [`Class::Course`] | passed | [`Class::Limit`] |
-//! | fails at any other condition | [`Class::Course`] | [`Class::Missed`] | [`Class::Missed`] |
+//! | fails at any other condition | [`Class::Course`] | [`Class::Missed`] | the same, with [`Finding::course_unknown`] |
 
 use super::cause::{Cause, Kind, Stop};
 use super::report::{Failure, Outcome, Verdict};
@@ -44,7 +44,7 @@ pub enum Class {
     Course,
     /// The program has a bug, which a condition or a fault that we added has shown.
     Missed,
-    /// The simulator cannot decide. This says nothing about the program.
+    /// The simulator cannot decide. The program may or may not pass MIT's test.
     Limit,
 }
 
@@ -58,6 +58,8 @@ pub struct Finding {
     pub cause: String,
     /// The reason as a sentence.
     pub why: String,
+    /// True for a bug of the class [`Class::Missed`] if the run with MIT's conditions had no verdict.
+    pub course_unknown: bool,
 }
 
 /// The result of [`Test::judge`].
@@ -90,7 +92,7 @@ impl<'a> Candidate<'a> {
 impl Finding {
     /// Returns the finding for a run that has reached a limit of the simulator.
     pub fn limit(cause: String, why: String) -> Finding {
-        Finding { class: Class::Limit, cause, why }
+        Finding { class: Class::Limit, cause, why, course_unknown: false }
     }
 
     /// Returns the finding for a violation under faults that MIT's tests do not have.
@@ -102,12 +104,12 @@ impl Finding {
             Property::KeepsRunning => why.clone(),
             _ => format!("The property “{cause}” is violated ({}): {why}", property.citation()),
         };
-        Finding { class: Class::Missed, cause, why }
+        Finding { class: Class::Missed, cause, why, course_unknown: false }
     }
 
     fn of(stop: &Stop, class: Class) -> Finding {
         let class = if stop.cause.kind() == Kind::Undecided { Class::Limit } else { class };
-        Finding { class, cause: stop.cause.name(), why: stop.failure.why.clone() }
+        Finding { class, cause: stop.cause.name(), why: stop.failure.why.clone(), course_unknown: false }
     }
 }
 
@@ -116,6 +118,9 @@ impl Finding {
 enum Second {
     Passes(Outcome),
     Fails(Stop, Outcome),
+    /// The test has failed after the host reached a limit.
+    FailsAtLimit(Finding, Outcome),
+    /// The tester has given up, as after too many steps.
     Undecided(Finding),
 }
 
@@ -130,17 +135,16 @@ impl Test {
         let (first, limit) = self.run_first(seed, setup, candidate)?;
         let Finished { mut outcome, stop, had_long_handler, .. } = first;
         let Some(stop) = stop else {
-            if (had_long_handler || outcome.report.steps <= FEW_STEPS)
-                && let Second::Fails(stop, second) = self.run_as_course(seed, None, setup, candidate)?
-            {
-                let finding = Some(Finding::of(&stop, Class::Course));
-                return Ok(Judgement {
-                    outcome: Outcome { script: outcome.script, ..second },
-                    finding,
-                    is_saved: false,
-                });
+            if !had_long_handler && outcome.report.steps > FEW_STEPS {
+                return Ok(Judgement::of(outcome, None));
             }
-            return Ok(Judgement::of(outcome, None));
+            let (finding, second) = match self.run_as_course(seed, None, setup, candidate)? {
+                Second::Fails(stop, second) => (Finding::of(&stop, Class::Course), second),
+                Second::FailsAtLimit(limit, second) => (limit, second),
+                Second::Passes(_) | Second::Undecided(_) => return Ok(Judgement::of(outcome, None)),
+            };
+            let outcome = Outcome { script: outcome.script, ..second };
+            return Ok(Judgement { outcome, finding: Some(finding), is_saved: false });
         };
         if limit.is_some() || stop.cause.kind() == Kind::Undecided {
             return Ok(Judgement::of(outcome, limit.or_else(|| Some(Finding::of(&stop, Class::Limit)))));
@@ -165,8 +169,11 @@ impl Test {
             Second::Passes(Outcome { report, .. }) if stop.is_excusable() => {
                 return Ok(Judgement::of(Outcome { report, ..outcome }, None));
             }
-            Second::Undecided(limit) if stop.is_excusable() => limit,
-            Second::Undecided(limit) => with(Class::Missed, &format!(" there was no verdict: {}", limit.why)),
+            Second::Undecided(limit) | Second::FailsAtLimit(limit, _) if stop.is_excusable() => limit,
+            Second::Undecided(limit) | Second::FailsAtLimit(limit, _) => Finding {
+                course_unknown: true,
+                ..with(Class::Missed, &format!(" there was no verdict: {}", limit.why))
+            },
             Second::Passes(_) => with(Class::Missed, " this test passed"),
         };
         outcome.report.verdict = Verdict::Failed(Failure { unlucky: false, ..stop.failure });
@@ -230,7 +237,7 @@ impl Test {
             match ((candidate.take_limit)(), stop) {
                 (_, None) if needs_one_pass && failed.is_none() => return Ok(Second::Passes(outcome)),
                 (_, None) => passed = Some(Second::Passes(outcome)),
-                (Some(limit), _) => return Ok(Second::Undecided(limit)),
+                (Some(limit), _) => return Ok(Second::FailsAtLimit(limit, outcome)),
                 (None, Some(stop)) if stop.cause.kind() == Kind::Undecided => {
                     return Ok(
                         match first.filter(|first| first.cause == Cause::NoAnswer && !first.is_added) {

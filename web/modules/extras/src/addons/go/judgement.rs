@@ -31,9 +31,13 @@ struct Judgement {
 /// Why a run did not pass.
 #[derive(Serialize, Tsify)]
 struct RunFinding {
-    /// The course's test would fail too, or it misses this bug, or the simulator cannot decide.
+    /// The course's test would fail too, or only our run has shown this bug, or the simulator cannot decide.
     #[tsify(type = r#""course" | "missed" | "limit""#)]
     class: Class,
+    /// Set for the class `missed` if the run with the course's conditions had no verdict.
+    #[serde(rename = "courseUnknown", skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    course_unknown: Option<bool>,
     /// A short phrase that stays the same in later releases, such as `election safety` or `too many RPCs`.
     cause: String,
     why: String,
@@ -49,10 +53,19 @@ struct RunFinding {
 }
 
 impl RunFinding {
-    fn of(Finding { class, cause, why, .. }: Finding, at: u64, violation: Option<&Violation>) -> RunFinding {
+    fn of(finding: Finding, at: u64, violation: Option<&Violation>) -> RunFinding {
+        let Finding { class, cause, why, course_unknown, .. } = finding;
         let rule =
             violation.filter(|_| class != Class::Limit).map(|violation| BrokenRule::of(violation.property));
-        RunFinding { class, cause, why, at, rule, trace: None }
+        RunFinding {
+            class,
+            course_unknown: course_unknown.then_some(true),
+            cause,
+            why,
+            at,
+            rule,
+            trace: None,
+        }
     }
 
     fn verdict(&self) -> &'static str {

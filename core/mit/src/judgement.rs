@@ -150,8 +150,10 @@ impl Test {
             return Ok(Judgement::of(outcome, limit.or_else(|| Some(Finding::of(&stop, Class::Limit)))));
         }
         let with = |class, more: &str| {
+            // The description of a deadlock ends with a list.
+            let gap = if stop.failure.why.contains('\n') { '\n' } else { ' ' };
             let why = format!(
-                "{}. With the course's conditions alone{more}",
+                "{}.{gap}With the course's conditions alone{more}",
                 stop.failure.why.trim_end_matches('.')
             );
             Finding { why, ..Finding::of(&stop, class) }
@@ -194,6 +196,22 @@ impl Test {
             None => Finding::of(&stop, Class::Missed),
         };
         Ok(Judgement::of(outcome, stop.map(|stop| limit.unwrap_or_else(|| missed(stop)))))
+    }
+
+    /// Repeats the first run of [`Test::judge`], and returns true if it fails with the cause of `finding`. A
+    /// host that leaves out a delay learns from this whether the failure needs that delay.
+    pub fn fails_with_delays(
+        &self,
+        seed: u64,
+        year: u16,
+        candidate: &Candidate<'_>,
+        finding: &Finding,
+    ) -> bool {
+        let options = Options::default();
+        let program = Some(candidate.program);
+        let setup = Setup { program, year, delays_goroutines: true, ..Setup::from(&options) };
+        let stop = self.run_with(seed, setup).ok().and_then(|run| run.stop);
+        stop.is_some_and(|stop| stop.cause.name() == finding.cause)
     }
 
     /// Runs the test with delayed goroutines. Delays can cost a correct program an election or a time limit,

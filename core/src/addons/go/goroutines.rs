@@ -114,7 +114,7 @@ pub fn blocked(text: &str) -> Option<String> {
     // file as the one that waits.
     let senders = all.iter().filter(|one| one.waits.starts_with("chan send"));
     let sender = senders.min_by_key(|one| one.file() != first.file());
-    let sends = sender.map(|one| format!(", while it waits to send on a channel in {}", one.whereabouts()));
+    let sends = sender.map(|one| format!(", and another goroutine waits to send in {}", one.whereabouts()));
     Some(format!("waits for a lock in {}{}", first.whereabouts(), sends.unwrap_or_default()))
 }
 
@@ -165,7 +165,7 @@ mod tests {
         assert_eq!(
             blocked(&[ticks, sends, called].join("\n\n")).as_deref(),
             Some(
-                "waits for a lock in Snapshot (raft.go:50), while it waits to send on a channel in applier (raft.go:40)"
+                "waits for a lock in Snapshot (raft.go:50), and another goroutine waits to send in applier (raft.go:40)"
             )
         );
     }

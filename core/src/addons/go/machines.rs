@@ -159,7 +159,8 @@ impl Program {
 impl Cache {
     /// Removes and returns the running instance in the state `chain`; none if the cache has none.
     fn take_running(&mut self, chain: u64) -> Option<Box<dyn Instance>> {
-        let position = self.running.iter().position(|(cached, _)| *cached == chain)?;
+        // The newest is of this run. An earlier run may have had a delay that the host now leaves out.
+        let position = self.running.iter().rposition(|(cached, _)| *cached == chain)?;
         Some(self.running.remove(position).1)
     }
 

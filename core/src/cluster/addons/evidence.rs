@@ -67,11 +67,11 @@ pub fn guest(world: &World<Member>, node: NodeId) -> Option<&dyn Guest> {
 }
 
 /// Describes a server of a guest that has held a lock for long while others of its goroutines wait, if there
-/// is one.
+/// is one. Each goroutine has a line of its own.
 pub fn deadlock(world: &World<Member>, roster: Roster) -> Option<String> {
     roster.servers().find_map(|node| {
         let held = guest(world, node)?.held_locks(world.clock(node))?;
-        Some(format!("{} still holds {held}. It {}", roster.name(node), blocked(world, node)?))
+        blocked(world, node).map(|_| format!("{} {held}", roster.name(node)))
     })
 }
 

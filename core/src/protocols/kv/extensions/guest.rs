@@ -29,8 +29,8 @@ pub trait Guest: Debug {
     /// Returns two texts for debugging: the guest's state, and the stacks of its goroutines. The run does not
     /// change.
     fn tell(&self, at: Time) -> [String; 2];
-    /// Describes the locks that the guest has held for long:
-    /// `the lock that it took at 0.900 s in ticker (raft.go:150)`.
+    /// If the guest has held a lock for long, describes what each goroutine holds and waits for. The text
+    /// follows the server's name: `is deadlocked:`, and then a line for each goroutine.
     fn held_locks(&self, _at: Time) -> Option<String> {
         None
     }

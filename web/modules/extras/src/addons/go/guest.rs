@@ -6,8 +6,8 @@ use splitbrain::base::time::Time;
 use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
 use splitbrain::protocols::kv::guest::GuestOptions;
-use splitbrain_mit::Finding;
 use splitbrain_mit::own_service::ServiceVariant;
+use splitbrain_mit::{Failure, Finding};
 use splitbrain_web::javascript::error::Code;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -26,6 +26,11 @@ export interface GuestProgram {
     readonly service?: ServiceForm | undefined;
     /** Returns and clears the limit of the host at which a process was stopped: a short, stable phrase and a sentence. */
     takeLimit?(): { readonly cause: string; readonly why: string } | null;
+    /**
+     * Describes the race behind a failure at the time `at`; empty if none is found. `servers` is empty if the failure names none.
+     * `failsAgain` repeats the run.
+     */
+    explainRace?(at: number, servers: Uint16Array, failsAgain: () => boolean): string;
 }
 
 /** A key/value service: replicated with `Append` (until 2024), replicated with versions, or a single server with versions. */
@@ -68,6 +73,15 @@ extern "C" {
     /// method.
     #[wasm_bindgen(method, catch, js_name = takeLimit)]
     fn take_limit(this: &GuestProgram) -> Result<Option<GuestLimit>, JsValue>;
+
+    /// Describes the race behind a failure. Fails if the program has no such method.
+    #[wasm_bindgen(method, catch, js_name = explainRace)]
+    fn explain_race(
+        this: &GuestProgram,
+        at: f64,
+        servers: Vec<u16>,
+        fails_again: &dyn Fn() -> bool,
+    ) -> Result<String, JsValue>;
 
     type GuestLimit;
     #[wasm_bindgen(method, getter)]
@@ -144,6 +158,15 @@ pub(crate) fn service_form() -> Option<ServiceVariant> {
 pub(crate) fn take_limit() -> Option<Finding> {
     let limit = PROGRAM.with_borrow(Option::clone)?.1.take_limit().ok()??;
     Some(Finding::limit(limit.cause(), limit.why()))
+}
+
+/// Returns the host's description of the race behind a failure of the registered program, if it finds one.
+/// `fails_again` repeats the run.
+pub(crate) fn explain_race(failure: &Failure, fails_again: impl Fn() -> bool) -> Option<String> {
+    let (_, program) = PROGRAM.with_borrow(Option::clone)?;
+    let nodes = failure.violation.iter().flat_map(|violation| &violation.nodes);
+    let servers = nodes.map(|node| node.0).collect();
+    program.explain_race(failure.at.0 as f64, servers, &fails_again).ok().filter(|race| !race.is_empty())
 }
 
 struct JsProgram(GuestProgram);

@@ -1,6 +1,6 @@
 //! One run of a user's program with its class and its cause, as the command and the page show it.
 
-use crate::addons::go::guest::{named_guest, take_limit};
+use crate::addons::go::guest::{explain_race, named_guest, take_limit};
 use crate::addons::go::trial::{BrokenRule, Ran, run_under_faults};
 use crate::mit::{script_of, test_named};
 use crate::{seed_of, to_js};
@@ -100,8 +100,34 @@ impl Judgement {
 #[wasm_bindgen(js_name = judgeTest, unchecked_return_type = "Judgement")]
 pub fn judge_test(name: &str, seed: f64, program: String, year: u32) -> Result<JsValue, JsError> {
     let (program, year) = (named_guest(program)?, u16::try_from(year).unwrap_or(u16::MAX));
-    let judgement = test_named(name)?.judge(seed_of(seed)?, year, &Candidate::new(&program, &take_limit));
-    to_js(&Judgement::of(judgement.map_err(|why| Code::InvalidArgument.error(why))?)?)
+    let test = test_named(name)?;
+    let seed = seed_of(seed)?;
+    let candidate = Candidate::new(&program, &take_limit);
+    let mut judgement = test.judge(seed, year, &candidate).map_err(|why| Code::InvalidArgument.error(why))?;
+    add_race(&mut judgement, |finding| test.fails_with_delays(seed, year, &candidate, finding));
+    to_js(&Judgement::of(judgement)?)
+}
+
+/// If a run with delayed goroutines has failed by a race, adds its description to the finding and to the
+/// saved failure.
+fn add_race(judgement: &mut mit::Judgement, fails_again: impl Fn(&Finding) -> bool) {
+    let mit::Judgement { outcome, finding: Some(finding), is_saved: true, .. } = judgement else { return };
+    let Verdict::Failed(failure) = &mut outcome.report.verdict else { return };
+    // The search repeats the run several times. That is cheap if a violation ends the run early, and otherwise
+    // pays only if the test passes with the course's conditions, which have no delays.
+    let is_worthwhile = match finding.class {
+        Class::Missed => true,
+        Class::Course => failure.violation.is_some(),
+        _ => false,
+    };
+    if is_worthwhile
+        && outcome.script.config.seating.delays_goroutines
+        && let Some(race) = explain_race(failure, || fails_again(finding))
+    {
+        for why in [&mut finding.why, &mut failure.why] {
+            *why = format!("{}.\n{race}", why.trim_end_matches('.'));
+        }
+    }
 }
 
 /// Like `trial`, but returns the class and the cause of a failure. The course has no such test, so the class

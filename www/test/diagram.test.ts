@@ -1,8 +1,17 @@
-import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
+import type { CausalChain, DiagramEvents, DiagramWords } from "splitbrain/extras";
 import { expect, test } from "vitest";
+import { NUMBER_RADIUS, placeNumbers } from "../src/features/run/diagram/chain-numbers.js";
 import { Events } from "../src/features/run/diagram/events.js";
 import { type Excerpt, mermaid, shiviz, trace } from "../src/features/run/diagram/formats.js";
-import { along, followed, LIMITS, revealed, type Scale, timeAt } from "../src/features/run/diagram/picture.js";
+import {
+  along,
+  followed,
+  LIMITS,
+  type Picture,
+  revealed,
+  type Scale,
+  timeAt,
+} from "../src/features/run/diagram/picture.js";
 import { panned, zoomed } from "../src/ui/bar-chart/window.js";
 
 const WORDS: DiagramWords = {
@@ -140,4 +149,18 @@ test("a trace has a flow for each message that arrived, from the slice that send
     ["2 700 sends vote to S1", "1 1300 receives vote of term 1 from S2"],
     ["2 1500 sends vote request to S1", "1 1900 receives vote request of term 1 from S2"],
   ]);
+});
+
+test.each([0, 100])("the numbers of a chain at the time %i stay apart and in view if the lanes are close", (at) => {
+  const scale: Scale = { from: 0, to: 100, width: 390, height: 80, down: false, lanes: 4 };
+  const lanes: Picture["lanes"] = [0, 1, 2, 3].map((node) => ({ node, name: `N${node + 1}` }));
+  const lines = [1, 0, 2, 2, 1, 0].map((node) => ({ at, node }));
+  const centres = placeNumbers({ scale, lanes } as Picture, { lines } as CausalChain).map(({ centre }) => centre);
+
+  expect(centres).toHaveLength(lines.length);
+  for (const [i, [x, y]] of centres.entries()) {
+    expect(x).toBeLessThanOrEqual(scale.width - NUMBER_RADIUS);
+    for (const [otherX, otherY] of centres.slice(0, i))
+      expect(Math.hypot(x - otherX, y - otherY)).toBeGreaterThanOrEqual(2 * NUMBER_RADIUS);
+  }
 });

@@ -9,6 +9,8 @@ import { drawCircle, drawLines, type Line, type Pixel } from "./shapes.js";
 
 export const NUMBER_RADIUS = 9;
 const SPACING = 2 * NUMBER_RADIUS + 1;
+/** Numbers on lanes that are closer than this, as on a phone, must avoid each other too. */
+const MIN_LANE_GAP = SPACING - 3;
 
 export interface ChainNumber {
   readonly number: number;
@@ -19,21 +21,30 @@ export interface ChainNumber {
 
 /** Places the numbers that are in view. A line about no node has its number at the edge before the first lane. */
 export function placeNumbers({ scale, lanes }: Picture, { lines }: CausalChain): ChainNumber[] {
-  const inView = lines
-    .map((line, i) => ({ ...line, number: i + 1 }))
-    .filter(({ at }) => at >= scale.from && at <= scale.to);
-  return [null, ...lanes.map(({ node }) => node)].flatMap((node, i) => {
-    const lane =
-      node === null ? Math.min(across(scale, -0.5) + 4, across(scale, 0) - SPACING + 2) : across(scale, i - 1);
-    const own = inView.filter((line) => line.node === node);
-    let free = along(scale, scale.from) + NUMBER_RADIUS;
-    return own.map(({ at, number }, place) => {
-      const latest = along(scale, scale.to) - (own.length - 1 - place) * SPACING;
-      const time = Math.min(latest, Math.max(free, along(scale, at)));
-      free = time + SPACING;
-      return { number, step: point(scale, along(scale, at), lane), centre: point(scale, time, lane) };
-    });
-  });
+  const edge = Math.min(across(scale, -0.5) + 4, across(scale, 0) - SPACING + 2);
+  const placed: { number: number; at: number; lane: number; time: number }[] = [];
+  const timesNear = (lane: number, others: typeof placed): number[] =>
+    others.filter((other) => Math.abs(other.lane - lane) < MIN_LANE_GAP).map(({ time }) => time);
+
+  for (const [i, { at, node }] of lines.entries()) {
+    const index = lanes.findIndex((lane) => lane.node === node);
+    if (at < scale.from || at > scale.to || (node !== null && index < 0)) continue;
+    const lane = node === null ? edge : across(scale, index);
+    const free = Math.max(...timesNear(lane, placed)) + SPACING;
+    const time = Math.max(along(scale, scale.from) + NUMBER_RADIUS, along(scale, at), free);
+    placed.push({ number: i + 1, at, lane, time });
+  }
+
+  // Numbers that were pushed past the end of the axis move back, and push the earlier ones.
+  for (const [i, one] of [...placed.entries()].reverse()) {
+    const latest = Math.min(...timesNear(one.lane, placed.slice(i + 1))) - SPACING;
+    one.time = Math.min(one.time, along(scale, scale.to), latest);
+  }
+  return placed.map(({ number, at, lane, time }) => ({
+    number,
+    step: point(scale, along(scale, at), lane),
+    centre: point(scale, time, lane),
+  }));
 }
 
 export function drawNumbers(ink: Ink, { theme, chain }: Picture, numbers: readonly ChainNumber[]): void {

@@ -44,6 +44,12 @@ impl File {
         self.copy_of.is_some() || self.reading.lines == self.layout.record_count
     }
 
+    /// Returns `node.log` for `node.log.2`; none if the name does not end with a number.
+    pub(crate) fn name_without_number(&self) -> Option<&str> {
+        let (name, number) = self.name.rsplit_once('.')?;
+        number.parse::<u16>().is_ok().then_some(name)
+    }
+
     /// Estimates the bytes that are read, by the share of the records.
     pub(crate) fn bytes_read(&self) -> usize {
         let bytes = self.text.all().len() as u64;

@@ -59,7 +59,7 @@ static FILTERS: LazyLock<Vec<WordFilter>> =
     LazyLock::new(|| SIGNS.iter().map(|(.., phrases)| words_of(phrases)).collect());
 
 /// Stamps without a date count from 1970, and stay below this time.
-const EARLIEST_DATE: i64 = 365 * DAY;
+pub(crate) const EARLIEST_DATE: i64 = 365 * DAY;
 
 /// A host and a program. Each is empty if the lines do not name it.
 type Writer = (String, String);

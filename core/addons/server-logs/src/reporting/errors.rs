@@ -60,7 +60,10 @@ pub(crate) fn failed_starts(files: &[File]) -> Vec<Alert> {
     for (file, label) in files.iter().zip(&labels) {
         for (writer @ (host, _), failure) in file.reading.startups.failures() {
             let mut rotated = files.iter().zip(&labels).filter(|(_, other)| *other == label);
-            if rotated.any(|(other, _)| other.reading.startups.ran_after(writer, failure)) {
+            // Without `node.log`, the numbers of `node.log.1` and `node.log.2` may be those of servers.
+            let has_current_file = rotated.clone().any(|(other, _)| other.name_without_number().is_none());
+            if has_current_file && rotated.any(|(other, _)| other.reading.startups.ran_after(writer, failure))
+            {
                 continue;
             }
             let site = if host.is_empty() { format!("in {}", file.name) } else { format!("on {host}") };

@@ -151,9 +151,10 @@ fn a_failed_start_is_over_if_a_rotated_file_shows_the_server_running_later() {
     let undated = "etcd Version: 3.3.25\npanic: in use";
     for (failure, other_file, hour, expected) in [
         (failed.as_str(), "a/etcd.log", 11, 0),
-        (&failed, "a/etcd.log.2", 9, 1),
+        (&failed, "a/etcd.log", 9, 1),
+        (&failed, "a/etcd.log.2", 11, 1),
         (&failed, "b/etcd.log", 11, 1),
-        (undated, "a/etcd.log.2", 11, 1),
+        (undated, "a/etcd.log", 11, 1),
     ] {
         let leads = format!("2024-03-05 {hour:02}:00:00.000000 I | raft: aaa1 became leader at term 2");
         let report = read_with("", &[("a/etcd.log.1", failure), (other_file, &leads)]).report();

@@ -132,3 +132,17 @@ fn damaged_lines_never_panic() {
         let _ = logs.pattern_line(index, "leads", &[Some("who".into()), Some("term".into())]);
     }
 }
+
+#[test]
+fn numbered_files_with_different_facts_for_one_period_are_two_servers() {
+    let log =
+        |terms: [u32; 3]| terms.map(|term| format!("2024-03-05 10:00:0{term} won term {term}\n")).concat();
+    for (terms, is_apart) in [([2, 4, 6], true), ([6, 7, 8], false), ([3, 5, 7], false)] {
+        let logs = read_with(
+            "leads: won term {term=1}",
+            &[("node.log.1", &log([1, 3, 5])), ("node.log.2", &log(terms))],
+        );
+        let said = format!("{:?}", descriptions(&logs));
+        assert_eq!(said.contains("node.log.2"), is_apart, "{said}");
+    }
+}

@@ -8,6 +8,7 @@ use crate::reading::names::{Name, Names};
 use crate::reading::patterns::FORMATS;
 use crate::reading::raw_fact::{Naming, RawFact};
 use crate::reading::stamp::SECOND;
+use crate::reading::startup::EARLIEST_DATE;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// If the writer's name changes more often, the lines are those of several servers.
@@ -227,7 +228,10 @@ pub(super) fn only(names: &BTreeSet<Name>) -> Option<Name> {
 /// Returns for each file the name of a server that only the file names. Rotated files get the same, and files
 /// of the same name do not.
 pub(crate) fn labels(files: &[File]) -> Vec<String> {
-    let paths: Vec<&str> = files.iter().map(|file| stem(&file.name)).collect();
+    let shared = stems_of_several_servers(files);
+    let names = files.iter().map(|file| file.name.as_str());
+    let paths: Vec<&str> =
+        names.map(|name| if shared.contains(stem(name)) { name } else { stem(name) }).collect();
     let base = |path: &'_ str| path.rsplit(['/', '\\']).next().unwrap_or_default().to_owned();
     let label = |(index, path): (usize, &&str)| {
         let namesakes = files[..index].iter().filter(|file| file.name == files[index].name).count();
@@ -236,6 +240,35 @@ pub(crate) fn labels(files: &[File]) -> Vec<String> {
         if namesakes > 0 { format!("{label} ({})", namesakes + 1) } else { label }
     };
     paths.iter().enumerate().map(label).collect()
+}
+
+/// Returns the stems of files such as `node.log.1` and `node.log.2` whose numbers cannot come from rotation,
+/// because they have different facts for the same period.
+fn stems_of_several_servers(files: &[File]) -> BTreeSet<&str> {
+    let mut families: BTreeMap<&str, Vec<Vec<(i64, u32)>>> = BTreeMap::new();
+    for file in files {
+        let Some(name) = file.name_without_number() else { continue };
+        let dated = file.raw_facts().filter(|raw| raw.time >= EARLIEST_DATE);
+        let mut facts: Vec<_> = dated.map(|raw| (raw.time, raw.fingerprint)).collect();
+        facts.sort_unstable();
+        families.entry(name).or_default().push(facts);
+    }
+    families.retain(|_, family| {
+        (0..family.len())
+            .any(|index| family[..index].iter().any(|other| are_concurrent(&family[index], other)))
+    });
+    families.into_keys().map(stem).collect()
+}
+
+/// Returns true if two sorted lists of times and fingerprints differ in the period that both cover.
+fn are_concurrent(one: &[(i64, u32)], other: &[(i64, u32)]) -> bool {
+    let (Some(&(from, _)), Some(&(to, _))) = (one.first().max(other.first()), one.last().min(other.last()))
+    else {
+        return false;
+    };
+    let is_inside = |(time, _): &&(i64, u32)| from < *time && *time < to;
+    // Threads can write their lines slightly out of order while a file is rotated.
+    to - from > SECOND && one.iter().filter(is_inside).ne(other.iter().filter(is_inside))
 }
 
 /// Returns a path without `.log` and what rotation puts after it.

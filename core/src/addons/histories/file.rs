@@ -2,12 +2,13 @@
 
 use super::drawn::{Answers, Drawing, is_drawing};
 use super::models::{MODELS, name_of};
+use super::order::with_overlapping_ties;
 use super::reading::{FORMATS, Reading};
 use super::record::{self, Record};
 use super::syntax::Reader;
 use super::{History, MAX_FILE_BYTES, Malformed};
 use crate::base::text;
-use crate::check::linearizable::{Checker, Model, Value};
+use crate::check::linearizable::{Checker, Model, Operation, Value};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -48,6 +49,8 @@ pub struct File {
     pub(super) empty_is_nil: bool,
     /// True if the user gave the initial value, which may be nil.
     pub(super) is_initial_stated: bool,
+    /// The operations if events with equal times overlap. None if the order of the lines is not in doubt.
+    pub(super) overlapped: Option<Vec<Operation>>,
 }
 
 impl File {
@@ -63,6 +66,7 @@ impl File {
             drawn: None,
             empty_is_nil: false,
             is_initial_stated: false,
+            overlapped: None,
         }
     }
 
@@ -143,7 +147,10 @@ impl File {
     /// Creates the checker that decides whether this history is linearizable, with the file's built-in model
     /// and initial value.
     pub fn checker(&self) -> Checker<'_> {
-        let operations = &self.history.operations;
+        self.checker_of(&self.history.operations)
+    }
+
+    pub(super) fn checker_of<'a>(&self, operations: &'a [Operation]) -> Checker<'a> {
         if self.is_of_values() {
             Checker::starting_at(operations, &self.initial)
         } else {
@@ -211,8 +218,10 @@ impl File {
             reading.nil_is_unknown = options.nil_is_unknown;
             reading.any_format().map_err(|wrong| ((reading.is_parsed, wrong.line, wrong.column), wrong))?;
             let Reading { has_events, empty_is_nil, .. } = reading;
+            let ties = core::mem::take(&mut reading.ties);
             let (history, notes) = reading.finish();
-            Ok(File { notes, has_events, empty_is_nil, ..File::of(model, history) })
+            let overlapped = with_overlapping_ties(&history.operations, &ties);
+            Ok(File { notes, has_events, empty_is_nil, overlapped, ..File::of(model, history) })
         };
         // etcd's `operations.json` is recognised by the fields of its first record.
         if let Some(model) = options.model.or_else(|| super::etcd::is_one(text).then_some(Model::Etcd)) {

@@ -1,4 +1,5 @@
-//! Checks a file again with another initial value, if it fails with the nil that was only assumed.
+//! Checks a file again if it fails with what was only assumed: nil as the initial value, or the order of
+//! the lines among events with equal times.
 
 use super::{Doubt, File};
 use crate::check::linearizable::{Call, Checker, Operation, Part, Reply, Value};
@@ -11,18 +12,22 @@ pub struct Checked<'a> {
     pub checker: Checker<'a>,
     /// The initial value that replaced nil because it explains more answers, if there is one.
     pub inferred_initial: Value,
+    /// True if the order of the lines failed, and `checker` lets events with equal times overlap.
+    pub(super) overlaps_ties: bool,
     pub(super) file: &'a File,
 }
 
 impl<'a> Checked<'a> {
     /// Takes the result of a checker of `file` as it is.
     pub fn new(file: &'a File, checker: Checker<'a>) -> Checked<'a> {
-        Checked { checker, inferred_initial: None, file }
+        Checked { checker, inferred_initial: None, overlaps_ties: false, file }
     }
 
-    /// Returns the verdict. It is none also if the history is linearizable only with an inferred value.
+    /// Returns the verdict. It is none also if the history is linearizable only with an inferred value, or
+    /// only if events with equal times overlap.
     pub fn is_linearizable(&self) -> Option<bool> {
-        self.checker.is_linearizable().filter(|&holds| !holds || self.inferred_initial.is_none())
+        let is_conditional = self.inferred_initial.is_some() || self.overlaps_ties;
+        self.checker.is_linearizable().filter(|&holds| !holds || !is_conditional)
     }
 
     /// Returns the assumption that the user should check.
@@ -33,7 +38,8 @@ impl<'a> Checked<'a> {
 
 impl File {
     /// Checks the history. If it fails and no initial value was stated, tries the values that the first
-    /// operations saw. `run` advances each checker, whose states may take `memory` bytes.
+    /// operations saw. If it still fails, lets events with equal times overlap, unless their order is known.
+    /// `run` advances each checker, whose states may take `memory` bytes.
     ///
     /// # Errors
     /// The first error of `run`.
@@ -42,14 +48,32 @@ impl File {
         memory: u64,
         mut run: impl FnMut(&mut Checker<'_>) -> Result<(), E>,
     ) -> Result<Checked<'_>, E> {
-        let mut first = self.checker().within(memory);
+        let by_lines = self.check_initial_values(&self.history.operations, memory, &mut run)?;
+        let (Some((_, failure)), Some(overlapped)) = (by_lines.checker.failed(), &self.overlapped) else {
+            return Ok(by_lines);
+        };
+
+        let by_times = self.check_initial_values(overlapped, memory, &mut run)?;
+        if by_times.checker.failed().is_some_and(|(_, other)| other.blamed == failure.blamed) {
+            return Ok(by_lines);
+        }
+        Ok(Checked { overlaps_ties: true, ..by_times })
+    }
+
+    /// Checks `all`, the file's operations, with the initial value that explains most of them.
+    fn check_initial_values<'a, E>(
+        &'a self,
+        all: &'a [Operation],
+        memory: u64,
+        mut run: impl FnMut(&mut Checker<'_>) -> Result<(), E>,
+    ) -> Result<Checked<'a>, E> {
+        let mut first = self.checker_of(all).within(memory);
         run(&mut first)?;
         let Some((part, failure)) = first.failed().filter(|_| self.assumes_initial()) else {
             return Ok(Checked::new(self, first));
         };
 
-        let all = &self.history.operations;
-        let of_key = self.operations_of(part);
+        let of_key = operations_of(all, part);
         let mut furthest = all[failure.blamed as usize].returned_at();
         let mut best = None;
         for value in candidates(&of_key, furthest) {
@@ -67,22 +91,22 @@ impl File {
         run(&mut second)?;
         // All keys begin with the same value, so another key that fits nil better refutes the new value.
         if let Some((other, failure)) = second.failed() {
-            let with_nil = first_wrong_answer(&self.operations_of(other), &None, memory, &mut run)?;
+            let with_nil = first_wrong_answer(&operations_of(all, other), &None, memory, &mut run)?;
             if with_nil > all[failure.blamed as usize].returned_at() {
                 return Ok(Checked::new(self, first));
             }
         }
-        Ok(Checked { checker: second, inferred_initial: best, file: self })
+        Ok(Checked { inferred_initial: best, ..Checked::new(self, second) })
     }
 
     /// Returns true if neither the user nor the format says what the object holds at first.
     pub(super) fn assumes_initial(&self) -> bool {
         self.can_doubt() && self.initial.is_none() && !self.is_initial_stated
     }
+}
 
-    fn operations_of(&self, part: &Part) -> Vec<Operation> {
-        part.operations.iter().map(|&index| self.history.operations[index as usize].clone()).collect()
-    }
+fn operations_of(all: &[Operation], part: &Part) -> Vec<Operation> {
+    part.operations.iter().map(|&index| all[index as usize].clone()).collect()
 }
 
 /// Returns the values that operations on one key may have seen before any write, up to the time `until`.

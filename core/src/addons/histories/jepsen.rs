@@ -74,6 +74,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
         table.read(reading, add_event)?;
     } else {
         jepsen_log::read(reading, &mut events)?;
+        events.times.are_logged = true;
     }
     events.times.are_indexed = last_index.is_some();
     events.finish(reading)

@@ -24,6 +24,9 @@ use alloc::vec::Vec;
 /// the probability of a false positive is at most 2^-20, about one in a million.
 const MIN_SORTED_TIES: usize = 20;
 
+/// Maps the number of an event to that of the first event with the same time and key.
+pub(super) type Ties = BTreeMap<u64, u64>;
+
 #[derive(Default)]
 pub(super) struct Times {
     /// The time and the byte offset of each event, by its number. It ends with the last event that has a
@@ -33,6 +36,8 @@ pub(super) struct Times {
     go_back: bool,
     /// True if the events have an `:index`, which says that their order in the file is meant.
     pub(super) are_indexed: bool,
+    /// True for Jepsen's log, whose lines are written as the events happen, also within one millisecond.
+    pub(super) are_logged: bool,
 }
 
 /// A call or an answer that has a time.
@@ -77,12 +82,15 @@ impl Times {
     /// can be trusted.
     pub(super) fn reconcile(&self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
         if !self.go_back {
-            self.overlap_sorted_ties(reading);
+            self.handle_ties(reading);
             return Ok(());
         }
         let (keys, are_all_stamped) = self.events_by_key(&reading.operations);
         let overall = conflicts(keys.iter().map(Vec::as_slice));
-        let Some(first) = overall.any.or(overall.reversal) else { return Ok(()) };
+        let Some(first) = overall.any.or(overall.reversal) else {
+            self.handle_ties(reading);
+            return Ok(());
+        };
         let within_parts = conflicts(keys.iter().flat_map(|events| joined_parts(events)));
         let is_next =
             |(one, _): &(Operation, usize)| one.returned.iter().all(|(at, _)| *at == one.called + 1);
@@ -125,21 +133,30 @@ impl Times {
     }
 
     /// Lets the events of a queue or a stack overlap at equal times, if the file is sorted by time and then
-    /// by client. Such an order comes from sorting, and says nothing about what happened first.
-    fn overlap_sorted_ties(&self, reading: &mut Reading<'_>) {
-        if self.are_indexed || !matches!(reading.model, Model::Queue | Model::Stack) {
+    /// by client. Such an order comes from sorting, and says nothing about what happened first. Other ties
+    /// between clients are recorded, for a second check if the file's order fails.
+    fn handle_ties(&self, reading: &mut Reading<'_>) {
+        if self.are_indexed || self.stamps.is_empty() {
             return;
         }
         let (keys, are_all_stamped) = self.events_by_key(&reading.operations);
         let neighbours = keys.iter().flat_map(|events| events.iter().zip(&events[1..]));
         let ties = neighbours.filter(|(a, b)| a.time == b.time && a.process != b.process);
-        let is_sorted = ties.clone().all(|(a, b)| a.process < b.process);
-        if are_all_stamped && is_sorted && ties.count() >= MIN_SORTED_TIES {
+        let count = ties.clone().count();
+        let is_queue_or_stack = matches!(reading.model, Model::Queue | Model::Stack);
+        let is_sorted = !self.go_back && ties.clone().all(|(a, b)| a.process < b.process);
+        if is_queue_or_stack && are_all_stamped && is_sorted && count >= MIN_SORTED_TIES {
             order_by_time(keys, &mut reading.operations);
             reading.note(
                 "The events are sorted by time and then by client, so those of several clients at one time \
                  overlap. If the file's order is right, remove the times.",
             );
+        } else if count > 0 && !self.are_logged {
+            for tie in keys.iter().flat_map(|events| events.chunk_by(|a, b| a.time == b.time)) {
+                if tie.iter().any(|event| event.process != tie[0].process) {
+                    reading.ties.extend(tie[1..].iter().map(|event| (event.number, tie[0].number)));
+                }
+            }
         }
     }
 
@@ -161,6 +178,21 @@ impl Times {
         keys.values_mut().for_each(|events| events.sort_unstable_by_key(|event| event.number));
         (keys.into_values().collect(), are_all_stamped)
     }
+}
+
+/// Returns a copy of the operations in which the events of each tie overlap; none if there are no ties.
+pub(super) fn with_overlapping_ties(operations: &[Operation], ties: &Ties) -> Option<Vec<Operation>> {
+    if ties.is_empty() {
+        return None;
+    }
+    let mut operations = operations.to_vec();
+    for operation in &mut operations {
+        let answer = operation.returned.iter_mut().map(|(number, _)| number);
+        for number in answer.chain([&mut operation.called]) {
+            *number = ties.get(number).copied().unwrap_or(*number);
+        }
+    }
+    Some(operations)
 }
 
 /// Cuts events wherever no client has events on both sides, as between files that were joined.

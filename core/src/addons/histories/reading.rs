@@ -3,6 +3,7 @@
 
 use super::datum::{Datum, ParseError, shown};
 use super::malformed::line_and_column;
+use super::order::Ties;
 use super::syntax::Reader;
 use super::{History, MAX_OPERATIONS, Malformed, etcd, jepsen, lines, number};
 use crate::check::linearizable::{Call, Model, Operation, Reply};
@@ -49,6 +50,8 @@ pub(super) struct Reading<'a> {
     ignored_fields: BTreeMap<String, IgnoredField>,
     /// The operations, each with the offset of its answer, or of its call if it has none.
     pub(super) operations: Vec<(Operation, usize)>,
+    /// The ties between clients whose order in the file may be arbitrary.
+    pub(super) ties: Ties,
 }
 
 /// A field that was passed over.
@@ -75,6 +78,7 @@ impl<'a> Reading<'a> {
             line_notes,
             ignored_fields,
             operations,
+            ties: Ties::new(),
         }
     }
 

@@ -4,7 +4,7 @@ use super::drawn::Answers;
 use super::malformed::short;
 use super::reading::reads_nil;
 use super::{Checked, File, jepsen};
-use crate::check::linearizable::{Call, Checker, Failure, Operation, Part, Reply, Shortage, Value};
+use crate::check::linearizable::{Call, Checker, Failure, Model, Operation, Part, Reply, Shortage, Value};
 use crate::protocols::kv::text::Text;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -13,6 +13,11 @@ use core::fmt::{self, Display};
 
 /// The number of operations that are listed beside the blamed one.
 const MAX_LISTED: usize = 20;
+
+const TIES_OVERLAP: &str = "In the order of its lines, the history is not linearizable. So it was checked \
+    again, and events with equal times were taken to overlap. If the file's order is right, remove the times.";
+const TIES_FOLLOW_LINES: &str = "Events with equal times are taken in the order of their lines. If that \
+    order is arbitrary, the verdict may be wrong: sort the lines by client, so that the times count.";
 
 /// An assumption on which the verdict “not linearizable” may rest.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,23 +60,23 @@ impl Display for Shortage {
 impl Checked<'_> {
     /// Returns the verdict as lines of text.
     pub fn report(&self) -> String {
-        self.file.report_with(&self.checker, &self.inferred_initial)
+        self.file.report_with(&self.checker, &self.inferred_initial, self.overlaps_ties)
     }
 
     /// Returns what was assumed or passed over, as sentences. Show them with the verdict.
     pub fn notes(&self) -> Vec<String> {
-        self.file.notes_with(&self.checker, &self.inferred_initial)
+        self.file.notes_with(&self.checker, &self.inferred_initial, self.overlaps_ties)
     }
 }
 
 impl File {
     /// Returns the verdict of a checker of this history, as lines of text.
     pub fn report(&self, checker: &Checker<'_>) -> String {
-        self.report_with(checker, &None)
+        self.report_with(checker, &None, false)
     }
 
     /// Returns the verdict of a checker that began with the value `inferred`, if there is one.
-    fn report_with(&self, checker: &Checker<'_>, inferred: &Value) -> String {
+    fn report_with(&self, checker: &Checker<'_>, inferred: &Value, overlaps_ties: bool) -> String {
         let (operations, keys, steps) =
             (self.history.operations.len(), checker.parts().len(), checker.steps());
         let size = format!("operations: {operations}, keys: {keys}, steps: {steps}");
@@ -86,6 +91,9 @@ impl File {
                 format!(
                     "undecided ({size}): linearizable if {object} began with {value}, but not if it began empty\n"
                 )
+            }
+            _ if checker.is_linearizable().is_some() && overlaps_ties => {
+                format!("undecided ({size}): linearizable if events with equal times overlap\n")
             }
             _ if checker.is_linearizable().is_some() => format!("linearizable ({size})\n"),
             // A shortage means that the search reached its memory limit. If it is stuck, more steps cannot
@@ -109,14 +117,19 @@ impl File {
                 if doubt == Doubt::Nil { "To read it the other way" } else { "To begin with that value" };
             text += &format!("note: {doubt} {purpose}, add {option}\n");
         }
-        self.notes_with(checker, inferred)
+        self.notes_with(checker, inferred, overlaps_ties)
             .iter()
             .fold(text, |text, note| text + "note: " + &on_one_line(note) + "\n")
     }
 
-    /// Returns the file's notes, after one about the `inferred` initial value unless the headline names it.
-    fn notes_with(&self, checker: &Checker<'_>, inferred: &Value) -> Vec<String> {
+    /// Returns the file's notes, with those about the `inferred` initial value and about tied times.
+    fn notes_with(&self, checker: &Checker<'_>, inferred: &Value, overlaps_ties: bool) -> Vec<String> {
         let mut notes = self.notes.clone();
+        if overlaps_ties {
+            notes.push(TIES_OVERLAP.into());
+        } else if self.model == Model::Own && self.overlapped.is_some() && checker.failed().is_some() {
+            notes.push(TIES_FOLLOW_LINES.into());
+        }
         if inferred.is_some() && checker.is_linearizable() != Some(true) {
             let value = short(jepsen::written(inferred));
             notes.insert(

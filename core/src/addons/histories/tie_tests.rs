@@ -168,6 +168,26 @@ fn correct(model: Model, operations: u32, tick: u32, seed: u64) -> Vec<Drawn> {
     all.into_iter().map(|(_, one)| one).collect()
 }
 
+fn report_within(text: &str, steps: u64, memory: u64) -> String {
+    let file = File::read(text.as_bytes(), &Options::default()).unwrap();
+    let mut checker = file.checker().within(memory);
+    checker.advance(steps);
+    file.report(&checker)
+}
+
+#[test]
+fn the_search_for_tied_times_obeys_the_limits_of_steps_and_memory() {
+    for model in [Model::Queue, Model::Stack] {
+        let [file, ..] = files(&correct(model, 300, 100, 1), model);
+        for (steps, memory, expected) in
+            [(100_000, 1 << 22, "linearizable"), (10, 1 << 22, "--steps"), (100_000, 1 << 10, "--memory")]
+        {
+            let said = report_within(&file, steps, memory);
+            assert!(said.contains(expected) && !said.starts_with("not"), "{said}");
+        }
+    }
+}
+
 #[test]
 fn a_long_queue_or_stack_with_tied_times_gets_its_verdict_in_each_order_of_lines() {
     for model in [Model::Queue, Model::Stack] {
@@ -180,7 +200,7 @@ fn a_long_queue_or_stack_with_tied_times_gets_its_verdict_in_each_order_of_lines
             let [.., backwards] = files(&all, model);
 
             for file in [by_client, by_time.join("\n"), backwards] {
-                let said = said(file, &Options::default());
+                let said = report_within(&file, 5_000_000, u64::MAX);
                 assert!(said.starts_with("linearizable"), "{model:?} {seed}: {said}");
             }
         }
@@ -217,4 +237,39 @@ fn a_client_with_several_open_calls_has_no_order_of_its_own() {
     let parallel = r#"{"process":0,"call":"read","called":0,"returned":[3,{"value":null}]}"#;
     assert!(said(stale, &Options::default()).starts_with("not linearizable"));
     assert!(said([parallel, stale].concat(), &Options::default()).starts_with("linearizable"));
+}
+
+#[test]
+fn a_file_that_is_sorted_by_time_fails_only_if_no_order_of_its_ties_fits() {
+    let mut undecided = 0;
+    for seed in 0..1_500 {
+        let all = drawn(seed);
+        let model = [Model::Register, Model::Queue, Model::Stack][seed as usize % 3];
+        let [_, _, table, ..] = files(&all, model);
+        let mut lines: Vec<&str> = table.lines().collect();
+        lines.sort_by_key(|line| line.rsplit(',').next().unwrap().parse::<u32>().ok());
+
+        let initial = (model == Model::Register).then(|| "nil".into());
+        let said = said(lines.join("\n"), &Options { initial, ..Options::default() });
+        assert_eq!(
+            said.starts_with("not linearizable"),
+            !has_order(&all, &[], model, true),
+            "{lines:?}\n{said}"
+        );
+        undecided += u32::from(said.starts_with("undecided"));
+    }
+    assert!(undecided > 30, "{undecided}");
+}
+
+#[test]
+fn the_lines_order_tied_events_in_jepsens_log_and_with_an_index() {
+    let write = Drawn { process: 0, adds: true, value: 1, called: 1, returned: Some(2) };
+    let read = Drawn { process: 1, adds: false, value: 0, called: 2, returned: Some(3) };
+    let [edn, _, _, log, _] = files(&[write, read], Model::Register);
+    assert!(said(&edn, &Options::default()).contains("linearizable if events with equal times overlap"));
+
+    let with_index = |(index, line): (usize, &str)| line.replace('}', &format!(" :index {index}}}"));
+    for file in [log, edn.lines().enumerate().map(with_index).collect()] {
+        assert!(said(&file, &Options::default()).starts_with("not linearizable"), "{file}");
+    }
 }

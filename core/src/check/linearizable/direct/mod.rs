@@ -71,7 +71,7 @@ pub(super) fn check<'a>(
             let values = values::Values::new(history, indexes, model)?;
             match check_with(&|until| values.order(until))? {
                 Found::Order(order) if !program_order::is_kept(history, indexes, &order) => {
-                    Found::Order(ties::reorder(history, indexes, model, &order)?)
+                    return Some(Box::new(ties::Reorder::new(history, indexes, model, order)?));
                 }
                 found => found,
             }

@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 
 /// The limit for the pairs that overlap. It keeps the memory near 100 MB.
 const MAX_PAIRS: usize = 2_000_000;
+const BYTES_PER_PAIR: usize = 50;
 
 /// The claim that the first operation precedes the second.
 pub(super) type Pair = (usize, usize);
@@ -22,15 +23,18 @@ pub(super) struct Precedence {
     pub(super) added: Vec<Pair>,
     /// The number of pairs that were examined.
     pub(super) work: u64,
+    /// An estimate of the memory that is needed once all pairs are ordered.
+    pub(super) bytes: usize,
 }
 
 impl Precedence {
     /// Orders `operations`, which are sorted by call, by their times. Returns none if too many overlap.
-    pub(super) fn new(operations: &[&Operation]) -> Option<Precedence> {
+    pub(super) fn new(operations: &[&Operation], max_bytes: usize) -> Option<Precedence> {
         let mut known = Vec::new();
         let mut overlapping = vec![Vec::new(); operations.len()];
         let mut ranks = Vec::new();
-        let mut pairs_left = MAX_PAIRS;
+        let max_pairs = MAX_PAIRS.min(max_bytes / BYTES_PER_PAIR);
+        let mut pairs_left = max_pairs;
         for (a, operation) in operations.iter().enumerate() {
             let later = operations[a + 1..].partition_point(|other| other.called <= operation.returned_at());
             pairs_left = pairs_left.checked_sub(later)?;
@@ -41,7 +45,8 @@ impl Precedence {
                 overlapping[b].push(a);
             }
         }
-        Some(Precedence { known, overlapping, ranks, added: Vec::new(), work: 0 })
+        let bytes = (max_pairs - pairs_left) * BYTES_PER_PAIR;
+        Some(Precedence { known, overlapping, ranks, added: Vec::new(), work: 0, bytes })
     }
 
     /// Returns whether `a` precedes `b`; none if that is open. A position beyond the last follows all others.

@@ -8,6 +8,7 @@
 //! This module never says that a history is wrong. If it finds no order, the general search decides.
 
 use super::precedence::{Pair, Precedence};
+use crate::check::linearizable::search::{Advance, Found};
 use crate::check::linearizable::{Call, Model, Operation, program_order, witness};
 use alloc::collections::VecDeque;
 use alloc::vec;
@@ -16,6 +17,9 @@ use alloc::vec::Vec;
 /// The limits for the pairs that are examined. The second takes some seconds.
 const MAX_WORK_PER_OPERATION: u64 = 200_000;
 const MAX_WORK: u64 = 400_000_000;
+
+/// The number of examined pairs that count as one step.
+const WORK_PER_STEP: u64 = 100;
 
 /// The position at which a value is taken if it stays to the end.
 const NEVER: usize = usize::MAX;
@@ -43,41 +47,103 @@ struct Solver {
     settled: usize,
     /// The pairs whose choice led to a contradiction, the latest last.
     conflicts: Vec<Pair>,
+    choices: Vec<Choice>,
 }
 
-/// Returns a linearization of the operations at `indexes`, which are sorted by call, that keeps the order of
-/// each client; none if it finds none. `order` is a linearization that respects only the times. Operations
-/// without an answer keep the effect that they have there.
-pub(super) fn reorder(
-    history: &[Operation],
-    indexes: &[u32],
+/// The search for a linearization that keeps the order of each client. If it gives up, it returns the order
+/// that it began with, which `program_order::Verified` rejects.
+pub(super) struct Reorder<'a> {
+    history: &'a [Operation],
+    indexes: Vec<u32>,
     model: Model,
-    order: &[u32],
-) -> Option<Vec<u32>> {
-    if !matches!(model, Model::Queue | Model::Stack) {
-        return None;
-    }
-    let mut sorted = order.to_vec();
-    let by_call = |index: u32| (history[index as usize].called, index);
-    sorted.sort_unstable_by_key(|&index| by_call(index));
-    let position_of = |index: u32| sorted.binary_search_by_key(&by_call(index), |&other| by_call(other)).ok();
-    let operations: Vec<&Operation> = sorted.iter().map(|&index| &history[index as usize]).collect();
-    let items = items_of(&operations, model, order.iter().filter_map(|&index| position_of(index)));
+    order: Vec<u32>,
+    /// The operations of `order`, sorted by call.
+    sorted: Vec<u32>,
+    /// It is created in the first step, when the limit of memory is known.
+    solver: Option<Solver>,
+    steps: u64,
+}
 
-    let mut precedence = Precedence::new(&operations)?;
-    for (predecessor, &index) in program_order::predecessors(history, indexes).into_iter().zip(indexes) {
-        if let (Some(predecessor), Some(position)) = (predecessor, position_of(index))
-            && !precedence.add((position_of(indexes[predecessor as usize])?, position))
-        {
+impl<'a> Reorder<'a> {
+    /// `indexes` are sorted by call, and `order` is a linearization of them that respects only the times.
+    /// Operations without an answer keep the effect that they have there. Returns none for other models.
+    pub(super) fn new(
+        history: &'a [Operation],
+        indexes: &[u32],
+        model: Model,
+        order: Vec<u32>,
+    ) -> Option<Self> {
+        if !matches!(model, Model::Queue | Model::Stack) {
             return None;
         }
+        let mut sorted = order.clone();
+        sorted.sort_unstable_by_key(|&index| (history[index as usize].called, index));
+        Some(Reorder { history, indexes: indexes.to_vec(), model, order, sorted, solver: None, steps: 0 })
     }
-    let found = Solver { model, items, precedence, settled: 0, conflicts: Vec::new() }.solve()?;
 
-    // The result is verified, so that a mistake in the rules below cannot cause a wrong verdict.
-    let operations: Vec<Operation> = operations.into_iter().cloned().collect();
-    witness::explains(&operations, model, &found).ok()?;
-    Some(found.into_iter().map(|position| sorted[position as usize]).collect())
+    /// Creates a solver with all that is certain. Returns none on a contradiction, or if memory is short.
+    fn start(&self, max_bytes: usize) -> Option<Solver> {
+        let Reorder { history, indexes, order, sorted, .. } = self;
+        let by_call = |index: u32| (history[index as usize].called, index);
+        let position_of =
+            |index: u32| sorted.binary_search_by_key(&by_call(index), |&other| by_call(other)).ok();
+        let operations: Vec<&Operation> = sorted.iter().map(|&index| &history[index as usize]).collect();
+        let items = items_of(&operations, self.model, order.iter().filter_map(|&index| position_of(index)));
+
+        let mut precedence = Precedence::new(&operations, max_bytes)?;
+        for (predecessor, &index) in program_order::predecessors(history, indexes).into_iter().zip(indexes) {
+            if let (Some(predecessor), Some(position)) = (predecessor, position_of(index))
+                && !precedence.add((position_of(indexes[predecessor as usize])?, position))
+            {
+                return None;
+            }
+        }
+
+        let mut solver = Solver {
+            model: self.model,
+            items,
+            precedence,
+            settled: 0,
+            conflicts: Vec::new(),
+            choices: Vec::new(),
+        };
+        solver.apply_all_rules().then_some(solver)
+    }
+
+    /// Takes one step. Returns none if the search gives up.
+    fn step(&mut self, max_bytes: usize) -> Option<Found> {
+        if self.solver.is_none() {
+            // This memory cannot be freed on demand, so half is left to the searches of other keys.
+            self.solver = self.start(max_bytes / 2);
+        }
+        self.steps += 1;
+        let found = self.solver.as_mut()?.solve(self.steps * WORK_PER_STEP)?;
+        let Found::Order(positions) = found else { return Some(found) };
+
+        // The result is verified, so that a mistake in the rules below cannot cause a wrong verdict.
+        let operations: Vec<Operation> =
+            self.sorted.iter().map(|&index| self.history[index as usize].clone()).collect();
+        witness::explains(&operations, self.model, &positions).ok()?;
+        Some(Found::Order(positions.into_iter().map(|position| self.sorted[position as usize]).collect()))
+    }
+}
+
+impl Advance for Reorder<'_> {
+    fn advance(&mut self, budget: &mut u64, max_bytes: usize) -> Found {
+        while *budget > 0 {
+            *budget -= 1;
+            match self.step(max_bytes) {
+                Some(Found::NotYet) => {}
+                Some(found) => return found,
+                None => return Found::Order(core::mem::take(&mut self.order)),
+            }
+        }
+        Found::NotYet
+    }
+
+    fn bytes(&self) -> usize {
+        self.solver.as_ref().map_or(0, |solver| solver.precedence.bytes)
+    }
 }
 
 /// Executes the operations in `order`, and returns the item of each.
@@ -99,23 +165,24 @@ fn items_of(operations: &[&Operation], model: Model, order: impl Iterator<Item =
 }
 
 impl Solver {
-    /// Makes the order total by backtracking, and returns the positions in that order.
-    fn solve(mut self) -> Option<Vec<u32>> {
-        if !self.apply_all_rules() {
-            return None;
-        }
+    /// Makes the order total by backtracking, and returns the positions in that order. Pauses once
+    /// `pause_at` pairs have been examined in all. Returns none if it gives up.
+    fn solve(&mut self, pause_at: u64) -> Option<Found> {
         let max_work = MAX_WORK.min(MAX_WORK_PER_OPERATION * self.items.len() as u64);
-        let mut choices = Vec::new();
-        while let Some(mut pair) = self.open_pair() {
+        loop {
+            if self.precedence.work >= pause_at {
+                return Some(Found::NotYet);
+            }
+            let Some(mut pair) = self.open_pair() else { break };
             if self.precedence.work > max_work {
                 return None;
             }
-            choices.push(Choice { pair, added: self.precedence.added.len(), settled: self.settled });
+            self.choices.push(Choice { pair, added: self.precedence.added.len(), settled: self.settled });
             while !self.choose(pair) {
                 self.conflicts.retain(|&(a, b)| pair != (a, b) && pair != (b, a));
                 self.conflicts.push(pair);
 
-                let Choice { pair: (a, b), added, settled } = choices.pop()?;
+                let Choice { pair: (a, b), added, settled } = self.choices.pop()?;
                 self.precedence.truncate(added);
                 self.settled = settled;
                 pair = (b, a);
@@ -123,10 +190,10 @@ impl Solver {
         }
 
         let mut order = vec![0; self.items.len()];
-        for (position, rank) in (0..).zip(self.precedence.ranks) {
+        for (position, rank) in (0..).zip(&self.precedence.ranks) {
             order[rank / 2] = position;
         }
-        Some(order)
+        Some(Found::Order(order))
     }
 
     /// Returns the next pair to choose, in its likelier order. Recent conflicts come first, so that

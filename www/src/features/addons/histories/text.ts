@@ -22,6 +22,10 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
         return html`<p class="verdict">Linearizable if ${object} began with ${cut(judged.doubt.initial, 20)}.</p>
           <p class="said">If it began empty, no order explains these answers. So the history is not decided.</p>`;
       }
+      // Apart from the initial value, only tied times leave a history undecided whose keys all have an order.
+      if (decided === judged.keys.length)
+        return html`<p class="verdict">Linearizable if events with equal times overlap.</p>
+          <p class="said">The file does not say whether their order is meant. So the history is not decided.</p>`;
       return html`<p class="verdict">Not decided.</p>
         <p class="said">${count(judged.steps, "step")} of the search were not enough${
           judged.keys.length > 1 ? `: ${decided} of ${judged.keys.length} keys are decided` : ""

@@ -62,8 +62,9 @@ export function drawVerdict(histories: Histories, buttons: unknown = nothing) {
   if (!source || !lastVerdict) return nothing;
   const { judged, operations } = lastVerdict;
   const onKeys = judged.keys.length > 1 ? ` on ${judged.keys.length} keys` : "";
-  // `shortage.stuck` means that the search has no memory to go on. More steps do not remove a doubt either.
-  const canGoOn = judged.verdict === "undecided" && !judged.shortage?.stuck && !judged.doubt;
+  const hasOpenKey = judged.keys.some((key) => key.verdict === "undecided");
+  // `shortage.stuck` means that the search has no memory to go on.
+  const canGoOn = judged.verdict === "undecided" && !judged.shortage?.stuck && hasOpenKey;
   return html`<section role="region" aria-label="Verdict">${linearized(judged, operations, histories.processName)}
     <p class="soft said">${count(operations.length, "operation")}${onKeys}, ${count(judged.steps, "step")} of the search.</p>
     ${remarksOn(judged, source, (other) => void histories.open(other))}

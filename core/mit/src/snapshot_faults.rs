@@ -22,6 +22,10 @@ const ABSENCE: Span = Span::millis(1_200);
 /// Long enough for a leader to send its next request, also after a call that has failed.
 const NEXT_REQUEST: Span = Span::millis(400);
 
+/// Long enough for a leader that backs off after failed calls. It must be below the two seconds of
+/// [`Roles::lengthen_timeouts`].
+const BACKOFF: Span = Span::millis(1_900);
+
 /// Long enough for an applier that polls.
 const APPLY_TIME: Span = Span::millis(100);
 
@@ -55,7 +59,9 @@ pub(super) fn repeat_a_snapshot<L: Lab>(t: &mut Harness<L>, propose: Propose<L>)
     ));
     set_link(t, follower, leader, Gate::Cut)?;
     t.sleep(NEXT_REQUEST)?;
-    set_link(t, follower, leader, Gate::Open)
+    set_link(t, follower, leader, Gate::Open)?;
+    roles.next_request(t, t.now() + BACKOFF, is_snapshot)?;
+    t.sleep(APPLY_TIME)
 }
 
 /// Delivers one `InstallSnapshot` right after a newer one, and another after the entries that follow it. The
@@ -65,13 +71,13 @@ pub(super) fn delay_snapshots<L: Lab>(t: &mut Harness<L>, propose: Propose<L>) -
     if !roles.lengthen_timeouts(t)? {
         return Ok(());
     }
+    let deadline = t.now() + ABSENCE + BACKOFF;
     let Some(older) = roles.fall_behind(t, propose)? else { return Ok(()) };
     older.undergo(t, FlightAction::Hold)?;
 
     // The leader keeps sending snapshots while it gets no reply.
     set_link(t, follower, leader, Gate::Cut)?;
     propose(t, leader, 10)?;
-    let deadline = t.now() + ABSENCE;
     let is_newer = |call: &Call| is_snapshot(call) && !call.repeats(&older.call);
     let newer = roles.next_request(t, deadline, is_newer)?;
     set_link(t, follower, leader, Gate::Open)?;
@@ -171,7 +177,7 @@ impl Roles {
         // This drops the requests that are already on their way.
         t.end(self.follower)?;
         t.act(Fault::Restart { node: id(self.follower) })?;
-        self.next_request(t, t.now() + NEXT_REQUEST, is_snapshot)
+        self.next_request(t, t.now() + BACKOFF, is_snapshot)
     }
 
     /// Waits until a wanted request that is not held is on its way from the leader to the follower.
